@@ -24,6 +24,9 @@ type gossipMeta struct {
 	TLS      bool     `json:"t,omitempty"` // remoting requires TLS; see plaintext.go for nodes without it
 }
 
+// isTooOld reports whether the node runs release 2671042, which has neither a name nor TLS in its description.
+func (m gossipMeta) isTooOld() bool { return m.Name == "" && !m.TLS }
+
 func (m gossipMeta) address() string { return net.JoinHostPort(m.Host, strconv.Itoa(m.Port)) }
 
 // gossipDelegate is the Delegate and EventDelegate of one memberlist instance. memberlist holds locks while it calls these

@@ -40,7 +40,7 @@ func (e *inboundEndpoint) handleAnswer(request uint32, env *wirepb.Envelope) {
 		pending.answer(request, askResult{status: statusLost})
 	} else if failure := slices.Index(statusSignals, env.Type); failure > 0 { // for example, "!full" is at index statusFull
 		pending.answer(request, askResult{status: status(failure)})
-	} else if env.Type != signalAccepted { // nodes of the previous release send this before the real answer
+	} else {
 		pending.answer(request, askResult{encodedReply: env})
 	}
 }

@@ -52,7 +52,7 @@ type membership struct {
 	rejoining      bool                 // gossip is restarting under a new id; the view does not change
 	lastView       map[string]bool      // ids of the members in the last view
 	declaredDead   map[string]bool      // ids that this node never admits again
-	admitted       map[string]bool      // by node id; false: asked over remoting, but has not answered yet
+	admitted       map[string]bool      // by node id; false: has not answered over remoting yet, or is too old
 	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
 }
 
@@ -246,7 +246,7 @@ func (g *membership) withoutTLS(peers []memberlist.Node) map[string]string {
 		var meta gossipMeta
 		switch {
 		case json.Unmarshal(peer.Meta, &meta) != nil:
-		case meta.TLS:
+		case meta.TLS, meta.isTooOld():
 			delete(ids, meta.address())
 		default:
 			ids[meta.address()] = peer.Name
@@ -276,6 +276,10 @@ func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
 		switch {
 		case hasAnswered:
 			members = append(members, member)
+		case !wasAsked && meta.isTooOld():
+			g.admitted[id] = false
+			g.joinProgress.tooOld = member.Address()
+			g.node.log.Error("a node is too old for this cluster and is not admitted; "+tooOldRemedy, "address", member.Address())
 		case !wasAsked:
 			g.admitted[id] = false
 			go g.admitAfterHello(member)

@@ -24,9 +24,8 @@ const (
 	signalRelease   = "!release" // the sender now owns the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
 
-	// Answers to an ask:
-	signalAccepted = "!accepted" // the answer follows; only nodes of the previous release send it
-	signalError    = "!error"    // the body is a protocol.Error
+	// Answer to an ask:
+	signalError = "!error" // the body is a protocol.Error
 )
 
 // statusSignals has a signal for each reason why an ask got no answer from its actor. The index is the askResult.status.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"net"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,6 +25,7 @@ type oldNode struct {
 	remote.UnimplementedRemotingServer
 
 	address  *net.TCPAddr // of remoting
+	name     string       // empty for release 2671042
 	systemID string
 	gossip   *memberlist.Memberlist
 }
@@ -31,11 +33,16 @@ type oldNode struct {
 // startOldNode starts gossip under nodeID. After a rejoin, that id differs from systemID.
 func startOldNode(t *testing.T, secret []byte, nodeID, systemID string) *oldNode {
 	t.Helper()
+	return startOldNodeNamed(t, secret, nodeID, systemID, "old")
+}
+
+func startOldNodeNamed(t *testing.T, secret []byte, nodeID, systemID, name string) *oldNode {
+	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
-	old := &oldNode{address: listener.Addr().(*net.TCPAddr), systemID: systemID}
+	old := &oldNode{address: listener.Addr().(*net.TCPAddr), name: name, systemID: systemID}
 	server := grpc.NewServer()
 	remote.RegisterRemotingServer(server, old)
 	go server.Serve(listener)
@@ -51,7 +58,7 @@ func startOldNode(t *testing.T, secret []byte, nodeID, systemID string) *oldNode
 }
 
 func (o *oldNode) NodeMeta(int) []byte {
-	return fmt.Appendf(nil, `{"h":"127.0.0.1","p":%d,"k":[]}`, o.address.Port)
+	return fmt.Appendf(nil, `{"h":"127.0.0.1","p":%d,"k":[],"n":%q}`, o.address.Port, o.name)
 }
 func (*oldNode) GetBroadcasts(int, int) [][]byte { return nil }
 func (*oldNode) LocalState(bool) []byte          { return nil }
@@ -130,4 +137,27 @@ func TestCertificatesAllowNoException(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectNoPlaintext(t, n)
+}
+
+// A node of release 2671042 is not admitted, and a node that finds only such nodes does not start.
+func TestTooOldNodeIsRefused(t *testing.T) {
+	cluster.SkipWithRaceDetector(t)
+	old := startOldNodeNamed(t, clusterSecret, "old", "old", "" /* no name */)
+	_, err := cluster.Start(t.Context(), cluster.Config{
+		Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{old.gossip.LocalNode().Address()}, Log: new(warnings).logger(),
+	})
+	if err == nil || !strings.Contains(err.Error(), old.address.String()+" is too old") {
+		t.Errorf("start beside the old node: %v", err)
+	}
+
+	var log warnings
+	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Log: log.logger()})
+	joining := startOldNodeNamed(t, clusterSecret, "joining", "joining", "" /* no name */)
+	if _, err := joining.gossip.Join([]string{n.GossipAddr()}); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the node logs the refusal", func() bool { return log.contain("too old") })
+	if n.IsPlaintextPeer(joining.address.String()) || len(n.View().Members) != 1 {
+		t.Errorf("the old node may connect; members: %v", n.View().IDs())
+	}
 }

@@ -17,7 +17,7 @@ import (
 // Member is a node of the cluster.
 type Member struct {
 	ID       string
-	Name     string // Config.Name; empty for nodes of the previous release
+	Name     string // Config.Name
 	Host     string // host for remoting; empty for a single node
 	Port     int    // port for remoting
 	Draining bool   // owns no actors, because it is about to leave or has not joined completely

@@ -15,8 +15,7 @@ const (
 
 // cookieNames returns the names under which browsers keep a cookie. Instances on one host name overwrite each other's
 // plain cookies, because browsers send cookies to every port of a host. So each instance also sets the cookie under a
-// name with its own suffix. The plain name is still needed, because other programs and nodes of earlier releases know
-// only that name.
+// name with its own suffix. The plain name is still needed, because other programs know only that name.
 func (s *Server) cookieNames(plain string) []string {
 	if s.cfg.CookieSuffix == "" {
 		return []string{plain}
@@ -53,8 +52,8 @@ func (s *Server) clearCookies(h http.Header, plain string) {
 }
 
 // cookieValues returns the distinct values that a cookie has under its names. The value under the plain name comes
-// first. It might be the newer one, because other programs and nodes of earlier releases set only that name. But it
-// might also come from another instance on the same host name, in which case its token is not valid here.
+// first. It might be the newer one, because other programs set only that name. But it might also come
+// from another instance on the same host name, in which case its token is not valid here.
 func (s *Server) cookieValues(r *http.Request, plain string) []string {
 	var values []string
 	for _, name := range s.cookieNames(plain) {

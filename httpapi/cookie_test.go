@@ -35,8 +35,8 @@ func TestInstancesOnOneHost(t *testing.T) {
 	}
 }
 
-// TestPlainCookies uses a browser with a node that has a CookieSuffix and one that has none, like
-// nodes of an earlier release during an upgrade. Programs send cookies with plain names too.
+// TestPlainCookies uses a browser with a node that has a CookieSuffix and one that has none.
+// Programs send cookies with plain names too.
 func TestPlainCookies(t *testing.T) {
 	server := newTestServerWith(t, httpapi.Config{CookieSuffix: "one"}, nil)
 	server.stopClock()

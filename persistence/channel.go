@@ -42,10 +42,6 @@ var (
 
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
-	// incrementRoomsVersion must run in each transaction that creates or deletes a channel, or makes it private or
-	// public. Only nodes of the previous release read rooms_version, to notice such a change while a client connects.
-	incrementRoomsVersion = query(`UPDATE community SET rooms_version = rooms_version + 1 WHERE id = $1`)
-
 	ensureChannelMembership = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (user_id, channel_id) DO NOTHING`)
@@ -62,7 +58,6 @@ func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 func (db *DB) CreateChannel(ctx context.Context, owner Owner, c protocol.Channel, creator protocol.UserID) error {
 	b := &pgx.Batch{}
 	queueChannel(b, c, creator)
-	b.Queue(incrementRoomsVersion, c.CommunityID)
 	return db.fencedBatch(ctx, owner, "create channel", b)
 }
 
@@ -74,9 +69,6 @@ func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated proto
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
 		updated.MessageRetentionDays, updated.FileRetentionDays)
-	if updated.IsPrivate != old.IsPrivate {
-		b.Queue(incrementRoomsVersion, updated.CommunityID)
-	}
 	if updated.IsPrivate && !old.IsPrivate {
 		if !editor.IsZero() {
 			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), now, editor, updated.ID, editor /* added by */)
@@ -97,12 +89,8 @@ func (db *DB) MoveChannels(ctx context.Context, owner Owner, moved []protocol.Ch
 }
 
 // DeleteChannel marks a channel as deleted. PurgeDeleted deletes its rows later.
-func (db *DB) DeleteChannel(ctx context.Context, owner Owner, community protocol.CommunityID, id protocol.ChannelID,
-	now protocol.Instant) error {
-	b := &pgx.Batch{}
-	b.Queue(markChannelDeleted, id, now)
-	b.Queue(incrementRoomsVersion, community)
-	return db.fencedBatch(ctx, owner, "delete channel", b)
+func (db *DB) DeleteChannel(ctx context.Context, owner Owner, id protocol.ChannelID, now protocol.Instant) error {
+	return db.fencedExec(ctx, owner, "delete channel", markChannelDeleted, id, now)
 }
 
 // DeletedChannels lists the most recently deleted channels of a community, at most protocol.MaxChannels. After a

@@ -109,7 +109,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"add member":           last(db.AddMember(ctx, stale, persistence.NewMember{})),
 		"update channel":       last(db.UpdateChannel(ctx, stale, n.Channels[0], n.Channels[0], ada, at)),
 		"move channels":        db.MoveChannels(ctx, stale, n.Channels),
-		"delete channel":       db.DeleteChannel(ctx, stale, n.Community.ID, n.Channels[0].ID, at),
+		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, at),
 		"update community":     db.UpdateCommunity(ctx, stale, n.Community, n.Community, ada, at),
 		"delete community":     last(db.DeleteCommunity(ctx, stale, n.Community, at)),
 		"remove member":        last(db.RemoveMember(ctx, stale, n.Community.ID, ada, nil)),

@@ -36,7 +36,7 @@ func TestErasure(t *testing.T) {
 	if err != nil || !u.Banned || u.DeletingSince == nil || *u.DeletingSince != at {
 		t.Errorf("after the end of the ban: %+v, %v, want a banned account that is being deleted", u, err)
 	}
-	for _, sql := range []string{ // as nodes of the previous release do it
+	for _, sql := range []string{ // the database itself refuses these
 		`UPDATE app_user SET banned = false WHERE id = $1`,
 		`UPDATE app_user SET leaving_at = now() WHERE id = $1`,
 	} {

@@ -152,7 +152,7 @@ func TestCommunityPages(t *testing.T) {
 	}
 }
 
-// Members are sorted by their display names, even if a node of an earlier release has stored them without folded names.
+// Members are sorted by their display names, even if an earlier release has stored them without folded names.
 func TestMemberOrderWithoutFoldedNames(t *testing.T) {
 	t.Parallel()
 	r := newReader(t)

@@ -300,18 +300,6 @@ func pushNotifications(ctx context.Context, tx pgx.Tx, notifications []protocol.
 	return enqueue(ctx, tx, pushes)
 }
 
-// PublishWithdrawnByOldNodes empties the table withdrawn_notification, in which nodes of the previous release list the
-// notifications that they have deleted. It stores a NotificationEvent, so that devices update their unread counters.
-func (db *DB) PublishWithdrawnByOldNodes(ctx context.Context) error {
-	return db.exec(ctx, "take withdrawn notifications", takeWithdrawnByOldNodes)
-}
-
-var takeWithdrawnByOldNodes = query(`
-	WITH taken AS (
-		DELETE FROM withdrawn_notification WHERE id = ANY (ARRAY (SELECT id FROM withdrawn_notification FOR UPDATE SKIP LOCKED))
-		RETURNING id, user_id
-	) ` + storeNoLongerUnreadFrom(`taken`))
-
 // PostponeNotice makes NotifyStep ignore a message for a minute. Call it after NotifyStep has failed for this message,
 // so that it does not delay other messages.
 func (db *DB) PostponeNotice(ctx context.Context, id protocol.MessageID, now protocol.Instant) error {

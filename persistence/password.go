@@ -15,8 +15,7 @@ var (
 	setPassword        = query(`UPDATE app_user SET password_hash = $2 WHERE id = $1`)
 	deleteResets       = query(`DELETE FROM password_reset WHERE user_id = $1 AND used_at IS NULL`)
 
-	// deleteSubscriptions deletes all push subscriptions of a user, even those of the session that stays logged in: a thief
-	// may have subscribed their own browser with a stolen access token of that session.
+	// deleteSubscriptions deletes all push subscriptions of a user: a thief may have subscribed their own browser.
 	deleteSubscriptions = query(`DELETE FROM push_subscription WHERE user_id = $1`)
 
 	// storeReset stores a link for the account $2, unless it is a placeholder. It replaces the account's older link.
@@ -59,15 +58,14 @@ func (db *DB) RenewPasswordHash(ctx context.Context, user protocol.UserID, old, 
 
 // PasswordChange describes a new password of an account.
 type PasswordChange struct {
-	User        protocol.UserID
-	OldHash     string             // the hash of the old password, which the user has entered
-	NewHash     string             // of the new password
-	KeptSession protocol.SessionID // the session that stays logged in; zero: none
-	At          protocol.Instant
-	Network     string // only for ResetPassword: the client's network; stored as if the user had logged in from it
+	User    protocol.UserID
+	OldHash string // the hash of the old password, which the user has entered
+	NewHash string // of the new password
+	At      protocol.Instant
+	Network string // only for ResetPassword: the client's network; stored as if the user had logged in from it
 }
 
-// ChangePassword stores a new password and ends all sessions except c.KeptSession. It returns false and changes nothing
+// ChangePassword stores a new password and ends all sessions. It returns false and changes nothing
 // if the old password is not the current one any more, or if the account is banned.
 func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
@@ -82,7 +80,7 @@ func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, er
 }
 
 // revokeOldAccess deletes everything that a thief of the old password may have created: reset links, push subscriptions,
-// known networks (exempt from the limit on failed logins), and all sessions except c.KeptSession. The transaction must have
+// known networks (exempt from the limit on failed logins), and all sessions. The transaction must have
 // locked the row of the user, so that no login with the old password succeeds at the same time.
 func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	b := &pgx.Batch{}
@@ -92,7 +90,7 @@ func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err
 	}
-	_, err := endSessionsExcept(ctx, tx, c.User, c.KeptSession, c.At)
+	_, err := endSessionsExcept(ctx, tx, c.User, protocol.SessionID{} /* keep none */, c.At)
 	return err
 }
 
@@ -142,7 +140,7 @@ func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Insta
 }
 
 // ResetPassword uses a reset link: it sets the password of the link's account, and ends all sessions of this account.
-// It returns the user, or errBadReset if the link is invalid. Leave c.User, c.OldHash and c.KeptSession zero.
+// It returns the user, or errBadReset if the link is invalid. Leave c.User and c.OldHash zero.
 func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
 	event := linkEvent{Type: protocol.ResetLinkUsed, Network: c.Network, At: c.At}
 	err = db.fencedTx(ctx, owner, "reset password", func(tx pgx.Tx) error {

@@ -238,7 +238,7 @@ func TestMergePlaceholder(t *testing.T) {
 	}
 }
 
-// Nobody can give a placeholder a password or a role of the instance, not even a node of the previous release. People cannot
+// Nobody can give a placeholder a password or a role of the instance, not even with SQL. People cannot
 // write to a placeholder, or add it to a community.
 func TestPlaceholderHasNoPassword(t *testing.T) {
 	t.Parallel()

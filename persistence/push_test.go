@@ -109,7 +109,7 @@ func TestSubscriptionsEndWithLogins(t *testing.T) {
 	l.wantSubscribed("after all sessions were ended")
 }
 
-// A new password deletes all push subscriptions. The session that continues can subscribe again.
+// A new password deletes all push subscriptions. Only a new session can subscribe again.
 func TestSubscriptionsEndWithPassword(t *testing.T) {
 	t.Parallel()
 	l := newLogins(t)
@@ -119,18 +119,16 @@ func TestSubscriptionsEndWithPassword(t *testing.T) {
 		t.Fatal(err)
 	}
 	ok, err := l.db.ChangePassword(t.Context(), persistence.PasswordChange{
-		User: l.ada, OldHash: "hash", NewHash: "another", KeptSession: protocol.SessionID{1}, At: l.now,
+		User: l.ada, OldHash: "hash", NewHash: "hash" /* which l.open expects */, At: l.now,
 	})
 	if err != nil || !ok {
 		t.Fatal(ok, err)
 	}
 	l.wantSubscribed("after the new password")
-	if err := l.subscribe(1, "a"); err != nil {
-		t.Error(err)
-	}
 	if err := l.subscribe(2, "b"); !errors.Is(err, protocol.ErrUnauthorized) {
 		t.Errorf("subscribe with a session that has ended: %v", err)
 	}
+	l.open(3, "laptop", "a")
 	l.wantSubscribed("after subscribing again", "a")
 }
 

@@ -262,7 +262,7 @@ func buildSegment(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last
 // IndexMessages does one step of the indexing. more reports whether there may be more to do. Several nodes may call it
 // at the same time. A step is the first of these that is necessary:
 //
-//  1. Store folded names, which the user search needs, for users who have none. Nodes of an earlier release omit them.
+//  1. Store folded names, which the user search needs, for users who have none. Release 2671042 stored none.
 //  2. Index new messages.
 //  3. Build a segment again that has many or old changes, or that an earlier version has built.
 func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more bool, err error) {

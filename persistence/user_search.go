@@ -18,7 +18,7 @@ const searchWindow = `10000`
 // byUsername is an SQL expression by which lists of users are sorted. An index has the same order.
 const byUsername = `u.username COLLATE "C"`
 
-// For searches, app_user has two columns. Nodes of earlier releases store neither, so both may be null.
+// For searches, app_user has two columns. Both are null in rows of release 2671042, until FoldMissingNames fills them.
 //   - folded_name has the username and the display name, folded: without case and accents.
 //   - name_parts has hashes of their pieces, for an index. A piece is a substring of one to three characters.
 

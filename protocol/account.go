@@ -11,8 +11,7 @@ type ChangePassword struct {
 	// since the check, the password does not change.
 	VerifiedHash string `json:"-" cbor:"proven"`
 	Hash         string `json:"-" cbor:"hash"` // of NewPassword
-	// EndOwnLogin also ends the login that sent the request. It is false only in requests from nodes of the previous
-	// release, because they give the caller no new login.
+	// EndOwnLogin is always true. Only nodes of release 1fa4d355 read it: without it, they keep the caller's login valid.
 	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 

@@ -148,7 +148,3 @@ type CommunityUpdated struct {
 type CommunityDeleted struct {
 	CommunityID CommunityID `json:"communityId"`
 }
-
-// ReloadCommunity is no longer sent or handled. In earlier releases, a community's actor sent it to itself to read its
-// rows again. The type remains because wireTypes lists it, and the names there never change.
-type ReloadCommunity struct{}

@@ -83,7 +83,6 @@ type Origin struct {
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event
-	Origin Origin `json:"o"`           // the publishing actor, for relays of the previous release; may be zero
 	Serial Serial `json:"l"`           // identifies the event on all nodes
 	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
 }
@@ -108,21 +107,8 @@ type RemoveSockets struct {
 	PublicChannels []Topic `json:"i"`
 }
 
-// Prune asks an actor to send a node no more events, because the node has no socket in the actor's topic. Relays of the
-// previous release send it to the Origin of a Fanout, unless that is zero. Actors of this release ignore it.
-//
-// Prune has a second use. Any message starts an actor that is not running, so a periodic job sends an empty Prune to
-// start one.
-type Prune struct {
-	Node   string `json:"n"`
-	Serial Serial `json:"l"` // of the event that reached no socket
-}
-
-// Graft reverts Prune. Only nodes of the previous release send it. They wait for the answer, *Done, before they confirm
-// to a socket that it has joined the topic, so that the socket misses no event.
-type Graft struct {
-	Node string `json:"n"`
-}
+// Prune starts an actor that is not running, and has no other effect. The answer is *Done.
+type Prune struct{}
 
 // Done is an answer without content.
 type Done struct{}

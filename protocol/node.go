@@ -4,13 +4,13 @@ package protocol
 const (
 	NodeActive   = "ACTIVE"
 	NodeDraining = "DRAINING" // it runs no actors: DrainNode has moved them away, or it is starting or stopping
-	NodeUnknown  = "UNKNOWN"  // it did not answer in time, or runs an earlier release
+	NodeUnknown  = "UNKNOWN"  // it did not answer in time
 )
 
 // ClusterNode is a node of the cluster, as instance owners see it.
 type ClusterNode struct {
 	ID      string           `json:"id"`      // new after each start
-	Name    string           `json:"name"`    // from --node-name, or the host name; empty for nodes of early releases
+	Name    string           `json:"name"`    // from --node-name, or the host name
 	Address string           `json:"address"` // host:port at which other nodes reach it; empty: the server is a single node
 	Self    bool             `json:"self"`    // the node that answers this request
 	State   string           `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"`

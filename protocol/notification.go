@@ -337,12 +337,6 @@ type WithdrawnNotification struct {
 	User UserID `json:"u"`
 }
 
-// NotificationsRead informs a user actor that some notifications count as read, because the user has sent a message in
-// their conversation. The user's devices receive notificationRead. Only nodes of the previous release send it.
-type NotificationsRead struct {
-	IDs []AnyID `json:"n"`
-}
-
 // ConfirmNotices asks a node to confirm that the notification events sent before it have arrived. The node sends the
 // message back. That is proof enough, because messages between two nodes keep their order.
 //
@@ -357,8 +351,7 @@ type AskOnlineMembers struct {
 
 // OnlineMembers lists members of a community who are online.
 type OnlineMembers struct {
-	Users      []UserID `json:"u"`
-	Incomplete bool     `json:"f"` // more members may be online; only nodes of the previous release set this
+	Users []UserID `json:"u"`
 }
 
 // OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only

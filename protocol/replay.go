@@ -103,13 +103,6 @@ type (
 	StartedRecording struct {
 		EgressID string `json:"e"` // id of the recording in LiveKit Egress; empty: Egress is not used
 	}
-	// EgressEnded notifies a recorder that LiveKit Egress has ended a recording. The answer is *Done. Only nodes of the
-	// previous release send it.
-	EgressEnded struct {
-		Session AnyID  `json:"s"`
-		Failed  bool   `json:"f"`
-		Reason  string `json:"r"`
-	}
 	// ExpireReplay asks a replay actor to end a recording that has run for too long, or that no recorder is
 	// writing any more.
 	ExpireReplay struct {

@@ -103,7 +103,6 @@ var (
 // have changed. The answer is *Done.
 type AccountChanged struct {
 	User UserID `json:"u"` // if User is Everybody (see below), the node drops all accounts
-	From string `json:"f"` // the node that made the change; only nodes of the previous release read it
 }
 
 // Everybody stands for all users in AccountChanged. It is the zero UserID.

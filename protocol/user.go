@@ -146,17 +146,13 @@ type Connected struct {
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
 	Checksum int64      `json:"r"` // a hash of Topics that does not depend on their order
-	// IsCurrent confirms that Version did not rise while the actor read Topics. Actors of the previous release do not
-	// check this and leave it false. Then the socket's node must always send SyncTopics.
+	// IsCurrent is true in every answer with Topics. Only nodes of release 1fa4d355 read it: without it, they ask twice.
 	IsCurrent bool `json:"x,omitempty"`
 }
 
-// SyncTopics asks a user actor for the present topics of a socket. The answer is *Connected. Actors of the previous
-// release leave out its Topics if Version and Checksum are still the same.
+// SyncTopics asks a user actor for the present topics of a socket. The answer is *Connected.
 type SyncTopics struct {
-	Conn     ConnID `json:"c"`
-	Version  int64  `json:"v"` // of the topics that the socket has joined
-	Checksum int64  `json:"r"` // of these topics
+	Conn ConnID `json:"c"`
 }
 
 // Disconnect notifies a user actor that a socket is closed.

@@ -28,8 +28,7 @@ func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logge
 	for _, user := range users {
 		all.Go(func() {
 			defer panics.Log(log, "invalidate an account")
-			changed := &protocol.AccountChanged{User: user, From: node.ID()} // nodes of the previous release read From
-			for _, answer := range node.AskAllNodes(ctx, ActorName, changed) {
+			for _, answer := range node.AskAllNodes(ctx, ActorName, &protocol.AccountChanged{User: user}) {
 				if answer.Err != nil {
 					log.Warn("node did not acknowledge a changed account; it may accept the old rights for 10 s",
 						"node", answer.Node.ID, "user", user.String(), "error", answer.Err)

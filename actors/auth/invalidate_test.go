@@ -81,7 +81,7 @@ func TestActorInvalidatesAccounts(t *testing.T) {
 			t.Fatal(err)
 		}
 		exec(t, db, `UPDATE app_user SET banned = true WHERE id = $1`, user)
-		reply, err := a.cfg.Node.AskNode(t.Context(), a.cfg.Node.ID(), "gate", &protocol.AccountChanged{User: changed, From: "another node"})
+		reply, err := a.cfg.Node.AskNode(t.Context(), a.cfg.Node.ID(), "gate", &protocol.AccountChanged{User: changed})
 		if _, ok := reply.(*protocol.Done); err != nil || !ok {
 			t.Fatalf("reply = %v, %v", reply, err)
 		}

@@ -200,7 +200,7 @@ func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Out
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteChannel(ctx, t.Owner, s.id, c.ID, t.Now)
+		return s.db.DeleteChannel(ctx, t.Owner, c.ID, t.Now)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
 }
 

@@ -59,7 +59,6 @@ type environment struct {
 	closedByClient int    // disconnects whose clients closed the connection themselves
 	roomSyncs      int    // requests for rooms after Connect
 	roomJoins      int    // times that a socket has joined its rooms
-	oldUserActors  bool   // they answer as those of the previous release
 	afterRoomsRead func() // not nil: runs between reading the rooms for Connect and the answer
 	typing         []protocol.Typing
 	sentBodies     []string                  // of operations, in the order in which they were sent
@@ -243,7 +242,7 @@ func (env *environment) receiveUser(id string, ctx actor.Context) {
 		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.roomsVersion}
 		if withTopics {
 			c.Topics = append([]protocol.Topic{protocol.UserTopic(user)}, env.rooms[user]...)
-			c.Checksum, c.IsCurrent = int64(len(c.Topics)), !env.oldUserActors
+			c.Checksum = int64(len(c.Topics))
 		}
 		if _, isConnect := ctx.Message().(*protocol.Connect); isConnect && env.afterRoomsRead != nil {
 			env.afterRoomsRead()
@@ -413,7 +412,6 @@ func message(c protocol.ChannelID, seq int64, payload string) protocol.Fanout {
 			Name: "newMessage", Topics: []protocol.Topic{protocol.ChannelTopic(c)}, Payload: json.RawMessage(payload),
 			Stream: protocol.ChannelTopic(c), Epoch: 3, Seq: seq,
 		},
-		Origin: protocol.Origin{Kind: protocol.KindChannel, ID: c.String()},
 	}
 }
 

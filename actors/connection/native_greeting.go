@@ -34,7 +34,7 @@ type readyLimits struct {
 // greeting returns the event "resumed" or "ready". If the client asked for a session that could not be resumed,
 // greeting first sends the event "reset" itself.
 func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
-	token := sessionPrefix + l.server.sessionToken(l.sessionKey)
+	token := sessionPrefix + sessionToken(l.sessionKey)
 	if l.resumed != nil { // the client continues its session, and gets the Events that it has missed
 		return rookeryws.AppendResumed(nil, token, len(l.resumed.Events)), nil
 	}

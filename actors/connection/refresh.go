@@ -89,7 +89,7 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 		return err
 	}
 	t.roomsVersion = unknownVersion // if joining fails, the next refresh tries again
-	request := &protocol.SyncTopics{Conn: t.caller.Conn, Version: unknownVersion}
+	request := &protocol.SyncTopics{Conn: t.caller.Conn}
 	rooms, err := t.server.joinRooms(ctx, t.socket, t.pid, t.caller, request)
 	if err != nil {
 		return err
@@ -165,11 +165,10 @@ func (s *Server) joinRooms(
 		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
 			return nil, err
 		}
-		// IsCurrent: the user actor saw no change while it read the rooms. Actors of the previous release never set it.
-		if rooms.IsCurrent && s.cfg.Relay.Moves() == movesBefore {
+		if s.cfg.Relay.Moves() == movesBefore { // the user actor answers only with rooms that did not change while it read them
 			return rooms, nil
 		}
-		joined, request = rooms, &protocol.SyncTopics{Conn: caller.Conn, Version: rooms.Version, Checksum: rooms.Checksum}
+		joined, request = rooms, &protocol.SyncTopics{Conn: caller.Conn}
 	}
 	return nil, protocol.ErrUnavailable
 }

@@ -121,18 +121,3 @@ func TestRoomsChangeDuringLogin(t *testing.T) {
 	env.publish(message(ch, 1, `{"m":1}`))
 	c.expect(`42["newMessage",{"m":1}]`)
 }
-
-// A user actor of the previous release does not read the rooms again if they change during its read, and notifies only
-// the nodes on which it knows sockets.
-func TestRoomsChangeAtOldUserActor(t *testing.T) {
-	t.Parallel()
-	env := newEnvironment(t)
-	u, ch := newUser(), newChannel()
-	env.update(func() {
-		env.oldUserActors = true
-		env.afterRoomsRead = func() { env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(ch)}; env.roomsVersion++ }
-	})
-	c := login(t, env.nodes[0], u)
-	env.publish(message(ch, 1, `{"m":1}`))
-	c.expect(`42["newMessage",{"m":1}]`)
-}

@@ -146,9 +146,7 @@ func TestRoomsChangeWhileParked(t *testing.T) {
 		env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(kept), protocol.ChannelTopic(joined)}
 	})
 	env.publish(message(left, 2, `"after"`))
-	early := message(joined, 1, `"too early"`)
-	early.Origin = protocol.Origin{} // otherwise the node, which has no member yet, prunes the channel
-	env.publish(early)
+	env.publish(message(joined, 1, `"too early"`))
 	env.sendToRelays(&protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: []protocol.Topic{protocol.ChannelTopic(joined)}})
 	env.publish(message(joined, 2, `"welcome"`))
 	env.publish(message(kept, 2, `"end"`))

@@ -143,15 +143,15 @@ func (s *Server) Sessions() SessionStats {
 	return stats
 }
 
-// sessionToken returns the token for resuming: "<key>.<hash of the node id>". Only the previous release reads the hash.
-func (s *Server) sessionToken(key protocol.SessionKey) string {
-	return base64.RawURLEncoding.EncodeToString(key[:]) + "." + protocol.NodeTag(s.cfg.Node.ID())
+// sessionToken returns the token for resuming. It ends with a dot, because nodes of release 1fa4d355 require one.
+func sessionToken(key protocol.SessionKey) string {
+	return base64.RawURLEncoding.EncodeToString(key[:]) + "."
 }
 
 // parseSessionToken returns the key in a session token. It reports false if the token is malformed.
 func parseSessionToken(token string) (key protocol.SessionKey, ok bool) {
-	secret, _, ok := strings.Cut(token, ".")
-	if !ok || len(secret) != base64.RawURLEncoding.EncodedLen(len(key)) {
+	secret, _, _ := strings.Cut(token, ".") // tokens of earlier releases have more after the dot
+	if len(secret) != base64.RawURLEncoding.EncodedLen(len(key)) {
 		return key, false
 	}
 	_, err := base64.RawURLEncoding.Decode(key[:], []byte(secret))

@@ -87,7 +87,7 @@ func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 	}
 	pid := ""
 	if l.server.keepsSessions() && k.supportsRecovery {
-		pid = l.server.sessionToken(l.sessionKey)
+		pid = sessionToken(l.sessionKey)
 	}
 	return socketio.AppendConnect(nil, socketID(l.caller.Conn), pid), nil
 }

@@ -187,7 +187,7 @@ func (s *Service) onlineMembers(
 	question := &protocol.AskOnlineMembers{Users: members}
 	online, err := cluster.ReplyAs[protocol.OnlineMembers](
 		s.cfg.Node.Ask(askContext, string(protocol.KindCommunity), community.String(), question))
-	if err == nil && !online.Incomplete { // only nodes of the previous release give incomplete answers
+	if err == nil {
 		return online.Users, nil
 	}
 	return s.cfg.DB.RecentlyOnlineMembers(ctx, community, protocol.InstantOf(time.Now().Add(-onlineWindow)))

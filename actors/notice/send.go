@@ -33,7 +33,7 @@ func (s *Service) startSender() {
 		s.cfg.Log.Warn("cannot start the actor that confirms notification events; they may arrive out of order", "error", err)
 	}
 	s.goroutines.Go(func() {
-		s.prepareEvents()
+		s.dropEventsIfAlone()
 		s.loop(s.wakeSender, s.sendStep)
 	})
 }
@@ -49,18 +49,16 @@ func (s *Service) sendStep() (more bool) {
 	return more
 }
 
-// prepareEvents runs at startup. It adds the missing events for notifications withdrawn by nodes of the previous release.
-// If this is the only node, it then drops all events, because clients must reconnect and fetch their counts anyway.
-func (s *Service) prepareEvents() {
-	defer panics.Log(s.cfg.Log, "prepare notification events")
+// dropEventsIfAlone runs at startup. If this is the only node, clients must reconnect and fetch their counts anyway.
+func (s *Service) dropEventsIfAlone() {
+	defer panics.Log(s.cfg.Log, "drop notification events")
+	if len(s.cfg.Node.View().Members) > 1 {
+		return
+	}
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)
 	defer cancel()
-	err := s.cfg.DB.PublishWithdrawnByOldNodes(ctx)
-	if err == nil && len(s.cfg.Node.View().Members) <= 1 {
-		err = s.cfg.DB.DropNotificationEvents(ctx)
-	}
-	if err != nil && s.stepContext.Err() == nil {
-		s.cfg.Log.Warn("cannot prepare notification events; clients may get outdated ones", "error", err)
+	if err := s.cfg.DB.DropNotificationEvents(ctx); err != nil && s.stepContext.Err() == nil {
+		s.cfg.Log.Warn("cannot drop old notification events; clients may get outdated ones", "error", err)
 	}
 }
 

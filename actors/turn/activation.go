@@ -101,8 +101,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // only serves to start the activation, so that it resends its unacknowledged changes
-	case *protocol.Graft: // obsolete, but during a rolling upgrade older nodes still send it and wait for a reply
+	case *protocol.Prune: // has started the activation, which resends its unacknowledged changes
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:

@@ -17,9 +17,6 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 	}
 	ownSession := t.Caller.Session
 	change := persistence.PasswordChange{User: s.id, OldHash: req.VerifiedHash, NewHash: req.Hash, At: t.Now}
-	if !req.EndOwnLogin { // the request comes from a node of the previous release, which issues no new tokens
-		change.KeptSession = ownSession // so the caller's login must stay valid
-	}
 	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
 	}, func(later turn.Turn, changed bool) (turn.Outcome, error) {

@@ -7,16 +7,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// publishNotificationsRead publishes to the user's devices that notifications were read. Only nodes of the previous
-// release send this message; newer nodes publish the events themselves.
-func (s *State) publishNotificationsRead(_ turn.Turn, m *protocol.NotificationsRead) (turn.Outcome, error) {
-	var out turn.Outcome
-	for _, id := range m.IDs {
-		out.Events = append(out.Events, s.toDevices(protocol.EventNotificationRead.With(protocol.NotificationWasRead{NotificationID: id})))
-	}
-	return out, nil
-}
-
 func (s *State) markNotificationRead(_ turn.Turn, req protocol.ReadNotification) (turn.Outcome, error) {
 	return turn.AwaitReply(func(ctx context.Context) (protocol.Notification, error) {
 		return s.db.ReadNotification(ctx, s.id, req.ID)

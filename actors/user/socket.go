@@ -31,7 +31,6 @@ func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
 			return s.loadRooms(next)
 		}
 		out, err := next(t)
-		// IsCurrent confirms to the socket's node that the rooms did not change during the read.
 		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics), IsCurrent: true}
 		return out, err
 	})

@@ -62,8 +62,7 @@ func TestConnect(t *testing.T) {
 			t.Errorf("the socket does not get the new rooms: %+v", joined)
 		}
 		sync := func() *protocol.Connected {
-			request := &protocol.SyncTopics{Conn: conn, Version: joined.Version, Checksum: joined.Checksum}
-			return w.run(w.s.syncRooms(w.turn(), request)).reply.(*protocol.Connected)
+			return w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn})).reply.(*protocol.Connected)
 		}
 		if c := sync(); c.Checksum != joined.Checksum || c.Version != joined.Version {
 			t.Errorf("nothing changed, but the answer did: %+v", c)

@@ -43,12 +43,11 @@ func TestAliasGroupChangesDuringConnect(t *testing.T) {
 	w := newWorld(t)
 	nest, alias := w.newCommunity("Nest"), protocol.NewID[protocol.AliasGroupID]()
 	w.activate(w.s.user.ID)
-	conn, r := w.connect("n1")
+	conn, _ := w.connect("n1")
 	w.exec(`INSERT INTO alias_group (id, name, community_id) VALUES ($1, 'birds', $2)`, alias, nest)
 	w.exec(`INSERT INTO alias_group_member (id, alias_group_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, alias, w.s.user.ID)
 	for _, isMember := range []bool{true, false} {
-		c := r.reply.(*protocol.Connected)
-		r = w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn, Version: c.Version, Checksum: c.Checksum}))
+		r := w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn}))
 		topics := r.reply.(*protocol.Connected).Topics
 		if len(topics) == 0 || slices.Contains(topics, protocol.AliasTopic(alias)) != isMember {
 			t.Errorf("member of the group: %v, but the rooms are %v", isMember, topics)
@@ -74,7 +73,7 @@ func TestStatementsOfConnecting(t *testing.T) {
 		before := count.n.Load()
 		conn, r := w.connect("n1")
 		c := r.reply.(*protocol.Connected)
-		w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn, Version: c.Version, Checksum: c.Checksum}))
+		w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn}))
 		return count.n.Load() - before, len(c.Topics)
 	}
 	w.newChannel(w.newCommunity("first"), "general", public)

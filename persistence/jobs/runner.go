@@ -89,8 +89,6 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	return &Runner{client: client, thumbnails: cfg.Thumbnails}, nil
 }
 
-// choreQueue is the queue of chores. During an update, nodes of the previous release use only river's default queue, so
-// they do not get chores that they do not know.
 const choreQueue = "chore"
 
 func riverConfig(cfg Config) *river.Config {
@@ -104,7 +102,7 @@ func riverConfig(cfg Config) *river.Config {
 		MaxAttempts:                 choreAttempts,
 		Queues: map[string]river.QueueConfig{
 			choreQueue:         {MaxWorkers: choreWorkers},
-			river.QueueDefault: {MaxWorkers: choreWorkers}, // for jobs that the previous release inserted
+			river.QueueDefault: {MaxWorkers: choreWorkers}, // for jobs that release 2671042 left in the database
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,

@@ -51,8 +51,7 @@ func (r *Recorder) Ask(ctx context.Context, node string, msg any) (any, error) {
 		return nil, protocol.ErrNoReplay
 	}
 	timeout := readTimeout
-	switch msg.(type) {
-	case *protocol.MakeClip, *protocol.OpenReplay: // a node of the previous release copies media for OpenReplay too
+	if _, makesClip := msg.(*protocol.MakeClip); makesClip {
 		timeout = cutTimeout // longer, because copying media takes time
 	}
 	ctx, cancel := context.WithTimeout(ctx, timeout)

@@ -23,8 +23,8 @@ const (
 	actorName = "recorder" // each node has an actor of this name, which passes requests to the Recorder
 
 	startTimeout      = 20 * time.Second
-	readTimeout       = 10 * time.Second // for requests that do not cut a part out of a recording
-	cutTimeout        = 50 * time.Second // for requests that make a clip or open a download
+	readTimeout       = 10 * time.Second // for requests that make no clip
+	cutTimeout        = 50 * time.Second // for requests that make a clip
 	sendReportTimeout = 5 * time.Second  // for notifying a user's actor that a recording is ready or has ended
 
 	maxRequests = 16 // how many requests a recorder handles at the same time
@@ -140,8 +140,6 @@ func (r *Recorder) handlerOf(msg any) func() (any, error) {
 	switch m := msg.(type) {
 	case *protocol.StartRecording:
 		return func() (any, error) { return r.start(m) }
-	case *protocol.EgressEnded: // only the previous release sends it; this one notices the end by polling
-		return func() (any, error) { return &protocol.Done{}, nil }
 	case *protocol.StopRecording:
 		return func() (any, error) { return &protocol.Done{}, r.stop(m) }
 	case *protocol.AskRecording:

@@ -35,7 +35,7 @@ func (r *Recorder) Recover(ctx context.Context) error {
 	if err := os.MkdirAll(r.cfg.Dir, 0o700); err != nil {
 		return fmt.Errorf("make the directory of recordings: %w", err)
 	}
-	oldDownloads, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // temporary files; only the previous release made them
+	oldDownloads, _ := filepath.Glob(filepath.Join(r.cfg.Dir, "cut-*")) // temporary files that release 2671042 may have left on the disk
 	for _, path := range oldDownloads {
 		_ = os.Remove(path) // if this fails, the next start tries again
 	}

@@ -76,8 +76,7 @@ func (e *examination) checkCluster(ctx context.Context) {
 	}
 	for i := range e.nodes {
 		if e.nodes[i].State == protocol.NodeUnknown {
-			e.problem(subject, "see its log; nodes of earlier releases do not answer either", "node %s at %s does not answer",
-				e.nodes[i].ID, e.nodes[i].Address)
+			e.problem(subject, "see its log", "node %s at %s does not answer", e.nodes[i].ID, e.nodes[i].Address)
 		}
 	}
 }

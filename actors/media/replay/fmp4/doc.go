@@ -11,8 +11,7 @@
 // Files consist of boxes: each has a size, a name such as moov, fields, and often inner boxes. The first box, ftyp or
 // styp, names the standards that the file follows. github.com/abema/go-mp4 encodes and decodes most boxes, but not the
 // long lists of samples, for which it is too slow. github.com/bluenviron/mediacommon also writes fragmented MP4, but
-// nodes of the previous release cannot read its segments when they take over a recording, and it cannot write clips,
-// which need a sample description for each frame size.
+// it cannot write clips, which need a sample description for each frame size.
 //
 // # Concurrency
 //

@@ -55,7 +55,7 @@ func (r *TrackRun) size() (sum int) {
 	return sum
 }
 
-// Flags of samples and boxes. The previous release can read a segment only if it has exactly these values.
+// Flags of samples and boxes.
 const (
 	noFlags           = 0
 	flagKey           = 0x02000000 // the sample depends on no other sample

@@ -148,8 +148,8 @@ func audioDescription(channels int, aac []byte) []byte {
 	}, config)
 }
 
-// elementaryStream encodes an esds box (ISO 14496-1, 7.2.6). The library would write the sizes of
-// descriptors in 4 bytes, which nodes of the previous release can't read.
+// elementaryStream encodes an esds box (ISO 14496-1, 7.2.6). The library would not be shorter, because it does not
+// compute the sizes of descriptors.
 func elementaryStream(aac []byte) []byte {
 	// Each descriptor starts with its tag and the size of its content. Sizes are in bytes.
 	const (
