@@ -94,12 +94,12 @@ func runEsbuild(options api.BuildOptions) (api.BuildResult, error) {
 }
 
 // allStyles returns a plugin that collects all styles, except the late ones, in main.css. It does so by making
-// view/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
+// shell/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
 // separate style file for each module is no alternative: the order of the rules would depend on which module was
 // imported first.
 func allStyles(clientDir string) api.Plugin {
 	return api.Plugin{Name: "styles", Setup: func(b api.PluginBuild) {
-		b.OnLoad(api.OnLoadOptions{Filter: `/view/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+		b.OnLoad(api.OnLoadOptions{Filter: `/shell/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 			source, err := os.ReadFile(args.Path)
 			if err != nil {
 				return api.OnLoadResult{}, err
@@ -119,7 +119,7 @@ func allStyles(clientDir string) api.Plugin {
 	}}
 }
 
-// stylePosition returns 0 for the styles of shared components (client/parts) and 1 for those of views. Views may
+// stylePosition returns 0 for the styles of shared components (client/parts) and 1 for those of features. Features may
 // override the styles of shared components, so their rules must come later.
 func stylePosition(style string) int {
 	if filepath.Base(filepath.Dir(style)) == "parts" {

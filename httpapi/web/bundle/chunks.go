@@ -11,7 +11,7 @@ import (
 )
 
 // shell is the module with the frame of the page. It is loaded before any module is imported dynamically.
-const shell = "view/app.tsx"
+const shell = "shell/app.tsx"
 
 // dynamicImport matches import("./settings"), and captures the relative path.
 var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)

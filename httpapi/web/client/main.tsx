@@ -4,12 +4,12 @@ import "./base.css";
 import "./state/appearance";
 import { listenForCalls } from "./call/listen";
 import { listenForNotifications } from "./notice/listen";
+import { App } from "./shell/app";
 import { makeRoomForKeyboard } from "./shell/keyboard";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
-import { App } from "./view/app";
 import { keepAccessTokenFresh } from "./wire/access";
 import { watchNetwork } from "./wire/connection";
 

@@ -4,10 +4,10 @@ import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
-import * as css from "../settings/appearance.module.css";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { texts } from "../text/settings";
+import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);
 

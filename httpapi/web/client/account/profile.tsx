@@ -8,12 +8,12 @@ import { TextArea, TextField } from "../parts/field";
 import { FileButton } from "../parts/file-button";
 import { Form, FormActions, type Values } from "../parts/form";
 import { toast, toastFailure } from "../parts/toast";
-import * as css from "../settings/profile.module.css";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
 import { texts } from "../text/settings";
 import type { PublicUser } from "../wire/types";
+import * as css from "./profile.module.css";
 
 /** The values that the user has typed and not saved. They stay when he goes to another page and returns. */
 const draft = signal<Values>({});

@@ -9,7 +9,6 @@ import { useLoad } from "../parts/use-load";
 import { fieldMessages } from "../parts/validity";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
-import * as css from "../settings/security.module.css";
 import { logout, me } from "../state/me";
 import { text } from "../text";
 import { ago } from "../text/format";
@@ -18,6 +17,7 @@ import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
 import { changePassword } from "./credentials";
+import * as css from "./security.module.css";
 
 /** The page on which the user changes his password and ends logins on other devices. */
 export function Security() {

@@ -2,7 +2,7 @@ import { FileUp } from "lucide";
 import { useState } from "preact/hooks";
 import { FileButton } from "../parts/file-button";
 import { texts } from "../text/settings";
-import * as css from "./filedrop.module.css";
+import * as css from "./file-drop.module.css";
 
 interface Props {
   /** Why the last file was not accepted. */

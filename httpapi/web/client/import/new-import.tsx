@@ -18,7 +18,7 @@ import { explain } from "../text/failure";
 import { bytes } from "../text/format";
 import { texts } from "../text/settings";
 import { FileDrop } from "./file-drop";
-import * as css from "./newimport.module.css";
+import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
 import { commands, type Platform, platformNames } from "./platform";
 

@@ -5,7 +5,6 @@ import { LoadError } from "../parts/load-error";
 import { Tile } from "../parts/tile";
 import { useLoad, useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
-import * as css from "../settings/overview.module.css";
 import { PageHead, Table } from "../settings/table";
 import * as table from "../settings/table.module.css";
 import { instance } from "../state/me";
@@ -15,6 +14,7 @@ import { bytes, number, percent } from "../text/format";
 import { texts } from "../text/settings";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
+import * as css from "./overview.module.css";
 import { Shares } from "./shares";
 
 /** The page with the numbers of users, messages and files, and the load of the server. */

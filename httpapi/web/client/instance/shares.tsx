@@ -1,7 +1,7 @@
-import * as css from "../settings/shares.module.css";
 import { bytes } from "../text/format";
 import { texts } from "../text/settings";
 import type { TypeStorage } from "../wire/types";
+import * as css from "./shares.module.css";
 
 const shades = [css.first, css.second, css.third, css.rest];
 

@@ -8,7 +8,6 @@ import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { Placeholder } from "../people/placeholder";
 import { LinkEventsOf, toastLinkFailure } from "../settings/link-events";
-import * as css from "../settings/user.module.css";
 import { UserRoles } from "../settings/user-roles";
 import { me } from "../state/me";
 import { isServerOwner, mayOnServer } from "../state/permission";
@@ -19,6 +18,7 @@ import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./delete-user";
+import * as css from "./user.module.css";
 
 interface Props {
   user: AdminUser;

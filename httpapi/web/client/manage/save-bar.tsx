@@ -3,7 +3,7 @@ import { Button } from "../parts/button";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
-import * as css from "./savebar.module.css";
+import * as css from "./save-bar.module.css";
 
 interface Props {
   /** The number of unsaved changes. The bar is hidden while it is 0. */

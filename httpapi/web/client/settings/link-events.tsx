@@ -14,7 +14,7 @@ import { texts } from "../text/settings";
 import { Failure } from "../wire/failure";
 import type { LinkEvent } from "../wire/types";
 import { Heading } from "./heading";
-import * as css from "./linkevents.module.css";
+import * as css from "./link-events.module.css";
 
 const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
   texts.account.linkEvent[type](

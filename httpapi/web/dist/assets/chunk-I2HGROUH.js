@@ -1,1 +1,0 @@
-import{ej as a,fj as t}from"/assets/chunk-PMAXS64G.js";var{managing:m}=await(t==="de"?import("/assets/managing-OK5KXGFQ.js"):import("/assets/managing-GSJN7NTB.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-V7DDXGZG.js";import"/assets/chunk-7HURQPLF.js";import"/assets/chunk-W32H6DEP.js";import"/assets/chunk-CWOJIITW.js";import"/assets/chunk-QML2HO6I.js";import"/assets/chunk-BAHRZEAL.js";import"/assets/chunk-UUGRJMAL.js";import{dj as c}from"/assets/chunk-PMAXS64G.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

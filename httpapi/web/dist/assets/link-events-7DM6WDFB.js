@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-S5B7KOUF.js";import"/assets/chunk-HTP74B5S.js";import"/assets/chunk-QML2HO6I.js";import"/assets/chunk-3IXUHNFQ.js";import{dj as e}from"/assets/chunk-PMAXS64G.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-43A7D6VA.js";import"/assets/chunk-O2PSE4PB.js";import"/assets/chunk-UUGRJMAL.js";import{dj as c}from"/assets/chunk-PMAXS64G.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

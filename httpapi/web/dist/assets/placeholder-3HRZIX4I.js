@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-KRVXDY5X.js";import"/assets/chunk-HLX6LP3L.js";import"/assets/chunk-S5B7KOUF.js";import"/assets/chunk-HTP74B5S.js";import"/assets/chunk-QML2HO6I.js";import"/assets/chunk-3IXUHNFQ.js";import"/assets/chunk-UUGRJMAL.js";import{dj as b}from"/assets/chunk-PMAXS64G.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-3CUIVDYH.js";import"/assets/chunk-W32H6DEP.js";import"/assets/chunk-CWOJIITW.js";import"/assets/chunk-QML2HO6I.js";import"/assets/chunk-BAHRZEAL.js";import"/assets/chunk-UUGRJMAL.js";import{dj as b}from"/assets/chunk-PMAXS64G.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
