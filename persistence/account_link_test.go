@@ -93,7 +93,7 @@ func TestLinksOpenNothingHidden(t *testing.T) {
 				return
 			}
 			expectStatus(t, "new claim link of the community", s.link(s.community.Community.ID), http.StatusForbidden)
-			_, err = s.db.BeginMerge(t.Context(), s.instance, "token", s.ada, "Member", s.now)
+			_, err = s.db.BeginMerge(t.Context(), s.instance, "token", s.ada, s.now)
 			expectStatus(t, "merge", err, http.StatusBadRequest)
 			_, err = s.db.RegisterUser(t.Context(), s.instance, persistence.NewUser{ID: protocol.UserID{9}, Username: "thief", InviteCode: "token", At: s.now})
 			expectStatus(t, "registration", err, http.StatusNotFound)
@@ -135,7 +135,7 @@ func TestLinkEvents(t *testing.T) {
 	must(s.useResetLink())
 	must(s.link(protocol.CommunityID{}))
 	for range 2 { // a retry is no second use
-		_, err := s.db.BeginMerge(t.Context(), s.instance, "token", mia, "Member", s.now)
+		_, err := s.db.BeginMerge(t.Context(), s.instance, "token", mia, s.now)
 		must(err)
 	}
 	expect("RESET_CREATED ada false -", "RESET_CREATED - true -", "RESET_USED - true 127.0.0.9", "CLAIM_CREATED ada false -", "CLAIM_USED ada false -")

@@ -139,7 +139,7 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 		queueChannel(b, ch, created.Founder)
 	}
 	for _, r := range created.Roles {
-		b.Queue(insertRole, r.ID, r.Name, c.ID, r.IsDefault, r.Actions, r.CreatedAt)
+		b.Queue(insertRole, roleArgs(c.ID, r)...)
 	}
 	b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()

@@ -18,7 +18,7 @@ var (
 			INSERT INTO membership (id, joined_at, user_id, community_id) SELECT gen_random_uuid(), $2, $1, id FROM imported
 		), assigned AS (
 			INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), $1, r.community_id, r.id
-			FROM role r JOIN imported ON imported.id = r.community_id WHERE r.name = '` + protocol.RoleCommunityAdmin + `'
+			FROM role r JOIN imported ON imported.id = r.community_id WHERE ` + hasKind(protocol.RoleCommunityAdmin) + `
 		), entered AS (
 			INSERT INTO channel_membership (id, joined_at, user_id, channel_id) SELECT gen_random_uuid(), $2, $1, c.id
 			FROM channel c JOIN imported ON imported.id = c.community_id WHERE c.is_private AND c.deleted_at IS NULL RETURNING id, channel_id

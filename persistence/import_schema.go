@@ -51,7 +51,7 @@ var (
 
 	ImportRoles = newImportTable("role", freeName(" "),
 		column("name", "text"), reference("community_id", "community", mustExistIfSet), column("is_default", "boolean"), column("actions", "text[]"),
-		column("created_at", "timestamptz"))
+		column("created_at", "timestamptz"), column("kind", "text"))
 
 	ImportRoleAssignments = newImportTable("role_assignment", nil,
 		reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExistIfSet), reference("role_id", "role", mustExist))

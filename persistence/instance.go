@@ -114,7 +114,7 @@ func (db *DB) LoadOrCreateInstance(ctx context.Context, owner Owner, roles []pro
 		b := &pgx.Batch{}
 		b.Queue(ensureSettings, protocol.NewRandomID[protocol.AnyID]())
 		for _, role := range roles {
-			b.Queue(ensureInstanceRole, role.ID, role.Name, role.IsDefault, role.Actions, role.CreatedAt)
+			b.Queue(ensureInstanceRole, role.ID, role.Name, role.IsDefault, role.Actions, role.CreatedAt, role.Kind)
 		}
 		queueRow(b, &r, selectInstance)
 		return tx.SendBatch(ctx, b).Close()
@@ -139,7 +139,6 @@ type NewInstance struct {
 	Username     string // lower case
 	Email        *string
 	PasswordHash string
-	AdminRole    string // name of the instance role that the user gets
 
 	Community *NewCommunity    // nil: none
 	Welcome   string           // first message in the first channel of Community
@@ -174,7 +173,7 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 		}
 		b := &pgx.Batch{}
 		b.Queue(setInstanceName, n.Name, n.Description, n.At)
-		b.Queue(ensureInstanceAssignment, protocol.NewRandomID[protocol.AnyID](), n.Admin, n.AdminRole)
+		b.Queue(ensureInstanceAssignment, protocol.NewRandomID[protocol.AnyID](), n.Admin, protocol.RoleInstanceAdmin)
 		if n.Community != nil && n.Welcome != "" {
 			id := protocol.NewID[protocol.MessageID]() // not random: the IDs of messages are sorted by time
 			spans := protocol.AppendSpans(nil, []protocol.Span{{

@@ -14,9 +14,9 @@ import (
 // remove admins.
 
 // adminRoles is the end of a query: the Community Admin roles r of the user $1, in the community $2 (null: in any).
-const adminRoles = `role r JOIN role_assignment own ON own.role_id = r.id AND own.user_id = $1
+var adminRoles = `role r JOIN role_assignment own ON own.role_id = r.id AND own.user_id = $1
 	JOIN community c ON c.id = r.community_id AND c.deleted_at IS NULL AND ($2::uuid IS NULL OR c.id = $2)
-	WHERE r.name = '` + protocol.RoleCommunityAdmin + `'`
+	WHERE ` + hasKind(protocol.RoleCommunityAdmin)
 
 var (
 	// lockAdminRoles makes two admins who go at the same time wait for each other, so that the second finds the first gone.

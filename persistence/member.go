@@ -138,7 +138,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		b := &pgx.Batch{}
 		b.Queue(insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID)
 		if n.CreateRole {
-			b.Queue(insertRole, n.Role.ID, n.Role.Name, m.CommunityID, n.Role.IsDefault, n.Role.Actions, n.Role.CreatedAt)
+			b.Queue(insertRole, roleArgs(m.CommunityID, n.Role)...)
 		}
 		b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), m.UserID, m.CommunityID, n.Role.ID)
 		if !n.Channel.IsZero() {

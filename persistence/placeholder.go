@@ -69,11 +69,11 @@ var (
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
 
-	// dropPlaceholderRoles takes all roles from the placeholder $1, except the default member role, whose name is $2.
+	// dropPlaceholderRoles takes all roles from the placeholder $1, except the default role for members.
 	// Otherwise the link could hand out roles that its creator has no right to assign.
 	dropPlaceholderRoles = query(`
 		DELETE FROM role_assignment a USING role r
-		WHERE r.id = a.role_id AND a.user_id = $1 AND (a.community_id IS NULL OR r.name <> $2)`)
+		WHERE r.id = a.role_id AND a.user_id = $1 AND NOT ` + hasKind(protocol.RoleMember))
 
 	// recordCommunityClaim records that $1 was claimed with a link whose creator is no instance owner. run_id 0: no import.
 	recordCommunityClaim = query(`
@@ -194,10 +194,10 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, translateError(err, "describe claim link")
 }
 
-// prepareClaim queues statements that remove the placeholder's roles, except memberRole. Unless the link is from an
+// prepareClaim queues statements that remove the placeholder's roles, except Member. Unless the link is from an
 // instance owner, they also record the claim for CommunityClaims.
-func prepareClaim(b *pgx.Batch, c *claim, memberRole string) {
-	b.Queue(dropPlaceholderRoles, c.Placeholder, memberRole)
+func prepareClaim(b *pgx.Batch, c *claim) {
+	b.Queue(dropPlaceholderRoles, c.Placeholder)
 	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}
@@ -221,7 +221,7 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 		return nil, err
 	}
 	b := &pgx.Batch{}
-	prepareClaim(b, c, n.MemberRole.Name)
+	prepareClaim(b, c)
 	b.Queue(resetCommunityJoinTimes, c.Placeholder, n.At)
 	b.Queue(resetChannelJoinTimes, c.Placeholder, n.At)
 	b.Queue(activatePlaceholder, c.Placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {

@@ -42,7 +42,7 @@ var (
 		WHERE id = $1 AND merging_into IS NOT NULL`)
 
 	// moveMemberships makes the user $2 a member of the communities of the placeholder $1, at the time $3, with the role
-	// named $4. It leaves out communities that have banned the user. Where the user is a member already, nothing changes.
+	// Member. It leaves out communities that have banned the user. Where the user is a member already, nothing changes.
 	moveMemberships = query(`
 		WITH former AS (
 			DELETE FROM membership WHERE user_id = $1 RETURNING community_id
@@ -54,7 +54,7 @@ var (
 			ON CONFLICT (user_id, community_id) DO NOTHING RETURNING community_id
 		)
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
-		SELECT gen_random_uuid(), $2, j.community_id, r.id FROM joined j JOIN role r ON r.community_id = j.community_id AND r.name = $4
+		SELECT gen_random_uuid(), $2, j.community_id, r.id FROM joined j JOIN role r ON r.community_id = j.community_id AND ` + hasKind(protocol.RoleMember) + `
 		ON CONFLICT (user_id, community_id, role_id) WHERE community_id IS NOT NULL DO NOTHING`)
 
 	// moveChannelMemberships and moveAliasMemberships must run after moveMemberships, because they leave out
@@ -153,9 +153,9 @@ type BegunMerge struct {
 }
 
 // BeginMerge lets an account claim a placeholder with the token of a claim link, and moves the memberships. It is safe to
-// retry. owner is the actor of the instance. memberRole is the name of the role that new members get.
+// retry. owner is the actor of the instance.
 func (db *DB) BeginMerge(
-	ctx context.Context, owner Owner, token string, account protocol.UserID, memberRole string, now protocol.Instant,
+	ctx context.Context, owner Owner, token string, account protocol.UserID, now protocol.Instant,
 ) (begun BegunMerge, err error) {
 	var used *linkEvent // nil for a retry
 	err = db.fencedTx(ctx, owner, "claim placeholder", func(tx pgx.Tx) error {
@@ -181,10 +181,10 @@ func (db *DB) BeginMerge(
 			}
 		}
 		b := &pgx.Batch{}
-		prepareClaim(b, claim, memberRole) // removes the roles that the link must not pass on
+		prepareClaim(b, claim) // removes the roles that the link must not pass on
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, claim.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, claim.Placeholder)
-		b.Queue(moveMemberships, claim.Placeholder, account, now, memberRole)
+		b.Queue(moveMemberships, claim.Placeholder, account, now)
 		b.Queue(moveChannelMemberships, claim.Placeholder, account, now)
 		b.Queue(moveAliasMemberships, claim.Placeholder, account)
 		b.Queue(moveGroupMemberships, claim.Placeholder, account, now)

@@ -103,7 +103,7 @@ func TestClaimLinkNeedsItsCreator(t *testing.T) {
 			run(t, s.db, change)
 			_, err := s.db.Claim(t.Context(), "token", s.now)
 			expectStatus(t, "description of the link", err, http.StatusBadRequest)
-			_, err = s.db.BeginMerge(t.Context(), s.instance, "token", s.ada, "Member", s.now)
+			_, err = s.db.BeginMerge(t.Context(), s.instance, "token", s.ada, s.now)
 			expectStatus(t, "use of the link", err, http.StatusBadRequest)
 		})
 	}
@@ -187,11 +187,11 @@ func TestMergePlaceholder(t *testing.T) {
 	}
 
 	for range 2 {
-		if _, err := s.db.BeginMerge(t.Context(), s.instance, "token", bob, "Member", s.now); err != nil {
+		if _, err := s.db.BeginMerge(t.Context(), s.instance, "token", bob, s.now); err != nil {
 			t.Fatal(err)
 		}
 	}
-	_, err := s.db.BeginMerge(t.Context(), s.instance, "token", eve, "Member", s.now)
+	_, err := s.db.BeginMerge(t.Context(), s.instance, "token", eve, s.now)
 	expectStatus(t, "use by another account", err, http.StatusBadRequest)
 	deletion := persistence.AccountDeletion{User: bob, By: bob, At: s.now}
 	expectStatus(t, "deletion while messages move", s.db.BeginAccountDeletion(t.Context(), s.instance, deletion), http.StatusConflict)

@@ -9,27 +9,37 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// roleColumns are the columns of a protocol.Role in the table r.
+const roleColumns = `r.id, r.name, r.actions, r.created_at, r.is_default, coalesce(r.kind, '')`
+
+// hasKind returns an SQL condition: the role r is the default role of a kind.
+func hasKind(kind protocol.RoleKind) string {
+	return `r.kind IS NOT DISTINCT FROM '` + string(kind) + `'`
+}
+
 // Roles belong to a community or, if community_id is null, to the instance.
 var (
 	selectRoles = query(`
-		SELECT id, name, actions, created_at, is_default FROM role WHERE community_id = $1 ORDER BY created_at, id`)
+		SELECT ` + roleColumns + ` FROM role r WHERE community_id = $1 ORDER BY created_at, id`)
 
 	insertRole = query(`
-		INSERT INTO role (id, name, community_id, is_default, actions, created_at) VALUES ($1, $2, $3, $4, $5, $6)`)
+		INSERT INTO role (id, name, community_id, is_default, actions, created_at, kind)
+		VALUES ($1, $2, $3, $4, $5, $6, nullif($7, ''))`)
 
 	// ensureInstanceRole inserts nothing if the role exists, because several nodes may start at the same time.
 	ensureInstanceRole = query(`
-		INSERT INTO role (id, name, is_default, actions, created_at) VALUES ($1, $2, $3, $4, $5)
+		INSERT INTO role (id, name, is_default, actions, created_at, kind)
+		SELECT $1, $2, $3, $4, $5, $6 WHERE NOT EXISTS (SELECT FROM role WHERE community_id IS NULL AND kind = $6)
 		ON CONFLICT (name) WHERE community_id IS NULL DO NOTHING`)
 
 	insertAssignment = query(`INSERT INTO role_assignment (id, user_id, community_id, role_id) VALUES ($1, $2, $3, $4)`)
 
 	ensureInstanceAssignment = query(`
 		INSERT INTO role_assignment (id, user_id, role_id)
-		SELECT $1, $2, id FROM role WHERE community_id IS NULL AND name = $3
+		SELECT $1, $2, id FROM role WHERE community_id IS NULL AND kind = $3
 		ON CONFLICT (user_id, role_id) WHERE community_id IS NULL DO NOTHING`)
 
-	updateRole             = query(`UPDATE role SET name = $2, actions = $3, is_default = $4 WHERE id = $1`)
+	updateRole             = query(`UPDATE role SET name = $2, actions = $3, is_default = $4, kind = nullif($5, '') WHERE id = $1`)
 	deleteRole             = query(`DELETE FROM role WHERE id = $1`)
 	deleteAssignment       = query(`DELETE FROM role_assignment WHERE user_id = $1 AND community_id = $2 AND role_id = $3`)
 	selectRoleExists       = query(`SELECT EXISTS (SELECT FROM role WHERE id = $1)`)
@@ -49,25 +59,30 @@ var (
 // user who is not a member it returns none, even if role_assignment still has roles of the user.
 func selectRolesOf(community string) string {
 	return query(`
-		SELECT r.id, r.name, r.actions, r.created_at, r.is_default
+		SELECT ` + roleColumns + `
 		FROM role_assignment a JOIN role r ON r.id = a.role_id
 		JOIN membership m ON m.user_id = a.user_id AND m.community_id = a.community_id
 		WHERE a.user_id = $1 AND a.community_id = ` + community + ` ORDER BY r.created_at, r.id`)
 }
 
+// roleArgs returns the arguments of insertRole.
+func roleArgs(community protocol.CommunityID, r protocol.Role) []any {
+	return []any{r.ID, r.Name, community, r.IsDefault, r.Actions, r.CreatedAt, r.Kind}
+}
+
 // CreateRole stores a role of a community.
 func (db *DB) CreateRole(ctx context.Context, owner Owner, community protocol.CommunityID, r protocol.Role) error {
-	return db.fencedExec(ctx, owner, "create role", insertRole, r.ID, r.Name, community, r.IsDefault, r.Actions, r.CreatedAt)
+	return db.fencedExec(ctx, owner, "create role", insertRole, roleArgs(community, r)...)
 }
 
 // UpdateRoles stores changed and new roles of a community in one transaction.
 func (db *DB) UpdateRoles(ctx context.Context, owner Owner, community protocol.CommunityID, changed, added []protocol.Role) error {
 	b := &pgx.Batch{}
 	for _, r := range changed {
-		b.Queue(updateRole, r.ID, r.Name, r.Actions, r.IsDefault)
+		b.Queue(updateRole, r.ID, r.Name, r.Actions, r.IsDefault, r.Kind)
 	}
 	for _, r := range added {
-		b.Queue(insertRole, r.ID, r.Name, community, r.IsDefault, r.Actions, r.CreatedAt)
+		b.Queue(insertRole, roleArgs(community, r)...)
 	}
 	return db.fencedBatch(ctx, owner, "update roles", b)
 }
@@ -118,10 +133,10 @@ func (db *DB) RoleHolders(ctx context.Context, role protocol.RoleID, after proto
 
 var (
 	selectInstanceRoles = query(`
-		SELECT id, name, actions, created_at, is_default FROM role WHERE community_id IS NULL ORDER BY created_at, id`)
+		SELECT ` + roleColumns + ` FROM role r WHERE community_id IS NULL ORDER BY created_at, id`)
 
 	lockRole = query(`
-		SELECT id, name, actions, created_at, is_default, community_id FROM role WHERE id = $1 FOR UPDATE`)
+		SELECT ` + roleColumns + `, community_id FROM role r WHERE id = $1 FOR UPDATE`)
 
 	selectRoleNameTaken = query(`SELECT EXISTS (SELECT FROM role WHERE community_id IS NULL AND name = $1 AND id <> $2)`)
 	selectHolderIDs     = query(`SELECT user_id FROM role_assignment WHERE role_id = $1 AND community_id IS NULL LIMIT $2`)
@@ -129,7 +144,8 @@ var (
 
 	// selectInstanceRights returns a row for each instance role of the user $1, or one row without a role.
 	selectInstanceRights = query(`
-		SELECT u.role = 'OWNER', u.banned, r.id, coalesce(r.name, ''), coalesce(r.actions, '{}'), r.created_at, coalesce(r.is_default, false)
+		SELECT u.role = 'OWNER', u.banned, r.id, coalesce(r.name, ''), coalesce(r.actions, '{}'), r.created_at, coalesce(r.is_default, false),
+			coalesce(r.kind, '')
 		FROM app_user u LEFT JOIN role_assignment a ON a.user_id = u.id AND a.community_id IS NULL LEFT JOIN role r ON r.id = a.role_id
 		WHERE u.id = $1 ORDER BY r.created_at, r.id`)
 
@@ -160,7 +176,7 @@ type InstanceRights struct {
 func (rights InstanceRights) Actions() protocol.ActionSet {
 	var all protocol.ActionSet
 	for _, r := range rights.Roles {
-		all |= protocol.ParseActionSet(r.Actions)
+		all = all.Union(protocol.ParseActionSet(r.Actions))
 	}
 	return all
 }
@@ -224,7 +240,7 @@ func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Ro
 		if err := refuseTakenRoleName(ctx, tx, r); err != nil {
 			return err
 		}
-		_, err := tx.Exec(ctx, insertRole, r.ID, r.Name, protocol.CommunityID{} /* none */, r.IsDefault, r.Actions, r.CreatedAt)
+		_, err := tx.Exec(ctx, insertRole, roleArgs(protocol.CommunityID{} /* none */, r)...)
 		return err
 	})
 }
@@ -243,7 +259,7 @@ func (db *DB) UpdateInstanceRole(
 		if err := refuseTakenRoleName(ctx, tx, r); err != nil {
 			return err
 		}
-		if _, err := tx.Exec(ctx, updateRole, r.ID, r.Name, r.Actions, r.IsDefault); err != nil {
+		if _, err := tx.Exec(ctx, updateRole, r.ID, r.Name, r.Actions, r.IsDefault, r.Kind); err != nil {
 			return err
 		}
 		updated = r

@@ -56,17 +56,18 @@ var (
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto)
 
 	// insertMissingMemberRoles creates the default role for members (name $2, actions $3, time $4) in those communities
-	// of the new user $1 that have no role with this name.
+	// of the new user $1 that lack it.
 	insertMissingMemberRoles = query(`
-		INSERT INTO role (id, name, community_id, is_default, actions, created_at)
-		SELECT gen_random_uuid(), $2, m.community_id, true, $3, $4 FROM membership m WHERE m.user_id = $1
+		INSERT INTO role (id, name, community_id, is_default, actions, created_at, kind)
+		SELECT gen_random_uuid(), $2, m.community_id, true, $3, $4, '` + string(protocol.RoleMember) + `' FROM membership m
+		WHERE m.user_id = $1 AND NOT EXISTS (SELECT FROM role r WHERE r.community_id = m.community_id AND ` + hasKind(protocol.RoleMember) + `)
 		ON CONFLICT (community_id, name) WHERE community_id IS NOT NULL DO NOTHING`)
 
-	// assignInvitedRoles gives the new user $1 the role with the name $2 in each of the user's communities.
+	// assignInvitedRoles gives the new user $1 the default role for members in each of the user's communities.
 	assignInvitedRoles = query(`
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), m.user_id, r.community_id, r.id
-		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.name = $2 WHERE m.user_id = $1`)
+		FROM membership m JOIN role r ON r.community_id = m.community_id AND ` + hasKind(protocol.RoleMember) + ` WHERE m.user_id = $1`)
 
 	// enterInvitedChannels makes the new user $1 a member of the public channels with the name $3, at the time $2.
 	enterInvitedChannels = query(`
@@ -120,7 +121,7 @@ type NewUser struct {
 	PasswordHash string
 	InviteCode   string // of an invite, or the token of a claim link; may be empty if registration is open
 	At           protocol.Instant
-	MemberRole   protocol.Role // the user's role in the communities of the invite; created where no role has its name
+	MemberRole   protocol.Role // created in those communities of the invite that lack the default role for members
 	ChannelName  string        // the user becomes a member of the public channels with this name in these communities
 }
 
@@ -199,7 +200,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, n.ID, n.At)
 	b.Queue(joinInvitedCommunities, invite, n.ID, n.At)
 	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, n.MemberRole.Actions, n.At)
-	b.Queue(assignInvitedRoles, n.ID, n.MemberRole.Name)
+	b.Queue(assignInvitedRoles, n.ID)
 	b.Queue(enterInvitedChannels, n.ID, n.At, n.ChannelName)
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, n.ID)
 	return tx.SendBatch(ctx, b).Close()

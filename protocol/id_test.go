@@ -57,18 +57,3 @@ func TestInstantJSON(t *testing.T) {
 		t.Errorf("%s %v", back, err)
 	}
 }
-
-func TestActionSet(t *testing.T) {
-	if n := len(AllActions()); n != 55 {
-		t.Errorf("%d actions, want 55", n)
-	}
-	s := NewActionSet(ActionCreateMessage, ActionMuteParticipant)
-	raw, err := json.Marshal(s)
-	if err != nil || string(raw) != `["CREATE_MESSAGE","MUTE_PARTICIPANT"]` {
-		t.Errorf("%s %v", raw, err)
-	}
-	var back ActionSet
-	if err := json.Unmarshal(raw, &back); err != nil || back != s || !back.Has(ActionNone) || back.Has(ActionBanUser) {
-		t.Errorf("%v %v", back, err)
-	}
-}

@@ -1,15 +1,11 @@
 package protocol
 
-import (
-	"encoding/json"
-	"fmt"
-	"math/bits"
-)
+import "fmt"
 
 // Action is a permission that a role can contain.
 type Action uint8
 
-// The actions, in the order in which clients see them.
+// The actions, in the order in which clients see them. Add new ones at the end: nodes exchange them by their numbers.
 const (
 	ActionNone Action = iota // no permission is needed
 	ActionDeleteMessage
@@ -70,22 +66,63 @@ const (
 	actionEnd // not an action: one more than the last one
 )
 
-// actionNames has the names that clients see, in the order of the constants above.
+// actionNames has the names that clients see. The constraint role_actions_check must accept them.
 var actionNames = [actionEnd]string{
-	"", // ActionNone
-	"DELETE_MESSAGE", "DELETE_CHANNEL", "DELETE_COMMUNITY", "DELETE_INVITE", "DELETE_USER", "DELETE_ROLE",
-	"DELETE_ALIAS_GROUP", "DELETE_ALIAS_GROUP_MEMBER", "DELETE_INSTANCE_INVITE", "DELETE_MEMBER", "DELETE_REACTION",
-	"CREATE_MESSAGE", "CREATE_CHANNEL", "CREATE_COMMUNITY", "CREATE_INVITE", "CREATE_ROLE", "CREATE_ALIAS_GROUP",
-	"CREATE_ALIAS_GROUP_MEMBER", "CREATE_INSTANCE_INVITE", "CREATE_MEMBER", "CREATE_REACTION",
-	"JOIN_CHANNEL",
-	"READ_MESSAGE", "READ_CHANNEL", "READ_COMMUNITY", "READ_ALL_COMMUNITIES", "READ_USER", "READ_ROLE",
-	"READ_ALIAS_GROUP", "READ_ALIAS_GROUP_MEMBER", "READ_INSTANCE_INVITE", "READ_MEMBER",
-	"UPDATE_COMMUNITY", "UPDATE_CHANNEL", "UPDATE_USER", "UPDATE_ROLE", "UPDATE_ALIAS_GROUP",
-	"UPDATE_ALIAS_GROUP_MEMBER", "UPDATE_INSTANCE_INVITE", "UPDATE_MEMBER",
-	"CAPTURE_REPLAY",
-	"READ_INSTANCE_SETTINGS", "UPDATE_INSTANCE_SETTINGS", "READ_INSTANCE_STATS", "MANAGE_USER_STORAGE",
-	"BAN_USER", "KICK_USER", "TIMEOUT_USER", "UNBAN_USER", "PIN_MESSAGE", "UNPIN_MESSAGE", "DELETE_ANY_MESSAGE",
-	"VIEW_BAN_LIST", "VIEW_MODERATION_LOGS", "MUTE_PARTICIPANT",
+	ActionDeleteMessage:          "DELETE_MESSAGE",
+	ActionDeleteChannel:          "DELETE_CHANNEL",
+	ActionDeleteCommunity:        "DELETE_COMMUNITY",
+	ActionDeleteInvite:           "DELETE_INVITE",
+	ActionDeleteUser:             "DELETE_USER",
+	ActionDeleteRole:             "DELETE_ROLE",
+	ActionDeleteAliasGroup:       "DELETE_ALIAS_GROUP",
+	ActionDeleteAliasGroupMember: "DELETE_ALIAS_GROUP_MEMBER",
+	ActionDeleteInstanceInvite:   "DELETE_INSTANCE_INVITE",
+	ActionDeleteMember:           "DELETE_MEMBER",
+	ActionDeleteReaction:         "DELETE_REACTION",
+	ActionCreateMessage:          "CREATE_MESSAGE",
+	ActionCreateChannel:          "CREATE_CHANNEL",
+	ActionCreateCommunity:        "CREATE_COMMUNITY",
+	ActionCreateInvite:           "CREATE_INVITE",
+	ActionCreateRole:             "CREATE_ROLE",
+	ActionCreateAliasGroup:       "CREATE_ALIAS_GROUP",
+	ActionCreateAliasGroupMember: "CREATE_ALIAS_GROUP_MEMBER",
+	ActionCreateInstanceInvite:   "CREATE_INSTANCE_INVITE",
+	ActionCreateMember:           "CREATE_MEMBER",
+	ActionCreateReaction:         "CREATE_REACTION",
+	ActionJoinChannel:            "JOIN_CHANNEL",
+	ActionReadMessage:            "READ_MESSAGE",
+	ActionReadChannel:            "READ_CHANNEL",
+	ActionReadCommunity:          "READ_COMMUNITY",
+	ActionReadAllCommunities:     "READ_ALL_COMMUNITIES",
+	ActionReadUser:               "READ_USER",
+	ActionReadRole:               "READ_ROLE",
+	ActionReadAliasGroup:         "READ_ALIAS_GROUP",
+	ActionReadAliasGroupMember:   "READ_ALIAS_GROUP_MEMBER",
+	ActionReadInstanceInvite:     "READ_INSTANCE_INVITE",
+	ActionReadMember:             "READ_MEMBER",
+	ActionUpdateCommunity:        "UPDATE_COMMUNITY",
+	ActionUpdateChannel:          "UPDATE_CHANNEL",
+	ActionUpdateUser:             "UPDATE_USER",
+	ActionUpdateRole:             "UPDATE_ROLE",
+	ActionUpdateAliasGroup:       "UPDATE_ALIAS_GROUP",
+	ActionUpdateAliasGroupMember: "UPDATE_ALIAS_GROUP_MEMBER",
+	ActionUpdateInstanceInvite:   "UPDATE_INSTANCE_INVITE",
+	ActionUpdateMember:           "UPDATE_MEMBER",
+	ActionCaptureReplay:          "CAPTURE_REPLAY",
+	ActionReadInstanceSettings:   "READ_INSTANCE_SETTINGS",
+	ActionUpdateInstanceSettings: "UPDATE_INSTANCE_SETTINGS",
+	ActionReadInstanceStats:      "READ_INSTANCE_STATS",
+	ActionManageUserStorage:      "MANAGE_USER_STORAGE",
+	ActionBanUser:                "BAN_USER",
+	ActionKickUser:               "KICK_USER",
+	ActionTimeoutUser:            "TIMEOUT_USER",
+	ActionUnbanUser:              "UNBAN_USER",
+	ActionPinMessage:             "PIN_MESSAGE",
+	ActionUnpinMessage:           "UNPIN_MESSAGE",
+	ActionDeleteAnyMessage:       "DELETE_ANY_MESSAGE",
+	ActionViewBanList:            "VIEW_BAN_LIST",
+	ActionViewModerationLogs:     "VIEW_MODERATION_LOGS",
+	ActionMuteParticipant:        "MUTE_PARTICIPANT",
 }
 
 // String returns the name that clients see, such as "READ_MESSAGE".
@@ -117,65 +154,4 @@ func AllActions() []Action {
 		all = append(all, a)
 	}
 	return all
-}
-
-// ActionSet is a set of actions, with one bit for each.
-type ActionSet uint64
-
-// NewActionSet returns a set of actions.
-func NewActionSet(actions ...Action) ActionSet {
-	var s ActionSet
-	for _, a := range actions {
-		s |= 1 << a
-	}
-	return s
-}
-
-// ParseActionSet returns a set of actions from their names. It ignores unknown names.
-func ParseActionSet(names []string) ActionSet {
-	var s ActionSet
-	for _, n := range names {
-		if a, ok := ParseAction(n); ok {
-			s |= 1 << a
-		}
-	}
-	return s
-}
-
-// Has reports whether the set contains an action. Every set contains ActionNone.
-func (s ActionSet) Has(a Action) bool { return a == ActionNone || s&(1<<a) != 0 }
-
-// Len returns the number of actions.
-func (s ActionSet) Len() int { return bits.OnesCount64(uint64(s)) }
-
-// Names returns the names of the actions, in the order of the constants.
-func (s ActionSet) Names() []string {
-	names := make([]string, 0, s.Len())
-	for a := ActionNone + 1; a < actionEnd; a++ {
-		if s.Has(a) {
-			names = append(names, actionNames[a])
-		}
-	}
-	return names
-}
-
-// MarshalJSON returns a list of names.
-func (s ActionSet) MarshalJSON() ([]byte, error) { return json.Marshal(s.Names()) }
-
-// UnmarshalJSON reads a list of names. It fails for an unknown one.
-func (s *ActionSet) UnmarshalJSON(b []byte) error {
-	var names []string
-	if err := json.Unmarshal(b, &names); err != nil {
-		return err
-	}
-	var set ActionSet
-	for _, n := range names {
-		a, ok := ParseAction(n)
-		if !ok {
-			return fmt.Errorf("unknown action %q", n)
-		}
-		set |= 1 << a
-	}
-	*s = set
-	return nil
 }

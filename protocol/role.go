@@ -7,13 +7,27 @@ type Role struct {
 	Actions   []string `json:"actions"` // such as READ_MESSAGE; actions that this release does not know are left out
 	CreatedAt Instant  `json:"createdAt"`
 	IsDefault bool     `json:"isDefault"` // the server has created the role, and it cannot be deleted
+
+	// Kind is absent for custom roles, and in the replies of nodes that don't know kinds yet.
+	Kind RoleKind `json:"kind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER,INSTANCE_ADMIN,COMMUNITY_CREATOR,USER_MANAGER,INVITE_MANAGER"`
 }
 
-// Names of the default roles that the server assigns by itself. For example, a new member gets RoleMember.
+// RoleKind identifies a default role, whatever its name. It is empty for custom roles.
+type RoleKind string
+
+// The kinds of the default roles of a community.
 const (
-	RoleCommunityAdmin = "Community Admin"
-	RoleMember         = "Member"
-	RoleInstanceAdmin  = "Instance Admin"
+	RoleCommunityAdmin RoleKind = "COMMUNITY_ADMIN" // the creator of a community gets it
+	RoleModerator      RoleKind = "MODERATOR"
+	RoleMember         RoleKind = "MEMBER" // every new member gets it
+)
+
+// The kinds of the default roles of the instance.
+const (
+	RoleInstanceAdmin    RoleKind = "INSTANCE_ADMIN"
+	RoleCommunityCreator RoleKind = "COMMUNITY_CREATOR"
+	RoleUserManager      RoleKind = "USER_MANAGER"
+	RoleInviteManager    RoleKind = "INVITE_MANAGER"
 )
 
 // Values of UserRoles.ResourceType.

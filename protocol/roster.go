@@ -25,6 +25,8 @@ type RosterGroup struct {
 	Name   *string `json:"name"`   // of the role
 	Online bool    `json:"online"`
 	Count  int     `json:"count"`
+
+	RoleKind RoleKind `json:"roleKind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER"` // as in Role
 }
 
 // RosterRow is a member in the list.

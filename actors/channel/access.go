@@ -24,7 +24,7 @@ type accessCache struct {
 // get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
 func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAccess {
 	a := c.users[user]
-	if a != nil && a.Actions == 0 && now-a.receivedAt >= refusalExpiryMillis { // a refusal is an answer without permissions
+	if a != nil && a.Actions.IsEmpty() && now-a.receivedAt >= refusalExpiryMillis { // a refusal is an answer without permissions
 		return nil
 	}
 	return a
@@ -175,12 +175,12 @@ func (s *State) Community() protocol.CommunityID { return s.settings.Community }
 // ActionsOf returns the permissions of a caller whom authorize has allowed.
 func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	if c.Owner {
-		return protocol.NewActionSet(protocol.AllActions()...)
+		return protocol.EveryAction()
 	}
 	if a := s.access.users[c.UserID]; a != nil {
 		return a.Actions
 	}
-	return 0 // the answer about the caller was dropped in the meantime
+	return protocol.ActionSet{} // the answer about the caller was dropped in the meantime
 }
 
 // CheckChange refuses changes, such as edits and reactions, while the caller is in a timeout: a temporary ban on writing.

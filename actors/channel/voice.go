@@ -167,7 +167,7 @@ func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continua
 		switch {
 		case !access.Member:
 			return turn.Outcome{}, protocol.ErrClipNotMember
-		case !user.Owner && s.settings.Private && access.Actions == 0: // only members of a private channel have actions there
+		case !user.Owner && s.settings.Private && access.Actions.IsEmpty(): // only members of a private channel have actions there
 			return turn.Outcome{}, protocol.ErrClipPrivate
 		case !user.Owner && !access.Actions.Has(protocol.MessageSend.Permission):
 			return turn.Outcome{}, protocol.ErrForbidden

@@ -24,10 +24,10 @@ func TestAccess(t *testing.T) {
 	if a.Actions != memberActions || !a.Member || a.Settings.NotFound || a.Settings.Community != w.s.id || a.Version != w.s.accessVersion {
 		t.Errorf("member: %+v", a)
 	}
-	if a := w.askAccess(general, outsider); a.Actions != 0 || a.Member {
+	if a := w.askAccess(general, outsider); !a.Actions.IsEmpty() || a.Member {
 		t.Errorf("outsider: %+v", a)
 	}
-	if a := w.askAccess(newChannelID(), member); !a.Settings.NotFound || a.Actions != 0 {
+	if a := w.askAccess(newChannelID(), member); !a.Settings.NotFound || !a.Actions.IsEmpty() {
 		t.Errorf("unknown channel: %+v", a)
 	}
 

@@ -144,7 +144,7 @@ func TestSeeChannels(t *testing.T) {
 				t.Errorf("secret = %+v", got.reply)
 			}
 			access := w.s.access(w.now, &protocol.AskAccess{Channel: secret.ID, User: row.target.UserID})
-			if (access.Actions != 0) != (row.sees && !row.target.Owner) || !access.Settings.Private { // channels do not ask about instance owners
+			if (!access.Actions.IsEmpty()) != (row.sees && !row.target.Owner) || !access.Settings.Private { // channels do not ask about instance owners
 				t.Errorf("access = %+v", access)
 			}
 		})
@@ -245,10 +245,10 @@ func TestMakePrivate(t *testing.T) {
 	if sent := r.events[1].Topics; !slices.Equal(sent, []protocol.Topic{room}) {
 		t.Errorf("topics = %v", sent)
 	}
-	if a := w.askAccess(news.ID, mia); a.Actions != 0 {
+	if a := w.askAccess(news.ID, mia); !a.Actions.IsEmpty() {
 		t.Errorf("an outsider may %v", a.Actions)
 	}
-	if a := w.askAccess(news.ID, mod); a.Actions == 0 {
+	if a := w.askAccess(news.ID, mod); a.Actions.IsEmpty() {
 		t.Error("the moderator who made the channel private has no access")
 	}
 	wantError(t, w.update(mia, protocol.UpdateChannel{ID: news.ID}).err, protocol.ErrForbidden)
@@ -269,7 +269,7 @@ func TestMakePrivate(t *testing.T) {
 		if r.moveSockets[0].SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{room}) {
 			t.Errorf("rooms = %+v", r.moveSockets)
 		}
-		if a := w.askAccess(news.ID, mia); a.Actions == 0 {
+		if a := w.askAccess(news.ID, mia); a.Actions.IsEmpty() {
 			t.Error("a member has no access")
 		}
 	})

@@ -43,7 +43,7 @@ func TestChannelMembers(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) { wantError(t, add(c.by, c.channel, c.target).err, c.want) })
 	}
 
-	if a := w.askAccess(secret.ID, mia); a.Actions != 0 {
+	if a := w.askAccess(secret.ID, mia); !a.Actions.IsEmpty() {
 		t.Fatal("already a member")
 	}
 	r := add(admin, secret.ID, mia)
@@ -56,7 +56,7 @@ func TestChannelMembers(t *testing.T) {
 	if m := r.asks[1].Msg.(*protocol.ChannelOpened); !m.Announce || m.Channel != secret {
 		t.Errorf("message = %+v", m)
 	}
-	if a := w.askAccess(secret.ID, mia); a.Actions == 0 {
+	if a := w.askAccess(secret.ID, mia); a.Actions.IsEmpty() {
 		t.Error("has no access")
 	}
 
@@ -71,7 +71,7 @@ func TestChannelMembers(t *testing.T) {
 		if m := r.asks[1].Msg.(*protocol.ChannelClosed); m.Channel != secret.ID || m.Community != w.s.id || r.asks[1].ID != mia.UserID.String() {
 			t.Errorf("message = %+v", m)
 		}
-		if a := w.askAccess(secret.ID, mia); a.Actions != 0 {
+		if a := w.askAccess(secret.ID, mia); !a.Actions.IsEmpty() {
 			t.Error("still has access")
 		}
 	})

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -30,7 +29,7 @@ func TestCreateCommunity(t *testing.T) {
 	for _, role := range w.s.roles {
 		names = append(names, role.Name)
 	}
-	if !slices.Equal(names, []string{rules.RoleCommunityAdmin, rules.RoleModerator, rules.RoleMember}) {
+	if !slices.Equal(names, []string{"Community Admin", "Moderator", "Member"}) {
 		t.Errorf("roles = %v", names)
 	}
 	if n := w.s.roster.actions(admin.UserID).Len(); n != 41 {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -90,7 +89,7 @@ func TestLeaveCommunity(t *testing.T) {
 	t.Run("last admin", func(t *testing.T) {
 		wantError(t, w.leave(admin).err, errLastAdminLeaves)
 		wantError(t, w.remove(admin, admin).err, errLastAdminLeaves)
-		w.promote(w.newMember(admin, "second"), rules.RoleCommunityAdmin)
+		w.promote(w.newMember(admin, "second"), "Community Admin")
 		if r := w.leave(admin); r.err != nil {
 			t.Error(r.err)
 		}
@@ -101,8 +100,8 @@ func TestRemoveMember(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mod, second, mia := w.newMember(admin, "mod"), w.newMember(admin, "second"), w.newMember(admin, "mia")
-	w.promote(mod, rules.RoleModerator)
-	w.promote(second, rules.RoleCommunityAdmin)
+	w.promote(mod, "Moderator")
+	w.promote(second, "Community Admin")
 	olga := w.newMember(admin, "olga")
 	w.setInstanceOwner(olga, true)
 	owner := w.newInstanceOwner("otto")

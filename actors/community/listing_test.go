@@ -5,17 +5,16 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // stateWithRoles returns a community with n members who have roles. Every tenth is online.
 func stateWithRoles(n int) (*State, *world) {
 	s, users := stateWithMembers(n)
-	role := func(name string, isDefault bool, at protocol.Instant) protocol.Role {
-		return protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: name, IsDefault: isDefault, CreatedAt: at}
+	role := func(name string, kind protocol.RoleKind, at protocol.Instant) protocol.Role {
+		return protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: name, IsDefault: kind != "", Kind: kind, CreatedAt: at}
 	}
-	member, painter, admin := role(rules.RoleMember, true, 1), role("Painter", false, 2), role(rules.RoleCommunityAdmin, true, 3)
+	member, painter, admin := role("Member", protocol.RoleMember, 1), role("Painter", "", 2), role("Community Admin", protocol.RoleCommunityAdmin, 3)
 	s.roles = []protocol.Role{member, painter, admin}
 	s.roster.updateRights(s.roles)
 	for i, u := range users {
@@ -65,7 +64,8 @@ func TestRoster(t *testing.T) {
 					t.Fatalf("round %d: %+v is in the group %+v", round, m, g)
 				}
 			}
-			if len(page.Groups) != 4 || *page.Groups[0].Name != rules.RoleCommunityAdmin || *page.Groups[1].Name != "Painter" || *page.Groups[2].Name != rules.RoleMember {
+			if len(page.Groups) != 4 || *page.Groups[0].Name != "Community Admin" || *page.Groups[1].Name != "Painter" || *page.Groups[2].Name != "Member" ||
+				page.Groups[1].RoleKind != "" || page.Groups[2].RoleKind != protocol.RoleMember {
 				t.Fatalf("groups %+v", page.Groups)
 			}
 		}

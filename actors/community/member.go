@@ -33,7 +33,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 		AddedBy:    t.Caller.UserID,
 	}
 	var exists bool
-	if added.Role, exists = s.roleNamed(rules.RoleMember); !exists {
+	if added.Role, exists = s.defaultRole(protocol.RoleMember); !exists {
 		added.Role, added.CreateRole = rules.MemberRole(t.Now), true
 	}
 	if c, ok := s.channelNamed(generalChannel); ok && !c.IsPrivate {
@@ -70,7 +70,7 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 // publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
 // community, and replies.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
-	role, _ := s.roleNamed(rules.RoleMember) // zero if the community has no such role
+	role, _ := s.defaultRole(protocol.RoleMember) // zero if the community has no such role
 	event := s.roleAssignedEvent(user, role)
 	if wasRefused := s.refusedUsers.Remove(user); wasRefused {
 		// A channel may have cached that the user is not a member. It must drop that before the sockets join.
@@ -139,7 +139,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	for _, c := range rows.PrivateChannels {
 		s.recordPrivateMember(c, user)
 	}
-	if lost := oldActions &^ s.roster.actions(user); lost != 0 {
+	if lost := oldActions.Without(s.roster.actions(user)); !lost.IsEmpty() {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */))
 		out.MoveSockets = s.updateRooms(user, couldRead) // moves sockets only if the right to read has changed
 		return out, err

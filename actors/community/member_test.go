@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -23,7 +22,7 @@ func TestAddMember(t *testing.T) {
 	if !slices.Equal(r.trace, []string{"roleAssigned", "MemberJoined"}) {
 		t.Errorf("order = %v", r.trace)
 	}
-	if p := payload[protocol.RoleAssigned](t, r.events[0]); p.RoleName != rules.RoleMember || p.UserID != mia.UserID {
+	if p := payload[protocol.RoleAssigned](t, r.events[0]); p.RoleName != "Member" || p.UserID != mia.UserID {
 		t.Errorf("roleAssigned = %+v", p)
 	}
 	joined := r.asks[0].Msg.(*protocol.MemberJoined)
@@ -65,7 +64,7 @@ func TestAddMember(t *testing.T) {
 	t.Run("general is private", func(t *testing.T) {
 		c, _ := w.s.channelNamed(generalChannel)
 		w.mustSucceed(w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(true)}))
-		if a := w.askAccess(c.ID, w.newMember(admin, "ned")); a.Actions != 0 {
+		if a := w.askAccess(c.ID, w.newMember(admin, "ned")); !a.Actions.IsEmpty() {
 			t.Error("a new member has access to a private channel")
 		}
 	})

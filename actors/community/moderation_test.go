@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -63,8 +62,8 @@ func TestModerationRank(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	mod, second, mia := w.newMember(admin, "mod"), w.newMember(admin, "second"), w.newMember(admin, "mia")
-	w.promote(mod, rules.RoleModerator)
-	w.promote(second, rules.RoleCommunityAdmin)
+	w.promote(mod, "Moderator")
+	w.promote(second, "Community Admin")
 	olga := w.newMember(admin, "olga")
 	w.setInstanceOwner(olga, true)
 	owner := w.newInstanceOwner("otto")

@@ -150,8 +150,8 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 			return turn.Outcome{}, err
 		}
 		role.Actions = rules.Distinct(*req.Actions)
-		lost := before &^ protocol.ParseActionSet(role.Actions)
-		if !t.Caller.Owner && isAdminRole(role) && lost.Has(protocol.ActionUpdateRole) {
+		lost := before.Without(protocol.ParseActionSet(role.Actions))
+		if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin && lost.Has(protocol.ActionUpdateRole) {
 			return turn.Outcome{}, errKeepAdmin
 		}
 	}
@@ -166,12 +166,10 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(role)
 		after := protocol.ParseActionSet(role.Actions)
-		lost, gained := before&^after, after&^before
+		lost, gained := before.Without(after), after.Without(before)
 		return s.publishRoleChanges(t, []protocol.Role{role}, lost, gained, &role)
 	})
 }
-
-func isAdminRole(r protocol.Role) bool { return r.IsDefault && r.Name == rules.RoleCommunityAdmin }
 
 // publishRoleChanges publishes the changed roles and invalidates cached rights. lost and gained are the actions that the
 // roles have lost and gained. If the right to read is among them, sockets leave or join the rooms of the channels.
@@ -181,7 +179,7 @@ func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, g
 	for i, r := range changed {
 		events[i] = s.toMembers(protocol.EventRoleUpdated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: r.ID, RoleName: r.Name}))
 	}
-	out, err := s.publishAndInvalidate(t, allUsers, lost|gained, turn.Outcome{Reply: reply}, events...)
+	out, err := s.publishAndInvalidate(t, allUsers, lost.Union(gained), turn.Outcome{Reply: reply}, events...)
 	if lost.Has(protocol.ActionReadMessage) {
 		out.MoveSockets = s.removeNonReaders()
 	}
@@ -195,7 +193,7 @@ func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, g
 // the reply waits until the channels have acknowledged that they dropped the users' cached rights.
 func (s *State) publishAndInvalidate(t turn.Turn, users []protocol.UserID, gainedOrLost protocol.ActionSet,
 	out turn.Outcome, events ...protocol.Event) (turn.Outcome, error) {
-	if gainedOrLost == 0 {
+	if gainedOrLost.IsEmpty() {
 		out.Events = events
 		return out, nil
 	}
@@ -229,18 +227,21 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 	var changed, added []protocol.Role
 	var lost, gained protocol.ActionSet
 	for _, original := range rules.DefaultCommunityRoles(t.Now) {
-		role, exists := s.roleNamed(original.Name)
+		role, exists := s.defaultRole(original.Kind)
+		if !exists { // names are unique, so an imported custom role that has the name must become the default role
+			role, exists = s.roleNamed(original.Name)
+		}
 		if !exists {
 			added = append(added, original)
 			continue
 		}
 		before, after := protocol.ParseActionSet(role.Actions), protocol.ParseActionSet(original.Actions)
-		lost |= before &^ after
-		gained |= after &^ before
-		role.Actions, role.IsDefault = original.Actions, true // an imported role may have the name of a default role
+		lost = lost.Union(before.Without(after))
+		gained = gained.Union(after.Without(before))
+		role.Actions, role.IsDefault, role.Kind = original.Actions, true, original.Kind
 		changed = append(changed, role)
 	}
-	if err := s.checkCallerHasActions(t, (lost | gained).Names()); err != nil {
+	if err := s.checkCallerHasActions(t, lost.Union(gained).Names()); err != nil {
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
@@ -299,7 +300,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 		return turn.Outcome{}, err
 	}
 	var errIfLastAdmin error
-	if !t.Caller.Owner && isAdminRole(role) {
+	if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin {
 		errIfLastAdmin = errLastAdmin
 	}
 	return turn.Await(func(ctx context.Context) error {
@@ -317,7 +318,7 @@ func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protoc
 	e protocol.Event) (turn.Outcome, error) {
 	before, couldRead := s.roster.actions(user), s.canRead(user)
 	s.roster.put(user, roles)
-	changed := before ^ s.roster.actions(user) // gained or lost
+	changed := before.SymmetricDifference(s.roster.actions(user))
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, e)
 	out.MoveSockets = s.updateRooms(user, couldRead)
 	return out, err

@@ -223,7 +223,7 @@ func TestResetRoles(t *testing.T) {
 	if got := strings.Join(r.trace, " "); got != "roleUpdated roleUpdated roleUpdated AccessChanged" {
 		t.Errorf("order = %s", got)
 	}
-	if got, want := w.s.actions(mia.UserID, false), memberActions|protocol.ParseActionSet(vip.Actions); got != want {
+	if got, want := w.s.actions(mia.UserID, false), memberActions.Union(protocol.ParseActionSet(vip.Actions)); got != want {
 		t.Errorf("mia may %v", got.Names())
 	}
 }

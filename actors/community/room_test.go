@@ -7,7 +7,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -113,7 +112,7 @@ func TestRoomsFollowTheRightToRead(t *testing.T) {
 	w.setInstanceOwner(olga, true)
 	w.mustSucceed(w.run(w.s.addChannelMember(w.turn(admin), protocol.AddChannelMember{UserID: mia.UserID, ChannelID: secret})))
 	w.connect(admin, mia, otto, olga)
-	member := w.roleNamed(rules.RoleMember)
+	member := w.roleNamed("Member")
 	instanceOwner := protocol.Caller{UserID: admin.UserID, Owner: true}
 	for _, step := range []struct {
 		name      string
@@ -126,7 +125,7 @@ func TestRoomsFollowTheRightToRead(t *testing.T) {
 		{"the role loses it", func() result {
 			return w.updateRole(instanceOwner, member.ID, "", actionsWithout(member, "READ_MESSAGE")...)
 		}, false, false},
-		{"another role has it", func() result { return w.assign(instanceOwner, otto, w.roleNamed(rules.RoleModerator).ID) }, false, true},
+		{"another role has it", func() result { return w.assign(instanceOwner, otto, w.roleNamed("Moderator").ID) }, false, true},
 		{"a new channel", func() result { return result{reply: w.newChannel(admin, "new", protocol.ChannelText, public)} }, false, true},
 		{"the role gains it", func() result { return w.updateRole(instanceOwner, member.ID, "", member.Actions...) }, true, true},
 		{"it loses it again", func() result { return w.updateRole(instanceOwner, member.ID, "", "READ_CHANNEL") }, false, true},
@@ -241,11 +240,11 @@ func TestRoomMessages(t *testing.T) {
 		SELECT gen_random_uuid(), 'user' || n, 'u', 'x' FROM generate_series(1, 10000) n`)
 	w.exec(`INSERT INTO membership (id, user_id, community_id) SELECT gen_random_uuid(), id, $1 FROM app_user WHERE username LIKE 'user%'`, w.s.id)
 	w.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id)
-		SELECT gen_random_uuid(), id, $1, $2 FROM app_user WHERE username LIKE 'user%'`, w.s.id, w.roleNamed(rules.RoleMember).ID)
+		SELECT gen_random_uuid(), id, $1, $2 FROM app_user WHERE username LIKE 'user%'`, w.s.id, w.roleNamed("Member").ID)
 	w.activate(w.s.id)
 	mia := w.newMember(admin, "mia")
 	instanceOwner := protocol.Caller{UserID: admin.UserID, Owner: true}
-	member := w.roleNamed(rules.RoleMember)
+	member := w.roleNamed("Member")
 	check := func(what string, r result, only, except int) {
 		t.Helper()
 		if r.err != nil || len(r.moveSockets) != 1 || len(r.moveSockets[0].Only) != only || len(r.moveSockets[0].Except) != except || len(r.asks) > len(w.s.channels) {

@@ -77,9 +77,9 @@ func (r *roster) updateRights(roles []protocol.Role) {
 }
 
 func (s *roleSet) computeRights(rights map[protocol.RoleID]roleRights) {
-	s.actions, s.rank = 0, rules.RankNone
+	s.actions, s.rank = protocol.ActionSet{}, rules.RankNone
 	for _, id := range s.roles {
-		s.actions |= rights[id].actions
+		s.actions = s.actions.Union(rights[id].actions)
 		s.rank = max(s.rank, rights[id].rank)
 	}
 }
@@ -232,7 +232,7 @@ func (s *State) composeList(now protocol.Instant) memberList {
 		}
 		heading := protocol.RosterGroup{Online: i != offline, Count: len(members)}
 		if i < len(roles) {
-			heading.RoleID, heading.Name = &roles[i].ID, &roles[i].Name
+			heading.RoleID, heading.Name, heading.RoleKind = &roles[i].ID, &roles[i].Name, roles[i].Kind
 		}
 		l.groups = append(l.groups, heading)
 	}
@@ -254,7 +254,7 @@ func (r *roster) groupsOfRoleSets(roles []protocol.Role, noRole int) map[*roleSe
 // rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
 func (s *State) rolesByRank() []protocol.Role {
 	sortKey := func(r protocol.Role) int {
-		if r.IsDefault && r.Name == rules.RoleMember { // Member comes last, although it has the rank of a custom role
+		if r.Kind == protocol.RoleMember { // Member comes last, although it has the rank of a custom role
 			return 1
 		}
 		return -rules.Rank(r) // never positive; the highest rank comes first

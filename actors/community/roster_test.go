@@ -11,7 +11,7 @@ import (
 func TestRosterSets(t *testing.T) {
 	s, users := stateWithMembers(1000)
 	role := func(n byte) protocol.RoleID { return protocol.RoleID{n} }
-	s.roster.updateRights([]protocol.Role{{ID: role(1), Name: "Moderator", IsDefault: true, Actions: []string{"KICK_USER"}}, {ID: role(2)}})
+	s.roster.updateRights([]protocol.Role{{ID: role(1), Kind: protocol.RoleModerator, Actions: []string{"KICK_USER"}}, {ID: role(2)}})
 	for round := range 10 {
 		for _, u := range users[:10] {
 			s.roster.put(u, []protocol.RoleID{role(2), role(1)})

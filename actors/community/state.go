@@ -16,9 +16,6 @@ import (
 // generalChannel is the name of the first channel of a community.
 const generalChannel = "general"
 
-// allActions are the rights of an instance owner.
-var allActions = protocol.NewActionSet(protocol.AllActions()...)
-
 // State is a community in memory. Never modify s.channels or s.roles in place, because replies share these slices.
 type State struct {
 	db *persistence.DB
@@ -109,7 +106,7 @@ func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.Us
 // actions returns a user's rights. They apply in the community and in every channel that the user may access.
 func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.ActionSet {
 	if isInstanceOwner {
-		return allActions
+		return protocol.EveryAction()
 	}
 	return s.roster.actions(user)
 }
@@ -144,6 +141,10 @@ func (s *State) canAccess(c protocol.Channel, user protocol.UserID) bool {
 
 func (s *State) roleNamed(name string) (protocol.Role, bool) {
 	return find(s.roles, func(r protocol.Role) bool { return r.Name == name })
+}
+
+func (s *State) defaultRole(kind protocol.RoleKind) (protocol.Role, bool) {
+	return find(s.roles, func(r protocol.Role) bool { return r.Kind == kind })
 }
 
 func (s *State) addRole(r protocol.Role) {

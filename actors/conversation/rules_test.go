@@ -62,7 +62,7 @@ func (r *testRules) CheckChange(t turn.Turn) error {
 
 func (r *testRules) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	if c.Owner {
-		return protocol.NewActionSet(protocol.AllActions()...)
+		return protocol.EveryAction()
 	}
 	return r.actions[c.UserID]
 }

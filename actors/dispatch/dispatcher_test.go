@@ -39,7 +39,7 @@ var (
 	owner = protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Owner: true}
 
 	// administrator has all permissions of the instance.
-	administrator = protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Actions: ^protocol.ActionSet(0)}
+	administrator = protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Actions: protocol.EveryAction()}
 )
 
 // TestRouting checks which actor gets an operation, and the errors of operations that reach none.

@@ -81,7 +81,7 @@ func (s *State) CheckChange(turn.Turn) error {
 }
 
 // ActionsOf returns the caller's permissions as a moderator: none, because groups have no moderators.
-func (s *State) ActionsOf(protocol.Caller) protocol.ActionSet { return 0 }
+func (s *State) ActionsOf(protocol.Caller) protocol.ActionSet { return protocol.ActionSet{} }
 
 // Community returns the zero id, because groups belong to no community.
 func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{} }

@@ -12,7 +12,7 @@ import (
 // Only members may use a group. Neither permissions nor being an owner of the instance help others.
 func TestAuthorize(t *testing.T) {
 	s := &State{group: &persistence.Group{Members: []protocol.UserID{alice, bob}}}
-	all := protocol.NewActionSet(protocol.AllActions()...)
+	all := protocol.EveryAction()
 	for _, op := range []*protocol.Operation{&protocol.MessageSend.Operation, &protocol.MessageGet.Operation, &protocol.MessageDeleteByModerator.Operation} {
 		for name, c := range map[string]struct {
 			caller protocol.Caller

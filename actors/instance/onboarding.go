@@ -63,7 +63,6 @@ func newInstance(t turn.Turn, req protocol.SetupInstance) persistence.NewInstanc
 	instance := persistence.NewInstance{
 		SetupToken: req.SetupToken, At: t.Now, Name: req.InstanceName, Description: req.InstanceDescription,
 		Admin: admin, Username: strings.ToLower(req.AdminUsername), Email: nilIfEmpty(req.AdminEmail), PasswordHash: req.Hash,
-		AdminRole: rules.RoleInstanceAdmin,
 	}
 	if protocol.ValueOr(req.CreateDefaultCommunity, true) {
 		instance.Community = firstCommunity(t, admin, req)

@@ -3,7 +3,6 @@ package instance
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -23,7 +22,7 @@ type continueMerge struct{ persistence.Merge }
 // claimPlaceholder begins the merge. It replies with success even if a community does not answer: that one reloads later.
 func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (persistence.BegunMerge, error) {
-		return s.db.BeginMerge(ctx, t.Owner, req.Token, t.Caller.UserID, rules.RoleMember, t.Now)
+		return s.db.BeginMerge(ctx, t.Owner, req.Token, t.Caller.UserID, t.Now)
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
 		for _, c := range begun.Communities {

@@ -49,7 +49,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 			return err
 		}
 		r.Actions = rules.Distinct(*req.Actions)
-		gainedOrLost := protocol.ParseActionSet(oldActions) ^ protocol.ParseActionSet(r.Actions)
+		gainedOrLost := protocol.ParseActionSet(oldActions).SymmetricDifference(protocol.ParseActionSet(r.Actions))
 		return rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), gainedOrLost.Names())
 	}
 	const maxHolders = maxInvalidatedAccounts + 1 // one more, to learn whether too many users have the role
@@ -68,7 +68,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 // deleteRole need not update the auth caches, because DeleteInstanceRole refuses to delete a role that any user has.
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.Outcome, error) {
 	check := func(r protocol.Role) error {
-		if r.IsDefault && r.Name == rules.RoleInstanceAdmin {
+		if r.Kind == protocol.RoleInstanceAdmin {
 			return errDeleteAdmin
 		}
 		return nil

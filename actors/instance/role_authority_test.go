@@ -23,9 +23,9 @@ func TestChangeOfHigherAccount(t *testing.T) {
 		}
 		return c
 	}
-	admin, manager := holder("admin", rules.RoleInstanceAdmin), holder("manager", rules.RoleUserManager)
-	second, mia := holder("second", rules.RoleUserManager), holder("mia", "")
-	if r := w.assign(owner, w.defaultRole(rules.RoleUserManager).ID, admin.UserID); r.err != nil {
+	admin, manager := holder("admin", "Instance Admin"), holder("manager", "User Manager")
+	second, mia := holder("second", "User Manager"), holder("mia", "")
+	if r := w.assign(owner, w.defaultRole("User Manager").ID, admin.UserID); r.err != nil {
 		t.Fatal(r.err)
 	}
 	changes := map[string]func(by, who protocol.Caller) error{
@@ -39,7 +39,7 @@ func TestChangeOfHigherAccount(t *testing.T) {
 			return w.run(w.s.setQuota(w.turn(by), protocol.SetUserQuota{UserID: who.UserID, QuotaBytes: 7})).err
 		},
 		"role": func(by, who protocol.Caller) error {
-			return w.unassign(by, w.defaultRole(rules.RoleUserManager).ID, who.UserID).err
+			return w.unassign(by, w.defaultRole("User Manager").ID, who.UserID).err
 		},
 		"delete": func(by, who protocol.Caller) error {
 			return w.run(w.s.deleteAccount(w.turn(by), protocol.DeleteUser{ID: who.UserID})).err
@@ -77,7 +77,7 @@ func TestAdminAssignsDefaultRoles(t *testing.T) {
 	w, owner, _ := newWorldAfterSetup(t)
 	code := w.newInvite(owner, protocol.CreateInvite{}).Code
 	admin, mia := protocol.Caller{UserID: w.newUser("admin", code).ID}, w.newUser("mia", code)
-	if r := w.assign(owner, w.defaultRole(rules.RoleInstanceAdmin).ID, admin.UserID); r.err != nil {
+	if r := w.assign(owner, w.defaultRole("Instance Admin").ID, admin.UserID); r.err != nil {
 		t.Fatal(r.err)
 	}
 	for _, d := range rules.DefaultInstanceRoles(0) {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -158,7 +157,7 @@ func TestInviteWithoutRight(t *testing.T) {
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	into := protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}
-	manager := w.defaultRole(rules.RoleInviteManager)
+	manager := w.defaultRole("Invite Manager")
 	n := 0
 	// leads reports whether a user who registers with the code becomes a member of first.
 	leads := func(code string) bool {

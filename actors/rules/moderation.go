@@ -69,10 +69,10 @@ const (
 
 // Rank returns the rank that a role of a community gives. A member has the highest rank among their roles.
 func Rank(r protocol.Role) int {
-	switch {
-	case r.IsDefault && r.Name == RoleCommunityAdmin:
+	switch r.Kind {
+	case protocol.RoleCommunityAdmin:
 		return RankAdmin
-	case r.IsDefault && r.Name == RoleModerator:
+	case protocol.RoleModerator:
 		return RankModerator
 	default:
 		return RankMember

@@ -19,20 +19,17 @@ func errorText(t *testing.T, err error) string {
 }
 
 func TestRank(t *testing.T) {
-	role := func(name string, isDefault bool) protocol.Role {
-		return protocol.Role{Name: name, IsDefault: isDefault}
-	}
 	for _, c := range []struct {
 		name string
 		role protocol.Role
 		want int
 	}{
-		{"member", role("Member", true), rules.RankMember},
-		{"moderator", role("Moderator", true), rules.RankModerator},
-		{"admin", role("Community Admin", true), rules.RankAdmin},
-		{"custom role", role("VIP", false), rules.RankMember},
-		{"custom role with a reserved name", role("Community Admin", false), rules.RankMember},
-		{"unknown default role", role("Owner", true), rules.RankMember},
+		{"member", protocol.Role{IsDefault: true, Kind: protocol.RoleMember}, rules.RankMember},
+		{"moderator", protocol.Role{IsDefault: true, Kind: protocol.RoleModerator}, rules.RankModerator},
+		{"admin", protocol.Role{IsDefault: true, Kind: protocol.RoleCommunityAdmin}, rules.RankAdmin},
+		{"custom role", protocol.Role{Name: "VIP"}, rules.RankMember},
+		{"custom role with a reserved name", protocol.Role{Name: "Community Admin"}, rules.RankMember},
+		{"unknown default role", protocol.Role{Name: "Owner", IsDefault: true}, rules.RankMember},
 	} {
 		if got := rules.Rank(c.role); got != c.want {
 			t.Errorf("%s: rank %d, want %d", c.name, got, c.want)

@@ -7,17 +7,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Names of the default roles. Clients and stored data use them, so they cannot change.
-const (
-	RoleCommunityAdmin   = protocol.RoleCommunityAdmin
-	RoleModerator        = "Moderator"
-	RoleMember           = protocol.RoleMember
-	RoleInstanceAdmin    = protocol.RoleInstanceAdmin
-	RoleCommunityCreator = "Community Creator"
-	RoleUserManager      = "User Manager"
-	RoleInviteManager    = "Invite Manager"
-)
-
 // The actions of default roles, in the order in which clients show them.
 const (
 	adminAndCreatorActions = `CREATE_CHANNEL UPDATE_CHANNEL DELETE_CHANNEL READ_CHANNEL JOIN_CHANNEL
@@ -41,36 +30,39 @@ const (
 		READ_INSTANCE_INVITE CREATE_INSTANCE_INVITE DELETE_INSTANCE_INVITE UPDATE_INSTANCE_INVITE`
 )
 
-// newDefaultRole returns a new default role. actions are separated by white space.
-func newDefaultRole(at protocol.Instant, name, actions string) protocol.Role {
+// newDefaultRole returns a new default role. actions are separated by white space. Semaphore clients and nodes of
+// earlier releases recognize default roles by their names, so the names cannot change.
+func newDefaultRole(at protocol.Instant, kind protocol.RoleKind, name, actions string) protocol.Role {
 	id := protocol.NewID[protocol.RoleID]()
-	return protocol.Role{ID: id, Name: name, Actions: strings.Fields(actions), CreatedAt: at, IsDefault: true}
+	return protocol.Role{ID: id, Name: name, Actions: strings.Fields(actions), CreatedAt: at, IsDefault: true, Kind: kind}
 }
 
 // DefaultCommunityRoles returns the roles of a new community. The first one is Community Admin, which the founder gets.
 // No default role of a community has BAN_USER. So no member has it until an instance owner grants it.
 func DefaultCommunityRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
-		newDefaultRole(at, RoleCommunityAdmin, "UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
-		newDefaultRole(at, RoleModerator, moderatorActions),
+		newDefaultRole(at, protocol.RoleCommunityAdmin, "Community Admin",
+			"UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
+		newDefaultRole(at, protocol.RoleModerator, "Moderator", moderatorActions),
 		MemberRole(at),
 	}
 }
 
 // MemberRole returns the role that every new member of a community gets.
 func MemberRole(at protocol.Instant) protocol.Role {
-	return newDefaultRole(at, RoleMember, memberActions)
+	return newDefaultRole(at, protocol.RoleMember, "Member", memberActions)
 }
 
 // DefaultInstanceRoles returns the roles of a new instance; the first one is Instance Admin. In Community Creator only
 // CREATE_COMMUNITY has an effect. Its other actions remain because existing instances have stored them.
 func DefaultInstanceRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
-		newDefaultRole(at, RoleInstanceAdmin, instanceAdminActions),
-		newDefaultRole(at, RoleCommunityCreator, "CREATE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
-		newDefaultRole(at, RoleUserManager,
+		newDefaultRole(at, protocol.RoleInstanceAdmin, "Instance Admin", instanceAdminActions),
+		newDefaultRole(at, protocol.RoleCommunityCreator, "Community Creator",
+			"CREATE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
+		newDefaultRole(at, protocol.RoleUserManager, "User Manager",
 			"READ_USER UPDATE_USER BAN_USER UNBAN_USER MANAGE_USER_STORAGE READ_INSTANCE_STATS"),
-		newDefaultRole(at, RoleInviteManager,
+		newDefaultRole(at, protocol.RoleInviteManager, "Invite Manager",
 			"READ_INSTANCE_INVITE CREATE_INSTANCE_INVITE DELETE_INSTANCE_INVITE UPDATE_INSTANCE_INVITE"),
 	}
 }
@@ -98,13 +90,13 @@ func CheckInstanceActions(actions, before []string) error {
 // between the roles as DefaultInstanceRoles defines them. Later edits of roles do not widen it.
 func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role protocol.Role) error {
 	grantable := actionsOf(callerRoles...)
-	isInstanceAdmin := func(r protocol.Role) bool { return r.IsDefault && r.Name == RoleInstanceAdmin }
-	if role.IsDefault && slices.ContainsFunc(callerRoles, isInstanceAdmin) {
+	isInstanceAdmin := func(r protocol.Role) bool { return r.Kind == protocol.RoleInstanceAdmin }
+	if slices.ContainsFunc(callerRoles, isInstanceAdmin) {
 		defaults := DefaultInstanceRoles(0) // 0: the time of creation does not matter here
 		originalAdmin := defaults[0]
 		for _, original := range defaults {
-			if original.Name == role.Name {
-				grantable |= actionsOf(original) &^ actionsOf(originalAdmin) // such as UNBAN_USER for User Manager
+			if original.Kind == role.Kind {
+				grantable = grantable.Union(actionsOf(original).Without(actionsOf(originalAdmin))) // such as UNBAN_USER for User Manager
 			}
 		}
 	}
@@ -116,7 +108,7 @@ func CheckRoleAssignment(isInstanceOwner bool, callerRoles []protocol.Role, role
 func CheckAccountChange(isInstanceOwner bool, callerRoles, accountRoles []protocol.Role) error {
 	for _, r := range accountRoles {
 		if CheckRoleAssignment(isInstanceOwner, callerRoles, r) != nil {
-			missing := strings.Join((actionsOf(accountRoles...) &^ actionsOf(callerRoles...)).Names(), ", ")
+			missing := strings.Join(actionsOf(accountRoles...).Without(actionsOf(callerRoles...)).Names(), ", ")
 			return protocol.Forbidden(protocol.ReasonOutranked, "Cannot change a user who has permissions that you do not have: "+missing)
 		}
 	}
@@ -125,7 +117,7 @@ func CheckAccountChange(isInstanceOwner bool, callerRoles, accountRoles []protoc
 
 func actionsOf(roles ...protocol.Role) (all protocol.ActionSet) {
 	for _, r := range roles {
-		all |= protocol.ParseActionSet(r.Actions)
+		all = all.Union(protocol.ParseActionSet(r.Actions))
 	}
 	return all
 }

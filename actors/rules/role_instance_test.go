@@ -40,7 +40,7 @@ func TestRoleAssignment(t *testing.T) {
 	for _, d := range rules.DefaultInstanceRoles(1) {
 		stored[d.Name] = d
 	}
-	admin, creator, manager, inviter := stored[rules.RoleInstanceAdmin], stored[rules.RoleCommunityCreator], stored[rules.RoleUserManager], stored[rules.RoleInviteManager]
+	admin, creator, manager, inviter := stored["Instance Admin"], stored["Community Creator"], stored["User Manager"], stored["Invite Manager"]
 	widened := creator
 	widened.Actions = append(slices.Clone(creator.Actions), "READ_ALL_COMMUNITIES")
 	restricted := admin

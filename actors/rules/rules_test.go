@@ -15,8 +15,8 @@ import (
 // Clients and stored data rely on the permissions of the default roles.
 func TestDefaultRoles(t *testing.T) {
 	want := map[string]int{
-		rules.RoleCommunityAdmin: 41, rules.RoleModerator: 24, rules.RoleMember: 11,
-		rules.RoleInstanceAdmin: 12, rules.RoleCommunityCreator: 40, rules.RoleUserManager: 6, rules.RoleInviteManager: 4,
+		"Community Admin": 41, "Moderator": 24, "Member": 11,
+		"Instance Admin": 12, "Community Creator": 40, "User Manager": 6, "Invite Manager": 4,
 	}
 	if n := len(protocol.AllActions()); n != 55 {
 		t.Errorf("%d actions, want 55", n)
@@ -38,13 +38,13 @@ func TestDefaultRoles(t *testing.T) {
 // Clients show the permissions in the stored order.
 func TestOrderOfDefaultRoles(t *testing.T) {
 	first := map[string]string{
-		rules.RoleCommunityAdmin:   "UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY CREATE_CHANNEL",
-		rules.RoleModerator:        "READ_COMMUNITY READ_CHANNEL READ_MEMBER READ_MESSAGE READ_ROLE",
-		rules.RoleMember:           "READ_COMMUNITY READ_CHANNEL READ_MEMBER READ_MESSAGE CREATE_MESSAGE JOIN_CHANNEL",
-		rules.RoleInstanceAdmin:    "READ_INSTANCE_SETTINGS UPDATE_INSTANCE_SETTINGS READ_INSTANCE_STATS",
-		rules.RoleCommunityCreator: "CREATE_COMMUNITY READ_COMMUNITY CREATE_CHANNEL",
-		rules.RoleUserManager:      "READ_USER UPDATE_USER BAN_USER UNBAN_USER MANAGE_USER_STORAGE READ_INSTANCE_STATS",
-		rules.RoleInviteManager:    "READ_INSTANCE_INVITE CREATE_INSTANCE_INVITE DELETE_INSTANCE_INVITE UPDATE_INSTANCE_INVITE",
+		"Community Admin":   "UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY CREATE_CHANNEL",
+		"Moderator":         "READ_COMMUNITY READ_CHANNEL READ_MEMBER READ_MESSAGE READ_ROLE",
+		"Member":            "READ_COMMUNITY READ_CHANNEL READ_MEMBER READ_MESSAGE CREATE_MESSAGE JOIN_CHANNEL",
+		"Instance Admin":    "READ_INSTANCE_SETTINGS UPDATE_INSTANCE_SETTINGS READ_INSTANCE_STATS",
+		"Community Creator": "CREATE_COMMUNITY READ_COMMUNITY CREATE_CHANNEL",
+		"User Manager":      "READ_USER UPDATE_USER BAN_USER UNBAN_USER MANAGE_USER_STORAGE READ_INSTANCE_STATS",
+		"Invite Manager":    "READ_INSTANCE_INVITE CREATE_INSTANCE_INVITE DELETE_INSTANCE_INVITE UPDATE_INSTANCE_INVITE",
 	}
 	for _, r := range append(rules.DefaultCommunityRoles(1), rules.DefaultInstanceRoles(1)...) {
 		if got := strings.Join(r.Actions, " "); !strings.HasPrefix(got, first[r.Name]) {
@@ -59,7 +59,7 @@ func TestOrderOfDefaultRoles(t *testing.T) {
 
 func TestCanEditAndDelete(t *testing.T) {
 	author, other := protocol.UserID{1}, protocol.UserID{2}
-	none := protocol.ActionSet(0)
+	none := protocol.ActionSet{}
 	for name, c := range map[string]struct {
 		user         protocol.UserID
 		author       *protocol.UserID
@@ -120,7 +120,7 @@ func TestSlowmode(t *testing.T) {
 			t.Errorf("slow mode applies to a user with %v", a)
 		}
 	}
-	if rules.ExemptFromSlowmode(false, protocol.NewActionSet(protocol.ActionCreateMessage)) || !rules.ExemptFromSlowmode(true, 0) {
+	if rules.ExemptFromSlowmode(false, protocol.NewActionSet(protocol.ActionCreateMessage)) || !rules.ExemptFromSlowmode(true, protocol.ActionSet{}) {
 		t.Error("wrong for a member or an owner of the instance")
 	}
 }

@@ -25,7 +25,7 @@ func TestLastSeen(t *testing.T) {
 	exec(`INSERT INTO user_block (id, blocker_id, blocked_id) VALUES (gen_random_uuid(), $1, $2)`, me, stranger)
 	exec(`INSERT INTO community_ban (id, community_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, community, stranger)
 
-	caller := protocol.Caller{UserID: me, Actions: protocol.NewActionSet(protocol.AllActions()...)}
+	caller := protocol.Caller{UserID: me, Actions: protocol.EveryAction()}
 	answer := func(op *protocol.Operation, path map[string]string) any {
 		t.Helper()
 		reply, err := s.dispatcher.Do(t.Context(), op, caller, protocol.Input{Path: path, Query: map[string]string{"limit": "50"}})

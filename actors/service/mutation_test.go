@@ -21,7 +21,7 @@ import (
 func TestMutatedRequestsAreNeverInternal(t *testing.T) {
 	s, stub := newService(t)
 	allowedAll := owner // instance owner with all permissions
-	allowedAll.Actions = ^protocol.ActionSet(0)
+	allowedAll.Actions = protocol.EveryAction()
 	for _, op := range protocol.Operations() {
 		rnd := rand.New(rand.NewPCG(1, uint64(len(op.Name))))
 		stub.Reply = reflect.New(op.Reply()).Interface()

@@ -34,7 +34,7 @@ const (
 	// assignMemberRoles gives the user $2 the role Member in each community.
 	assignMemberRoles = `
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
-		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND name = 'Member'
+		SELECT gen_random_uuid(), $2, community_id, id FROM role WHERE community_id = ANY ($1) AND kind = 'MEMBER'
 		ON CONFLICT DO NOTHING`
 
 	// insertUnread adds $3 messages by the author $2 to each channel that insertTextChannels has added.

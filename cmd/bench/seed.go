@@ -44,7 +44,7 @@ func (s *setup) insertMembers(ctx context.Context, db *pgx.Conn, n int) {
 	must(db.Exec(ctx, `
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), m.user_id, m.community_id, r.id
-		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.name = 'Member'
+		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.kind = 'MEMBER'
 		WHERE m.community_id = $1
 		ON CONFLICT DO NOTHING`, s.community))
 }

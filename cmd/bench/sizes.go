@@ -105,14 +105,14 @@ func (s *setup) createSized(ctx context.Context, name string, members, channels 
 	must(db.Exec(ctx, `
 		INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), m.user_id, m.community_id, r.id
-		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.name = 'Member'
+		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.kind = 'MEMBER'
 		WHERE m.community_id = $1 ON CONFLICT DO NOTHING`, c.id))
 	copyRows(ctx, db, "channel", []string{"id", "name", "community_id"}, channels, func(i int) []any {
 		return []any{newID(), fmt.Sprint("room", i), c.id}
 	})
 	check(db.QueryRow(ctx, `
 		SELECT r.id, r.actions, c.id FROM role r JOIN channel c ON c.community_id = r.community_id AND c.name = 'general'
-		WHERE r.community_id = $1 AND r.name = 'Member'`, c.id).Scan(&c.memberRole, &c.actions, &c.general))
+		WHERE r.community_id = $1 AND r.kind = 'MEMBER'`, c.id).Scan(&c.memberRole, &c.actions, &c.general))
 	must(db.Exec(ctx, "VACUUM ANALYZE membership, role_assignment, channel"))
 	return c
 }

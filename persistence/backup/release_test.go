@@ -46,6 +46,9 @@ func TestReleasedArchive(t *testing.T) {
 			t.Errorf("table %s has %d rows, want %d", table.Name, rows, table.Rows)
 		}
 	}
+	if kinds := to.texts(`SELECT DISTINCT coalesce(kind, '') FROM role WHERE is_default`); len(kinds) != 7 || slices.Contains(kinds, "") {
+		t.Errorf("the default roles have the kinds %q, want all seven", kinds)
+	}
 	const text = "tab\t, line\n, \\N and Łódź 👋"
 	if !slices.Contains(to.texts(`SELECT coalesce(spans->0->>'text', '') FROM message`), text) {
 		t.Errorf("there is no message %q", text)

@@ -183,7 +183,7 @@ func newRule(field, name, arg string, t reflect.Type, afterArray bool) rule {
 	case "eachUUID":
 		return rule{name: "isUuid", message: "each value in " + field + " must be a UUID", passes: eachElement(isUUID)}
 	case "eachAction":
-		allowed := protocol.NewActionSet(protocol.AllActions()...).Names()
+		allowed := protocol.EveryAction().Names()
 		return rule{name: "isEnum", message: "each value in " + field + " must be one of the following values: " + strings.Join(allowed, ", "),
 			passes: eachElement(func(v jsonValue) bool { return isOneOf(v, allowed) })}
 	case "email":

@@ -139,11 +139,12 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 		return nil
 	}
 	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
-		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Name),
-			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"), createdAt)
+		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Kind),
+			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"), createdAt,
+			new(string(role.Kind)))
 	}
 	for _, owner := range w.defaults.Owners { // owners of this instance: somebody must be able to manage the community
-		w.addMembership(location, c.Key, protocol.AnyID(owner), rules.RoleCommunityAdmin, time.Time{} /* joins now */)
+		w.addMembership(location, c.Key, protocol.AnyID(owner), protocol.RoleCommunityAdmin, time.Time{} /* joins now */)
 	}
 	if c.Avatar == nil {
 		return nil
@@ -157,14 +158,20 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	return nil
 }
 
+// roleKeys are the keys from which the ids of default roles derive. They must not change, or importing again would not
+// find the roles of an earlier import.
+var roleKeys = map[protocol.RoleKind]Key{
+	protocol.RoleCommunityAdmin: "Community Admin", protocol.RoleModerator: "Moderator", protocol.RoleMember: "Member",
+}
+
 // roleOf returns the id of a default role of a community.
-func (w *recordWriter) roleOf(community Key, name string) protocol.AnyID {
-	return w.idOf("role", community, Key(name))
+func (w *recordWriter) roleOf(community Key, kind protocol.RoleKind) protocol.AnyID {
+	return w.idOf("role", community, roleKeys[kind])
 }
 
 func (w *recordWriter) addMember(location string, m Member) {
 	if user := w.idOf("app_user", m.User); w.mayJoin(location, KindMember, user) {
-		w.addMembership(location, m.Community, user, rules.RoleMember, m.JoinedAt)
+		w.addMembership(location, m.Community, user, protocol.RoleMember, m.JoinedAt)
 	}
 }
 
@@ -181,7 +188,7 @@ func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) 
 }
 
 // addMembership makes a placeholder, or an owner of the instance, a member of a community with a default role.
-func (w *recordWriter) addMembership(location string, community Key, user protocol.AnyID, role string,
+func (w *recordWriter) addMembership(location string, community Key, user protocol.AnyID, role protocol.RoleKind,
 	joinedAt time.Time) {
 	id := w.idOf("membership", community, Key(user.String()))
 	account := new(w.currentAccount(user).String()) // the user, or the account that has claimed this placeholder

@@ -137,7 +137,7 @@ func TestClaimByCommunityGivesNoMessages(t *testing.T) {
 	if err := to.DB.StoreClaim(t.Context(), link); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := to.DB.BeginMerge(t.Context(), pgtest.TakeLease(t, to.DB, "instance", "instance"), "token", owner, "Member", now); err != nil {
+	if _, err := to.DB.BeginMerge(t.Context(), pgtest.TakeLease(t, to.DB, "instance", "instance"), "token", owner, now); err != nil {
 		t.Fatal(err)
 	}
 	execute(t, to, `UPDATE app_user SET role = 'OWNER' WHERE username = 'owner'`)

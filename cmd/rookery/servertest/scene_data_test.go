@@ -124,13 +124,13 @@ func (s *scene) addCommunity() {
 		id := s.insertNew("role", "name,community_id,is_default,actions,created_at", r.Name, c, true, r.Actions, at.Add(time.Duration(i)*time.Millisecond))
 		s.setVar("role "+r.Name, id)
 	}
-	s.vars["memberRole"], s.vars["adminRole"] = s.vars["role "+rules.RoleMember], s.vars["role "+rules.RoleCommunityAdmin]
-	s.vars["moderatorRole"] = s.vars["role "+rules.RoleModerator]
+	s.vars["memberRole"], s.vars["adminRole"] = s.vars["role Member"], s.vars["role Community Admin"]
+	s.vars["moderatorRole"] = s.vars["role Moderator"]
 	s.setVar("role", s.insertNew("role", "name,community_id,actions,created_at", "spare", c, []string{"READ_MESSAGE"}, at.Add(time.Second)))
 	s.setVar("given", s.insertNew("role", "name,community_id,actions,created_at", "given", c, []string{"READ_MESSAGE"}, at.Add(2*time.Second)))
-	s.addMember("founder", rules.RoleCommunityAdmin)
+	s.addMember("founder", "Community Admin")
 	for _, name := range []string{"target", "witness", "silenced"} {
-		s.addMember(name, rules.RoleMember)
+		s.addMember(name, "Member")
 	}
 	s.insertNew("role_assignment", "user_id,community_id,role_id", s.id("target"), c, s.id("given"))
 	if s.caller.community != "" {
@@ -186,7 +186,7 @@ func (s *scene) addMember(name, role string) {
 func (s *scene) addPlaceholder() {
 	id := s.setVar("placeholder", newID())
 	s.insert("app_user", "id,username,password_hash,placeholder", id, "placeholder-"+id.String()[:18], "", true)
-	s.addMember("placeholder", rules.RoleMember)
+	s.addMember("placeholder", "Member")
 	s.vars["claimToken"] = newID().String()
 	hash := sha256.Sum256([]byte(s.vars["claimToken"]))
 	s.insert("placeholder_claim", "token_hash,user_id,created_by,expires_at", hash[:], id, s.stage.ownerID, time.Now().Add(time.Hour))
@@ -293,7 +293,7 @@ func (s *scene) addInstanceRoles() {
 	s.setVar("givenInstanceRole", s.insertNew("role", "name,actions", "given "+newID().String(), []string{"READ_USER"}))
 	s.insertNew("role_assignment", "user_id,role_id", s.id("target"), s.id("givenInstanceRole"))
 	s.setVar("auditorRole", s.insertNew("role", "name,actions", "auditor "+newID().String(), []string{"READ_INSTANCE_SETTINGS"}))
-	s.setVar("instanceAdminRole", s.stage.instanceRoles[rules.RoleInstanceAdmin])
+	s.setVar("instanceAdminRole", s.stage.instanceRoles["Instance Admin"])
 }
 
 // addFiles adds uploads. They are empty, so that the server does not correct the storage that their users

@@ -13,7 +13,6 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -35,16 +34,16 @@ var anonymous = persona{letter: 'a', name: "anonymous"}
 // personas are in the order of the columns of the matrix.
 var personas = []persona{
 	{letter: 'O', name: "owner of the instance", owner: true},
-	{letter: 'A', name: "community admin", community: rules.RoleCommunityAdmin},
-	{letter: 'M', name: "moderator", community: rules.RoleModerator},
-	{letter: 'm', name: "member", community: rules.RoleMember},
+	{letter: 'A', name: "community admin", community: "Community Admin"},
+	{letter: 'M', name: "moderator", community: "Moderator"},
+	{letter: 'm', name: "member", community: "Member"},
 	{letter: 'n', name: "non-member"},
 	{letter: 'b', name: "banned", banned: true},
-	{letter: 't', name: "timed out", community: rules.RoleMember, timedOut: true},
-	{letter: 'I', name: "instance admin", instance: rules.RoleInstanceAdmin},
-	{letter: 'C', name: "community creator", instance: rules.RoleCommunityCreator},
-	{letter: 'U', name: "user manager", instance: rules.RoleUserManager},
-	{letter: 'V', name: "invite manager", instance: rules.RoleInviteManager},
+	{letter: 't', name: "timed out", community: "Member", timedOut: true},
+	{letter: 'I', name: "instance admin", instance: "Instance Admin"},
+	{letter: 'C', name: "community creator", instance: "Community Creator"},
+	{letter: 'U', name: "user manager", instance: "User Manager"},
+	{letter: 'V', name: "invite manager", instance: "Invite Manager"},
 	anonymous,
 }
 

@@ -93,7 +93,7 @@ func (s *callScene) memberRole(community string) string {
 	s.t.Helper()
 	var list protocol.CommunityRoles
 	s.callAsOwner("GET", "/api/roles/community/"+community, nil, &list)
-	return list.Roles[slices.IndexFunc(list.Roles, func(r protocol.Role) bool { return r.Name == protocol.RoleMember })].ID.String()
+	return list.Roles[slices.IndexFunc(list.Roles, func(r protocol.Role) bool { return r.Kind == protocol.RoleMember })].ID.String()
 }
 
 // expectUser waits until a client has received n events of a name, and checks that the last one is about a

@@ -87,7 +87,7 @@ func (w *typeWriter) reference(t reflect.Type, isRequest bool) string {
 	case t == instantType, isID:
 		return "string"
 	case t == actionType:
-		all := protocol.NewActionSet(protocol.AllActions()...)
+		all := protocol.EveryAction()
 		w.declarations["Action"] = "export type Action = " + unionOf(all.Names()) + ";\n"
 		return "Action"
 	case t == actionsType:

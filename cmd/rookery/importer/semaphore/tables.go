@@ -163,6 +163,7 @@ var communities = []table{
 	{name: "Role", kind: kindRole, into: persistence.ImportRoles, order: oldestFirst, before: freeRoleNames, columns: []column{
 		{"name", nameOrDefault(maxName, "Role")}, {"communityId", foreignKey}, {"isDefault", boolOrDefault(false)},
 		{"actions", knownActions}, {"createdAt", pastTime},
+		{"(NULL)", textUpTo(maxName)}, // Semaphore has no kinds: the trigger role_kind_from_name sets them
 	}},
 	{name: "UserRoles", kind: kindAssignment, into: persistence.ImportRoleAssignments, columns: []column{
 		{"userId", foreignKey}, {communityOfAssignedRole, roleCommunity}, {"roleId", foreignKey},

@@ -2246,6 +2246,7 @@ export interface Role {
   actions: Action[];
   createdAt: string;
   isDefault: boolean;
+  kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER" | "INSTANCE_ADMIN" | "COMMUNITY_CREATOR" | "USER_MANAGER" | "INVITE_MANAGER";
 }
 
 export interface RoleAssigned {
@@ -2289,6 +2290,7 @@ export interface RosterGroup {
   name: string | null;
   online: boolean;
   count: number;
+  roleKind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER";
 }
 
 export interface RosterRow {
