@@ -7,6 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/sync/singleflight"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -17,8 +18,8 @@ import (
 const (
 	// accountLifetime is how long a loaded account is used before it is loaded again.
 	accountLifetime = 10 * time.Second
-	// maxAccounts limits the cache, which has two maps of at most this size. An account takes about 300 bytes.
-	maxAccounts = 1 << 16
+	// maxAccounts limits the cache. An account takes about 300 bytes.
+	maxAccounts = 1 << 17
 	// revisionCounters is the number of counters in accounts.revisions. Users share counters, so invalidating one user
 	// also invalidates 1/4096 of all other users. That is harmless: their accounts are just loaded again.
 	revisionCounters = 4096
@@ -41,7 +42,7 @@ func checkAccount(account *persistence.AccountState, tokenID protocol.AnyID, ses
 type accounts struct {
 	now   func() time.Time
 	load  func(protocol.UserID) (*persistence.AccountState, error) // returns nil if the user does not exist
-	cache recent[protocol.UserID, cachedAccount]                   // drops the entries that were not used recently
+	cache *expirable.LRU[protocol.UserID, cachedAccount]
 	loads singleflight.Group
 	// revisions count invalidations. A cached account may be used only while the counter of its user has not changed.
 	revisions [revisionCounters]atomic.Uint32
@@ -50,13 +51,12 @@ type accounts struct {
 type cachedAccount struct {
 	account  *persistence.AccountState // nil: the user does not exist
 	revision uint32                    // the user's counter before the load
-	expires  time.Time
+	expires  time.Time                 // counted from before the load, unlike the expiry of the cache
 }
 
 func newAccounts(now func() time.Time, load func(protocol.UserID) (*persistence.AccountState, error)) *accounts {
-	a := &accounts{now: now, load: load}
-	a.cache.lifetime, a.cache.maxSize = accountLifetime, maxAccounts
-	return a
+	cache := expirable.NewLRU[protocol.UserID, cachedAccount](maxAccounts, nil /* onEvict */, accountLifetime)
+	return &accounts{now: now, load: load, cache: cache}
 }
 
 func (a *accounts) revisionCounter(user protocol.UserID) *atomic.Uint32 {
@@ -67,7 +67,7 @@ func (a *accounts) revisionCounter(user protocol.UserID) *atomic.Uint32 {
 // get returns a user's account, or nil if the user does not exist. It never uses a load from before an invalidation.
 func (a *accounts) get(ctx context.Context, user protocol.UserID) (*persistence.AccountState, error) {
 	revision := a.revisionCounter(user).Load()
-	if c, ok := a.cache.get(user); ok && c.revision == revision && a.now().Before(c.expires) {
+	if c, ok := a.cache.Get(user); ok && c.revision == revision && a.now().Before(c.expires) {
 		return c.account, nil
 	}
 	select {
@@ -84,11 +84,11 @@ func (a *accounts) startLoad(user protocol.UserID, revision uint32) <-chan singl
 	key := string(binary.BigEndian.AppendUint32(user[:], revision))
 	return a.loads.DoChan(key, func() (_ any, err error) {
 		defer panics.Recover(&err)
-		expires := a.now().Add(accountLifetime) // counted from before the load, because the account may change during it
+		expires := a.now().Add(accountLifetime) // the account may change during the load
 		loaded, err := a.load(user)
 		wasInvalidated := a.revisionCounter(user).Load() != revision
 		if err == nil && !wasInvalidated {
-			a.cache.add(user, cachedAccount{loaded, revision, expires})
+			a.cache.Add(user, cachedAccount{loaded, revision, expires})
 		}
 		return loaded, err
 	})

@@ -10,6 +10,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/hashicorp/golang-lru/v2/expirable"
+
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,10 +20,10 @@ import (
 const (
 	// loadTimeout bounds one load of an account, for which several requests may wait.
 	loadTimeout = 5 * time.Second
-	// verifiedLifetime is how long the cache of verified tokens keeps a token that nobody uses.
+	// verifiedLifetime is how long the cache of verified tokens keeps a token.
 	verifiedLifetime = 10 * time.Second
-	// maxVerifiedTokens limits each of the two generations of that cache. A token takes about 250 bytes.
-	maxVerifiedTokens = 8192
+	// maxVerifiedTokens limits that cache. A token takes about 250 bytes.
+	maxVerifiedTokens = 1 << 14
 )
 
 // Clients compare the texts of these errors.
@@ -46,12 +48,13 @@ type Authenticator struct {
 
 	cfg      Config
 	accounts *accounts
-	verified recent[tokenHash, accessToken] // valid access tokens, for verifyAccess
+	verified *expirable.LRU[tokenHash, accessToken] // valid access tokens, for verifyAccess
 
 	importedKeys atomic.Pointer[[]string] // the keys with which other chat servers signed imported refresh tokens
 }
 
 // New returns the Authenticator of a node and starts the actor that receives the invalidations of other nodes.
+// Call it once per process: each of its two caches has a goroutine that never ends.
 func New(cfg Config) (*Authenticator, error) {
 	if len(cfg.AccessSecret) == 0 || len(cfg.RefreshSecret) == 0 {
 		return nil, errors.New("auth: Config.AccessSecret and Config.RefreshSecret must be set")
@@ -63,7 +66,7 @@ func New(cfg Config) (*Authenticator, error) {
 	passwordsAtOnce := max(1, runtime.GOMAXPROCS(0)/2) // other requests need processors, too
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
-	a.verified.lifetime, a.verified.maxSize = verifiedLifetime, maxVerifiedTokens
+	a.verified = expirable.NewLRU[tokenHash, accessToken](maxVerifiedTokens, nil /* onEvict */, verifiedLifetime)
 	cfg.Node.OnLoss(a.accounts.invalidateAll)         // messages to this node were lost, perhaps invalidations
 	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // a dead node may have changed accounts without informing others
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {

@@ -2,7 +2,7 @@
 // on every node. An account's role, rights, ban and revoked tokens decide whether a valid token is still accepted.
 //
 // It owns the format of the tokens, the password hashes, and the actor named "gate" that runs on every node and
-// receives invalidations. It stores nothing: package operation creates sessions (logins) and stores their refresh tokens.
+// receives invalidations. It stores nothing: package login creates sessions (logins) and stores their refresh tokens.
 //
 // # A change of an account
 //
@@ -31,7 +31,7 @@
 //
 //   - Rights come from the account's row and never from the token. The token's claim "role" is for clients only.
 //   - Access and refresh tokens have different keys. A refresh token also needs its row in Postgres.
-//   - The signature of an access token is verified once per node. The cache holds only the SHA-256 of the token.
+//   - The signature of an access token is verified once in 10 s per node. The cache holds only the SHA-256 of the token.
 //   - Passwords are hashed in Unicode NFC, because systems encode accented letters differently. Hashes of another form
 //     still work and are replaced at the next login.
 package auth

@@ -118,12 +118,12 @@ func (a *Authenticator) ReadAccess(token string) (caller protocol.Caller, expire
 // same token for an hour, and verifying the signature would be most of a request's cost.
 func (a *Authenticator) verifyAccess(token string) (accessToken, error) {
 	hash := tokenHash(sha256.Sum256([]byte(token)))
-	if t, ok := a.verified.get(hash); ok && a.cfg.Now().Before(t.expires) {
+	if t, ok := a.verified.Get(hash); ok && a.cfg.Now().Before(t.expires) {
 		return t, nil
 	}
 	t, err := a.parseAccess(token, jwt.WithExpirationRequired())
 	if err == nil {
-		a.verified.add(hash, t)
+		a.verified.Add(hash, t)
 	}
 	return t, err
 }
