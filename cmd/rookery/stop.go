@@ -57,7 +57,7 @@ func (s *server) stop() {
 	if s.redis != nil {
 		noteError("close redis", s.redis.Close())
 	}
-	noteError("close storage of files", s.blobs.Close())
+	noteError("close file storage", s.blobs.Close())
 	if s.profileServer != nil { // serves pprof
 		noteError("close profiles", s.profileServer.Close())
 	}

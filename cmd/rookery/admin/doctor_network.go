@@ -104,7 +104,7 @@ func (e *examination) checkVoice(ctx context.Context) {
 	default:
 		health, err := call(ctx, e.server, protocol.VoiceHealthGet, protocol.None{})
 		if err != nil || !health.Configured {
-			e.problem(subject, "see the log of the server", "the server has no media server, so calls do not work")
+			e.problem(subject, "see the server's log", "the server has no media server, so calls do not work")
 			return
 		}
 		e.ok(subject, "the media server runs; its UDP port must be open in firewalls")

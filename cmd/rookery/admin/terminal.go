@@ -86,7 +86,7 @@ func writeTable(out io.Writer, rows []string) {
 	_ = columns.Flush() // it fails only if the output is closed, and then nobody reads the table
 }
 
-// pluralize returns a number with its noun, such as "1 login" and "2 logins".
+// pluralize returns a number with its noun, such as "1 session" and "2 sessions".
 func pluralize(n int, noun string) string {
 	if n != 1 {
 		noun += "s"

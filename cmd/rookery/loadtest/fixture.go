@@ -40,7 +40,7 @@ func logInOwner(ctx context.Context, api load.API, name string, onLimited func()
 	owner := &account{name: name, api: api, onLimited: onLimited}
 	if err := owner.login(ctx); err != nil {
 		if hasStatus(err, http.StatusUnauthorized) {
-			return nil, fmt.Errorf("%s rejected the username or password: only a server owner can run a load test",
+			return nil, fmt.Errorf("%s rejected the username or password: only an owner can run a load test",
 				api.Base)
 		}
 		return nil, fmt.Errorf("log in at %s: %w", api.Base, err)
