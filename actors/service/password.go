@@ -51,7 +51,7 @@ func (s *Service) preparePasswordChange(c command[protocol.ChangePassword]) (err
 	if c.Req.VerifiedHash, err = s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid); err != nil {
 		return err
 	}
-	c.Req.EndOwnLogin = true // log out the caller too; package login then gives them new tokens
+	c.Req.EndOwnLogin = true
 	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
 }
 

@@ -29,8 +29,7 @@ func (s *Service) changePassword(ctx context.Context, r *Request) (*Reply, error
 // the password again since then. So the caller gets a session only if the password that they have set is still valid.
 func (s *Service) startSessionAfterChange(ctx context.Context, r *Request) (*Reply, error) {
 	user := r.Caller.UserID
-	// The operation normally ends the caller's old session. But during an upgrade it might have run on a node of the
-	// previous release, which does not.
+	// The operation finds sessions by their refresh tokens. The caller's access token may have outlived these.
 	sessions, accessTokens := []protocol.SessionID{r.Caller.Session}, []protocol.AnyID{r.Caller.Token}
 	err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokens, protocol.InstantOf(s.cfg.Now()))
 	if err != nil {
