@@ -78,6 +78,9 @@ func (w *world) complete(out turn.Outcome, err error) result {
 	w.t.Helper()
 	var r result
 	for {
+		if defect := out.Check(err); defect != nil {
+			w.t.Error(defect)
+		}
 		r.timers = append(r.timers, out.Timers...)
 		if err != nil {
 			r.err = err

@@ -124,7 +124,10 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
 		// Add sockets last: addReadersToRooms takes them from the community's room, which former members must leave first.
 		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
-			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, err
+			if err != nil { // the next redelivery adds them
+				return turn.Outcome{}, err
+			}
+			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, nil
 		}
 		out, err := s.invalidateAccessIn(t, channels, allUsers, afterChannelsAnswered)
 		out.RemoveSockets = append(s.removeOutsiders(deleted), out.RemoveSockets...)

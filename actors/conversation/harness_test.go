@@ -191,6 +191,9 @@ func do[Req any](conv *testConversation, handler func(*State, turn.Turn, Req) (t
 // perform does what an outcome says and returns the reply. It does not wait until rows are stored.
 func (conv *testConversation) perform(out turn.Outcome, err error) (any, error) {
 	conv.t.Helper()
+	if defect := out.Check(err); defect != nil {
+		conv.t.Fatalf("%v", defect)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -81,6 +81,9 @@ func (w *world) run(out turn.Outcome, err error) result {
 func (w *world) finish(out turn.Outcome, err error) result {
 	var r result
 	for {
+		if defect := out.Check(err); defect != nil {
+			w.t.Error(defect)
+		}
 		if err == nil && out.Task != nil {
 			var then turn.Continuation
 			if then, err = out.Task(w.t.Context()); err == nil {

@@ -213,7 +213,7 @@ func (a *activation[S]) stopAfterLastTurn() {
 	}
 }
 
-// stopWithoutLastTurn marks an activation that has lost its lease as stopping. A last turn could store nothing.
+// stopWithoutLastTurn marks an activation as stopping that must store nothing more: it lost its lease, or its state is wrong.
 func (a *activation[S]) stopWithoutLastTurn() {
 	a.lastTurnDue = false
 	a.stopping.Store(true)
@@ -232,16 +232,15 @@ func (a *activation[S]) refuseWaiting() {
 }
 
 // stopIfDone ends a stopping activation when no work is pending. Before that it runs Kind.LastTurn. If the last turn
-// returns rows, the activation ends only after they are stored.
+// starts work, such as a write, the activation ends only after that.
 func (a *activation[S]) stopIfDone() {
 	if !a.stopping.Load() || a.pendingWork.Load() > 0 || a.stopped {
 		return
 	}
 	if a.lastTurnDue {
 		a.lastTurnDue = false
-		out := a.kind.LastTurn(a.state, a.newTurn())
-		a.perform(out, nil /* no error */, hot, noReply)
-		if len(out.Rows) > 0 { // once the rows are stored, a message wakes Receive, which calls stopIfDone again
+		a.perform(a.kind.LastTurn(a.state, a.newTurn()), nil /* no error */, hot, noReply)
+		if a.pendingWork.Load() > 0 { // once the work is done, a message wakes Receive, which calls stopIfDone again
 			return
 		}
 	}

@@ -2,6 +2,8 @@ package turn
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster/trace"
@@ -19,6 +21,8 @@ type Turn struct {
 }
 
 // Outcome describes what a handler has decided. The zero value replies with success and does nothing else.
+//
+// With an error, Task or Asks, only some other fields are allowed. Any other combination is a defect: see Check.
 type Outcome struct {
 	Reply any // a pointer to the reply type; nil means *protocol.Done
 
@@ -48,10 +52,10 @@ type Outcome struct {
 
 	// Runs on its own goroutine, for example a transaction, and returns the function for the later turn. Tasks of
 	// Structural handlers run one after the other, all others at the same time.
-	// With Task, all other fields except Timers are ignored.
+	// With Task, only Timers are allowed.
 	Task func(ctx context.Context) (Continuation, error)
-	// Requests to other actors. With Asks, these fields take effect at once: Timers, Messages, InvalidatePages and the
-	// messages to the relays. All others except OnAnswers are ignored.
+	// Requests to other actors. With Asks, OnAnswers is required, and only these fields are allowed, which take effect at
+	// once: Timers, Messages, InvalidatePages and the messages to the relays.
 	Asks      []Ask
 	OnAnswers func(t Turn, answers []Answer) (Outcome, error) // the later turn; runs when all Asks are answered or failed
 
@@ -62,6 +66,35 @@ type Outcome struct {
 	Stop   bool // stops the activation after this turn; the next request loads the state again
 
 	span trace.Span // of the request; this package sets it
+}
+
+// Check returns an error if the outcome has a field that cannot take effect. handlerErr is the error that the handler
+// returned with it. The activation checks every outcome; tests that perform outcomes themselves should do so too.
+func (o *Outcome) Check(handlerErr error) error {
+	hasAsks := len(o.Asks) > 0
+	switch {
+	case hasAsks != (o.OnAnswers != nil):
+		return errors.New("an outcome has only one of Asks and OnAnswers")
+	case handlerErr != nil && (o.Task != nil || hasAsks || o.publishes() || o.endsRequest()): // the error replaces Reply
+		return fmt.Errorf("an outcome has more than Timers and Reply, although the handler failed: %w", handlerErr)
+	case o.Task != nil && (o.Reply != nil || hasAsks || o.publishes() || o.endsRequest()):
+		return errors.New("an outcome with Task has more than Timers")
+	case hasAsks && (o.Reply != nil || o.endsRequest()):
+		return errors.New("an outcome with Asks has a field that belongs in the outcome of OnAnswers")
+	}
+	return nil
+}
+
+// publishes reports whether the outcome has something for activation.publish.
+func (o *Outcome) publishes() bool {
+	return len(o.MoveSockets)+len(o.Events)+len(o.RemoveSockets)+len(o.CloseSockets)+len(o.Messages) > 0 ||
+		o.ToAllNodes || o.InvalidatePages
+}
+
+// endsRequest reports whether the outcome has a field, besides Reply, that only the last outcome of a request may have.
+func (o *Outcome) endsRequest() bool {
+	return len(o.InvalidateAccounts)+len(o.Rows)+len(o.MessagesWhenStored) > 0 ||
+		o.OnRefused != nil || o.OnStored != nil || o.ReplyWhenStored || o.Stop
 }
 
 // Continuation runs as a turn after a Task, and changes the state.

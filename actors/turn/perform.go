@@ -18,6 +18,12 @@ const hot, structural = false, true
 
 // perform does what an outcome says, or replies with err. It calls reply once, possibly later on another goroutine.
 func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply replyFunc) {
+	if defect := out.Check(err); defect != nil {
+		a.log().Error("a handler has a defect; the request fails and the actor reloads its state", "error", defect)
+		reply(nil, protocol.ErrInternal)
+		a.stopWithoutLastTurn() // the handler may have changed the state
+		return
+	}
 	for _, t := range out.Timers {
 		a.startTimer(t)
 	}

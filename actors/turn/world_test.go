@@ -35,6 +35,7 @@ type (
 	listLines  struct{}              // reply: *linesReply
 	linesReply struct{ Lines []string }
 	copyLine   struct{ Text, To string } // one row here and, when it is stored, one in another book
+	misplace   struct{}                  // changes the state, and returns an event beside a Task
 	askAndFail struct{}                  // asks another actor, then fails; both halves start a timer
 	revoke     struct{ Unanswered bool } // structural: others must acknowledge it; Unanswered: they do not
 )
@@ -167,7 +168,7 @@ func canRead(b *book, t turn.Turn, _ *protocol.Operation) turn.Verdict {
 	}
 }
 
-// registerHot adds the handlers that are not structural: for addLine, copyLine and askAndFail.
+// registerHot adds the handlers that are not structural: for addLine, copyLine, misplace and askAndFail.
 func registerHot(k *turn.Kind[book]) {
 	turn.OnMessage(k, func(b *book, t turn.Turn, m *addLine) (turn.Outcome, error) {
 		event := func(name string) []protocol.Event {
@@ -189,6 +190,13 @@ func registerHot(k *turn.Kind[book]) {
 		return turn.Outcome{
 			Rows:               []persistence.Row{lineRow{t.Self.ID, m.Text}},
 			MessagesWhenStored: []turn.Message{{Kind: protocol.KindChannel, ID: m.To, Msg: &addLine{m.Text}}},
+		}, nil
+	})
+	turn.OnMessage(k, func(b *book, _ turn.Turn, _ *misplace) (turn.Outcome, error) {
+		b.lines = append(b.lines, "misplaced")
+		return turn.Outcome{
+			Events: []protocol.Event{{Name: "misplaced"}},
+			Task:   func(context.Context) (turn.Continuation, error) { return turn.ReplyWith(nil), nil },
 		}, nil
 	})
 	turn.OnMessage(k, func(_ *book, _ turn.Turn, _ *askAndFail) (turn.Outcome, error) {

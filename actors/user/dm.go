@@ -50,7 +50,10 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 // notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := &protocol.Success{Success: true}
-	out := turn.Outcome{Reply: success} // the reply if there is no group to ask; otherwise OnAnswers replies
+	if len(groups) == 0 {
+		return turn.Outcome{Reply: success}
+	}
+	var out turn.Outcome
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
 			return turn.Outcome{}, protocol.Unavailable(protocol.ReasonNotConfirmed, "The change is stored, but not confirmed everywhere yet, please retry")

@@ -111,6 +111,9 @@ func (w *world) fire(r *result, msg any) {
 func (w *world) complete(r *result, out turn.Outcome, err error) {
 	w.t.Helper()
 	for {
+		if defect := out.Check(err); defect != nil {
+			w.t.Error(defect)
+		}
 		if err == nil && out.Task != nil {
 			var then turn.Continuation
 			if then, err = out.Task(w.t.Context()); err == nil {

@@ -86,7 +86,7 @@ func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, e
 }
 
 // thenLeaveCalls adds a message to out that makes this actor run leaveCalls in a later turn. Running leaveCalls directly
-// would return a Task, and package turn would then ignore the other effects of out.
+// would return a Task, which cannot be combined with the other effects of out.
 func thenLeaveCalls(t turn.Turn, out turn.Outcome, leave *protocol.LeaveCalls) turn.Outcome {
 	out.Messages = append(out.Messages, turn.Message{Kind: t.Self.Kind, ID: t.Self.ID, Msg: leave})
 	return out

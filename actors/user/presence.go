@@ -123,7 +123,7 @@ func (s *State) publishAfterAnswers(online bool, communities []protocol.Communit
 	if !mustPublish {
 		return s.endPublishing(turn.Outcome{})
 	}
-	// When the account is deleted, the handler adds CloseSockets to this outcome. Package turn would ignore that field in
+	// When the account is deleted, the handler adds CloseSockets to this outcome. That field is not allowed in
 	// an outcome with a Task, so friends and groups are not read. The actor that deletes the account notifies the groups.
 	if s.noAccount {
 		return s.endPublishing(s.presenceEvent(online, topics))
