@@ -107,8 +107,8 @@ type RemoveSockets struct {
 	PublicChannels []Topic `json:"i"`
 }
 
-// Prune starts an actor that is not running, and has no other effect. The answer is *Done.
-type Prune struct{}
+// Activate starts an actor that is not running, and has no other effect. The answer is *Done.
+type Activate struct{}
 
 // Done is an answer without content.
 type Done struct{}

@@ -92,7 +92,7 @@ var wireTypes = typesOf(map[string]any{
 	"presenceScope":       PresenceAnswer{},
 	"presenceStale":       RepeatMemberPresence{},
 	"profileChanged":      ProfileChanged{},
-	"prune":               Prune{},
+	"prune":               Activate{},
 	"readRecording":       ReadRecording{},
 	"readReplay":          ReadReplay{},
 	"receipt":             Receipt{},

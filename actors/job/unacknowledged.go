@@ -19,7 +19,7 @@ func (w *Worker) LoadUnacknowledged(ctx context.Context) {
 	}
 	for _, a := range list {
 		if _, runsOnThisNode := w.Node.Owner(string(a.Kind), a.ID); runsOnThisNode {
-			w.Node.Send(string(a.Kind), a.ID, &protocol.Prune{}) // this message has no effect except to load the actor
+			w.Node.Send(string(a.Kind), a.ID, &protocol.Activate{})
 		}
 	}
 }

@@ -101,7 +101,7 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		if a.cancelLoad != nil {
 			a.cancelLoad()
 		}
-	case *protocol.Prune: // has started the activation, which resends its unacknowledged changes
+	case *protocol.Activate: // has started the activation, which resends its unacknowledged changes
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:

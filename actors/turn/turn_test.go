@@ -216,7 +216,7 @@ func TestLastTurnRunsAfterPendingWork(t *testing.T) {
 	}()
 	<-committing
 	w.release("a")
-	if _, err := w.ask("a", &protocol.Prune{}); err != nil { // its answer says that the release has arrived
+	if _, err := w.ask("a", &protocol.Activate{}); err != nil { // its answer says that the release has arrived
 		t.Fatal(err)
 	}
 	close(commit)
