@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "preact/hooks";
 import { excerpt } from "../markdown/excerpt";
+import { ExcerptBoundary } from "../parts/boundary";
 import { isFolded } from "../state/block";
 import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
@@ -32,7 +33,7 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
   useEffect(() => () => clearTimeout(timer.current), []);
   return (
     <p class="hidden" aria-live="polite">
-      {announced && <Announcement {...announced} />}
+      <ExcerptBoundary resetOn={announced}>{announced && <Announcement {...announced} />}</ExcerptBoundary>
     </p>
   );
 }

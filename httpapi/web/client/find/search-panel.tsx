@@ -1,6 +1,7 @@
 import { ArrowLeft, Search, X } from "lucide";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { Nest } from "../parts/bird";
+import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import type { Conversation } from "../state/conversation";
@@ -90,7 +91,9 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
       <SearchStatus />
       <ul ref={list} class={css.list} onScroll={handleScroll} aria-busy={busy.value}>
         {results.value?.map((result) => (
-          <ResultRow key={result.id} result={result} words={words} />
+          <MessageBoundary key={result.id}>
+            <ResultRow result={result} words={words} />
+          </MessageBoundary>
         ))}
       </ul>
     </aside>

@@ -57,7 +57,7 @@ export default function MemberRoles(props: { communityId: string; userId: string
         <section class={css.section}>
           <h3>{texts.instance.title}</h3>
           <Rows>
-            <UserRoles user={userId} only="Invite Manager" />
+            <UserRoles user={userId} only="INVITE_MANAGER" />
           </Rows>
         </section>
       )}

@@ -27,6 +27,11 @@ export function MessageBoundary({ children, resetOn, id }: Props & { id?: string
   );
 }
 
+/** The same for a message that is quoted in one line, where there is no room for a button. */
+export function ExcerptBoundary({ children, resetOn }: Props) {
+  return useCatch(resetOn) ? text.loading.brokenMessage : children;
+}
+
 /** The same for what has no place in the layout, such as a dialog or a popover. It disappears with a toast. */
 export function OverlayBoundary({ children, resetOn, onClose }: Props & { onClose?: () => void }) {
   const isBroken = !!useCatch(resetOn);

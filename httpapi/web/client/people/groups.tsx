@@ -2,6 +2,7 @@ import { Clapperboard, Search, SquarePen, Users } from "lucide";
 import { memo } from "preact/compat";
 import { useRef, useState } from "preact/hooks";
 import { Badge } from "../parts/badge";
+import { ExcerptBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
@@ -16,7 +17,7 @@ import type { DirectGroup } from "../wire/types";
 import * as css from "./groups.module.css";
 import { isNamed } from "./named";
 import { GroupPicture } from "./picture";
-import { preview } from "./preview";
+import { Preview } from "./preview";
 
 const NewMessage = lazily(() => import("./new-message").then((m) => m.NewMessage));
 
@@ -171,7 +172,11 @@ const Row = memo(({ group, isOpen }: { group: DirectGroup; isOpen: boolean }) =>
       <GroupPicture groupId={group.id} />
       <b>{nameOfGroup(group.id)}</b>
       {at && <time dateTime={at}>{brief(at)}</time>}
-      <small dir="auto">{preview(group)}</small>
+      <small dir="auto">
+        <ExcerptBoundary resetOn={group}>
+          <Preview group={group} />
+        </ExcerptBoundary>
+      </small>
       <Badge count={messages} label={text.people.unread(messages)} class={css.count} />
     </a>
   );

@@ -4,6 +4,7 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { VirtualList } from "../parts/virtual-list";
 import { follow, Roster } from "../state/member";
+import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { number } from "../text/format";
@@ -76,11 +77,8 @@ function placesOf(groups: readonly RosterGroup[]): number[] {
   });
 }
 
-/** The name of the role that every member has. It is no useful heading. */
-const everybodys = "Member";
-
-function Title({ group: { online, name, count } }: { group: RosterGroup }) {
-  const role = name === everybodys ? undefined : name;
+function Title({ group: { online, name, roleKind, count } }: { group: RosterGroup }) {
+  const role = isMemberRole({ kind: roleKind }) ? undefined : name; // every member has it, so it is no useful heading
   return (
     <li class={css.title}>
       <span>{online ? (role ?? text.people.hereNow) : text.people.notHere}</span>

@@ -6,7 +6,7 @@ import { text } from "../text";
 import type { DirectGroup } from "../wire/types";
 
 /** The last message of a direct message group, with its author if there are several people. */
-export function preview({ lastMessage, isGroup }: DirectGroup): string {
+export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGroup }): string {
   if (!lastMessage) return text.people.noMessages;
   const { authorId, spans } = lastMessage;
   if (authorId && isBlocked(authorId)) return text.people.blocked;

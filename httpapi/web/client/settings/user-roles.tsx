@@ -9,12 +9,12 @@ import type { Role } from "../wire/types";
 type DefaultRole = keyof typeof texts.instance.roles;
 
 /** The name and hint of a role. Only the default roles, which every server has, are translated. */
-const nameOf = ({ name }: Role) => texts.instance.roles[name as DefaultRole] ?? { name, hint: undefined };
+const nameOf = ({ name, kind }: Role) => texts.instance.roles[kind as DefaultRole] ?? { name, hint: undefined };
 
 interface Props {
   /** The id of the user. */
   user: string;
-  /** If set, only the role with this name is shown. */
+  /** If set, only the role of this kind is shown. */
   only?: DefaultRole;
 }
 
@@ -25,7 +25,7 @@ export function UserRoles({ user: userId, only }: Props) {
   const allRoles = all.value;
   const userRoles = assigned.value;
   if (!allRoles || !userRoles) return <LoadError of={allRoles ? assigned : all} />;
-  const shown = only ? allRoles.filter(({ name }) => name === only) : allRoles;
+  const shown = only ? allRoles.filter(({ kind }) => kind === only) : allRoles;
   const change = async (roleId: string, on: boolean) => {
     const assignment = { roleId, userId };
     await (on ? command("instanceRole.assign", assignment) : command("instanceRole.unassign", assignment)).catch(

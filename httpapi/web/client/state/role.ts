@@ -16,7 +16,7 @@ const holders = resource<readonly RoleHolder[]>({
 });
 
 /** Whether this is the role that every new member gets. */
-export const isMemberRole = (role: Role) => role.isDefault && role.name === "Member";
+export const isMemberRole = ({ kind }: Pick<Role, "kind">) => kind === "MEMBER";
 
 /** The roles of a community, oldest first. */
 export const rolesIn = (communityId: string) => lists.at(communityId);

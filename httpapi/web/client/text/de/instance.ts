@@ -29,13 +29,13 @@ export const instance: typeof english = {
   email: "E-Mail",
   ownerNote: "Darf auf diesem Server alles.",
   roles: {
-    "Instance Admin": { name: "Betreibt den Server", hint: "Konten, Einladungen, Einstellungen und Speicher." },
-    "Community Creator": { name: "Gründet Communitys", hint: "Darf neue Communitys anlegen." },
-    "User Manager": {
+    INSTANCE_ADMIN: { name: "Betreibt den Server", hint: "Konten, Einladungen, Einstellungen und Speicher." },
+    COMMUNITY_CREATOR: { name: "Gründet Communitys", hint: "Darf neue Communitys anlegen." },
+    USER_MANAGER: {
       name: "Kümmert sich um Leute",
       hint: "Sieht alle Konten, erzeugt Links für neue Passwörter, sperrt Konten.",
     },
-    "Invite Manager": {
+    INVITE_MANAGER: {
       name: "Lädt Leute ein",
       hint: "Darf Links zu diesem Server und in eigene Communitys erzeugen.",
     },

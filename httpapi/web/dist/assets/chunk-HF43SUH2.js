@@ -1,1 +1,0 @@
-import{ej as a,fj as t}from"/assets/chunk-3F2WE4ZR.js";var{managing:m}=await(t==="de"?import("/assets/managing-7O6OZESO.js"):import("/assets/managing-PSSKKHPK.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-I53MANJR.js";import"/assets/chunk-3STTFEY3.js";import"/assets/chunk-WB6SJKMU.js";import"/assets/chunk-OUEKYDMB.js";import"/assets/chunk-BGUZQXSL.js";import"/assets/chunk-5UDIYOAL.js";import{dj as c}from"/assets/chunk-3F2WE4ZR.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-Y7CF44RM.js";import"/assets/chunk-7KXXPFSG.js";import"/assets/chunk-EFURIPDB.js";import"/assets/chunk-7INEETZI.js";import{dj as e}from"/assets/chunk-3F2WE4ZR.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

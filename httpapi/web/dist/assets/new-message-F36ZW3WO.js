@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-VTKVEX6Y.js";import"/assets/chunk-2THADW2N.js";import"/assets/chunk-5UDIYOAL.js";import{dj as c}from"/assets/chunk-3F2WE4ZR.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-5W3HENVX.js";import"/assets/chunk-5P6WPYUW.js";import"/assets/chunk-Y7CF44RM.js";import"/assets/chunk-7KXXPFSG.js";import"/assets/chunk-EFURIPDB.js";import"/assets/chunk-7INEETZI.js";import"/assets/chunk-5UDIYOAL.js";import{dj as b}from"/assets/chunk-3F2WE4ZR.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

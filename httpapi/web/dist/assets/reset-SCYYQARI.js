@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-6UM7COVW.js";import"/assets/chunk-WB6SJKMU.js";import"/assets/chunk-OUEKYDMB.js";import"/assets/chunk-EFURIPDB.js";import"/assets/chunk-BGUZQXSL.js";import"/assets/chunk-5UDIYOAL.js";import{dj as b}from"/assets/chunk-3F2WE4ZR.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
