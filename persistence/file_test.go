@@ -148,7 +148,7 @@ func TestPicturesOfCommunities(t *testing.T) {
 	if _, err := db.DeleteFile(t.Context(), spare, ada, at); err != nil {
 		t.Error(err)
 	}
-	if _, err := db.DeleteUser(t.Context(), pgtest.TakeLease(t, db, "instance", "1"), ada, at); err != nil {
+	if _, err := db.DeleteUserRow(t.Context(), pgtest.TakeLease(t, db, "instance", "1"), ada, at); err != nil {
 		t.Fatal(err)
 	}
 	var left int

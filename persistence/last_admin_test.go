@@ -68,7 +68,7 @@ func TestLastAdminStays(t *testing.T) {
 func TestDeletedUsernameIsReserved(t *testing.T) {
 	t.Parallel()
 	s := newClaimScene(t)
-	if _, err := s.db.DeleteUser(t.Context(), s.instance, addUser(t, s.db, "marguerite"), s.now); err != nil {
+	if _, err := s.db.DeleteUserRow(t.Context(), s.instance, addUser(t, s.db, "marguerite"), s.now); err != nil {
 		t.Fatal(err)
 	}
 	if err := s.link(s.community.Community.ID); err != nil {

@@ -15,13 +15,13 @@ type ChangePassword struct {
 	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 
-// DeleteAccount deletes the caller's account.
-type DeleteAccount struct {
+// DeleteOwnAccount deletes the caller's account.
+type DeleteOwnAccount struct {
 	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"` // the edge checks it and empties it
 }
 
-// EraseAccount deletes the caller's account together with its messages.
-type EraseAccount DeleteAccount
+// EraseOwnAccount deletes the caller's account together with its messages.
+type EraseOwnAccount DeleteOwnAccount
 
 // MakeResetLink creates a link that can be used once to set the password of an account. Unless the caller is an instance
 // owner, the account must have no channel, direct message or permission that the caller lacks.
@@ -53,11 +53,11 @@ var (
 		Name: "account.password", Method: "PATCH", Path: "/api/account/password", Rate: RatePassword,
 		Home: KindUser, Key: KeyCaller,
 	})
-	AccountDelete = Define[DeleteAccount, Success](Operation{
+	AccountDelete = Define[DeleteOwnAccount, Success](Operation{
 		Name: "account.delete", Method: "DELETE", Path: "/api/account", Rate: RatePassword,
 		Home: KindInstance, Key: KeySingleton,
 	})
-	AccountErase = Define[EraseAccount, Success](Operation{
+	AccountErase = Define[EraseOwnAccount, Success](Operation{
 		Name: "account.erase", Method: "POST", Path: "/api/account/erase", Status: 202, Rate: RatePassword,
 		Home: KindInstance, Key: KeySingleton,
 	})

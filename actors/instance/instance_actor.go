@@ -33,9 +33,9 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.StorageRecount, (*State).recountStorage, turn.Structural)
 
 	turn.On(k, protocol.UserBan, (*State).banUser, turn.Structural)
-	turn.On(k, protocol.UserDelete, (*State).deleteAccount, turn.Structural)
+	turn.On(k, protocol.UserDelete, (*State).deleteUser, turn.Structural)
 	turn.On(k, protocol.UserRole, (*State).setUserRole, turn.Structural)
-	turn.On(k, protocol.AccountDelete, (*State).leaveInstance, turn.Structural) // deletes the caller's own account
+	turn.On(k, protocol.AccountDelete, (*State).deleteOwnAccount, turn.Structural)
 	turn.On(k, protocol.AccountReset, (*State).resetPassword, turn.Structural)
 	turn.On(k, protocol.SessionRevokeAll, (*State).revokeSessions, turn.Structural)
 	turn.OnMessage(k, (*State).closeEndedSessions)                      // handles NodeLost: closes the sockets of ended logins

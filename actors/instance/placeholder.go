@@ -12,7 +12,7 @@ import (
 //
 //	claimPlaceholder  makes Ada a member of the placeholder's communities and groups; then Ada gets the reply
 //	continueMerge     makes Ada the author of as many messages as it can in 5 s, and repeats that until all are hers; then
-//	                  notifies all conversations in memory of the new author, and deletes the placeholder (leave.go)
+//	                  notifies all conversations in memory of the new author, and deletes the placeholder (account_deletion.go)
 //
 // If the node dies before the end, a periodic search for unfinished deletions and merges (findDeletions) continues the merge.
 

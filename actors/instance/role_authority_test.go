@@ -42,7 +42,7 @@ func TestChangeOfHigherAccount(t *testing.T) {
 			return w.unassign(by, w.defaultRole("User Manager").ID, who.UserID).err
 		},
 		"delete": func(by, who protocol.Caller) error {
-			return w.run(w.s.deleteAccount(w.turn(by), protocol.DeleteUser{ID: who.UserID})).err
+			return w.run(w.s.deleteUser(w.turn(by), protocol.DeleteUser{ID: who.UserID})).err
 		},
 	}
 	higher := protocol.Forbidden(protocol.ReasonOutranked, "Cannot change a user who has permissions that you do not have: DELETE_USER, DELETE_INSTANCE_INVITE, "+

@@ -35,12 +35,12 @@ func (s *Service) prepareSetup(c command[protocol.SetupInstance]) error {
 	return s.hashInto(c, &c.Req.AdminPassword, &c.Req.Hash, c.Invalid)
 }
 
-func (s *Service) confirmDeletion(c command[protocol.DeleteAccount]) error {
+func (s *Service) confirmDeletion(c command[protocol.DeleteOwnAccount]) error {
 	_, err := s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid)
 	return err
 }
 
-func (s *Service) confirmErasure(c command[protocol.EraseAccount]) error {
+func (s *Service) confirmErasure(c command[protocol.EraseOwnAccount]) error {
 	_, err := s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid)
 	return err
 }

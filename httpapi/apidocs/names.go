@@ -60,6 +60,7 @@ var schemaNames = map[string]string{
 	"CommunityDetail": "CommunityStatsDetailDto", "CommunityPage": "CommunityStatsListResponseDto",
 	"CommunityRoles": "CommunityRolesResponseDto", "Count": "UnreadCountResponseDto",
 	"CreateAlias": "CreateAliasGroupDto", "CreateDirect": "CreateDmGroupDto", "DeafenVoice": "UpdateDeafenStateDto",
+	"DeleteOwnAccount": "DeleteAccountDto", "EraseOwnAccount": "EraseAccountDto",
 	"DebugSubscriptions": "DebugSubscriptionsResponseDto", "DirectGroup": "DmGroupResponseDto",
 	"DirectMember": "DmGroupMemberDto", "DirectUser": "DmGroupMemberUserDto", "EditMessage": "UpdateMessageDto",
 	"File": "FileUploadResponseDto", "FileMetadata": "FileMetadataResponseDto", "Friend": "FriendListItemDto",

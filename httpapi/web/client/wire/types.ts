@@ -2,8 +2,8 @@
 
 /** What each operation is given, and what it answers. */
 export interface Operations {
-  "account.delete": { in: DeleteAccount; out: Success };
-  "account.erase": { in: EraseAccount; out: Success };
+  "account.delete": { in: DeleteOwnAccount; out: Success };
+  "account.erase": { in: EraseOwnAccount; out: Success };
   "account.linkEvents": { in: Record<string, never>; out: LinkEvent[] };
   "account.linkEventsOf": { in: ListLinkEvents; out: LinkEvent[] };
   "account.password": { in: ChangePassword; out: Tokens };
@@ -865,10 +865,6 @@ export interface DeclineGroupCall {
   dmGroupId: string;
 }
 
-export interface DeleteAccount {
-  currentPassword: string;
-}
-
 export interface DeleteAlias {
   groupId: string;
 }
@@ -916,6 +912,10 @@ export interface DeleteMessage {
 
 export interface DeleteNotification {
   id: string;
+}
+
+export interface DeleteOwnAccount {
+  currentPassword: string;
 }
 
 export interface DeleteRole {
@@ -992,7 +992,7 @@ export interface EmbedPicture {
   url?: string;
 }
 
-export interface EraseAccount {
+export interface EraseOwnAccount {
   currentPassword: string;
 }
 

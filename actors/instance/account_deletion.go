@@ -16,7 +16,7 @@ import (
 // An account may have so many messages that its deletion takes minutes. So it has steps, and Postgres stores the
 // progress. Ada has written 100,000 messages, and an administrator deletes her account:
 //
-//	deleteUser           closes the account: nobody can log in to it any more
+//	deleteAccount        closes the account: nobody can log in to it any more
 //	deleteClosedAccount  closes Ada's sockets and calls removeTraces
 //	removeTraces         removes her name from messages for 5 s; then the administrator gets the reply
 //	continueDeletion     repeats the previous two steps until removeTraces finds no more and deletes the account
@@ -27,7 +27,7 @@ import (
 // then every 10 minutes. If the account still exists, continueDeletion follows, otherwise notifyOfDeletionAgain.
 //
 // An account can also be deleted with its messages. Then eraseAccount closes it, a job deletes the messages in small
-// steps (dispatch.EraseAccounts), and messagesErased deletes the account like any other. The messages come first,
+// steps (package job), and messagesErased deletes the account like any other. The messages come first,
 // because nobody could find them after the account is deleted.
 
 var errDeleteSelf = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot delete your own account through admin panel")
@@ -49,20 +49,20 @@ type (
 	notifyOfDeletionAgain struct{ persistence.DeletedAccount }
 )
 
-// deleteAccount deletes the account of another user. Deleting one's own account needs the password (leaveInstance).
-func (s *State) deleteAccount(t turn.Turn, req protocol.DeleteUser) (turn.Outcome, error) {
+// deleteUser deletes the account of another user. Deleting one's own account needs the password (deleteOwnAccount).
+func (s *State) deleteUser(t turn.Turn, req protocol.DeleteUser) (turn.Outcome, error) {
 	if req.ID == t.Caller.UserID {
 		return turn.Outcome{}, errDeleteSelf
 	}
-	return s.deleteUser(t, req.ID)
+	return s.deleteAccount(t, req.ID)
 }
 
-// leaveInstance deletes the caller's own account. Package dispatch has checked the password.
-func (s *State) leaveInstance(t turn.Turn, _ protocol.DeleteAccount) (turn.Outcome, error) {
-	return s.deleteUser(t, t.Caller.UserID)
+// deleteOwnAccount deletes the caller's own account. Package service has checked the password.
+func (s *State) deleteOwnAccount(t turn.Turn, _ protocol.DeleteOwnAccount) (turn.Outcome, error) {
+	return s.deleteAccount(t, t.Caller.UserID)
 }
 
-func (s *State) deleteUser(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
+func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountDeletion, func(t turn.Turn) (turn.Outcome, error) {
 		return s.deleteClosedAccount(t, user, &protocol.Success{Success: true}), nil
 	})
@@ -104,8 +104,8 @@ func (s *State) eraseUser(t turn.Turn, req protocol.EraseUser) (turn.Outcome, er
 	return s.eraseAccount(t, req.ID)
 }
 
-// eraseOwnAccount deletes the caller's own account with its messages. Package dispatch has checked the password.
-func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseAccount) (turn.Outcome, error) {
+// eraseOwnAccount deletes the caller's own account with its messages. Package service has checked the password.
+func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseOwnAccount) (turn.Outcome, error) {
 	return s.eraseAccount(t, t.Caller.UserID)
 }
 
@@ -132,10 +132,10 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 		if more, err = s.db.DetachDeletedUser(ctx, user, s.stepDuration); more || err != nil {
 			return more, err
 		}
-		if clips, err = s.db.MessagesWithClips(ctx, user); err != nil { // read now: after DeleteUser they cannot be found
+		if clips, err = s.db.MessagesWithClips(ctx, user); err != nil { // read now: after DeleteUserRow they cannot be found
 			return false, err
 		}
-		memberOf, err = s.db.DeleteUser(ctx, t.Owner, user, t.Now)
+		memberOf, err = s.db.DeleteUserRow(ctx, t.Owner, user, t.Now)
 		return false, err
 	}, func(_ turn.Turn, more bool) (turn.Outcome, error) {
 		if !more {

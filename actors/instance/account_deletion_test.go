@@ -9,8 +9,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// TestDeleteUser deletes a user who has written messages, uploaded files and shared a clip.
-func TestDeleteUser(t *testing.T) {
+// TestDeleteAccount deletes a user who has written messages, uploaded files and shared a clip.
+func TestDeleteAccount(t *testing.T) {
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
 	code := w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code
@@ -31,7 +31,7 @@ func TestDeleteUser(t *testing.T) {
 		WHERE f.filename = 'clip' AND m.seq BETWEEN 100 AND 249`)
 	w.exec(`UPDATE app_user SET banned_by = $1 WHERE id = $2`, mia.ID, owner.UserID) // a reference that must not prevent the deletion
 
-	r := w.run(w.s.deleteUser(w.turn(owner), mia.ID))
+	r := w.run(w.s.deleteAccount(w.turn(owner), mia.ID))
 	if r.err != nil || *r.reply.(*protocol.Success) != (protocol.Success{Success: true}) {
 		t.Fatalf("result = %+v", r)
 	}
@@ -75,14 +75,14 @@ func TestDeleteUser(t *testing.T) {
 	if n := w.count(`SELECT count(*) FROM message WHERE seq >= 100`); n != 1201 {
 		t.Errorf("%d messages remain, want 1201", n)
 	}
-	wantError(t, w.run(w.s.deleteUser(w.turn(owner), mia.ID)).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
-	wantError(t, w.run(w.s.deleteUser(w.turn(owner), owner.UserID)).err,
+	wantError(t, w.run(w.s.deleteAccount(w.turn(owner), mia.ID)).err, protocol.NotFound(protocol.ReasonUserNotFound, "User not found"))
+	wantError(t, w.run(w.s.deleteAccount(w.turn(owner), owner.UserID)).err,
 		protocol.Forbidden(protocol.ReasonLastOwner, "Cannot delete the last owner. Promote another user first."))
 	bob := w.newUser("bob", code)
 	w.exec(`UPDATE app_user SET role = 'OWNER' WHERE id = $1`, bob.ID)
-	wantError(t, w.run(w.s.deleteUser(w.turn(owner), bob.ID)).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner"))
+	wantError(t, w.run(w.s.deleteAccount(w.turn(owner), bob.ID)).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner"))
 	w.exec(`UPDATE role_assignment SET user_id = $1 WHERE user_id = $2 AND community_id IS NOT NULL`, bob.ID, owner.UserID) // a new admin
-	if r := w.run(w.s.deleteUser(w.turn(owner), owner.UserID)); r.err != nil {
+	if r := w.run(w.s.deleteAccount(w.turn(owner), owner.UserID)); r.err != nil {
 		t.Errorf("one owner of two: %v", r.err)
 	}
 }
@@ -93,7 +93,7 @@ func TestRestartDeletion(t *testing.T) {
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code)
-	out, err := w.s.deleteUser(w.turn(owner), mia.ID)
+	out, err := w.s.deleteAccount(w.turn(owner), mia.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -191,7 +191,7 @@ func TestLongDeletion(t *testing.T) {
 	w.exec(`INSERT INTO message (id, channel_id, seq, author_id)
 		SELECT gen_random_uuid(), id, n, $1 FROM channel, generate_series(100, 1300) AS n WHERE name = 'general'`, mia.ID)
 	w.s.stepDuration = 0
-	r := w.run(w.s.deleteUser(w.turn(owner), mia.ID))
+	r := w.run(w.s.deleteAccount(w.turn(owner), mia.ID))
 	if r.err != nil || r.reply == nil || len(r.timers) != 1 {
 		t.Fatalf("first step = %+v", r)
 	}
@@ -221,13 +221,13 @@ func TestLongDeletion(t *testing.T) {
 	}
 }
 
-// TestDeleteAccount deletes accounts as an administrator.
-func TestDeleteAccount(t *testing.T) {
+// TestDeleteUser deletes accounts as an administrator.
+func TestDeleteUser(t *testing.T) {
 	t.Parallel()
 	w, owner, _ := newWorldAfterSetup(t)
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{}).Code)
 	remove := func(by, who protocol.UserID) result {
-		return w.run(w.s.deleteAccount(w.turn(protocol.Caller{UserID: by}), protocol.DeleteUser{ID: who}))
+		return w.run(w.s.deleteUser(w.turn(protocol.Caller{UserID: by}), protocol.DeleteUser{ID: who}))
 	}
 	wantError(t, remove(mia.ID, mia.ID).err, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot delete your own account through admin panel"))
 	wantError(t, remove(mia.ID, owner.UserID).err, protocol.Forbidden(protocol.ReasonTargetIsOwner, "Cannot delete an instance owner"))

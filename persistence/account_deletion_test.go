@@ -74,7 +74,7 @@ func referringRows(t *testing.T, db *persistence.DB, user protocol.UserID) map[s
 	return found
 }
 
-// DetachDeletedUser removes a user with many rows in small transactions. After that DeleteUser has little to do.
+// DetachDeletedUser removes a user with many rows in small transactions. After that DeleteUserRow has little to do.
 func TestDetachDeletedUser(t *testing.T) {
 	t.Parallel()
 	m := newMessages(t)
@@ -98,10 +98,10 @@ func TestDetachDeletedUser(t *testing.T) {
 	}
 	for key, n := range before {
 		if n > 10 {
-			t.Errorf("%s: DetachDeletedUser has left %d rows for DeleteUser", key, n)
+			t.Errorf("%s: DetachDeletedUser has left %d rows for DeleteUserRow", key, n)
 		}
 	}
-	if _, err := m.db.DeleteUser(t.Context(), pgtest.TakeLease(t, m.db, "instance", "instance"), mia, 1); err != nil {
+	if _, err := m.db.DeleteUserRow(t.Context(), pgtest.TakeLease(t, m.db, "instance", "instance"), mia, 1); err != nil {
 		t.Fatal(err)
 	}
 	for sql, want := range map[string]int64{

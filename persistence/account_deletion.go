@@ -18,10 +18,10 @@ const rowsPerBatch = 1000
 //
 //   - BeginAccountDeletion bans the user and ends all logins. From then on the user is called leaving.
 //   - DetachDeletedUser removes the user from messages and other rows in small batches.
-//   - DeleteUser deletes the row of the user.
+//   - DeleteUserRow deletes the row of the user.
 //
 // An account can also be deleted with its messages. Then BeginAccountErasure is the first step. A job deletes the
-// messages that MessagesToErase returns, and calls FinishErasure. Then follow DetachDeletedUser and DeleteUser.
+// messages that MessagesToErase returns, and calls FinishErasure. Then follow DetachDeletedUser and DeleteUserRow.
 var (
 	markLeaving = query(`
 		UPDATE app_user SET banned = true, banned_at = coalesce(banned_at, $2), leaving_at = coalesce(leaving_at, $2)
@@ -42,8 +42,8 @@ var (
 		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
 		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND ` + fileNotShown + `)`)
 
-	// deleteUser fires a trigger that reserves the username in deleted_account.
-	deleteUser = query(`DELETE FROM app_user WHERE id = $1`)
+	// deleteUserRow fires a trigger that reserves the username in deleted_account.
+	deleteUserRow = query(`DELETE FROM app_user WHERE id = $1`)
 
 	selectUsernameReserved = query(`
 		SELECT EXISTS (SELECT FROM deleted_account WHERE expires_at > $2 AND username_hash = username_hash(id, $1))`)
@@ -240,9 +240,9 @@ func (db *DB) RecordPublishedAccountDeletion(ctx context.Context, user protocol.
 	return db.exec(ctx, "record the published deletion of a user", deletePublishedUserDeletion, user)
 }
 
-// DeleteUser deletes a leaving user, and marks the user's files and empty groups as deleted. A repeated call succeeds.
+// DeleteUserRow deletes a leaving user, and marks the user's files and empty groups as deleted. A repeated call succeeds.
 // The caller must publish the deletion to the returned communities and groups, then call RecordPublishedAccountDeletion.
-func (db *DB) DeleteUser(ctx context.Context, owner Owner, user protocol.UserID,
+func (db *DB) DeleteUserRow(ctx context.Context, owner Owner, user protocol.UserID,
 	at protocol.Instant) (FormerMemberships, error) {
 	var former FormerMemberships
 	err := db.fencedTx(ctx, owner, "delete user", func(tx pgx.Tx) error {
@@ -254,7 +254,7 @@ func (db *DB) DeleteUser(ctx context.Context, owner Owner, user protocol.UserID,
 		queueList(b, &former.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, user)
 		queueList(b, &former.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, user)
 		b.Queue(markUserFilesDeleted, user, at)
-		b.Queue(deleteUser, user)
+		b.Queue(deleteUserRow, user)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
