@@ -10,6 +10,7 @@ import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
+import { loadReasonTexts } from "./text/reasons";
 import { keepAccessTokenFresh } from "./wire/access";
 import { watchNetwork } from "./wire/connection";
 
@@ -26,5 +27,6 @@ await loadTexts().catch(() => {
 const root = document.getElementById("app");
 if (root) render(<App />, root);
 makeRoomForKeyboard();
+void loadReasonTexts();
 await started;
 serviceWorker?.register("/worker.js").catch(() => undefined); // optional

@@ -6,13 +6,13 @@ import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
-import { EraseMessages, explainLastAdmin } from "../settings/erase";
+import { EraseMessages } from "../settings/erase";
 import { text } from "../text";
+import { explain } from "../text/failure";
 import { texts } from "../text/settings";
 import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
 import { deleteAccount } from "./credentials";
-import { explainPassword } from "./security";
 
 /** The page on which the user downloads or deletes all his data. */
 export function Data() {
@@ -65,10 +65,5 @@ function DeleteDialog({ onClose }: { onClose: () => void }) {
   );
 }
 
-function explainDelete(reason: Failure): Values {
-  const lastAdmin = explainLastAdmin(reason);
-  if (lastAdmin.form) return lastAdmin;
-  if (/last owner/i.test(reason.message)) return { form: texts.account.lastOwner };
-  const { currentPassword } = explainPassword(reason);
-  return currentPassword ? { password: currentPassword } : {};
-}
+const explainDelete = (failure: Failure): Values =>
+  failure.errorCode === "PASSWORD_INCORRECT" ? { password: explain(failure) } : {};

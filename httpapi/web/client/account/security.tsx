@@ -6,11 +6,11 @@ import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
-import { fieldMessages } from "../parts/validity";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
 import { logout, me } from "../state/me";
 import { text } from "../text";
+import { explain } from "../text/failure";
 import { ago } from "../text/format";
 import { texts } from "../text/settings";
 import type { Failure } from "../wire/failure";
@@ -31,11 +31,10 @@ export function Security() {
   );
 }
 
-/** The error messages for the fields if a request with the current password was refused. */
-export const explainPassword = (reason: Failure): Values =>
-  /password is incorrect/.test(reason.message)
-    ? { currentPassword: texts.account.wrongPassword }
-    : fieldMessages(reason);
+function explainPassword(failure: Failure): Values {
+  if (failure.errorCode === "PASSWORD_INCORRECT") return { currentPassword: explain(failure) };
+  return failure.errorCode === "PASSWORD_TOO_LONG" ? { newPassword: explain(failure) } : {};
+}
 
 function PasswordForm({ onChanged }: { onChanged: () => void }) {
   const [formKey, setFormKey] = useState(0); // a new key empties the form after each change

@@ -11,15 +11,15 @@ import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/ou
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { explain } from "../text/failure";
+import { explainFacts } from "../text/failure";
 import { bytes, clock } from "../text/format";
-import { Failure } from "../wire/failure";
+import type { FailureFacts } from "../wire/failure";
 import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
 
 /** Why the server has refused a message. */
-const explainRefusal = (reason: NonNullable<Outgoing["reason"]>) =>
-  reason.code === "forbidden" ? text.trouble.noWriting : explain(new Failure(reason.code, 400, reason.message, reason));
+const explainRefusal = (reason: FailureFacts) =>
+  reason.code === "forbidden" ? text.trouble.noWriting : explainFacts(reason);
 
 /** A message that the server has not confirmed yet, or has refused. */
 export function OutgoingRow({ message, follows }: { message: Outgoing; follows: boolean }) {

@@ -5,6 +5,7 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
+import { explainFacts } from "../text/failure";
 import { bytes } from "../text/format";
 import * as css from "./files.module.css";
 
@@ -74,12 +75,10 @@ export function progressOf({ state, size, sent, since, reason }: Upload): string
       return text.message.tooLarge(bytes(size), bytes(reason.limit ?? 0));
     case "quota":
       return text.message.quotaFull(bytes(size), bytes(reason.limit ?? 0));
-    case "type":
-      return text.message.refusedType(reason.message ?? "");
     case "broken":
       return text.message.brokenUpload;
     default:
-      return reason?.message ?? text.trouble.unknown;
+      return reason?.failure ? explainFacts(reason.failure) : text.trouble.unknown;
   }
 }
 

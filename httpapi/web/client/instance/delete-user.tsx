@@ -2,7 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
-import { EraseMessages, explainLastAdmin } from "../settings/erase";
+import { EraseMessages } from "../settings/erase";
 import { me } from "../state/me";
 import { isServerOwner } from "../state/permission";
 import { nameOf } from "../state/user";
@@ -33,7 +33,7 @@ export function DeleteUser({ user, onDelete, onClose }: Props) {
   return (
     <Dialog title={texts.instance.deleteUser(nameOf(user))} onClose={onClose}>
       <p>{texts.instance.deleteUserNote}</p>
-      <Form submit={submit} explainFields={explainLastAdmin}>
+      <Form submit={submit}>
         {({ busy }) => (
           <>
             {isServerOwner(me.value) ? (

@@ -7,7 +7,7 @@ import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { Placeholder } from "../people/placeholder";
-import { LinkEventsOf, toastLinkFailure } from "../settings/link-events";
+import { LinkEventsOf } from "../settings/link-events";
 import { UserRoles } from "../settings/user-roles";
 import { me } from "../state/me";
 import { isServerOwner, mayOnServer } from "../state/permission";
@@ -111,7 +111,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
 /** Creates a link with which a user who has forgotten his password can set a new one. */
 function Reset({ user }: { user: string }) {
   const [link, setLink] = useState<ResetLink>();
-  const make = () => command("account.resetLink", { id: user }).then(setLink, toastLinkFailure);
+  const make = () => command("account.resetLink", { id: user }).then(setLink, toastFailure);
   if (link)
     return (
       <div class={css.link}>

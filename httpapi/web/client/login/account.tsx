@@ -2,26 +2,31 @@ import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
-import { translateMessage } from "../parts/validity";
 import { go } from "../state/route";
 import { text } from "../text";
+import { explain, explainRule } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import { register } from "./entry";
 
-/** The error messages for the fields of a new account, from a refused request. */
-export function explainAccount({ status, message }: Failure): Values {
+/** The error messages for the fields of a new account, from a refused request to register or to set up the server. */
+export function explainAccount(failure: Failure): Values {
+  if (failure.errorCode === "USERNAME_TAKEN") return { username: explain(failure) };
+  if (failure.errorCode === "PASSWORD_TOO_LONG") return { password: explain(failure) };
   const messages: Values = {};
-  if (status === 409 && /email/i.test(message)) return { form: message };
-  if (status === 409) return { username: text.start.nameTaken };
-  if (status === 404) return { form: `${text.start.inviteInvalid}. ${text.start.inviteInvalidHint}` };
-  if (status === 403) return { form: text.start.registrationClosed };
-  for (const rule of message.split(". ")) {
-    if (/only contain/.test(rule)) messages.username = text.start.nameShape;
-    else if (/username/i.test(rule)) messages.username ??= translateMessage(rule);
-    else if (/password/i.test(rule)) messages.password ??= translateMessage(rule);
+  for (const broken of failure.details.brokenRules ?? []) {
+    const field = formFields[broken.field];
+    if (field) messages[field] ??= broken.rule === "matches" ? text.start.nameShape : explainRule(broken);
   }
   return messages;
 }
+
+/** The names of the form's fields, by their names in the requests. */
+const formFields: Record<string, string> = {
+  username: "username",
+  password: "password",
+  adminUsername: "username",
+  adminPassword: "password",
+};
 
 /** The fields for the name and the password of a new account. */
 export const AccountFields = ({ errors }: { errors: Values }) => (

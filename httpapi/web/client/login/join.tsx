@@ -1,13 +1,12 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { Form, type Values } from "../parts/form";
+import { Form } from "../parts/form";
 import { communities } from "../state/community";
 import { me } from "../state/me";
 import { go, pathOf, route } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
 import { Alternative } from "./card";
 import { InviteCard } from "./invite";
@@ -52,9 +51,6 @@ const isInList = (communityId = "") =>
     });
   });
 
-const explainAccept = ({ message }: Failure): Values =>
-  /banned/i.test(message) ? { form: text.start.bannedThere } : {};
-
 /** The page of an invite for users who are logged in. */
 export default function Accept() {
   const currentRoute = route.value;
@@ -70,7 +66,7 @@ export default function Accept() {
     <InviteCard code={code}>
       {(into) => (
         <>
-          <Form submit={accept} explainFields={explainAccept}>
+          <Form submit={accept}>
             {({ busy }) => (
               <Button type="submit" kind="primary" size="large" wide disabled={busy}>
                 {text.start.join(into)}

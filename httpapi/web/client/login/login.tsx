@@ -41,10 +41,8 @@ export function Login() {
   );
 }
 
-function explainLogin({ status, message }: Failure): Values {
-  if (/banned/i.test(message)) return { form: text.start.banned };
-  return status === 401 ? { password: text.start.wrongLogin } : {};
-}
+const explainLogin = ({ status, errorCode }: Failure): Values =>
+  status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: text.start.wrongLogin } : {};
 
 export const LoginForm = () => (
   <Form submit={({ username = "", password = "" }) => login(username.trim(), password)} explainFields={explainLogin}>

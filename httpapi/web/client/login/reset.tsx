@@ -2,8 +2,9 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
-import { fieldMessages } from "../parts/validity";
+import { refusedFieldsOf } from "../parts/validity";
 import { text } from "../text";
+import { explain } from "../text/failure";
 import { texts } from "../text/settings";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
@@ -57,8 +58,7 @@ export default function Reset() {
   );
 }
 
-function explainReset(reason: Failure): Values {
-  const { newPassword } = fieldMessages(reason);
-  if (newPassword) return { newPassword };
-  return reason.temporary ? {} : { form: text.start.resetOver };
+function explainReset(failure: Failure): Values {
+  if (failure.errorCode === "PASSWORD_TOO_LONG") return { newPassword: explain(failure) };
+  return refusedFieldsOf(failure).token ? { form: text.start.resetOver } : {};
 }

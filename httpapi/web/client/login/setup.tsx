@@ -6,6 +6,7 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { Icon } from "../parts/icon";
 import { Tile } from "../parts/tile";
+import { refusedFieldsOf } from "../parts/validity";
 import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
 import { text } from "../text";
@@ -92,8 +93,9 @@ export function Setup() {
 }
 
 /** The error messages for the fields. A token that the server has refused is dropped, so that the form asks for one. */
-function explainSetup(reason: Failure): Values {
-  if (!/setup ?token/i.test(reason.message)) return explainAccount(reason);
+function explainSetup(failure: Failure): Values {
+  const isTokenRefused = failure.errorCode === "SETUP_TOKEN_INVALID" || refusedFieldsOf(failure).setupToken;
+  if (!isTokenRefused) return explainAccount(failure);
   setupToken.value = "";
   return { link: text.start.setupLinkInvalid };
 }

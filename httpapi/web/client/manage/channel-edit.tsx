@@ -8,7 +8,6 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import type { Channel } from "../wire/types";
 import { PrivateSwitch, SlowMode } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
@@ -39,7 +38,7 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
       // If the channel has just become private, the dialog stays open, because it now shows the members.
       if (current.isPrivate || !isPrivate) onClose();
     } catch (reason) {
-      setError((reason as Failure).status === 409 ? manage.channelTaken : explain(reason));
+      setError(explain(reason));
     }
   };
   return (

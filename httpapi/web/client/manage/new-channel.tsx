@@ -8,7 +8,6 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import { Cards } from "./cards";
 import { PrivateSwitch, SlowMode } from "./channel-fields";
 import { openDialog } from "./open";
@@ -38,7 +37,7 @@ export default function NewChannel({ communityId, onClose }: { communityId: stri
       if (type === "TEXT") go(pathOf.channel(communityId, channel.id));
       if (isPrivate) void openDialog(() => import("./channel-entry"), { channel });
     } catch (reason) {
-      setError((reason as Failure).status === 409 ? manage.channelTaken : explain(reason));
+      setError(explain(reason));
       setBusy(false);
     }
   };

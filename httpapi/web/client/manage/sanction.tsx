@@ -76,7 +76,7 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
       onClose();
     } catch (failure) {
       // The dialog offers only what the moderator may do. So "forbidden" means that the member has a higher rank.
-      setError((failure as Failure).code === "forbidden" ? manage.outranked(name) : explain(failure));
+      setError((failure as Failure).errorCode === "OUTRANKED" ? manage.outranked(name) : explain(failure));
       setBusy(false);
     }
   };

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Failure, offline } from "../wire/failure";
 
 /** A page that is younger than this has the newest code, in ms. */
@@ -16,7 +15,8 @@ export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
   } catch {
     const answer = await fetch("/", { method: "HEAD" }).catch(() => undefined);
     if (!answer?.ok) throw offline();
-    if (performance.now() < newPageMs) throw new Failure("new_version", 0, text.trouble.newVersion);
+    if (performance.now() < newPageMs)
+      throw new Failure("new_version", 0, "The server has a newer version of the client.");
     location.reload();
     return new Promise(() => undefined);
   }

@@ -1,9 +1,10 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { explain } from "../text/failure";
+import { loadReasonTexts } from "../text/reasons";
 import { Failure } from "../wire/failure";
 import * as css from "./form.module.css";
-import { fieldMessages, invalidFieldsOf } from "./validity";
+import { invalidFieldsOf, refusedFieldsOf } from "./validity";
 
 export type Values = Record<string, string>;
 
@@ -18,13 +19,16 @@ interface State {
 interface Props {
   /** Called with the values when all fields are valid. If it fails, the form shows the error. */
   submit: (values: Values) => Promise<unknown>;
-  /** Returns the error messages of a refused request, by the names of the fields. */
+  /**
+   * Returns the error messages of a refused request, by the names of the fields. If it returns none, a broken rule is
+   * shown at the field of the same name, and anything else below the form.
+   */
   explainFields?: (reason: Failure) => Values;
   children: (state: State) => ComponentChildren;
 }
 
 /** A form that shows all error messages in the user's language, below their fields. */
-export function Form({ submit, explainFields = fieldMessages, children }: Props) {
+export function Form({ submit, explainFields, children }: Props) {
   const form = useRef<HTMLFormElement>(null);
   const [errors, setErrors] = useState<Values>({});
   const [values, setValues] = useState<Values>({});
@@ -44,7 +48,7 @@ export function Form({ submit, explainFields = fieldMessages, children }: Props)
     try {
       await submit(valuesOf(element));
     } catch (reason) {
-      const fieldErrors = reason instanceof Failure ? explainFields(reason) : {};
+      const fieldErrors = reason instanceof Failure ? await errorsAtFields(reason, element, explainFields) : {};
       setErrors(Object.keys(fieldErrors).length > 0 ? fieldErrors : { form: explain(reason) });
     } finally {
       setBusy(false);
@@ -65,6 +69,13 @@ export function Form({ submit, explainFields = fieldMessages, children }: Props)
       )}
     </form>
   );
+}
+
+async function errorsAtFields(failure: Failure, form: HTMLFormElement, explainFields: Props["explainFields"]) {
+  if (failure.errorCode) await loadReasonTexts(); // a form may be the first thing that a visitor uses
+  const own = explainFields?.(failure) ?? {};
+  if (Object.keys(own).length > 0) return own;
+  return Object.fromEntries(Object.entries(refusedFieldsOf(failure)).filter(([name]) => form.elements.namedItem(name)));
 }
 
 const valuesOf = (form: HTMLFormElement) => Object.fromEntries(new FormData(form)) as Values;

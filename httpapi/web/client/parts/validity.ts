@@ -1,4 +1,5 @@
 import { text } from "../text";
+import { explainRule } from "../text/failure";
 import type { Failure } from "../wire/failure";
 
 type MessagesByField = Record<string, string>;
@@ -28,25 +29,9 @@ function messageFor(field: HTMLInputElement | HTMLTextAreaElement): string | und
   return undefined;
 }
 
-/** Messages of the server about a value, and how the client says the same. */
-const rules: [RegExp, (found: string) => string][] = [
-  [/should not be empty/, () => text.form.required],
-  [/(?:longer than or equal to|at least) (\d+) char/, (n) => text.form.tooShort(Number(n))],
-  [/(?:shorter than or equal to|at most) (\d+) char/, (n) => text.form.tooLong(Number(n))],
-  [/must be an email/, () => text.form.email],
-  [/must not be less than (\d+)/, (n) => text.form.atLeast(n)],
-  [/must not be greater than (\d+)/, (n) => text.form.atMost(n)],
-];
-
-/** Translates a message of the server about a value. */
-export function translateMessage(message: string): string {
-  for (const [rule, translate] of rules) {
-    const found = rule.exec(message);
-    if (found) return translate(found[1] ?? "");
-  }
-  return message;
+/** The messages for the fields that the server has refused, by the names of the fields in the request. */
+export function refusedFieldsOf({ details }: Failure): MessagesByField {
+  const messages: MessagesByField = {};
+  for (const broken of details.brokenRules ?? []) messages[broken.field] ??= explainRule(broken);
+  return messages;
 }
-
-/** The translated messages of a refused request, by the names of the fields. */
-export const fieldMessages = ({ fields }: Failure): MessagesByField =>
-  Object.fromEntries(Object.entries(fields).map(([name, [first = ""]]) => [name, translateMessage(first)]));

@@ -1,7 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
-import { toastLinkFailure } from "../settings/link-events";
+import { toastFailure } from "../parts/toast";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";
@@ -24,7 +24,7 @@ export function Placeholder({ user, community }: Props) {
     (byServer || community === undefined
       ? command("placeholder.link", { id: user.id })
       : command("placeholder.memberLink", { communityId: community, userId: user.id })
-    ).then(setLink, toastLinkFailure);
+    ).then(setLink, toastFailure);
   return (
     <div class={css.placeholder}>
       <p>{texts.account.placeholderAbout(nameOf(user))}</p>

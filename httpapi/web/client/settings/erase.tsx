@@ -1,8 +1,6 @@
-import type { Values } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { texts } from "../text/settings";
-import type { Failure } from "../wire/failure";
 
 /** The switch that deletes all messages together with an account. */
 export const EraseMessages = ({ value, onChange }: { value: boolean; onChange: (value: boolean) => void }) => (
@@ -15,9 +13,3 @@ export const EraseMessages = ({ value, onChange }: { value: boolean; onChange: (
     />
   </Rows>
 );
-
-/** The error of a form that deletes an account, if the account is the last admin of a community. */
-export function explainLastAdmin(reason: Failure): Values {
-  const found = /last Community Admin[^:]*(?:: (.*))?/.exec(reason.message);
-  return found ? { form: texts.account.lastAdmin(found[1] ?? "") } : {};
-}

@@ -3,7 +3,6 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
-import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { dismissLinkNews, linkEventsSeenUntil } from "../state/link-event";
 import type { Loadable } from "../state/resource";
@@ -11,7 +10,6 @@ import { go } from "../state/route";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { texts } from "../text/settings";
-import { Failure } from "../wire/failure";
 import type { LinkEvent } from "../wire/types";
 import { Heading } from "./heading";
 import * as css from "./link-events.module.css";
@@ -72,10 +70,4 @@ function LinkEvents({ events, note }: { events: Loadable<LinkEvent[]>; note?: st
       )}
     </>
   );
-}
-
-/** Shows why the server has refused to create a reset link or a claim link. */
-export function toastLinkFailure(reason: unknown) {
-  if (reason instanceof Failure && /an owner/.test(reason.message)) toast(texts.account.linkNeedsOwner, "error");
-  else toastFailure(reason);
 }

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { command, on } from "../wire/connection";
-import type { Failure } from "../wire/failure";
+import type { Failure, FailureFacts } from "../wire/failure";
 import type { Message, SpanInput } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { returnDraft } from "./draft";
@@ -27,7 +27,7 @@ export interface Outgoing {
   after?: number;
   /** The event with the message has arrived before the reply to the request. */
   arrived?: boolean;
-  reason?: { code: string; message: string; retryAfterMs: number };
+  reason?: FailureFacts;
 }
 
 // The messages are stored in localStorage, so that they survive a reload. They can be sent again, because they have a
@@ -117,10 +117,7 @@ async function sendNext(where: Conversation): Promise<void> {
       return sendNext(where); // waits for the end of the delay
     }
     if (!reason.temporary) {
-      update(next.nonce, {
-        state: "refused",
-        reason: { code: reason.code, message: reason.message, retryAfterMs: reason.retryAfterMs },
-      });
+      update(next.nonce, { state: "refused", reason: reason.facts });
     } else {
       update(next.nonce, { state: "waiting" });
       setTimeout(() => void sendNext(where), Math.max(1000, reason.retryAfterMs));

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { command, connectionState, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
+import type { Failure, FailureFacts } from "../wire/failure";
 import { upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
@@ -30,9 +30,10 @@ export interface Upload {
 
 /** Why a file was not uploaded. `limit` is the largest allowed size in bytes, for the codes "size" and "quota". */
 export interface Refusal {
-  code: "size" | "quota" | "type" | "broken" | "other";
+  code: "size" | "quota" | "broken" | "server";
   limit?: number;
-  message?: string;
+  /** For the code "server". */
+  failure?: FailureFacts;
 }
 
 /** The server accepts this many files in a message. */
@@ -173,7 +174,7 @@ async function uploadFile({ id, size }: Upload, stop: AbortSignal) {
 /** Repeats a failed upload later, unless the server has refused the file or it has failed too often. */
 function handleFailure(id: string, reason: Failure) {
   const count = (failures.get(id) ?? 0) + 1;
-  if (!reason.temporary) return change(id, { state: "refused", reason: refusalOf(reason) });
+  if (!reason.temporary) return change(id, { state: "refused", reason: { code: "server", failure: reason.facts } });
   // Without a connection, an upload may fail any number of times.
   if (connectionState.peek() === "online") failures.set(id, count);
   if (count >= maxAttempts) return change(id, { state: "refused", reason: { code: "broken" } });
@@ -188,12 +189,6 @@ function resume(id: string) {
     entry.id === id && entry.state === "waiting" ? { ...entry, state: "next" } : entry,
   );
   startUploads();
-}
-
-/** Finds out from the server's message why it has refused a file. */
-function refusalOf({ message }: Failure): Refusal {
-  const type = /accept files of type (\S+)/.exec(message)?.[1];
-  return type ? { code: "type", message: type } : { code: "other", message };
 }
 
 canSend.subscribe((can) => {

@@ -1,16 +1,28 @@
-import { Failure } from "../wire/failure";
+import { Failure, type FailureFacts } from "../wire/failure";
+import type { BrokenRule } from "../wire/types";
 import { text } from ".";
+import { reasonTexts } from "./reasons";
 
-/** Explains an error in the user's language. */
-export function explain(reason: unknown): string {
-  if (!(reason instanceof Failure)) return text.trouble.unknown;
-  // The server sends these messages while it is overloaded or has no database.
-  if (/^(No answer|Service temporarily)/.test(reason.message)) return text.trouble.noAnswer;
-  switch (reason.code) {
+/** Explains anything that was thrown, in the user's language. */
+export const explain = (thrown: unknown): string =>
+  thrown instanceof Failure ? explainFacts(thrown) : text.trouble.unknown;
+
+/** Explains a failure by the first that it has of these: a reason with a text, a broken rule, its kind. */
+export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }: FailureFacts): string {
+  const own = errorCode && reasonTexts.value[errorCode];
+  if (own) return typeof own === "string" ? own : own(details);
+  const [broken] = details.brokenRules ?? [];
+  if (broken) return explainRule(broken);
+  switch (code) {
     case "offline":
       return text.trouble.offline;
+    case "unavailable":
+    case "deadline":
+      return text.trouble.noAnswer;
+    case "new_version":
+      return text.trouble.newVersion;
     case "slow_mode":
-      return text.trouble.slowMode(Math.ceil(reason.retryAfterMs / 1000));
+      return text.trouble.slowMode(Math.ceil(retryAfterMs / 1000));
     case "timed_out":
       return text.trouble.timedOut;
     case "forbidden":
@@ -18,10 +30,36 @@ export function explain(reason: unknown): string {
     case "not_found":
       return text.trouble.notFound;
     case "too_large":
+    case "file_too_large":
       return text.trouble.tooLong;
     case "rate_limited":
       return text.trouble.tooMany;
     default:
-      return reason.message || text.trouble.unknown;
+      return text.trouble.unknown;
+  }
+}
+
+/** Says what is wrong with the value of a field. */
+export function explainRule({ rule, limit = 0 }: BrokenRule): string {
+  switch (rule) {
+    case "isNotEmpty":
+    case "isVisible":
+      return text.form.required;
+    case "isPrintable":
+      return text.form.invisible;
+    case "isEmail":
+      return text.form.email;
+    case "isInt":
+      return text.form.wholeNumber;
+    case "minLength":
+      return text.form.tooShort(limit);
+    case "maxLength":
+      return limit ? text.form.tooLong(limit) : text.trouble.tooLong;
+    case "min":
+      return text.form.atLeast(`${limit}`);
+    case "max":
+      return text.form.atMost(`${limit}`);
+    default:
+      return text.form.invalid;
   }
 }

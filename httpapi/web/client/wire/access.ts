@@ -1,4 +1,4 @@
-import { Failure } from "./failure";
+import { failureFrom, offline } from "./failure";
 
 // The access token exists only in memory. The refresh token is a cookie that scripts can't read.
 let token = "";
@@ -40,9 +40,8 @@ export function keepAccessTokenFresh() {
 
 async function renew(): Promise<string> {
   const response = await fetch("/api/auth/refresh", { method: "POST" }).catch(() => undefined);
-  if (!response) throw new Failure("offline", 0, "The server does not answer.");
-  if (!response.ok)
-    throw new Failure(response.status === 401 ? "logged_out" : "refused", response.status, response.statusText);
+  if (!response) throw offline();
+  if (!response.ok) throw await failureFrom(response);
   token = ((await response.json()) as { accessToken: string }).accessToken;
   return token;
 }

@@ -1,30 +1,69 @@
-/** Why a request has failed: the server has refused it or did not answer. */
-export class Failure extends Error {
-  /** The reason as a constant: "slow_mode", "forbidden", "offline" ... */
+import type { ErrorDetails, Reason } from "./types";
+
+/** What the client needs to explain a failure. It can be stored as JSON. */
+export interface FailureFacts {
+  /** The kind of failure: "slow_mode", "forbidden", "offline" ... */
+  code: string;
+  /** The server's reason. Failures of the client, of proxies and of older servers have none. */
+  errorCode?: Reason;
+  details?: ErrorDetails;
+  retryAfterMs?: number;
+}
+
+/**
+ * Why a request has failed: the server has refused it or did not answer. `message` is English and for developers: never
+ * show or match it. text/failure.ts explains failures to users.
+ */
+export class Failure extends Error implements FailureFacts {
   readonly code: string;
   /** The HTTP status, or 0 when there was no answer. */
   readonly status: number;
+  readonly errorCode?: Reason;
+  readonly details: ErrorDetails;
   readonly retryAfterMs: number;
-  /** What is wrong with single fields of the request, by the names of the fields. */
-  readonly fields: Record<string, string[]>;
 
-  constructor(code: string, status: number, message: string, details: FailureDetails = {}) {
+  constructor(code: string, status: number, message: string, facts: Partial<FailureFacts> = {}) {
     super(message);
     this.code = code;
     this.status = status;
-    this.retryAfterMs = details.retryAfterMs ?? 0;
-    this.fields = details.fields ?? {};
+    this.errorCode = facts.errorCode;
+    this.details = facts.details ?? {};
+    this.retryAfterMs = facts.retryAfterMs ?? 0;
   }
 
   /** Whether the same request may succeed later. */
   get temporary(): boolean {
     return this.status === 0 || this.status === 429 || this.status >= 500;
   }
-}
 
-interface FailureDetails {
-  retryAfterMs?: number;
-  fields?: Record<string, string[]>;
+  get facts(): FailureFacts {
+    const { code, errorCode, details, retryAfterMs } = this;
+    return { code, errorCode, details, retryAfterMs };
+  }
 }
 
 export const offline = () => new Failure("offline", 0, "There is no connection.");
+
+/** The kinds of failure that the native protocol names, for the statuses of REST. */
+const codeByStatus: Record<number, string> = {
+  401: "unauthorized",
+  403: "forbidden",
+  404: "not_found",
+  409: "conflict",
+  413: "too_large",
+  429: "rate_limited",
+  502: "unavailable",
+  503: "unavailable",
+  504: "unavailable",
+};
+
+/** Reads the error from a response. */
+export async function failureFrom(response: Response): Promise<Failure> {
+  const { status, statusText, headers } = response;
+  const body = (await response.json().catch(() => ({}))) as Partial<FailureFacts> & { message?: string | string[] };
+  const retryAfterMs = 1000 * Number(headers.get("Retry-After") ?? 0);
+  return new Failure(codeByStatus[status] ?? "refused", status, `${body.message ?? statusText}`, {
+    ...body,
+    retryAfterMs,
+  });
+}

@@ -1,4 +1,5 @@
-import type { AllEvents, Frame } from "./event";
+import type { Frame } from "./frame";
+import type { Events } from "./types";
 
 type Handler = (payload: never, frame: Frame) => void;
 
@@ -14,7 +15,7 @@ export class EventHandlers {
   }
 
   /** Calls the handler for each event with this name, in the order of the events. */
-  on = <K extends keyof AllEvents>(name: K, handler: (payload: AllEvents[K], frame: Frame) => void) => {
+  on = <K extends keyof Events>(name: K, handler: (payload: Events[K], frame: Frame) => void) => {
     this.#byName.set(name, [...(this.#byName.get(name) ?? []), handler as Handler]);
   };
 
@@ -34,7 +35,7 @@ export class EventHandlers {
         this.#report(error); // one broken handler must not stop the others
       }
     }
-    if (frame.ev === "gap" && (frame.d as AllEvents["gap"]).others) this.resync();
+    if (frame.ev === "gap" && (frame.d as Events["gap"]).others) this.resync();
   }
 
   /** Makes all parts of the client fetch their data again. */

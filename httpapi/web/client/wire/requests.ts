@@ -1,6 +1,6 @@
 import type { Clock } from "./clock";
-import type { Frame } from "./event";
 import { Failure, offline } from "./failure";
+import type { Frame } from "./frame";
 
 interface Request {
   frame: { id: number; op: string; d: unknown };

@@ -1,7 +1,7 @@
 import { batch, signal } from "@preact/signals";
 import type { Cancel, Clock } from "./clock";
-import type { Frame } from "./event";
 import { Failure, offline } from "./failure";
+import type { Frame } from "./frame";
 import type { EventHandlers } from "./handlers";
 import { NewestAnswers } from "./newest-answers";
 import { StreamPositions } from "./positions";

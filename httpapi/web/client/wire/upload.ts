@@ -1,6 +1,5 @@
 import { accessToken, renewAccessToken } from "./access";
-import { Failure, offline } from "./failure";
-import { failureFrom } from "./rest";
+import { Failure, failureFrom, offline } from "./failure";
 import type { File as StoredFile } from "./types";
 
 interface TransferOptions {

@@ -46,7 +46,6 @@ export const account: typeof english = {
   newPassword: "Neues Passwort",
   changePassword: "Passwort ändern",
   passwordChanged: "Dein Passwort ist geändert.",
-  wrongPassword: "Das ist nicht dein aktuelles Passwort.",
   devices: "Wo du angemeldet bist",
   devicesNote: "Melde ab, was du nicht kennst, und ändere dann dein Passwort.",
   thisDevice: "Dieses Gerät",
@@ -69,8 +68,6 @@ export const account: typeof english = {
   moreLinkEvents: (n) => (n === 1 ? "Es gibt 1 weiteres Ereignis." : `Es gibt ${n} weitere Ereignisse.`),
   reviewLinks: "Prüfen",
   dismissLinkNews: "Hinweis schließen",
-  linkNeedsOwner:
-    "Diesen Link kann nur ein Eigentümer erstellen. Diese Person hat Unterhaltungen oder Rechte, die du nicht hast.",
 
   exportTitle: "Deine Daten mitnehmen",
   exportHint: "Deine Nachrichten, Dateien und Einstellungen als ZIP.",
@@ -85,9 +82,6 @@ export const account: typeof english = {
     "Mit ihren Dateien und den Antworten darauf. Sie verschwinden in wenigen Minuten; 100.000 Nachrichten können eine Stunde dauern.",
   keepHint: "Geschriebenes bleibt, ohne Namen. Es lässt sich später nicht mehr finden und löschen.",
   deleteForever: "Endgültig löschen",
-  lastOwner: "Du bist der letzte Eigentümer dieses Servers. Mach zuerst jemand anderen zum Eigentümer.",
-  lastAdmin: (communities) =>
-    `Dieses Konto ist der letzte Admin ${communities ? `von ${communities}` : "einer Community"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
 
   // Authors of imported messages who have no account yet
   placeholderAbout: (name) =>

@@ -27,7 +27,6 @@ export const message: Texts["message"] = {
   sending: (sent, size, seconds) => `${sent} von ${size}${seconds === undefined ? "" : `, noch ${left(seconds)}`}`,
   tooLarge: (size, limit) => `${size}. Solche Dateien dürfen hier bis zu ${limit} haben.`,
   quotaFull: (size, left) => `${size}. Du hast noch ${left} Speicher frei.`,
-  refusedType: (type) => `Dieser Server nimmt keine Dateien vom Typ ${type}.`,
   brokenUpload: "Das Hochladen ist mehrmals abgebrochen.",
   pastedPicture: "Eingefügtes Bild",
   dropTitle: (where) => `In ${where} ablegen`,

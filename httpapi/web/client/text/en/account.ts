@@ -44,7 +44,6 @@ export const account = {
   newPassword: "New password",
   changePassword: "Change password",
   passwordChanged: "Password changed",
-  wrongPassword: "Incorrect password.",
   devices: "Where you're logged in",
   devicesNote: "Log out any device you don't recognize, then change your password.",
   thisDevice: "This device",
@@ -68,7 +67,6 @@ export const account = {
   moreLinkEvents: (n: number) => (n === 1 ? "There's 1 more event." : `There are ${n} more events.`),
   reviewLinks: "Review",
   dismissLinkNews: "Dismiss notice",
-  linkNeedsOwner: "Only an owner can create this link. This user has access to conversations or permissions you don't.",
 
   exportTitle: "Export your data",
   exportHint: "Your messages, files and settings as a ZIP file.",
@@ -82,9 +80,6 @@ export const account = {
   eraseHint: "Includes their files and replies. Usually takes minutes; 100,000 messages can take an hour.",
   keepHint: "Messages stay, with no name attached. They can't be found and deleted later.",
   deleteForever: "Delete permanently",
-  lastOwner: "You're this server's only owner. Make someone else an owner first.",
-  lastAdmin: (communities: string) =>
-    `This account is the only admin of ${communities || "a community"}. Assign the Admin role to another member, or delete the community first.`,
 
   // Authors of imported messages who have no account yet
   placeholderAbout: (name: string) => `${name}'s messages were imported. No one can log in as ${name} yet.`,

@@ -27,7 +27,6 @@ export const message = {
     `${sent} of ${size}${seconds === undefined ? "" : `, ${left(seconds)} left`}`,
   tooLarge: (size: string, limit: string) => `${size}. The limit for this file type is ${limit}.`,
   quotaFull: (size: string, left: string) => `${size}. You have ${left} of storage left.`,
-  refusedType: (type: string) => `This server doesn't allow ${type} files.`,
   brokenUpload: "Upload failed after several tries.",
   pastedPicture: "Pasted image",
   dropTitle: (where: string) => `Upload to ${where}`,

@@ -1,0 +1,139 @@
+import { bytes } from "../format";
+import type { ReasonTexts } from "../reasons";
+
+export const reasons: ReasonTexts = {
+  // The server
+  DISK_FULL: "Die Festplatte des Servers ist voll. Versuch es später noch einmal, oder sag dem Betreiber Bescheid.",
+  NOT_CONFIRMED: "Die Änderung ist gespeichert, gilt aber vielleicht noch nicht überall. Versuch es noch einmal.",
+  ORIGIN_NOT_ALLOWED: "Der Server nimmt von dieser Adresse keine Anfragen an. Sag dem Betreiber Bescheid.",
+  SERVER_BUSY: "Der Server ist ausgelastet. Versuch es gleich noch einmal.",
+  TOO_MANY_CONNECTIONS: "Es gibt zu viele Verbindungen. Schließe andere Tabs, oder versuch es später noch einmal.",
+
+  // Nodes
+  DRAIN_INCOMPLETE:
+    "Einige Clients oder Aktoren sind nicht rechtzeitig umgezogen. Sie ziehen um, wenn der Knoten stoppt.",
+  LAST_NODE: "Kein anderer Knoten kann übernehmen. Starte zuerst einen weiteren.",
+  STORAGE_NOT_SHARED: "Nicht jeder Knoten erreicht die Dateien des Servers. Gib allen Knoten denselben Speicher.",
+
+  // Sessions and accounts
+  ACCOUNT_BANNED: "Dieses Konto ist auf diesem Server gesperrt.",
+  ACCOUNT_BEING_DELETED: "Dieses Konto wird schon gelöscht.",
+  EMAIL_TAKEN: "Diese E-Mail-Adresse wird schon verwendet.",
+  EXPORT_RUNNING: "Deine Daten werden schon exportiert.",
+  LAST_OWNER: "Du bist der letzte Eigentümer dieses Servers. Mach zuerst jemand anderen zum Eigentümer.",
+  LINK_NEEDS_OWNER:
+    "Diesen Link kann nur ein Eigentümer erstellen. Diese Person hat Unterhaltungen oder Rechte, die du nicht hast.",
+  OWNER_REQUIRED: "Das kann nur ein Eigentümer dieses Servers.",
+  PASSWORD_INCORRECT: "Das ist nicht dein aktuelles Passwort.",
+  PASSWORD_TOO_LONG: "Dieses Passwort ist zu lang.",
+  REGISTRATION_CLOSED: "Dieser Server nimmt gerade keine neuen Konten auf.",
+  RESET_LINK_INVALID: "Dieser Link gilt nicht mehr. Bitte um einen neuen.",
+  SETUP_DONE: "Dieser Server ist schon eingerichtet. Lade die Seite neu, um dich anzumelden.",
+  TARGET_IS_OWNER: "Das geht nicht bei einem Eigentümer dieses Servers.",
+  TARGET_IS_SELF: "Das geht nicht bei deinem eigenen Konto.",
+  USERNAME_TAKEN: "Dieser Name ist vergeben.",
+  USER_NOT_FOUND: "Dieses Konto gibt es nicht.",
+
+  // Communities, channels and members
+  ALREADY_MEMBER: "Diese Person ist schon Mitglied.",
+  BANNED_FROM_COMMUNITY: "Du bist in dieser Community gesperrt.",
+  CHANNEL_NAME_TAKEN: "So heißt schon ein anderer Kanal.",
+  CHANNEL_NOT_PRIVATE: "Das geht nur in privaten Kanälen.",
+  COMMUNITY_NAME_TAKEN: "So heißt schon eine andere Community.",
+  INVITE_DISABLED: "Diese Einladung wurde deaktiviert. Bitte um eine neue.",
+  INVITE_EXHAUSTED: "Diese Einladung ist aufgebraucht. Bitte um eine neue.",
+  INVITE_EXPIRED: "Diese Einladung ist abgelaufen. Bitte um eine neue.",
+  INVITE_NOT_FOUND: "Diese Einladung gilt nicht mehr. Bitte um eine neue.",
+  MEMBERSHIP_REQUIRED: "Das können nur Mitglieder.",
+  MEMBER_NOT_FOUND: "Diese Person ist kein Mitglied.",
+  RETENTION_NOT_ALLOWED: "Die Aufbewahrungsdauer ändert nur, wer den Kanal oder die Community löschen darf.",
+  TOO_MANY_CHANNELS: "Diese Community kann keine weiteren Kanäle haben.",
+
+  // Roles and moderation
+  ADMIN_PERMISSION_REQUIRED: "Die Admin-Rolle muss das Recht behalten, Rollen zu ändern.",
+  DEFAULT_ROLE: "Standardrollen lassen sich nicht umbenennen oder löschen.",
+  LAST_ADMIN: ({ communities }) =>
+    `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
+  NOT_BANNED: "Diese Person ist nicht gesperrt.",
+  NOT_TIMED_OUT: "Dieses Mitglied hat keine Auszeit.",
+  OUTRANKED: "Das geht nicht: Diese Person hat so viel zu sagen wie du oder mehr.",
+  PERMISSION_NOT_FOR_SERVER: "Einige dieser Rechte gibt es für Rollen des Servers nicht.",
+  PERMISSION_NOT_HELD: "Du kannst keine Rechte vergeben, die du selbst nicht hast.",
+  ROLE_ALREADY_ASSIGNED: "Diese Person hat die Rolle schon.",
+  ROLE_IN_USE: "Diese Rolle ist noch vergeben. Nimm sie zuerst allen ab.",
+  ROLE_NAME_RESERVED: "Dieser Rollenname ist reserviert.",
+  ROLE_NAME_TAKEN: "So heißt schon eine andere Rolle.",
+  ROLE_NOT_ASSIGNED: "Diese Person hat die Rolle nicht.",
+  TOO_MANY_ASSIGNED_ROLES: "Dieses Mitglied kann keine weiteren Rollen haben.",
+  TOO_MANY_ROLES: "Diese Community kann keine weiteren Rollen haben.",
+
+  // Mention groups
+  ALIAS_GROUP_FULL: "Diese Gruppe ist voll.",
+  ALIAS_GROUP_NAME_TAKEN: "So heißt schon eine andere Gruppe.",
+  TOO_MANY_ALIAS_GROUPS: "Diese Community kann keine weiteren Gruppen haben.",
+
+  // Messages
+  ALREADY_PINNED: "Diese Nachricht ist schon angeheftet.",
+  ATTACHMENT_NOT_FOUND: "Eine angehängte Datei gibt es nicht mehr.",
+  MESSAGE_DELETED: "Diese Nachricht wurde gelöscht.",
+  NESTED_THREAD: "In einem Thread kannst du keinen weiteren beginnen.",
+  NOT_PINNED: "Diese Nachricht ist nicht angeheftet.",
+  SEARCH_TOO_SLOW: "Die Suche hat zu lange gedauert. Grenze sie mit Wörtern oder Filtern ein.",
+  TOO_MANY_ATTACHMENTS: "Diese Nachricht kann keine weiteren Dateien haben.",
+  TOO_MANY_REACTIONS: "Diese Nachricht kann keine weiteren verschiedenen Reaktionen haben.",
+
+  // Direct messages and friends
+  ALREADY_FRIENDS: "Ihr seid schon befreundet.",
+  DM_GROUP_FULL: "So viele Mitglieder kann eine Gruppe nicht haben.",
+  FRIEND_REQUEST_NOT_ALLOWED: "Dieser Person kannst du keine Anfrage senden.",
+  FRIEND_REQUEST_NOT_FOUND: "Diese Anfrage ist nicht mehr offen.",
+  FRIEND_REQUEST_SENT: "Du hast schon eine Anfrage gesendet.",
+  GROUP_DM_REQUIRED: "Das geht nur in Gruppen.",
+  NOT_FRIENDS: "Ihr seid nicht befreundet.",
+  NOT_POSSIBLE_IN_DM: "Das geht in Direktnachrichten nicht.",
+  TOO_MANY_DMS: "Du kannst keine weiteren Unterhaltungen haben. Verlasse zuerst eine Gruppe.",
+
+  // Notifications
+  PUSH_NOT_CONFIGURED: "Push-Benachrichtigungen sind auf diesem Server nicht eingerichtet.",
+
+  // Files
+  FILE_IN_USE: "Eine Community oder Gruppe verwendet dieses Bild noch.",
+  FILE_TOO_LARGE: ({ maxBytes }) => `Diese Datei ist zu groß.${maxBytes ? ` Erlaubt sind ${bytes(maxBytes)}.` : ""}`,
+  FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
+    mimeType ? `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.` : "Dieser Dateityp ist hier nicht erlaubt.",
+  IMAGE_DAMAGED: "Dieses Bild ist beschädigt oder ungewöhnlich aufgebaut. Hänge es als ZIP-Datei an.",
+  IMAGE_TOO_LARGE: "Dieses Bild hat zu viele Pixel. Verkleinere es und versuch es noch einmal.",
+  STORAGE_QUOTA_EXCEEDED: "Für diese Datei reicht dein Speicherplatz nicht.",
+
+  // Calls, replays and clips
+  CALLS_NOT_CONFIGURED: "Anrufe sind auf diesem Server nicht eingerichtet.",
+  CLIP_NOT_CONFIRMED: "Der Clip ist gespeichert, wurde aber vielleicht nicht gesendet. Sieh in der Unterhaltung nach.",
+  CODEC_UNSUPPORTED: "Der Server kann dieses Videoformat nicht aufzeichnen. Nimm einen Browser, der H.264 sendet.",
+  NOT_IN_CALL: "Du bist nicht in diesem Anruf.",
+  NOT_VOICE_CHANNEL: "Das ist kein Sprachkanal.",
+  PARTICIPANT_NOT_FOUND: "Diese Person ist nicht mehr im Anruf.",
+  REPLAY_BUSY: "Ein anderer Teil deiner Aufzeichnung wird gerade verarbeitet. Versuch es gleich noch einmal.",
+  REPLAY_EMPTY: "Es ist noch nichts aufgezeichnet. Versuch es gleich noch einmal.",
+  REPLAY_NOT_FOUND: "Es läuft keine Aufzeichnung. Teile deinen Bildschirm und beginne eine.",
+  REPLAY_RANGE_INVALID: "Dieser Teil der Aufzeichnung ist nicht verfügbar. Wähle einen anderen.",
+  REPLAY_START_FAILED: "Die Aufzeichnung ließ sich nicht beginnen.",
+  REPLAY_STOP_FAILED: "Die Aufzeichnung ließ sich nicht beenden.",
+  TOO_MANY_REPLAYS: "Der Server zeichnet gerade zu viel auf. Versuch es später noch einmal.",
+
+  // Imports
+  CLAIM_LINK_INVALID: "Dieser Link gilt nicht mehr. Bitte um einen neuen.",
+  IMPORT_COMPLETE: "Dieser Import ist schon abgeschlossen.",
+  IMPORT_RUNNING: "Es läuft gerade ein Import. Warte, bis er fertig ist.",
+  IMPORT_SOURCE_INVALID: "Das ist keine Datenbank von Semaphore Chat.",
+  IMPORT_SOURCE_UNREACHABLE: ({ address }) => `Unter ${address} antwortet kein Postgres. Prüfe Host und Port.`,
+  IMPORT_SOURCE_UNREADABLE: ({ diagnosis }) => `Die Datenbank ließ sich nicht lesen. Postgres meldet: ${diagnosis}`,
+  IMPORT_UPLOAD_INCOMPLETE: "Die Datei ist noch nicht ganz hochgeladen.",
+  IMPORT_URL_INVALID:
+    "Gib eine URL wie postgres://name:passwort@localhost:5432/semaphore ein. Schreib Sonderzeichen im Passwort kodiert, etwa %40 für @.",
+  IMPORT_URL_REQUIRED: "Der Server hat die URL der alten Datenbank nicht mehr. Gib sie noch einmal ein.",
+  MERGE_RUNNING:
+    "Diesem Konto werden gerade importierte Nachrichten zugeordnet. Versuch es in ein paar Minuten noch einmal.",
+  NOT_PLACEHOLDER: "Die Nachrichten dieser Person sind schon übernommen.",
+  TARGET_IS_PLACEHOLDER: "Diese Person hat hier noch kein Konto.",
+  TOO_MANY_IMPORTS: "Es gibt zu viele offene Importe. Schließe zuerst einen ab, oder lösche ihn.",
+};

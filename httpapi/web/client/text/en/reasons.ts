@@ -1,0 +1,138 @@
+import { bytes } from "../format";
+import type { ReasonTexts } from "../reasons";
+
+/** Why the server has refused a request, by the errorCode. */
+export const reasons: ReasonTexts = {
+  // The server
+  DISK_FULL: "The server's disk is full. Try again later, or tell its operator.",
+  NOT_CONFIRMED: "The change was saved, but may not apply everywhere yet. Try again.",
+  ORIGIN_NOT_ALLOWED: "The server doesn't accept requests from this address. Tell its operator.",
+  SERVER_BUSY: "The server is busy. Try again in a moment.",
+  TOO_MANY_CONNECTIONS: "There are too many connections. Close other tabs, or try again later.",
+
+  // Nodes
+  DRAIN_INCOMPLETE: "Some clients or actors didn't move in time. They will move when the node stops.",
+  LAST_NODE: "No other node can take over. Start another node first.",
+  STORAGE_NOT_SHARED: "Not every node can reach the server's files. Give all nodes the same storage.",
+
+  // Sessions and accounts
+  ACCOUNT_BANNED: "This account has been banned from this server.",
+  ACCOUNT_BEING_DELETED: "This account is already being deleted.",
+  EMAIL_TAKEN: "This email address is already in use.",
+  EXPORT_RUNNING: "Your data is already being exported.",
+  LAST_OWNER: "You're this server's only owner. Make someone else an owner first.",
+  LINK_NEEDS_OWNER:
+    "Only an owner can create this link. This user has access to conversations or permissions you don't.",
+  OWNER_REQUIRED: "Only an owner of this server can do that.",
+  PASSWORD_INCORRECT: "Incorrect password.",
+  PASSWORD_TOO_LONG: "This password is too long.",
+  REGISTRATION_CLOSED: "This server isn't accepting new accounts.",
+  RESET_LINK_INVALID: "This link is no longer valid. Ask for a new one.",
+  SETUP_DONE: "This server is already set up. Reload the page to log in.",
+  TARGET_IS_OWNER: "You can't do that to an owner of this server.",
+  TARGET_IS_SELF: "You can't do that to your own account.",
+  USERNAME_TAKEN: "This username is taken.",
+  USER_NOT_FOUND: "This user doesn't exist.",
+
+  // Communities, channels and members
+  ALREADY_MEMBER: "This user is already a member.",
+  BANNED_FROM_COMMUNITY: "You're banned from this community.",
+  CHANNEL_NAME_TAKEN: "A channel with this name already exists.",
+  CHANNEL_NOT_PRIVATE: "This only works in private channels.",
+  COMMUNITY_NAME_TAKEN: "A community with this name already exists.",
+  INVITE_DISABLED: "This invite has been disabled. Ask for a new one.",
+  INVITE_EXHAUSTED: "This invite has no uses left. Ask for a new one.",
+  INVITE_EXPIRED: "This invite has expired. Ask for a new one.",
+  INVITE_NOT_FOUND: "This invite is no longer valid. Ask for a new one.",
+  MEMBERSHIP_REQUIRED: "Only members can do that.",
+  MEMBER_NOT_FOUND: "This user isn't a member.",
+  RETENTION_NOT_ALLOWED: "Only members who can delete the channel or community can change its retention period.",
+  TOO_MANY_CHANNELS: "This community has reached its channel limit.",
+
+  // Roles and moderation
+  ADMIN_PERMISSION_REQUIRED: "The Admin role must keep the permission to edit roles.",
+  DEFAULT_ROLE: "Default roles can't be renamed or deleted.",
+  LAST_ADMIN: ({ communities }) =>
+    `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
+  NOT_BANNED: "This user isn't banned.",
+  NOT_TIMED_OUT: "This member isn't timed out.",
+  OUTRANKED: "You can't do that: this user's role is equal to or higher than yours.",
+  PERMISSION_NOT_FOR_SERVER: "Server roles can't have some of these permissions.",
+  PERMISSION_NOT_HELD: "You can't grant permissions that you don't have.",
+  ROLE_ALREADY_ASSIGNED: "This user already has this role.",
+  ROLE_IN_USE: "This role is still assigned. Remove it from everyone first.",
+  ROLE_NAME_RESERVED: "This role name is reserved.",
+  ROLE_NAME_TAKEN: "A role with this name already exists.",
+  ROLE_NOT_ASSIGNED: "This user doesn't have this role.",
+  TOO_MANY_ASSIGNED_ROLES: "This member can't have any more roles.",
+  TOO_MANY_ROLES: "This community has reached its role limit.",
+
+  // Mention groups
+  ALIAS_GROUP_FULL: "This mention group is full.",
+  ALIAS_GROUP_NAME_TAKEN: "A group with this name already exists.",
+  TOO_MANY_ALIAS_GROUPS: "This community has reached its mention group limit.",
+
+  // Messages
+  ALREADY_PINNED: "This message is already pinned.",
+  ATTACHMENT_NOT_FOUND: "An attached file no longer exists.",
+  MESSAGE_DELETED: "This message was deleted.",
+  NESTED_THREAD: "You can't start a thread inside a thread.",
+  NOT_PINNED: "This message isn't pinned.",
+  SEARCH_TOO_SLOW: "The search took too long. Add words or filters.",
+  TOO_MANY_ATTACHMENTS: "This message can't have any more files.",
+  TOO_MANY_REACTIONS: "This message can't have any more different reactions.",
+
+  // Direct messages and friends
+  ALREADY_FRIENDS: "You're already friends.",
+  DM_GROUP_FULL: "A group DM can't have that many members.",
+  FRIEND_REQUEST_NOT_ALLOWED: "You can't send this user a friend request.",
+  FRIEND_REQUEST_NOT_FOUND: "This friend request is no longer pending.",
+  FRIEND_REQUEST_SENT: "You've already sent a friend request.",
+  GROUP_DM_REQUIRED: "This only works in group DMs.",
+  NOT_FRIENDS: "You aren't friends with this user.",
+  NOT_POSSIBLE_IN_DM: "This doesn't work in direct messages.",
+  TOO_MANY_DMS: "You've reached the limit of direct messages. Leave a group DM first.",
+
+  // Notifications
+  PUSH_NOT_CONFIGURED: "Push notifications aren't set up on this server.",
+
+  // Files
+  FILE_IN_USE: "A community or group DM still uses this image.",
+  FILE_TOO_LARGE: ({ maxBytes }) => `This file is too large.${maxBytes ? ` The limit is ${bytes(maxBytes)}.` : ""}`,
+  FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
+    mimeType ? `This server doesn't allow ${mimeType} files.` : "This file type isn't allowed here.",
+  IMAGE_DAMAGED: "This image is damaged or has an unusual format. Attach it in a ZIP file instead.",
+  IMAGE_TOO_LARGE: "This image has too many pixels. Resize it and try again.",
+  STORAGE_QUOTA_EXCEEDED: "This file would exceed your storage quota.",
+
+  // Calls, replays and clips
+  CALLS_NOT_CONFIGURED: "Calls aren't set up on this server.",
+  CLIP_NOT_CONFIRMED: "The clip was saved, but may not have been posted. Check the conversation.",
+  CODEC_UNSUPPORTED: "The server can't record this video format. Use a browser that sends H.264.",
+  NOT_IN_CALL: "You're not in this call.",
+  NOT_VOICE_CHANNEL: "This isn't a voice channel.",
+  PARTICIPANT_NOT_FOUND: "This user is no longer in the call.",
+  REPLAY_BUSY: "Another part of your replay is being processed. Try again in a moment.",
+  REPLAY_EMPTY: "Nothing has been recorded yet. Try again in a moment.",
+  REPLAY_NOT_FOUND: "No replay is running. Share your screen and start one.",
+  REPLAY_RANGE_INVALID: "This part of the replay isn't available. Choose another.",
+  REPLAY_START_FAILED: "Couldn't start the replay.",
+  REPLAY_STOP_FAILED: "Couldn't stop the replay.",
+  TOO_MANY_REPLAYS: "The server is recording too many replays. Try again later.",
+
+  // Imports
+  CLAIM_LINK_INVALID: "This link is no longer valid. Ask for a new one.",
+  IMPORT_COMPLETE: "This import is already complete.",
+  IMPORT_RUNNING: "An import is running. Wait until it's done.",
+  IMPORT_SOURCE_INVALID: "This isn't a Semaphore Chat database.",
+  IMPORT_SOURCE_UNREACHABLE: ({ address }) => `Can't reach Postgres at ${address}. Check the host and port.`,
+  IMPORT_SOURCE_UNREADABLE: ({ diagnosis }) => `Couldn't read the database. Postgres reports: ${diagnosis}`,
+  IMPORT_UPLOAD_INCOMPLETE: "The upload isn't complete yet.",
+  IMPORT_URL_INVALID:
+    "Enter a URL like postgres://user:password@localhost:5432/semaphore. Encode special characters in the password, such as %40 for @.",
+  IMPORT_URL_REQUIRED: "The server no longer has the old database's URL. Enter it again.",
+  MERGE_RUNNING: "Imported messages are being assigned to this account. Try again in a few minutes.",
+  NOT_PLACEHOLDER: "This user's messages have already been claimed.",
+  TARGET_IS_PLACEHOLDER: "This user doesn't have an account here yet.",
+  TOO_MANY_IMPORTS: "There are too many unfinished imports. Complete or delete one first.",
+};

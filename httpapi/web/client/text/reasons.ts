@@ -1,0 +1,76 @@
+import { signal } from "@preact/signals";
+import type { ErrorDetails, Reason } from "../wire/types";
+import { language } from ".";
+
+/** Reasons without a text of their own. The kind of the failure says enough, or this client can't cause them. */
+type ExplainedByKind =
+  | "BAD_REQUEST"
+  | "CONFLICT"
+  | "FORBIDDEN"
+  | "INTERNAL"
+  | "NOT_FOUND"
+  | "PAYLOAD_TOO_LARGE"
+  | "RATE_LIMITED"
+  | "UNAUTHENTICATED"
+  | "UNAVAILABLE"
+  | "UNKNOWN"
+  | "UNPROCESSABLE"
+  | "VALIDATION_FAILED"
+  // The user meets these while the connection is poor, so their texts must need no download.
+  | "DEADLINE_EXCEEDED"
+  | "REQUEST_ABORTED"
+  | "SHUTTING_DOWN"
+  // Each is a kind of its own.
+  | "SLOWMODE"
+  | "TIMED_OUT"
+  // The client doesn't tell a user who has blocked him.
+  | "DM_BLOCKED"
+  // "This doesn't exist" and "You don't have permission".
+  | "ALIAS_GROUP_NOT_FOUND"
+  | "CHANNEL_NOT_FOUND"
+  | "CLIP_NOT_FOUND"
+  | "COMMUNITY_NOT_FOUND"
+  | "DM_NOT_FOUND"
+  | "FILE_NOT_FOUND"
+  | "FILE_NOT_OWNED"
+  | "IMPORT_NOT_FOUND"
+  | "INVITE_NOT_OWNED"
+  | "MESSAGE_NOT_FOUND"
+  | "NODE_NOT_FOUND"
+  | "NOTIFICATION_NOT_FOUND"
+  | "REPLAY_SEGMENT_NOT_FOUND"
+  | "ROLE_NOT_FOUND"
+  | "SESSION_NOT_FOUND"
+  | "THUMBNAIL_NOT_FOUND"
+  // The setup page has a text for it.
+  | "SETUP_TOKEN_INVALID"
+  // The session has ended, and the client shows the login page.
+  | "REFRESH_TOKEN_INVALID"
+  | "TOKEN_REVOKED"
+  // Mistakes of a program, which its user can't correct.
+  | "CURRENT_SESSION_UNKNOWN"
+  | "FILE_REQUIRED"
+  | "MALFORMED_BODY"
+  | "MESSAGE_TARGET_INVALID"
+  | "SIGNED_URL_INVALID"
+  | "STORAGE_UNSUPPORTED"
+  | "TOO_MANY_WINDOWS"
+  | "UNKNOWN_OPERATION"
+  | "UPLOAD_TARGET_NOT_ALLOWED";
+
+type ReasonText = string | ((details: ErrorDetails) => string);
+
+/** A new reason of the server is a type error until it has a text in every language, or is in ExplainedByKind. */
+export type ReasonTexts = Record<Exclude<Reason, ExplainedByKind>, ReasonText>;
+
+/** Empty until they are loaded. Components that have explained a failure are then rendered again. */
+export const reasonTexts = signal<Partial<Record<Reason, ReasonText>>>({});
+
+/** Loads the texts, which are not part of the first page. It never fails: without them, the kind explains a failure. */
+export const loadReasonTexts = () =>
+  (language === "de" ? import("./de/reasons") : import("./en/reasons")).then(
+    ({ reasons }) => {
+      reasonTexts.value = reasons;
+    },
+    () => undefined,
+  );
