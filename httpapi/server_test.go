@@ -172,7 +172,7 @@ func TestConventions(t *testing.T) {
 		case "community.get":
 			return nil, protocol.NotFound(protocol.ReasonCommunityNotFound, "Community not found")
 		case "reaction.add":
-			return nil, protocol.Invalid([]protocol.FieldError{{Field: "a", Rule: "isString", Message: "a must be a string"}, {Field: "b", Message: "b"}})
+			return nil, protocol.Invalid([]protocol.FieldError{{Field: "a", Rule: "isString", Message: "a must be a string"}, {Field: "b", Rule: "isIn", Message: "b"}})
 		case "member.add":
 			return nil, protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this community")
 		case "message.get":
@@ -236,7 +236,8 @@ func TestConventions(t *testing.T) {
 		{"401 with a text", "POST", "/api/community", `{}`, []string{"Authorization: Bearer revoked"}, 401, `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED"}`},
 		{"token cannot be checked", "POST", "/api/community", `{}`, []string{"Authorization: Bearer broken"}, 503,
 			`{"message":"Service temporarily unavailable, please retry","error":"Service Unavailable","statusCode":503,"errorCode":"UNAVAILABLE"}`},
-		{"validation", "POST", "/api/messages/reactions", `{}`, []string{withToken}, 400, `{"message":["a must be a string","b"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
+		{"validation", "POST", "/api/messages/reactions", `{}`, []string{withToken}, 400, `{"message":["a must be a string","b"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED",` +
+			`"details":{"brokenRules":[{"field":"a","rule":"isString"},{"field":"b","rule":"isIn"}]}}`},
 		{"conflict", "POST", "/api/membership", `{}`, []string{withToken}, 409, `{"message":"User is already a member of this community","error":"Conflict","statusCode":409,"errorCode":"ALREADY_MEMBER"}`},
 		{"forbidden", "GET", "/api/messages/" + someID, ``, []string{withToken}, 403, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN"}`},
 		{"bad path uuid", "GET", "/api/channels/community/x", ``, []string{withToken}, 400, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},

@@ -85,12 +85,12 @@ var (
 
 // Imports lists the latest imports that instance owners have started in the web client, the newest first.
 func (db *DB) Imports(ctx context.Context) ([]protocol.Import, error) {
-	return listRows(ctx, db, "list imports", scanStruct[protocol.Import], selectImports, maxListedImports)
+	return listRows(ctx, db, "list imports", scanImport, selectImports, maxListedImports)
 }
 
 // FindImport reads an import. It returns ErrNoImport if there is none with this ID.
 func (db *DB) FindImport(ctx context.Context, id protocol.AnyID) (protocol.Import, error) {
-	return readRow(ctx, db, "read import", ErrNoImport, scanStruct[protocol.Import], selectImport, id)
+	return readRow(ctx, db, "read import", ErrNoImport, scanImport, selectImport, id)
 }
 
 // CreateImport stores a new import, whose upload can begin.
@@ -107,7 +107,7 @@ func (db *DB) CreateSemaphoreImport(ctx context.Context, id protocol.AnyID, c pr
 }
 
 func (db *DB) insertImport(ctx context.Context, id protocol.AnyID, c protocol.CreateImport, databaseURL, refreshSecret string) (protocol.Import, error) {
-	return readRow(ctx, db, "create import", errManyImports, scanStruct[protocol.Import], insertImport,
+	return readRow(ctx, db, "create import", errManyImports, scanImport, insertImport,
 		id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports, databaseURL, refreshSecret)
 }
 
@@ -261,4 +261,21 @@ type ImportTaskOutcome struct {
 // FinishImportTask stores how the work of a worker has ended.
 func (db *DB) FinishImportTask(ctx context.Context, id, worker protocol.AnyID, o ImportTaskOutcome) error {
 	return db.exec(ctx, "finish import", finishImportTask, id, worker, o.State, o.Found, o.Result, o.Error, o.Preview)
+}
+
+// scanImport reads importColumns. Stored reports tell misplaced messages from repaired ones only by their text.
+func scanImport(row pgx.CollectableRow) (protocol.Import, error) {
+	entry, err := scanStruct[protocol.Import](row)
+	markMisplaced := func(reasons []protocol.ImportReason) {
+		for i := range reasons {
+			reasons[i].Misplaced = reasons[i].Text == ImportMisplaced
+		}
+	}
+	if entry.Preview != nil {
+		markMisplaced(entry.Preview.Reasons)
+	}
+	if entry.Result != nil {
+		markMisplaced(entry.Result.Reasons)
+	}
+	return entry, err
 }

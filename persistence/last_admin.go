@@ -50,15 +50,15 @@ func refuseLastAdmin(ctx context.Context, tx pgx.Tx, refusal error, user protoco
 }
 
 // refuseDeletingLastAdmin returns an error if a user is the last admin of any community. With showNames, the error
-// names these communities. The web client reads the names from its text.
+// names these communities.
 func refuseDeletingLastAdmin(ctx context.Context, tx pgx.Tx, user protocol.UserID, showNames bool) error {
 	names, err := lastAdminOf(ctx, tx, user, protocol.CommunityID{})
 	if err != nil || len(names) == 0 {
 		return err
 	}
 	text := "Cannot delete the last Community Admin of a community. Assign the role to another member or delete the community first"
-	if showNames {
-		text += ": " + strings.Join(names, ", ")
+	if !showNames {
+		return protocol.Conflict(protocol.ReasonLastAdmin, text)
 	}
-	return protocol.Conflict(protocol.ReasonLastAdmin, text)
+	return protocol.Conflict(protocol.ReasonLastAdmin, text+": "+strings.Join(names, ", ")).With(protocol.ErrorDetails{Communities: names})
 }

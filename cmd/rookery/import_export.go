@@ -17,7 +17,6 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/importer/worker"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
@@ -92,12 +91,12 @@ const semaphoreTimeout = 5 * time.Second
 func checkSemaphore(ctx context.Context, url string) (displayName string, err error) {
 	database, err := semaphore.ParseURL(url)
 	if err != nil {
-		return "", protocol.BadRequest(protocol.ReasonImportSourceInvalid, semaphore.Explain(err, nil /* no database */))
+		return "", semaphore.Refusal(err, nil /* no database */)
 	}
 	ctx, cancel := context.WithTimeout(ctx, semaphoreTimeout)
 	defer cancel()
 	if err := semaphore.Check(ctx, database); err != nil {
-		return "", protocol.BadRequest(protocol.ReasonImportSourceInvalid, semaphore.Explain(err, database))
+		return "", semaphore.Refusal(err, database)
 	}
 	return semaphore.Place(database), nil // "host:port/name"
 }

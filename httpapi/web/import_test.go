@@ -131,7 +131,7 @@ func TestImportSemaphore(t *testing.T) {
 	password, _ := address.User.Password()
 	anna.Fill(field, "postgres://semaphore:"+password+"@127.0.0.1:1/semaphore")
 	anna.Click("Continue without files")
-	anna.See("No Postgres answers at 127.0.0.1:1")
+	anna.See("Can't reach Postgres at 127.0.0.1:1")
 	showThemes(anna, "import-semaphore")
 	anna.Resize(webtest.Phone)
 	showThemes(anna, "import-semaphore-phone")

@@ -18,6 +18,7 @@ import (
 type rule struct {
 	name    string // identifies the rule in errors; existing Socket.IO clients expect these names
 	message string // the error text for a value that breaks the rule
+	limit   int    // of the rules min, max and atMost
 
 	passes   func(v jsonValue) bool                  // reports whether the value obeys the rule
 	failures func(v jsonValue) []protocol.FieldError // for a rule with several error texts; returns nil for a valid value
@@ -53,7 +54,7 @@ func (s *ruleSet) failures(field string, v jsonValue) (failed []protocol.FieldEr
 		if r.failures != nil {
 			failed = append(failed, r.failures(v)...)
 		} else if !r.passes(v) {
-			failed = append(failed, protocol.FieldError{Field: field, Rule: r.name, Message: r.message})
+			failed = append(failed, protocol.FieldError{Field: field, Rule: r.name, Message: r.message, Limit: r.limit})
 		}
 	}
 	return failed
@@ -227,6 +228,7 @@ func newBound(field, name string, limit int, t reflect.Type) rule {
 	default:
 		r = rule{name: "max", message: fmt.Sprintf("%s must not be greater than %d", field, limit)}
 	}
+	r.limit = limit
 	r.passes = func(v jsonValue) bool {
 		if v.Type != expectedType {
 			return name == "atMost" // only "atMost" lets a value of the wrong type pass

@@ -140,6 +140,16 @@ func TestValidationTexts(t *testing.T) {
 
 func quoted(s string) string { return `"` + s + `"` }
 
+// Clients build their own texts from the limit.
+func TestBrokenBoundsNameTheirLimit(t *testing.T) {
+	body := `{"messageId":"` + someUUID + `","emoji":"` + strings.Repeat("x", 65) + `"}`
+	d := NewDecoder(&protocol.ReactionAdd.Operation).Decode(protocol.Caller{}, protocol.Input{Body: json.RawMessage(body)})
+	want := []protocol.BrokenRule{{Field: "emoji", Rule: "maxLength", Limit: 64}}
+	if got := d.Invalid.ShownDetails().BrokenRules; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
+
 // TestConstraintNames checks the names of failed rules, which Socket.IO clients get.
 func TestConstraintNames(t *testing.T) {
 	d := NewDecoder(&protocol.MessageSend.Operation).Decode(protocol.Caller{}, protocol.Input{Body: json.RawMessage(`{"channelId":"x"}`)})

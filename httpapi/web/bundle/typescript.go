@@ -48,6 +48,7 @@ func clientTypes() string {
 		fmt.Fprintf(&events, "  %q: %s;\n", name, w.reference(payloads[name], inReply))
 	}
 	w.declarations["Reason"] = "export type Reason = " + unionOf(protocol.Reasons()) + ";\n"
+	w.reference(reflect.TypeFor[protocol.ErrorDetails](), inReply)
 	var declarations strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(w.declarations)) {
 		declarations.WriteString("\n" + w.declarations[name])

@@ -13,6 +13,7 @@ import (
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // errURL does not include the error of the parser, which could quote the URL with its password.
@@ -73,15 +74,28 @@ func addressOf(database *pgx.ConnConfig) string {
 // Explain describes an error of ParseURL, Check or Open to an instance owner. For an error of ParseURL, pass nil as
 // database.
 func Explain(err error, database *pgx.ConnConfig) string {
+	return Refusal(err, database).Message
+}
+
+// Refusal is like Explain, but returns an error for clients.
+func Refusal(err error, database *pgx.ConnConfig) *protocol.Error {
+	unreadable := func(what, diagnosis string) *protocol.Error {
+		text := fmt.Sprintf("The database %s %s: %s", Place(database), what, diagnosis)
+		return protocol.BadRequest(protocol.ReasonImportSourceUnreadable, text).With(protocol.ErrorDetails{Diagnosis: diagnosis})
+	}
+	sentence := func() string { return strings.ToUpper(err.Error()[:1]) + err.Error()[1:] }
 	refused, isRefused := errors.AsType[*pgconn.PgError](err)
 	switch {
 	case isRefused:
-		return fmt.Sprintf("The database %s refuses this: %s", Place(database), refused.Message)
-	case errors.Is(err, errURL), errors.Is(err, errNoTables), errors.Is(err, errIsRookery):
-		text := err.Error()
-		return strings.ToUpper(text[:1]) + text[1:] // a sentence begins with a capital letter
+		return unreadable("refuses this", refused.Message)
+	case errors.Is(err, errURL):
+		return protocol.BadRequest(protocol.ReasonImportURLInvalid, sentence())
+	case errors.Is(err, errNoTables), errors.Is(err, errIsRookery):
+		return protocol.BadRequest(protocol.ReasonImportSourceInvalid, sentence())
 	case persistence.IsUnreachable(err), errors.Is(err, context.DeadlineExceeded):
-		return "No Postgres answers at " + addressOf(database)
+		address := addressOf(database)
+		return protocol.BadRequest(protocol.ReasonImportSourceUnreachable, "No Postgres answers at "+address).
+			With(protocol.ErrorDetails{Address: address})
 	}
-	return fmt.Sprintf("The database %s cannot be read: %s", Place(database), persistence.OneLine(err))
+	return unreadable("cannot be read", persistence.OneLine(err).Error())
 }

@@ -483,6 +483,12 @@ export interface Blocked {
   blocked: boolean;
 }
 
+export interface BrokenRule {
+  field: string;
+  rule: string;
+  limit?: number;
+}
+
 export interface CallDeclined {
   dmGroupId: string;
   userId: string;
@@ -998,6 +1004,15 @@ export interface EraseOwnAccount {
 
 export interface EraseUser {
   id: string;
+}
+
+export interface ErrorDetails {
+  brokenRules?: BrokenRule[];
+  communities?: string[];
+  maxBytes?: number;
+  mimeType?: string;
+  address?: string;
+  diagnosis?: string;
 }
 
 export interface File {

@@ -1,1 +1,0 @@
-import{ej as a,fj as t}from"/assets/chunk-RJWQCOCU.js";var{managing:m}=await(t==="de"?import("/assets/managing-I45BL2BR.js"):import("/assets/managing-J5DWNNZ7.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-F7PCJTCZ.js";import"/assets/chunk-H6TBT62V.js";import"/assets/chunk-AKS6GBUW.js";import"/assets/chunk-4LD3DMTC.js";import"/assets/chunk-K6UPJA6G.js";import"/assets/chunk-SYOY4UXL.js";import{dj as c}from"/assets/chunk-RJWQCOCU.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-YAK3AIFM.js";import"/assets/chunk-DQAXMDDS.js";import"/assets/chunk-LM7WRW5X.js";import"/assets/chunk-NU7PSLQM.js";import{dj as e}from"/assets/chunk-RJWQCOCU.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,e as shell,d as toastLinkFailure};

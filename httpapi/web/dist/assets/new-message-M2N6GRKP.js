@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-MCTBJQRE.js";import"/assets/chunk-UUYV3SAB.js";import"/assets/chunk-SYOY4UXL.js";import{dj as c}from"/assets/chunk-RJWQCOCU.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-IS2H35K3.js";import"/assets/chunk-MLXJWEAT.js";import"/assets/chunk-YAK3AIFM.js";import"/assets/chunk-DQAXMDDS.js";import"/assets/chunk-LM7WRW5X.js";import"/assets/chunk-NU7PSLQM.js";import"/assets/chunk-SYOY4UXL.js";import{dj as b}from"/assets/chunk-RJWQCOCU.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};
