@@ -27,9 +27,9 @@ var (
 	selectOpensHidden = query(`
 		SELECT NOT ` + isInstanceOwner + ` AND (
 			EXISTS (SELECT FROM membership own JOIN community o ON o.id = own.community_id AND o.deleted_at IS NULL
-				WHERE own.user_id = $2 AND o.id NOT IN (` + readableCommunities("false") + `))
+				WHERE own.user_id = $2 AND o.id NOT IN (` + permittedCommunities("$1", protocol.ActionReadMessage) + `))
 			OR EXISTS (SELECT FROM channel ch JOIN community o ON o.id = ch.community_id AND o.deleted_at IS NULL
-				WHERE ch.deleted_at IS NULL AND ch.id NOT IN (` + readableChannels("false") + `) AND ch.id IN (
+				WHERE ch.deleted_at IS NULL AND ch.id NOT IN (SELECT id FROM readable_channels($1)) AND ch.id IN (
 					SELECT channel_id FROM channel_membership WHERE user_id = $2
 					UNION SELECT channel_id FROM message WHERE author_id = $2))
 			OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND NOT ` + inGroup("$1") + `

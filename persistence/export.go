@@ -39,7 +39,7 @@ func iso(column string) string {
 var withReadable = `
 	WITH readable AS MATERIALIZED (
 		SELECT ch.id, ch.name, o.id AS community_id, o.name AS community_name FROM channel ch JOIN community o ON o.id = ch.community_id
-		WHERE ch.id IN (` + readableChannels("false") + `
+		WHERE ch.id IN (SELECT id FROM readable_channels($1)
 			UNION ALL SELECT id FROM channel WHERE deleted_at IS NULL AND ` + isInstanceOwner + `) AND o.deleted_at IS NULL)`
 
 const (
@@ -138,7 +138,8 @@ var exportParts = []exportPart{
 		SELECT json_build_object('communityId', community_id, 'action', action, 'reason', reason,
 			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
 		FROM moderation_log WHERE target_user_id = $1
-			OR moderator_id = $1 AND (` + isInstanceOwner + ` OR (community_id, 'VIEW_MODERATION_LOGS') IN (` + communityActions("$1") + `))
+			OR moderator_id = $1 AND (` + isInstanceOwner + ` OR community_id IN (
+				SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", protocol.ActionViewModerationLogs) + `)))
 		ORDER BY created_at, id`)},
 	{"invites.jsonl", query(`
 		SELECT json_build_object('code', code, 'uses', uses, 'maxUses', max_uses,

@@ -53,16 +53,11 @@ var (
 		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16
 		FROM app_user u WHERE u.id = $7 AND u.storage_used_bytes + $5 <= u.storage_quota_bytes FOR NO KEY UPDATE`)
 
-	// readsChannel is an SQL condition: the user $1 may read the channel of the message m. With EXISTS instead of
-	// coalesce, Postgres would first list all channels that the user may read, instead of checking only this channel.
-	readsChannel = `coalesce((
-			SELECT true FROM (` + readableChannels(isInstanceOwner) + `) AS read WHERE read.id = m.channel_id), false)`
-
 	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f.
 	seesAttachment = `EXISTS (SELECT FROM message_attachment a JOIN message m ON m.id = a.message_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND (
 			EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
-			OR ` + readsChannel + `))`
+			OR ` + readsChannel("$1", "m.channel_id") + `))`
 
 	// showingCommunity is an SQL expression: a community whose picture is the file f. DESC puts those of the user $1 first.
 	showingCommunity = `(SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
@@ -77,7 +72,7 @@ var (
 			c.id IS NOT NULL AND c.deleted_at IS NULL AS channel_exists,
 			coalesce(c.is_private, false) AS channel_private,
 			EXISTS (SELECT FROM channel_membership s WHERE s.user_id = $1 AND s.channel_id = m.channel_id) AS channel_member,
-			` + readsChannel + ` AS reads_channel,
+			` + readsChannel("$1", "m.channel_id") + ` AS reads_channel,
 			EXISTS (SELECT FROM direct_message_group_member s
 				WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id) AS group_member,
 			home.id IS NOT NULL AS has_community,

@@ -30,11 +30,9 @@ func isMember(userID string) string {
 }
 
 // mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may.
-// A member may if one of their roles allows it: a role in c, or a role in the instance (community_id IS NULL).
-var mayInviteInto = `(u.role = 'OWNER' OR (` + isMember("u.id") + ` AND EXISTS (
-		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = u.id
-			AND ((a.community_id = c.id AND 'CREATE_INVITE' = ANY (r.actions))
-				OR (a.community_id IS NULL AND 'CREATE_INSTANCE_INVITE' = ANY (r.actions))))))`
+// A member may if one of their roles allows it: a role in c, or a role in the instance.
+var mayInviteInto = `(u.role = 'OWNER' OR c.id IN (` + permittedCommunities("u.id", protocol.ActionCreateInvite) + `)
+		OR ` + isMember("u.id") + ` AND 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("u.id") + `))`
 
 // creatorMayStillInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
 // the communities into which the invite leads. The schema calls these its default communities.

@@ -130,17 +130,14 @@ func notifyStatement(candidates string) string {
 				OR ` + rowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
 		FROM (SELECT user_id, ` + rowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
-		CROSS JOIN LATERAL (SELECT role FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
+		CROSS JOIN LATERAL (SELECT FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
 		WHERE p.user_id <> $5::uuid -- the user is not the author, has not blocked the author, and may read the place
 			AND NOT ` + rowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
-				ELSE ` + rowExists(`FROM membership h WHERE h.user_id = p.user_id AND h.community_id = $6::uuid`) + `
-					AND (NOT $7::boolean OR ` + rowExists(`FROM channel_membership cm WHERE cm.user_id = p.user_id AND cm.channel_id = $2::uuid`) + `)
-					AND (u.role = 'OWNER' OR ` + rowExists(`FROM role_assignment ra JOIN role r ON r.id = ra.role_id
-						WHERE ra.user_id = p.user_id AND ra.community_id = $6::uuid AND 'READ_MESSAGE' = ANY (r.actions)`) + `) END
+				ELSE ` + rowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean)`) + ` END
 	), added AS (
 		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id, created_at, read)
 		SELECT gen_random_uuid(), user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,

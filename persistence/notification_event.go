@@ -198,17 +198,9 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 // a conversation, and the statement updateMessages adds one when an edit may have removed a mention.
 var (
 	// conversationReadable is an SQL condition: the user of the notification n may read its conversation.
-	//   - Channel: the user is a member of the community, and of the channel too if it is private. The user is also an
-	//     instance owner, or has a role with READ_MESSAGE.
-	//   - Group: the user is a member.
 	// Test notifications have no conversation, and pass. rowExists is an EXISTS that is faster for many notifications.
 	conversationReadable = `CASE
-		WHEN n.channel_id IS NOT NULL THEN ` + rowExists(`FROM channel c JOIN community co ON co.id = c.community_id
-			JOIN membership h ON h.user_id = n.user_id AND h.community_id = c.community_id JOIN app_user u ON u.id = n.user_id
-			WHERE c.id = n.channel_id AND c.deleted_at IS NULL AND co.deleted_at IS NULL
-				AND (NOT c.is_private OR `+rowExists(`FROM channel_membership cm WHERE cm.user_id = n.user_id AND cm.channel_id = c.id`)+`)
-				AND (u.role = 'OWNER' OR `+rowExists(`FROM role_assignment ra JOIN role r ON r.id = ra.role_id
-					WHERE ra.user_id = n.user_id AND ra.community_id = c.community_id AND 'READ_MESSAGE' = ANY (r.actions)`)+`)`) + `
+		WHEN n.channel_id IS NOT NULL THEN ` + readsChannel("n.user_id", "n.channel_id") + `
 		WHEN n.direct_message_group_id IS NOT NULL
 			THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`

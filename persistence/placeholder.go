@@ -50,9 +50,7 @@ var (
 		FROM placeholder_claim c JOIN app_user p ON p.id = c.user_id JOIN app_user u ON u.id = c.created_by AND NOT u.banned
 		WHERE c.token_hash = $1 AND c.expires_at > $2 AND ` + isPlaceholder + ` AND (u.role = 'OWNER'
 			OR c.community_id IS NULL AND 'UPDATE_USER' = ANY (` + instanceActions("u.id") + `)
-			OR EXISTS (SELECT FROM membership m JOIN role_assignment a ON a.user_id = m.user_id AND a.community_id = m.community_id
-				JOIN role r ON r.id = a.role_id
-				WHERE m.user_id = u.id AND m.community_id = c.community_id AND 'UPDATE_COMMUNITY' = ANY (r.actions)))
+			OR c.community_id IN (` + permittedCommunities("u.id", protocol.ActionUpdateCommunity) + `))
 			AND (c.community_id IS NULL OR NOT ` + knownElsewhere("c.community_id") + `)`)
 
 	// selectClaimShown returns what the holder of a link sees of the placeholder $1.

@@ -203,15 +203,17 @@ var (
 		JOIN direct_message_group_member g ON g.group_id = r.direct_message_group_id AND g.user_id = r.user_id
 		WHERE r.direct_message_group_id = $1 AND r.user_id <> $2 ORDER BY r.user_id`)
 
-	// selectChannelReaders returns users in the channel $1 who have read the seq $2, except the user $3.
+	// selectChannelReaders returns users who have read the seq $2 of the channel $1 and may still read there, except the
+	// user $3. It sorts first, so that it checks permissions only until it has found $4 users.
 	selectChannelReaders = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, r.last_read_at
-		FROM read_receipt r JOIN app_user u ON u.id = r.user_id
-		WHERE r.channel_id = $1 AND r.last_read_seq >= $2 AND r.user_id <> $3
-			AND EXISTS (SELECT FROM channel c JOIN membership m ON m.community_id = c.community_id
-				WHERE c.id = $1 AND m.user_id = r.user_id AND (NOT c.is_private
-					OR EXISTS (SELECT FROM channel_membership cm WHERE cm.channel_id = $1 AND cm.user_id = r.user_id)))
-		ORDER BY r.last_read_at DESC, u.id LIMIT $4`)
+		FROM (
+			SELECT user_id, last_read_at FROM (
+				SELECT user_id, last_read_at FROM read_receipt WHERE channel_id = $1 AND last_read_seq >= $2 AND user_id <> $3
+				ORDER BY last_read_at DESC, user_id OFFSET 0
+			) AS sorted WHERE ` + readsChannel("sorted.user_id", "$1") + ` ORDER BY last_read_at DESC, user_id LIMIT $4
+		) AS r JOIN app_user u ON u.id = r.user_id
+		ORDER BY r.last_read_at DESC, u.id`)
 
 	// selectGroupReaders does the same for a group. It also returns members who have read anything there since the message
 	// was sent ($5), because clients show them as readers. Times alone would not do: the clocks of two nodes can differ.

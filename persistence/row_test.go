@@ -56,23 +56,7 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 		}
 		checked++
 		t.Run(location, func(t *testing.T) {
-			statement, err := conn.Conn().Prepare(t.Context(), location, sql)
-			if err != nil {
-				t.Fatal(err)
-			}
-			args := ""
-			if n := len(statement.ParamOIDs); n > 0 {
-				args = "(" + strings.Repeat("NULL,", n-1) + "NULL)"
-			}
-			rows, err := conn.Query(t.Context(), `EXPLAIN EXECUTE "`+location+`"`+args, pgx.QueryExecModeSimpleProtocol)
-			if err != nil {
-				t.Fatal(err)
-			}
-			lines, err := pgx.CollectRows(rows, pgx.RowTo[string])
-			if err != nil {
-				t.Fatal(err)
-			}
-			if found := fullScan.FindString(strings.Join(lines, "\n")); found != "" {
+			if found := fullScan.FindString(genericPlan(t, conn.Conn(), location, sql)); found != "" {
 				t.Errorf("%s in\n%s", found, sql)
 			}
 		})
@@ -80,4 +64,23 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 	if checked < 8 { // at least one in each file
 		t.Errorf("only %d statements were checked", checked)
 	}
+}
+
+// genericPlan returns the plan of a statement. The connection must have the plan_cache_mode force_generic_plan.
+func genericPlan(t *testing.T, conn *pgx.Conn, name, sql string) string {
+	t.Helper()
+	statement, err := conn.Prepare(t.Context(), name, sql)
+	if err != nil {
+		t.Fatal(err)
+	}
+	args := ""
+	if n := len(statement.ParamOIDs); n > 0 {
+		args = "(" + strings.Repeat("NULL,", n-1) + "NULL)"
+	}
+	rows, _ := conn.Query(t.Context(), `EXPLAIN EXECUTE "`+name+`"`+args, pgx.QueryExecModeSimpleProtocol) // CollectRows returns the error
+	lines, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return strings.Join(lines, "\n")
 }

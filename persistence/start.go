@@ -9,64 +9,58 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// hasAction returns an SQL condition: the user of the membership m may do an action in the community. $2 is true for
-// owners of the instance, who may do everything.
-func hasAction(action string) string {
-	return `($2::boolean OR EXISTS (SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
-		WHERE a.user_id = m.user_id AND a.community_id = m.community_id AND '` + action + `' = ANY (r.actions)))`
-}
-
 var (
-	// selectStartChannels returns up to $4 channels that the user $1 may see, with zeros in place of the unread counts.
-	// Users who may change channels also see all private ones. $2 is as in hasAction. The channels of the community $3
-	// come first, because IS DISTINCT FROM is false for them.
+	// selectStartChannels returns up to $3 channels of the list of the user $1 (see rules.ListsChannel), with zeros in place
+	// of the unread counts. The channels of the community $2 come first, because IS DISTINCT FROM is false for them.
+	// OFFSET 0 makes Postgres check the permissions in a community once, and not for each channel.
 	selectStartChannels = query(`
 		SELECT c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, c.is_private, c.message_retention_days,
 			c.file_retention_days, 0, 0, NULL::uuid, o.level -- FirstScreen fills in the unread messages
 		FROM (
-			SELECT m.community_id, m.joined_at, m.id, ` + hasAction("UPDATE_CHANNEL") + ` AS sees_private
+			SELECT m.community_id, m.joined_at, m.id,
+				m.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `) AS lists_all
 			FROM membership m JOIN community co ON co.id = m.community_id
-			WHERE m.user_id = $1 AND co.deleted_at IS NULL AND ` + hasAction("READ_CHANNEL") + `
+			WHERE m.user_id = $1 AND co.deleted_at IS NULL
+				AND m.community_id IN (` + permittedCommunities("$1", protocol.ActionReadChannel) + `) OFFSET 0
 		) AS own JOIN channel c ON c.community_id = own.community_id
 		LEFT JOIN channel_notification_override o ON o.user_id = $1 AND o.channel_id = c.id
-		WHERE c.deleted_at IS NULL AND (own.sees_private OR NOT c.is_private
-			OR EXISTS (SELECT FROM channel_membership cm WHERE cm.user_id = $1 AND cm.channel_id = c.id))
-		ORDER BY own.community_id IS DISTINCT FROM $3, own.joined_at, own.id, c.type, c.position, c.created_at, c.id LIMIT $4`)
+		WHERE c.deleted_at IS NULL AND (own.lists_all OR c.id IN (
+			SELECT s.id FROM channel s, channel_permission($1, 'READ_CHANNEL', s.community_id, s.id, s.is_private)))
+		ORDER BY own.community_id IS DISTINCT FROM $2, own.joined_at, own.id, c.type, c.position, c.created_at, c.id LIMIT $3`)
 
 	// selectUnreadSums adds up the unread messages ($2) and mentions ($3) of the channels $1 by community.
 	selectUnreadSums = query(`
 		SELECT c.community_id, sum(u.unread)::int, sum(u.mentions)::int
 		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id GROUP BY 1`)
 
-	// selectStartCalls returns the channel or the group of each running call that the user $1 may see. $2: as in hasAction.
+	// selectStartCalls returns the channel or the group of each running call that the user $1 may see.
 	selectStartCalls = query(`
-		SELECT r.id, NULL::uuid FROM voice_room r JOIN (` + readableChannels(isInstanceOwnerArg) + `) AS readable ON readable.id = r.id
+		SELECT r.id, NULL::uuid FROM voice_room r JOIN readable_channels($1) AS readable ON readable.id = r.id
 		UNION ALL
 		SELECT NULL, r.id FROM voice_room r JOIN direct_message_group_member g ON g.group_id = r.id AND g.user_id = $1
-		LIMIT $3`)
+		LIMIT $2`)
 )
 
 // FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
-// protocol.MaxStartChannels channels are listed, beginning with those of that community. userIsOwner says whether the user is
-// an instance owner. unstored has the user's read receipts that may not be in the database yet. The caller must add the
-// members of the calls, the time and the version.
+// protocol.MaxStartChannels channels are listed, beginning with those of that community. unstored has the user's read
+// receipts that may not be in the database yet. The caller must add the members of the calls, the time and the version.
 func (db *DB) FirstScreen(
-	ctx context.Context, user protocol.UserID, userIsOwner bool, shown protocol.CommunityID, unstored []UnstoredReceipt, now protocol.Instant,
+	ctx context.Context, user protocol.UserID, shown protocol.CommunityID, unstored []UnstoredReceipt, now protocol.Instant,
 ) (*protocol.Start, error) {
 	s := &protocol.Start{Communities: []protocol.StartCommunity{}, DirectMessages: []protocol.StartGroup{}, Calls: []protocol.StartCall{}}
 	var communities []protocol.Community
 	var channels []protocol.StartChannel
 	var groups []protocol.DirectGroup
 	var channelUnreads, groupUnreads []protocol.Unread
-	countArgs := unreadArgs(user, userIsOwner, unstored, protocol.MaxOverviewUnread)
+	countArgs := unreadArgs(user, unstored, protocol.MaxOverviewUnread)
 	b := &pgx.Batch{}
 	queueRow(b, &s.User, selectPublicUser, user)
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
-	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, userIsOwner, shown, protocol.MaxStartChannels+1)
+	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
 	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
 	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
-	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, userIsOwner, protocol.MaxStartCalls)
+	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, protocol.MaxStartCalls)
 	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
 	queueRow(b, &s.Notifications.Unread, countUnreadNotifications, user)
 	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)

@@ -6,26 +6,23 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isOwnerOfInstance is an SQL condition: the user of the membership m is an instance owner.
-const isOwnerOfInstance = `m.user_id IN (SELECT id FROM app_user WHERE role = 'OWNER')`
-
 // selectTopics returns the topicRows of the users in usersArg, the array $1. The second column is a protocol.TopicKind.
 // Public channels are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
-		SELECT m.user_id, m.community_id, ` + memberMayRead(isOwnerOfInstance) + ` AS may_read
-		FROM membership m JOIN community c ON c.id = m.community_id
-		WHERE m.user_id = ANY (` + usersArg + `) AND c.deleted_at IS NULL
+		SELECT u.id AS user_id, p.community_id, p.granted AS may_read
+		FROM unnest(` + usersArg + `) AS u (id), community_permission(u.id, 'READ_MESSAGE') AS p
+		JOIN community c ON c.id = p.community_id WHERE c.deleted_at IS NULL
 	)
 	SELECT user_id, 2 /* community */, community_id, may_read FROM joined
 	UNION ALL
 	SELECT community_id, 3 /* public channel */, id, false FROM channel
 	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL AND NOT is_private
 	UNION ALL
-	SELECT m.user_id, 3 /* private channel */, p.id, false FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
-	JOIN membership m ON m.user_id = cm.user_id AND m.community_id = p.community_id JOIN community c ON c.id = m.community_id
+	SELECT cm.user_id, 3 /* private channel */, p.id, false
+	FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id JOIN community c ON c.id = p.community_id,
+		channel_permission(cm.user_id, 'READ_MESSAGE', p.community_id, p.id, p.is_private)
 	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND p.deleted_at IS NULL AND c.deleted_at IS NULL
-		AND ` + memberMayRead(isOwnerOfInstance) + `
 	UNION ALL
 	SELECT user_id, 4 /* group */, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
 	UNION ALL

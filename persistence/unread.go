@@ -12,40 +12,6 @@ import (
 // as replies. Without a limit, the query would be slow for a channel that the user has not read for a year.
 const scannedPerUnread = 4
 
-// SQL conditions: the user $1 is an owner of the instance. Such an owner needs no role to read messages.
-const (
-	isInstanceOwnerArg = `$2::boolean` // for statements whose caller already knows whether the user is an owner
-	isInstanceOwner    = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.role = 'OWNER')`
-)
-
-// readableCommunities returns a query: the communities in which the user $1 may read messages. isOwnerSQL is
-// isInstanceOwnerArg or isInstanceOwner.
-func readableCommunities(isOwnerSQL string) string {
-	return `
-	SELECT m.community_id AS id FROM membership m JOIN community co ON co.id = m.community_id
-	WHERE m.user_id = $1 AND co.deleted_at IS NULL AND ` + memberMayRead(isOwnerSQL)
-}
-
-// memberMayRead returns an SQL condition: the user of the membership m may read messages in its community.
-// isOwnerSQL is an SQL condition that is true if this user is an instance owner.
-func memberMayRead(isOwnerSQL string) string {
-	return `(` + isOwnerSQL + ` OR EXISTS (
-		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
-		WHERE a.user_id = m.user_id AND a.community_id = m.community_id AND 'READ_MESSAGE' = ANY (r.actions)))`
-}
-
-// readableChannels returns a query: the channels that the user $1 may read. isOwnerSQL is as for readableCommunities.
-// The query starts from the user's channel memberships instead of checking each private channel, because a community
-// can have hundreds of private channels.
-func readableChannels(isOwnerSQL string) string {
-	return `
-	SELECT c.id FROM (` + readableCommunities(isOwnerSQL) + `) AS readable CROSS JOIN LATERAL (
-		SELECT id FROM channel WHERE community_id = readable.id AND deleted_at IS NULL AND NOT is_private
-		UNION ALL
-		SELECT p.id FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id
-		WHERE cm.user_id = $1 AND p.community_id = readable.id AND p.deleted_at IS NULL AND p.is_private) AS c`
-}
-
 // lastReadMessage returns an SQL expression: the ID of the last message that a user has read in the place "place".
 // Usually that is "message", the ID in the read receipt. If it is null or the message was deleted, the result is the newest
 // message up to "seq" that is neither deleted nor a reply. The result is null if "limit" messages contain no such message.
@@ -73,16 +39,13 @@ func channelsSince(from string) string {
 	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`
 }
 
-// usesOwnerArg is an SQL condition that is always true. Postgres needs the type of $2 even if a statement ignores it.
-const usesOwnerArg = isInstanceOwnerArg + ` IS NOT NULL`
-
 // The places of the user $1, each with the time since which the user can read it. For a group's founder that time is
 // null, so that all messages count, even one that seems older than the group because clocks differ.
 var (
-	countedChannels = channelsSince(`(` + readableChannels(isInstanceOwnerArg) + `) AS readable JOIN channel c ON c.id = readable.id`)
+	countedChannels = channelsSince(`readable_channels($1) AS readable JOIN channel c ON c.id = readable.id`)
 	countedGroups   = `SELECT g.id, CASE WHEN own.joined_at > g.created_at THEN own.joined_at END AS since
 		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
-		WHERE own.user_id = $1 AND ` + usesOwnerArg
+		WHERE own.user_id = $1`
 )
 
 // hasUnreadMark is an SQL condition: the read receipt r has an unread mark. A mark does not move the receipt back,
@@ -99,15 +62,15 @@ type UnstoredReceipt struct {
 }
 
 // unreadArgs returns the arguments for the statement of countUnreadIn. user ($1) is a protocol.UserID, or a list of them for
-// a query about many users. $2 is userIsOwner, and $3 to $6 are the unstored receipts. In each place, Postgres scans at
-// most $7 messages, and stops counting at maxCount ($8).
-func unreadArgs(user any, userIsOwner bool, unstored []UnstoredReceipt, maxCount int) []any {
+// a query about many users. $2 to $5 are the unstored receipts. In each place, Postgres scans at most $6 messages, and
+// stops counting at maxCount ($7).
+func unreadArgs(user any, unstored []UnstoredReceipt, maxCount int) []any {
 	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
 	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
 	for i, r := range unstored {
 		places[i], seqs[i], messages[i], at[i] = r.In.ID(), r.Seq, r.Message, r.At
 	}
-	return []any{user, userIsOwner, places, seqs, messages, at, scannedPerUnread * maxCount, maxCount}
+	return []any{user, places, seqs, messages, at, scannedPerUnread * maxCount, maxCount}
 }
 
 // countUnreadIn returns the statement that counts unread messages and mentions in channels or groups. column is
@@ -131,10 +94,10 @@ func countUnreadIn(column, places string) string {
 	}
 	return `
 	SELECT ` + ids + `, greatest(messages.unread, CASE WHEN marked.unread THEN 1 ELSE 0 END), coalesce(mentions.unread, 0),
-		` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", "$7") + `, last_read.at
+		` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", "$6") + `, last_read.at
 	FROM (` + places + `) AS place
 	LEFT JOIN read_receipt r ON r.user_id = $1 AND r.` + column + ` = place.id
-	LEFT JOIN unnest($3::uuid[], $4::bigint[], $5::uuid[], $6::timestamptz[]) AS unstored (place_id, seq, message_id, at) ON unstored.place_id = place.id
+	LEFT JOIN unnest($2::uuid[], $3::bigint[], $4::uuid[], $5::timestamptz[]) AS unstored (place_id, seq, message_id, at) ON unstored.place_id = place.id
 	CROSS JOIN LATERAL (SELECT ` + hasUnreadMark + ` AND coalesce(unstored.seq, 0) <= r.last_read_seq AS unread) AS marked
 	CROSS JOIN LATERAL (
 		SELECT CASE WHEN marked.unread THEN r.unread_behind ELSE greatest(r.last_read_seq, unstored.seq, 0) END AS seq,
@@ -148,11 +111,11 @@ func countUnreadIn(column, places string) string {
 		SELECT count(*)::int AS unread FROM (
 			SELECT FROM (
 				SELECT author_id, parent_message_id, deleted_at, sent_at FROM message m
-				WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $7
+				WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $6
 			) AS newest
 			WHERE parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM $1
 				AND sent_at >= coalesce(counting.since, '-infinity')
-				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1))) LIMIT $8
+				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1))) LIMIT $7
 		) AS counted
 	) AS messages
 	LEFT JOIN (
@@ -168,18 +131,18 @@ var (
 	selectUnreadChannels = query(countUnreadIn("channel_id", countedChannels))
 	selectUnreadGroups   = query(countUnreadIn("direct_message_group_id", countedGroups))
 
-	// selectUnreadPlace counts in the single place $9.
+	// selectUnreadPlace counts in the single place $8.
 	selectUnreadPlace = byPlace[string]{
-		channel: query(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = $9 AND `+usesOwnerArg)),
-		group:   query(countUnreadIn("direct_message_group_id", countedGroups+` AND own.group_id = $9`)),
+		channel: query(countUnreadIn("channel_id", channelsSince(`channel c`)+` WHERE c.id = $8`)),
+		group:   query(countUnreadIn("direct_message_group_id", countedGroups+` AND own.group_id = $8`)),
 	}
 )
 
 // Unread counts the unread messages of a user in all channels and groups that the user may read. It leaves out places
-// without a read receipt in which nothing is unread. userIsOwner says whether the user is an owner of the instance.
-func (db *DB) Unread(ctx context.Context, user protocol.UserID, userIsOwner bool, unstored []UnstoredReceipt) ([]protocol.Unread, error) {
+// without a read receipt in which nothing is unread.
+func (db *DB) Unread(ctx context.Context, user protocol.UserID, unstored []UnstoredReceipt) ([]protocol.Unread, error) {
 	var channels, groups []protocol.Unread
-	args := unreadArgs(user, userIsOwner, unstored, protocol.MaxUnread)
+	args := unreadArgs(user, unstored, protocol.MaxUnread)
 	b := &pgx.Batch{}
 	queueList(b, &channels, scanStruct[protocol.Unread], selectUnreadChannels, args...)
 	queueList(b, &groups, scanStruct[protocol.Unread], selectUnreadGroups, args...)
@@ -194,8 +157,7 @@ func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Pl
 	if unstored.Seq > 0 {
 		receipts = []UnstoredReceipt{{in, unstored}}
 	}
-	const userIsOwner = false // has no effect here, because the caller has checked that the user may read the place
-	args := append(unreadArgs(user, userIsOwner, receipts, protocol.MaxUnread), in.ID())
+	args := append(unreadArgs(user, receipts, protocol.MaxUnread), in.ID())
 	u, err := readRowOrZero(ctx, db, "count unread messages of "+user.String(), scanStruct[protocol.Unread],
 		selectUnreadPlace.of(in), args...)
 	u.ChannelID, u.DirectMessageGroupID = in.Channel.Ptr(), in.Group.Ptr() // there is no row if nothing is unread
@@ -206,7 +168,7 @@ func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Pl
 var selectPlacesWithUnstoredMessage = query(`
 	SELECT n.channel_id, n.group_id FROM unnest($2::uuid[], $3::uuid[], $4::uuid[]) AS n (channel_id, group_id, message_id)
 	WHERE NOT EXISTS (SELECT FROM message m WHERE m.id = n.message_id) AND (
-		EXISTS (SELECT FROM (` + readableChannels(isInstanceOwner) + `) AS r WHERE r.id = n.channel_id)
+		` + readsChannel("$1", "n.channel_id") + `
 		OR EXISTS (SELECT FROM direct_message_group_member g WHERE g.user_id = $1 AND g.group_id = n.group_id))`)
 
 // PlacesWithUnstoredMessage returns each places[i] whose message, messages[i], is not in the database yet. The unread
@@ -268,7 +230,7 @@ var (
 
 // Overview lists the communities of a user. If ask.Unread is true, it also counts unread messages, at most
 // protocol.MaxOverviewUnread in each channel and group, and lists the groups with unread messages or a read
-// receipt. ask.Owner says whether the user is an instance owner. Do not change the lists: concurrent calls can share them.
+// receipt. Do not change the lists: concurrent calls can share them.
 func (db *DB) Overview(
 	ctx context.Context, user protocol.UserID, ask *protocol.AskOverview, unstored []UnstoredReceipt,
 ) (*protocol.Overview, error) {
@@ -277,11 +239,11 @@ func (db *DB) Overview(
 	switch {
 	case !ask.Unread:
 		o.Communities, err = collect(ctx, db.pool, scanPrefix[protocol.CommunityOverview], selectOverview, user)
-	case !ask.Owner && len(unstored) == 0: // nearly all clients that connect after a restart
+	case len(unstored) == 0: // nearly all clients that connect after a restart
 		o, _ /* found */, err = db.overviews.get(ctx, user) // one call of readOverviews serves many concurrent callers
 	default:
 		var overviews map[protocol.UserID]protocol.Overview
-		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, ask.Owner, unstored)
+		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, unstored)
 		o = overviews[user]
 	}
 	return &o, translateError(err, "read overview of "+user.String())
@@ -294,16 +256,15 @@ type ofUser[T any] struct {
 }
 
 func (db *DB) readOverviews(ctx context.Context, users []protocol.UserID) (map[protocol.UserID]protocol.Overview, error) {
-	const usersAreOwners = false // Overview does not use db.overviews for owners of the instance
-	return db.countOverviews(ctx, users, usersAreOwners, nil)
+	return db.countOverviews(ctx, users, nil)
 }
 
-// countOverviews reads the overviews of users, with the numbers of unread messages. Either all of the users are owners
-// of the instance or none. If unstored is not empty, there must be only one user, to whom these receipts belong.
+// countOverviews reads the overviews of users, with the numbers of unread messages. If unstored is not empty,
+// there must be only one user, to whom these receipts belong.
 func (db *DB) countOverviews(
-	ctx context.Context, users []protocol.UserID, usersAreOwners bool, unstored []UnstoredReceipt,
+	ctx context.Context, users []protocol.UserID, unstored []UnstoredReceipt,
 ) (map[protocol.UserID]protocol.Overview, error) {
-	args := unreadArgs(users, usersAreOwners, unstored, protocol.MaxOverviewUnread)
+	args := unreadArgs(users, unstored, protocol.MaxOverviewUnread)
 	var communities []ofUser[protocol.CommunityOverview]
 	var groups []ofUser[protocol.Unread]
 	b := &pgx.Batch{}

@@ -34,7 +34,7 @@ func newReader(t *testing.T) *reader {
 // unread returns the unread counts of the user me.
 func (r *reader) unread(unstored ...persistence.UnstoredReceipt) []protocol.Unread {
 	r.t.Helper()
-	list, err := r.db.Unread(r.t.Context(), r.me, false, unstored)
+	list, err := r.db.Unread(r.t.Context(), r.me, unstored)
 	if err != nil {
 		r.t.Fatal(err)
 	}

@@ -174,13 +174,11 @@ func (s *State) Community() protocol.CommunityID { return s.settings.Community }
 
 // ActionsOf returns the permissions of a caller whom authorize has allowed.
 func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
-	if c.Owner {
-		return protocol.EveryAction()
-	}
+	var asMember protocol.ActionSet // stays empty if the answer about the caller was dropped in the meantime
 	if a := s.access.users[c.UserID]; a != nil {
-		return a.Actions
+		asMember = a.Actions
 	}
-	return protocol.ActionSet{} // the answer about the caller was dropped in the meantime
+	return rules.CallerActions(c, asMember)
 }
 
 // CheckChange refuses changes, such as edits and reactions, while the caller is in a timeout: a temporary ban on writing.

@@ -44,9 +44,8 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 		return access
 	}
 	access.Settings = *s.channelSettings(c)
-	if s.canAccess(c, m.User) {
-		access.Actions = s.roster.actions(m.User)
-	}
+	// Never as an instance owner: the channel learns that from each request, and its cache would outlast a demotion.
+	access.Actions = s.channelActions(protocol.Caller{UserID: m.User}, c)
 	return access
 }
 

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -65,7 +66,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	switch {
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
-	case s.canRead(creator): // false, for example, for an instance owner who is not a member
+	case s.canRead(c, creator): // false, for example, for an instance owner who is not a member
 		out = s.joinPrivateChannel(creator, c, &c)
 	}
 	out.Events = []protocol.Event{s.channelEvent(protocol.EventChannelCreated, c)}
@@ -91,8 +92,8 @@ func (s *State) listChannels(t turn.Turn, _ protocol.ListChannels) (turn.Outcome
 
 // replyChannelList replies with the channels that the caller may access, or with all channels for a channel manager.
 func (s *State) replyChannelList(caller protocol.Caller) turn.Outcome {
-	isManager := s.actions(caller.UserID, caller.Owner).Has(protocol.ActionUpdateChannel)
-	list := s.channelsWhere(func(c protocol.Channel) bool { return isManager || s.canAccess(c, caller.UserID) })
+	member := s.callerAsMember(caller)
+	list := s.channelsWhere(func(c protocol.Channel) bool { return rules.ListsChannel(member, s.channelFor(c, caller.UserID)) })
 	return turn.Outcome{Reply: &list}
 }
 
@@ -116,17 +117,17 @@ func (s *State) getChannel(t turn.Turn, req protocol.GetChannel) (turn.Outcome, 
 func (s *State) accessibleChannel(caller protocol.Caller, id protocol.ChannelID) (protocol.Channel, error) {
 	c, ok := s.channelByID(id)
 	switch {
-	case !caller.Owner && (!ok || !s.canAccess(c, caller.UserID)):
-		return c, protocol.ErrForbidden
-	case !ok:
+	case !ok && caller.Owner:
 		return c, errNoChannel
+	case !ok || rules.CallerActions(caller, s.channelActions(caller, c)).IsEmpty():
+		return c, protocol.ErrForbidden
 	}
 	return c, nil
 }
 
 // listMentionable replies with the channels that the caller may access, and therefore mention, sorted by name.
 func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.Outcome, error) {
-	list := s.channelsWhere(func(c protocol.Channel) bool { return s.canAccess(c, t.Caller.UserID) })
+	list := s.channelsWhere(func(c protocol.Channel) bool { return s.channelActions(t.Caller, c).Has(protocol.ActionReadChannel) })
 	slices.SortStableFunc(list, func(a, b protocol.Channel) int { return strings.Compare(a.Name, b.Name) })
 	return turn.Outcome{Reply: &list}, nil
 }
@@ -222,7 +223,7 @@ func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn
 	grant := &protocol.SearchGrant{}
 	for _, c := range s.channels {
 		isRequested := req.ChannelID == nil || *req.ChannelID == c.ID
-		if isRequested && s.canAccess(c, t.Caller.UserID) {
+		if isRequested && s.channelActions(t.Caller, c).Has(protocol.ActionReadMessage) {
 			grant.Channels, grant.Names = append(grant.Channels, c.ID), append(grant.Names, c.Name)
 		}
 	}

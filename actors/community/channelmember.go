@@ -3,6 +3,7 @@ package community
 import (
 	"context"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -32,10 +33,10 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 		return turn.Outcome{}, errAddToPublic
 	case !s.roster.has(req.UserID):
 		return s.refuseNonMember(req.UserID, errAddNonMember)
-	case s.canAccess(c, req.UserID):
+	case s.privateMembers[c.ID][req.UserID]:
 		return turn.Outcome{}, errAlreadyChannelMember
 	}
-	id := protocol.NewRandomID[protocol.AnyID]() // struct{}: memberships have no id type of their own
+	id := protocol.NewRandomID[protocol.AnyID]()
 	m := protocol.ChannelMembership{ID: id, UserID: req.UserID, ChannelID: c.ID, JoinedAt: t.Now, AddedBy: &t.Caller.UserID}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddChannelMember(ctx, t.Owner, m)
@@ -51,9 +52,9 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 	c, exists := s.channelByID(m.ChannelID)
 	switch {
-	case !exists || !s.canAccess(c, m.UserID): // the channel was deleted, or the user removed, in the meantime
+	case !exists || s.channelFor(c, m.UserID).Excludes(): // the channel was deleted, or the user removed, in the meantime
 		return turn.Outcome{Reply: &m}
-	case s.canRead(m.UserID):
+	case s.canRead(c, m.UserID):
 		return s.joinPrivateChannel(m.UserID, c, &m /* reply */) // also sends channelCreated
 	}
 	payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
@@ -128,7 +129,7 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 	switch {
 	case !c.IsPrivate:
 		return turn.Outcome{}, errRemoveFromPublic
-	case !s.canAccess(c, user):
+	case !s.privateMembers[c.ID][user]:
 		return turn.Outcome{}, errNoChannelMember
 	}
 	return turn.Await(func(ctx context.Context) error {
@@ -146,7 +147,7 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 // channelMemberRemoved asks the user's actor to send channelDeleted to the user's sockets, and then answers the caller.
 // err is errUnacknowledged if the channel has not confirmed that it dropped the user's rights. The caller gets that error.
 func (s *State) channelMemberRemoved(id protocol.ChannelID, user protocol.UserID, err error) (turn.Outcome, error) {
-	if c, exists := s.channelByID(id); exists && s.roster.has(user) && s.canAccess(c, user) { // the user was added again
+	if c, exists := s.channelByID(id); exists && s.roster.has(user) && !s.channelFor(c, user).Excludes() { // the user was added again
 		return turn.Outcome{}, err
 	}
 	return askUserThenReply(user, &protocol.ChannelClosed{Community: s.id, Channel: id}, nil /* empty reply */, err), nil
@@ -173,12 +174,13 @@ const maxObservers = 1024
 func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 	var topics []protocol.Topic
 	for u := range s.privateMembers[c.ID] {
-		if s.roster.has(u) && !s.canRead(u) && len(topics) < maxObservers {
+		if s.roster.has(u) && !s.canRead(c, u) && len(topics) < maxObservers {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}
 	for u, roles := range s.roster.members {
-		if roles.actions.Has(protocol.ActionUpdateChannel) && !s.canAccess(c, u) && len(topics) < maxObservers {
+		listsWithoutEntering := rules.ListsChannel(rules.Member{Joined: true, RoleActions: roles.actions}, rules.Channel{Private: true})
+		if listsWithoutEntering && !s.privateMembers[c.ID][u] && len(topics) < maxObservers {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}

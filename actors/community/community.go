@@ -144,5 +144,5 @@ var (
 // mayChangeRetention reports whether the caller may change how many days content is kept (nil: forever). A short period
 // deletes nearly everything, so a change requires deleteAction, the right to delete the whole channel or community.
 func (s *State) mayChangeRetention(caller protocol.Caller, before, after []*int, deleteAction protocol.Action) bool {
-	return reflect.DeepEqual(before, after) || s.actions(caller.UserID, caller.Owner).Has(deleteAction)
+	return reflect.DeepEqual(before, after) || s.callerActions(caller).Has(deleteAction)
 }

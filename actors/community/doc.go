@@ -8,7 +8,7 @@
 //
 //   - instance owner: a user who administers the whole server, and may do everything in every community (Caller.Owner).
 //   - rights: the actions that a user's roles allow, as a bit set (protocol.ActionSet).
-//   - access: members may access all public channels, and the private channels to which somebody has added them.
+//   - access: what a user may do in a channel. rules.ChannelActions decides it; permission.go gives it the facts.
 //   - default roles: Community Admin, Moderator and Member, which every new community has. All others are custom roles.
 //   - rank: default roles give their members a rank. Moderators may act only on lower ranks.
 //   - placeholder: a member without a login, whom an import created as the author of messages. A person can claim it.

@@ -125,7 +125,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 		}
 		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* reply */, events...)
 	}
-	oldActions, couldRead := s.roster.actions(user), s.canRead(user)
+	oldActions, couldRead := s.roster.actions(user), s.canReadPublic(user)
 	ids := make([]protocol.RoleID, len(rows.Roles))
 	for i, r := range rows.Roles {
 		s.addRole(r)

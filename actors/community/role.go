@@ -316,7 +316,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 // invalidates the cached rights of the member, and moves the member's sockets if the right to read changed.
 func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protocol.RoleID,
 	e protocol.Event) (turn.Outcome, error) {
-	before, couldRead := s.roster.actions(user), s.canRead(user)
+	before, couldRead := s.roster.actions(user), s.canReadPublic(user)
 	s.roster.put(user, roles)
 	changed := before.SymmetricDifference(s.roster.actions(user))
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, e)

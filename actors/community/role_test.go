@@ -171,7 +171,7 @@ func TestUpdateRole(t *testing.T) {
 		if r.err != nil || len(r.asks) != 1 || r.asks[0].Msg.(*protocol.AccessChanged).Users != nil {
 			t.Fatalf("result = %+v", r)
 		}
-		if w.s.actions(mia.UserID, false).Has(protocol.ActionKickUser) {
+		if w.s.callerActions(mia).Has(protocol.ActionKickUser) {
 			t.Error("the member still has the right")
 		}
 		w.askAccess(general, mia)
@@ -223,7 +223,7 @@ func TestResetRoles(t *testing.T) {
 	if got := strings.Join(r.trace, " "); got != "roleUpdated roleUpdated roleUpdated AccessChanged" {
 		t.Errorf("order = %s", got)
 	}
-	if got, want := w.s.actions(mia.UserID, false), memberActions.Union(protocol.ParseActionSet(vip.Actions)); got != want {
+	if got, want := w.s.callerActions(mia), memberActions.Union(protocol.ParseActionSet(vip.Actions)); got != want {
 		t.Errorf("mia may %v", got.Names())
 	}
 }

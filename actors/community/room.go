@@ -13,18 +13,10 @@ import (
 // socket that connects gets its rooms by the same rule from persistence.DB.Topics. When a right changes, the functions
 // below return which sockets the relays have to move (Outcome.MoveSockets).
 
-// canRead reports whether a member has the right to read in the channels that the member may access.
-func (s *State) canRead(user protocol.UserID) bool {
-	return s.instanceOwners[user] || s.roster.actions(user).Has(protocol.ActionReadMessage)
-}
-
 // readableChannels returns the channels whose rooms the sockets of a member join.
 func (s *State) readableChannels(user protocol.UserID) (ids []protocol.ChannelID) {
-	if !s.canRead(user) {
-		return nil
-	}
 	for _, c := range s.channels {
-		if s.canAccess(c, user) {
+		if s.canRead(c, user) {
 			ids = append(ids, c.ID)
 		}
 	}
@@ -44,18 +36,18 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	if !s.roster.has(m.User) {
 		return turn.Outcome{}, nil
 	}
-	couldRead := s.canRead(m.User)
+	couldRead := s.canReadPublic(m.User)
 	s.setInstanceOwner(m.User, m.Owner)
 	return turn.Outcome{MoveSockets: s.updateRooms(m.User, couldRead)}, nil
 }
 
-// updateRooms returns how a member's sockets must move after a change of rights. couldRead is canRead before the change.
+// updateRooms returns how a member's sockets must move after a change of rights. couldRead is canReadPublic before it.
 func (s *State) updateRooms(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
-	if s.canRead(user) == couldRead {
+	if s.canReadPublic(user) == couldRead {
 		return nil
 	}
 	m := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
-	if s.canRead(user) {
+	if s.canReadPublic(user) {
 		m.Join = channelTopics(s.readableChannels(user))
 	} else {
 		m.Leave = channelTopics(s.channelIDs())
@@ -65,7 +57,7 @@ func (s *State) updateRooms(user protocol.UserID, couldRead bool) []protocol.Mov
 
 // nonReaders returns the members who may not read in any channel. In most communities there are none.
 func (s *State) nonReaders() []protocol.UserID {
-	return slices.DeleteFunc(slices.Collect(maps.Keys(s.roster.members)), s.canRead)
+	return slices.DeleteFunc(slices.Collect(maps.Keys(s.roster.members)), s.canReadPublic)
 }
 
 // removeNonReaders makes the sockets of all members who may not read leave the rooms of all channels.
@@ -89,7 +81,7 @@ func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 		}
 		m := protocol.MoveSockets{SocketsOf: protocol.CommunityTopic(s.id), Join: channelTopics([]protocol.ChannelID{c.ID})}
 		for u := range s.privateMembers[c.ID] {
-			if s.canRead(u) {
+			if s.canRead(c, u) {
 				m.Only = append(m.Only, u)
 			}
 		}

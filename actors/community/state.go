@@ -103,21 +103,13 @@ func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.Us
 	s.privateMembers[channel][user] = true
 }
 
-// actions returns a user's rights. They apply in the community and in every channel that the user may access.
-func (s *State) actions(user protocol.UserID, isInstanceOwner bool) protocol.ActionSet {
-	if isInstanceOwner {
-		return protocol.EveryAction()
-	}
-	return s.roster.actions(user)
-}
-
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
 // operation needs no permission or an instance-wide one. Access to private channels is left to the handlers.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if s.notFound && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
 		return turn.Verdict{Err: errNoCommunity}
 	}
-	return turn.Verdict{Allowed: s.actions(t.Caller.UserID, t.Caller.Owner).Has(op.Permission)}
+	return turn.Verdict{Allowed: s.callerActions(t.Caller).Has(op.Permission)}
 }
 
 func find[T any](list []T, matches func(T) bool) (found T, ok bool) {
@@ -133,10 +125,6 @@ func (s *State) channelByID(id protocol.ChannelID) (c protocol.Channel, ok bool)
 
 func (s *State) channelNamed(name string) (protocol.Channel, bool) {
 	return find(s.channels, func(c protocol.Channel) bool { return c.Name == name })
-}
-
-func (s *State) canAccess(c protocol.Channel, user protocol.UserID) bool {
-	return !c.IsPrivate || s.privateMembers[c.ID][user]
 }
 
 func (s *State) roleNamed(name string) (protocol.Role, bool) {

@@ -1,5 +1,6 @@
-// Package rules holds the rules of the domain that need only their arguments: default roles and their permissions, who
-// may moderate whom, who may edit or delete a message, slow mode, timeouts, and which messages and invites are valid.
+// Package rules holds the rules of the domain that need only their arguments: what a member may do in a channel, default
+// roles and their permissions, who may moderate whom, who may edit or delete a message, slow mode, timeouts, and which
+// messages and invites are valid.
 //
 // An action is a permission, such as KICK_USER. A role gives permissions in one community or in the instance (the whole
 // server). An instance owner has all permissions. The server creates default roles, users create custom ones.

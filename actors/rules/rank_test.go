@@ -54,7 +54,7 @@ func TestCheckGrant(t *testing.T) {
 		got := ""
 		if err := rules.CheckGrant(c.owner, held, c.actions); err != nil {
 			got = errorText(t, err)
-			if !errors.Is(err, protocol.ErrForbidden) {
+			if !protocol.HasCode(err, protocol.CodeForbidden) {
 				t.Errorf("%v: %v", c.actions, err)
 			}
 		}

@@ -154,14 +154,14 @@ func checkAttachmentAccess(access *persistence.FileAccess) error {
 		return nil
 	case inGroup:
 		return errNotGroupMember
+	case access.ReadsChannel: // the remaining cases only choose the error
+		return nil
 	case !access.ChannelExists:
 		return protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
 	case access.ChannelPrivate && !access.ChannelMember:
 		return protocol.Forbidden(protocol.ReasonMembershipRequired, "You must be a member of this private channel to access this file")
 	case !access.CommunityMember:
 		return errNotMember
-	case !access.ReadsChannel: // the user may not read the channel
-		return protocol.ErrForbidden
 	}
-	return nil
+	return protocol.ErrForbidden
 }

@@ -45,10 +45,10 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 }
 
 // countUnread counts unread messages in all conversations that the user may read.
-func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, error) {
+func (s *State) countUnread(turn.Turn, protocol.ListUnread) (turn.Outcome, error) {
 	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
 	return turn.AwaitReply(func(ctx context.Context) ([]protocol.Unread, error) {
-		return s.db.Unread(ctx, s.id, t.Caller.Owner, positions)
+		return s.db.Unread(ctx, s.id, positions)
 	})
 }
 
@@ -122,6 +122,6 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
 	positions := slices.Clone(s.unstoredPositions)   // they may be newer than the ones in Postgres
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
-		return s.db.FirstScreen(ctx, s.id, t.Caller.Owner, shown, positions, t.Now)
+		return s.db.FirstScreen(ctx, s.id, shown, positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
 }

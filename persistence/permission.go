@@ -1,0 +1,21 @@
+package persistence
+
+import "github.com/rookery-chat/rookery/protocol"
+
+// No statement decides by itself what a user may do in a community or channel. It names one of the SQL functions
+// community_permission, channel_permission and readable_channels in its FROM clause. migrations/00080_permission.sql
+// defines them, and says how to call them so that Postgres inlines them. The arguments below are SQL expressions.
+
+// isInstanceOwner is an SQL condition: the user $1 is an owner of the instance.
+const isInstanceOwner = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.role = 'OWNER')`
+
+// readsChannel returns an SQL condition: a user may read a channel. Postgres checks only this channel, instead of
+// listing all that the user may read.
+func readsChannel(user, channel string) string {
+	return rowExists(`FROM readable_channels(` + user + `) AS readable WHERE readable.id = ` + channel)
+}
+
+// permittedCommunities returns a query: the communities, also deleted ones, in which a user is a member with a permission.
+func permittedCommunities(user string, permission protocol.Action) string {
+	return `SELECT community_id FROM community_permission(` + user + `, '` + permission.String() + `') WHERE granted`
+}
