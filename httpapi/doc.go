@@ -41,7 +41,7 @@
 //
 //   - Content is stored while it arrives, and the row in Postgres is added last. So every visible file is complete.
 //     After a crash a periodic job deletes content without a row.
-//   - Package picture removes metadata from pictures, such as the place where they were taken. So a file can be smaller
+//   - Package filecheck removes metadata from pictures, such as the place where they were taken. So a file can be smaller
 //     than the upload. Its size, its checksum and the user's quota refer to the stored bytes, but all other limits
 //     apply to the received bytes.
 //   - Files of types that may contain scripts are sent as application/octet-stream. Otherwise they could run scripts

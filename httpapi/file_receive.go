@@ -10,8 +10,9 @@ import (
 	"mime/multipart"
 	"time"
 
-	"github.com/rookery-chat/rookery/httpapi/picture"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -141,7 +142,7 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	if part.FormName() != fileFieldName || u.hasFile {
 		return errUnexpectedField
 	}
-	u.hasFile, u.name = true, CleanFilename(part.FileName())
+	u.hasFile, u.name = true, filecheck.CleanName(part.FileName())
 	body.budget = protocol.MaxUpload + maxPartHeaders
 	return u.receiveContent(part)
 }
@@ -155,7 +156,7 @@ const writeSize = 64 << 10
 // error for the client depends on its size. But reading always stops at protocol.MaxUpload.
 func (u *upload) receiveContent(part *multipart.Part) error {
 	u.received = countingReader{r: part, instanceLimit: u.allowance.Limit}
-	mimeType, content, err := CleanFile(&u.received, part.Header.Get("Content-Type"), u.s.cfg.RefusedTypes)
+	mimeType, content, err := filecheck.Clean(&u.received, part.Header.Get("Content-Type"), u.s.cfg.RefusedTypes)
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -165,9 +166,9 @@ func (u *upload) store(f *protocol.File) error {
 	return err
 }
 
-// checkImage applies CheckImage to the stored content.
+// checkImage applies filecheck.CheckImage to the stored content.
 func (u *upload) checkImage(f *protocol.File) error {
-	if !hasDimensions(f) {
+	if !filecheck.HasDimensions(f) {
 		return nil
 	}
 	r, err := u.s.cfg.Blobs.Open(u.x.r.Context(), f.StorageType, u.path, 0 /* offset */, f.Size)
@@ -175,5 +176,5 @@ func (u *upload) checkImage(f *protocol.File) error {
 		return err
 	}
 	defer r.Close()
-	return CheckImage(f, r)
+	return filecheck.CheckImage(f, r)
 }

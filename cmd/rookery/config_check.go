@@ -18,6 +18,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 )
 
 // check finds invalid values and contradictions before anything is opened. All commands call it, so config and doctor
@@ -140,7 +141,7 @@ func (c *config) checkClients() error {
 			return fmt.Errorf("--cors-origin %q is not like https://chat.example.com", origin)
 		}
 	}
-	if err := httpapi.CheckTypes(httpapi.ParseTypes(c.refusedTypes)); err != nil {
+	if err := filecheck.CheckTypes(filecheck.ParseTypes(c.refusedTypes)); err != nil {
 		return fmt.Errorf("--refuse-files: %w", err)
 	}
 	if access := httpapi.SetupAccess(c.setupAccess); access != httpapi.SetupLocal && access != httpapi.SetupAnyone &&

@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/login"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -105,7 +106,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 	}
 	return httpapi.New(httpapi.Config{
 		Service: s.operations, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
-		RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes),
+		RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes),
 		VideoStored:  func(ctx context.Context, id protocol.FileID) error { return s.jobs.EnqueueThumbnail(ctx, id) },
 		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
 		Routes:    append(s.metricsRoutes(), mediaWebhook),

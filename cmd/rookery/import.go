@@ -13,12 +13,12 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/urfave/cli/v3"
 
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/semaphore"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
-	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 )
 
 // importSource is an open source of an import.
@@ -136,7 +136,7 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 		return err
 	}
 	defer closeTarget()
-	target.RefusedTypes, options.DB = httpapi.ParseTypes(cfg.refusedTypes), target.DB
+	target.RefusedTypes, options.DB = filecheck.ParseTypes(cfg.refusedTypes), target.DB
 	job, err := source.newJob(options)
 	if err != nil {
 		return err

@@ -9,14 +9,14 @@ import (
 
 	"github.com/urfave/cli/v3"
 
-	"github.com/rookery-chat/rookery/cmd/rookery/importer"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/discord"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/mattermost"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/slack"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/worker"
-	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/discord"
+	"github.com/rookery-chat/rookery/actors/importer/mattermost"
+	"github.com/rookery-chat/rookery/actors/importer/semaphore"
+	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 )
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
@@ -77,7 +77,7 @@ func (s *server) startImports() {
 	s.imports = worker.Start(worker.Config{
 		// An import writes directly to Postgres, which the actors do not notice. So Reload makes all nodes load their data again.
 		Target: importer.Target{
-			DB: s.db, Blobs: s.blobs, RefusedTypes: httpapi.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
+			DB: s.db, Blobs: s.blobs, RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
 		},
 		Dir: filepath.Join(s.cfg.data, importsDir), Open: openExport, FreeSpace: freeSpace, Log: s.log,
 	})

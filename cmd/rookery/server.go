@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/actors/job"
 	"github.com/rookery-chat/rookery/actors/media"
 	"github.com/rookery-chat/rookery/actors/media/recorder"
@@ -25,10 +26,10 @@ import (
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/worker"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
@@ -160,7 +161,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
 	chores := append(jobs.Chores(s.db),
 		jobs.Chore{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
-		jobs.MeasureFiles(s.db, s.blobs, httpapi.MeasureFile)) // finds the width and height of images and videos
+		jobs.MeasureFiles(s.db, s.blobs, filecheck.Measure)) // finds the width and height of images and videos
 	chores = append(chores, actorJobs.Scheduled()...)
 	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
 	s.jobs, err = jobs.Start(ctx, jobs.Config{

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

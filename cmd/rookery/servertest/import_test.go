@@ -16,9 +16,9 @@ import (
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/cmd/load"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/archive/archivetest"
-	"github.com/rookery-chat/rookery/cmd/rookery/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

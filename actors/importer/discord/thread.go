@@ -1,0 +1,83 @@
+package discord
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+)
+
+// On this server every thread needs a first message. In Discord, that is the message on which the thread was started, and
+// it has the same id as the thread. It is in the export of the channel or, in a forum, in the export of the thread.
+//
+// The first message may be missing: it was deleted, or the thread was started without one. The import then passes on a
+// substitute with the thread's id as its Key, so that the replies find it. The substitute is:
+//
+//  1. the notice "Started a thread" from the channel, which is passed on after the whole channel was read,
+//  2. otherwise a message with the name of the thread, which is passed on after the whole thread was read.
+
+// maxHeldNotices is how many notices "Started a thread" of one channel stay in memory.
+const maxHeldNotices = 100_000
+
+// threadNotice is a notice about a new thread.
+type threadNotice struct {
+	location string // for reports
+	message  importer.Message
+}
+
+// isReadingThread reports whether the place that is being read becomes a thread of a parent channel.
+func (r *placeReader) isReadingThread() bool { return r.place.parent != "" }
+
+// holdThreadNotice keeps the notice m for addThreadStarts, if it announces an exported thread of this channel. Otherwise it
+// returns false: the notice is an ordinary message. announced is the notice's reference to the thread, or nil.
+func (r *placeReader) holdThreadNotice(location string, announced *reference, m importer.Message) bool {
+	if announced == nil || len(r.threads) >= maxHeldNotices {
+		return false
+	}
+	threadID := announced.ChannelID // Discord treats a thread as a kind of channel
+	thread := r.places[threadID]
+	thisChannel := string(r.place.destination()) // the channel that gets the messages that are being read
+	isThreadOfThisChannel := thread != nil && thread.parent == thisChannel
+	if r.isReadingThread() || !isThreadOfThisChannel {
+		return false
+	}
+	m.Key = importer.Key(threadID)
+	m.Text = []importer.Span{{Text: "Started a thread: " + thread.channel.Name}}
+	r.threads[threadID] = threadNotice{location, m}
+	return true
+}
+
+// addThreadStarts passes on the substitutes for missing first messages, as described above. After a channel was read,
+// these are the notices that were held back. After a thread was read, it is a message with the name of the thread.
+func (r *placeReader) addThreadStarts() error {
+	for _, id := range slices.Sorted(maps.Keys(r.threads)) {
+		if r.places[id].hasFirstMessage { // an export has the real first message, so no substitute is needed
+			r.out.LeaveOut(r.threads[id].location, importer.KindMessage, "it only announces a thread, which is imported")
+			continue
+		}
+		r.places[id].hasNotice = true
+		n := r.threads[id]
+		if err := r.out.Add(n.location, n.message); err != nil {
+			return err
+		}
+	}
+	// Channels are read before their threads, so hasNotice is already set if the channel had a notice for this thread.
+	if !r.isReadingThread() || r.place.hasFirstMessage || r.place.hasNotice {
+		return nil
+	}
+	return r.addTitleMessage()
+}
+
+// addTitleMessage passes on a first message for the thread that was just read. Its text is the name of the thread.
+func (r *placeReader) addTitleMessage() error {
+	id := r.place.channel.ID
+	return r.out.Add(shortPath(r.place.path), importer.Message{
+		Key: importer.Key(id), Channel: r.place.destination(),
+		SentAt: timeOf(id),          // a Discord id contains the time of its creation
+		Order:  int64(numberOf(id)), // messages of the same millisecond are sorted by id
+		Text:   []importer.Span{{Text: threadTitle(r.place)}},
+	})
+}
+
+// threadTitle returns the name of a thread as a bold line, for the text of its first message.
+func threadTitle(p *place) string { return importer.Bold(p.channel.Name) }

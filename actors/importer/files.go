@@ -1,0 +1,221 @@
+package importer
+
+import (
+	"cmp"
+	"errors"
+	"io/fs"
+	"mime"
+	"path"
+	"slices"
+	"strconv"
+	"unicode/utf8"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const maxMediaType = 100 // bytes
+
+// fileMetadata holds the values of a file's row that do not come from the export.
+type fileMetadata struct {
+	id         protocol.AnyID
+	resource   string  // resource type, such as protocol.FileAttachment
+	uploader   *string // id of a user; nil: unknown
+	uploadedAt protocol.Instant
+
+	user, community, message *string // only one is set: the id of the user, community or message that shows the file
+}
+
+// importFile copies the content of a file into the storage, and returns the file's row. whyMissing is not empty if no
+// content is copied; the row then has only the name.
+//
+// importFile copies nothing if an earlier import has copied the content, or if somebody has deleted the imported file.
+// Then whyMissing is empty, and the row only counts the file for the report: storing it changes nothing, as its id is known.
+func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, whyMissing string, err error) {
+	r = &Row{Location: location, Kind: KindFile}
+	shortKey := f.Key[:min(len(f.Key), maxKey)]
+	r.ForeignID = storableText(string(shortKey)) // the file's id at the origin, without bytes that Postgres refuses
+	name := filecheck.CleanName(f.Name)
+	if utf8.RuneCountInString(f.Name) > protocol.MaxFilename {
+		r.Changes = append(r.Changes, "its name is too long: shortened")
+	}
+	id := meta.id.String()
+	needsNoContent, err := w.FilesNeedingNoContent(w.ctx, []string{id})
+	if err != nil {
+		return nil, "", err
+	}
+	storagePath, content := persistence.NewBlobPath(), Content{}
+	if !needsNoContent[id] {
+		content, err = w.copyFile(f, meta.resource, storagePath)
+		if missing, ok := errors.AsType[*NoContentError](err); ok {
+			whyMissing = missing.Reason
+			r.Changes = append(r.Changes, whyMissing+": only its name is imported")
+		} else if err != nil {
+			return nil, "", err
+		}
+		r.Changes = append(r.Changes, content.Changes...)
+	}
+	mediaType := cmp.Or(content.MediaType, declaredType(f), protocol.TypeUnknown)
+	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
+		&id, &name, &mediaType, new(protocol.FileTypeOf(mediaType)),
+		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
+		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
+		new(w.StorageType()), &storagePath, nil, // no thumbnail
+		meta.user, meta.community, meta.message,
+	}
+	return r, whyMissing, nil
+}
+
+// copyFile copies a file of the export into the storage, as Store.StoreContent does.
+func (w *recordWriter) copyFile(f File, resource, storagePath string) (Content, error) {
+	file, err := w.source.OpenFile(w.ctx, f.Path)
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		return Content{}, &NoContentError{"its content is missing in the export"}
+	case err != nil:
+		return Content{}, errUnreadable
+	}
+	defer func() { _ = file.Close() }()
+	return w.StoreContent(w.ctx, file, declaredType(f), resource, storagePath)
+}
+
+// declaredType returns the media type that the export or the name of the file suggests, or "".
+func declaredType(f File) string {
+	declared, _, _ := mime.ParseMediaType(f.MediaType)
+	if declared == "" {
+		declared, _, _ = mime.ParseMediaType(mime.TypeByExtension(path.Ext(f.Name)))
+	}
+	if len(declared) > maxMediaType {
+		return ""
+	}
+	return declared
+}
+
+// addFile copies an avatar into the storage, and queues its row for the next flush. If the content is missing, it reports
+// that, queues nothing and returns false, so that a later import can still add the file.
+func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasContent bool, err error) {
+	r, whyMissing, err := w.importFile(location, f, meta)
+	if err != nil {
+		return false, err
+	}
+	if whyMissing != "" {
+		w.LeaveOut(location, KindFile, "avatar or icon: "+whyMissing)
+		return false, nil
+	}
+	w.rows[persistence.ImportFiles] = append(w.rows[persistence.ImportFiles], r)
+	w.pendingCount++ // rows and messages that wait for the flush
+	return true, nil
+}
+
+// addAvatar adds the avatar of a user or community, whose key is ownerKey. In meta, the caller sets only the field
+// resource, and either user or community.
+func (w *recordWriter) addAvatar(location string, f File, ownerKey Key,
+	meta fileMetadata) (id protocol.FileID, hasContent bool, err error) {
+	meta.id = w.idOf("file", ownerKey, Key(meta.resource)) // a hash of these keys, so every import computes the same id
+	meta.uploader, meta.uploadedAt = meta.user, w.now
+	hasContent, err = w.addFile(location, f, meta)
+	return protocol.FileID(meta.id), hasContent, err
+}
+
+// addMessageAvatar adds an avatar that an author has only in some messages, as a webhook does, and returns the id of its
+// file. It returns nil if there is no avatar, or if the export does not have the picture.
+func (w *recordWriter) addMessageAvatar(location string, a *MessageAvatar) (*protocol.FileID, error) {
+	if a == nil {
+		return nil, nil //nolint:nilnil // a missing avatar is not an error
+	}
+	id := w.idOf("file", a.Community, cmp.Or(a.File.Key, Key(a.File.Path)), protocol.FileMessageAvatar)
+	hasContent, isKnown := w.avatarHasContent[id]
+	if !isKnown {
+		var err error
+		hasContent, err = w.addFile(location, a.File, fileMetadata{
+			id: id, resource: protocol.FileMessageAvatar, uploadedAt: w.now, community: w.optionalID("community", a.Community),
+		})
+		if err != nil {
+			return nil, err
+		}
+		w.avatarHasContent[id] = hasContent
+	}
+	if !hasContent {
+		return nil, nil //nolint:nilnil // a missing avatar is not an error
+	}
+	return new(protocol.FileID(id)), nil
+}
+
+const kindAttachment Kind = "attachments"
+
+// addFiles copies the uploaded files of a message, and the pictures of its embeds and stickers, into the storage. It
+// appends their rows to files and attachments. stored is the message's row in the spool, and entry its decoded content.
+//
+// addFiles also writes the file ids of the pictures into entry.Message.Extra, which the caller then stores. An extra may
+// refer only to attachments of its message, so the pictures get attachment rows too.
+func (w *recordWriter) addFiles(entry *spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
+	m := entry.Message
+	all := slices.Clone(m.Files)
+	for _, p := range m.Pictures {
+		all = append(all, p.File)
+	}
+	for i, f := range all {
+		isPicture := i >= len(m.Files)
+		// Uploaded files may exceed the limit on attachments, because they would be lost otherwise. Pictures come last, and
+		// are left out beyond the limit: clients can show their links instead.
+		if isPicture && i >= protocol.MaxAttachments {
+			addChange(&entry.Changes, "it has too many images in embeds and stickers: the last ones are links or names")
+			return nil
+		}
+		if isPicture && !hasPlaceFor(m.Extra, m.Pictures[i-len(m.Files)]) {
+			addChange(&entry.Changes, "an image belongs to no embed or sticker: left out")
+			continue
+		}
+		key := cmp.Or(f.Key, Key(strconv.Itoa(i)))
+		id, messageID := w.idOf("file", m.Key, key), new(stored.ID.String())
+		r, whyMissing, err := w.importFile(entry.Location, f, fileMetadata{
+			id: id, resource: protocol.FileAttachment, uploader: w.optionalID("app_user", m.Author), uploadedAt: stored.SentAt,
+			message: messageID,
+		})
+		if err != nil {
+			return err
+		}
+		if isPicture {
+			if whyMissing != "" {
+				addChange(&entry.Changes, "image of an embed or sticker: "+whyMissing+": it is a link or name")
+				continue
+			}
+			setPicture(m.Extra, m.Pictures[i-len(m.Files)], protocol.FileID(id))
+		}
+		files.Rows = append(files.Rows, r)
+		a := &Row{Location: entry.Location, Kind: kindAttachment}
+		// The id, and then the columns of persistence.ImportAttachments.
+		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), messageID, new(id.String()),
+			new(strconv.Itoa(i))}
+		attachments.Rows = append(attachments.Rows, a)
+	}
+	return nil
+}
+
+// hasPlaceFor reports whether e has the embed or sticker that p names.
+func hasPlaceFor(e *protocol.MessageExtra, p Picture) bool {
+	switch {
+	case e == nil || p.Index < 0:
+		return false
+	case p.Of == StickerImage:
+		return p.Index < len(e.Stickers)
+	}
+	return p.Index < len(e.Embeds)
+}
+
+// setPicture makes a file the picture of the embed or sticker that p names.
+func setPicture(e *protocol.MessageExtra, p Picture, file protocol.FileID) {
+	if p.Of == StickerImage {
+		e.Stickers[p.Index].FileID = &file
+		return
+	}
+	embed := &e.Embeds[p.Index]
+	if p.Of == EmbedThumbnail {
+		embed.Thumbnail = cmp.Or(embed.Thumbnail, &protocol.EmbedPicture{})
+		embed.Thumbnail.FileID = &file
+	} else {
+		embed.Image = cmp.Or(embed.Image, &protocol.EmbedPicture{})
+		embed.Image.FileID = &file
+	}
+}

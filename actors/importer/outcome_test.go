@@ -1,0 +1,103 @@
+package importer_test
+
+import (
+	"errors"
+	"io"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/actors/importer/discord"
+	"github.com/rookery-chat/rookery/actors/importer/mattermost"
+	"github.com/rookery-chat/rookery/actors/importer/slack"
+)
+
+// TestQuotesInAnyOrder: a reply may be read before the message that it answers. The dry run foresees which get no quote.
+func TestQuotesInAnyOrder(t *testing.T) {
+	t.Parallel()
+	reply := func(day int, to importer.Key) importer.Message {
+		m := onDay(day, 0)
+		m.ReplyTo = to
+		return m
+	}
+	direct := onDay(2, 0)
+	direct.Channel, direct.Conversation = "", "d"
+	e := exportOf(reply(4, "day 3"), reply(3, "day 1"), reply(5, "day 2"), reply(6, "none"), onDay(1, 0), direct)
+	to := newTargetWithOwner(t)
+	withDatabase, err1 := dryRun(t, to, e)
+	withoutDatabase, err2 := dryRun(t, importer.Target{}, e)
+	if err := errors.Join(err1, err2); err != nil {
+		t.Fatal(err)
+	}
+	for _, out := range []string{withDatabase, withoutDatabase, run(t, to, e)} {
+		if !strings.Contains(out, "answers is unknown: it is an ordinary message: 2 ") {
+			t.Errorf("want two replies without a quote:\n%s", out)
+		}
+	}
+	got := list(t, to.DB, `SELECT spans->0->>'text' FROM message WHERE channel_id IS NOT NULL ORDER BY seq`)
+	if want := []string{"day 1", "> **mia**: day 1\nday 3", "> **mia**: day 3\nday 4", "day 5", "day 6"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	if out, err := dryRun(t, to, e); err != nil || strings.Contains(out, "answers is unknown") {
+		t.Errorf("the next dry run reports stored replies: %v\n%s", err, out)
+	}
+}
+
+type fullDisk struct{}
+
+func (fullDisk) Write([]byte) (int, error) { return 0, errors.New("no space left") }
+
+// TestFailureAfterImport: the command fails, but what can be read is stored.
+func TestFailureAfterImport(t *testing.T) {
+	t.Parallel()
+	to := newTargetWithOwner(t)
+	for i, c := range []struct {
+		from    importer.Source
+		details io.Writer
+		want    string
+	}{
+		{truncatedExport{exportOf(onDay(1, 0))}, nil, "only a part of the export was imported"},
+		{exportOf(onDay(2, 0)), fullDisk{}, "the report file is incomplete: no space left"},
+	} {
+		o := importer.Options{DB: to.DB, Out: io.Discard, Details: c.details}
+		job, err := importer.NewJob(t.Context(), c.from, o)
+		if err == nil {
+			err = importer.Run(t.Context(), to, job, o)
+		}
+		if stored := list(t, to.DB, `SELECT search_text FROM message`); err == nil || !strings.Contains(err.Error(), c.want) || len(stored) != i+1 {
+			t.Errorf("got %v with the messages %q, want %q", err, stored, c.want)
+		}
+	}
+}
+
+func TestDryRunOfTruncatedFile(t *testing.T) {
+	t.Parallel()
+	const message = `{"id":"1200000000000000001","type":"Default","content":"a","author":{"id":"1100000000000000002","name":"eve"}}`
+	for name, c := range map[string]struct {
+		file, content string
+		open          func(path string) (importer.Source, error)
+	}{
+		"Mattermost": {"x.jsonl", strings.TrimSpace(club), func(path string) (importer.Source, error) {
+			return mattermost.Open(t.Context(), mattermost.Config{Path: path})
+		}},
+		"Slack": {"roses/2020-09-13.json", `[{"text":"a","ts":"1600000000.000100"},{"text":"b","ts":"1600000001.000100"}]`,
+			func(path string) (importer.Source, error) { return slack.Open(t.Context(), slack.Config{Path: path}) }},
+		"Discord": {"quay.json", `{"guild":{"id":"1100000000000000000"},"channel":{"id":"1100000000000000001"},"messages":[` + message + "," + message + "]}",
+			func(path string) (importer.Source, error) { return discord.Open(t.Context(), path, discord.Options{}) }},
+	} {
+		for _, missing := range []int{0, 10} {
+			files := archivetest.Files{"channels.json": `[{"id":"C1","name":"roses"}]`, c.file: c.content[:len(c.content)-missing]}
+			from, err := c.open(files.Folder(t, "x"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer from.(io.Closer).Close()
+			out, err := dryRun(t, importer.Target{}, from)
+			if (err != nil) != (missing > 0) || (err != nil && !strings.Contains(err.Error(), importer.EndsTooEarly)) {
+				t.Errorf("%s without its last %d bytes: %v\n%s", name, missing, err, out)
+			}
+		}
+	}
+}

@@ -1,0 +1,47 @@
+package importer_test
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+)
+
+// TestOpenChannels: a later import opens the channels that an import made private, but none that someone closed here.
+func TestOpenChannels(t *testing.T) {
+	t.Parallel()
+	to := newTargetWithOwner(t)
+	channels := func(private bool) *export {
+		return exportOf(importer.Channel{Key: "a", Community: "c", Name: "imported", Private: private},
+			importer.Channel{Key: "b", Community: "c", Name: "closed again", Private: private},
+			importer.Channel{Key: "t", Community: "c", Name: "private thread", Private: true})
+	}
+	run(t, to, channels(true))
+	execSQL(t, to, `UPDATE channel SET is_private = false WHERE name = 'closed again'`)
+	execSQL(t, to, `UPDATE channel SET is_private = true`)
+	for _, c := range []struct {
+		options    importer.Options
+		wantPublic []string
+	}{
+		{importer.Options{}, nil},
+		{importer.Options{OpenChannels: true, DryRun: true}, nil},
+		{importer.Options{OpenChannels: true}, []string{"imported"}},
+	} {
+		var out bytes.Buffer
+		c.options.Out = &out
+		job, err := importer.NewJob(t.Context(), channels(false), c.options)
+		if err == nil {
+			err = importer.Run(t.Context(), to, job, c.options)
+		}
+		if got := list(t, to.DB, `SELECT name FROM channel WHERE NOT is_private`); err != nil || !slices.Equal(got, c.wantPublic) {
+			t.Errorf("%+v: public channels %q, %v, want %q", c.options, got, err, c.wantPublic)
+		}
+		for _, line := range []string{"can read it now: 1 (#imported)", "stays private: 2 (#closed again, #general)"} {
+			if strings.Contains(out.String(), line) != c.options.OpenChannels {
+				t.Errorf("%+v: looked for %q in:\n%s", c.options, line, &out)
+			}
+		}
+	}
+}

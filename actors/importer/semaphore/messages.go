@@ -1,0 +1,210 @@
+package semaphore
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// batchMessages is how many messages are stored in one transaction.
+const batchMessages = 1000
+
+// Limits of a message, whose text is a list of spans: pieces of plain text and mentions. The limits are higher than
+// those for new messages, because older versions of Semaphore had no limits.
+const (
+	maxSpans    = 1000
+	maxSpanText = 100_000 // characters
+)
+
+// messageColumns are the columns of the table Message that selectMessages reads. The spans follow as the last column.
+var messageColumns = []string{
+	"id", "channelId", "directMessageGroupId", "authorId", "sentAt", "editedAt", "deletedAt", "pinned", "pinnedAt", "pinnedBy",
+	"deletedBy", "deletedByReason", "parentMessageId",
+}
+
+// selectMessages returns the query for all messages. Its last column has the spans of the message as a JSON array.
+//
+// The messages of each channel and of each direct conversation are sorted by time. A reply (m) must come after its
+// parent (p). So a reply with an earlier time is sorted by its parent's time, and among equal times replies come last.
+// OFFSET 0 makes Postgres sort the messages before it reads their spans.
+func (s *source) selectMessages() string {
+	// It reads one span and one character more than the limits allow, so that source.spans can report the cut.
+	selectSpans := fmt.Sprintf(`
+		SELECT CASE WHEN sum(octet_length(element::text)) > %[1]d THEN '%[2]s' ELSE json_agg(element)::text END
+		FROM (
+			SELECT json_build_array(%[3]s) AS element FROM "MessageSpan" span WHERE span."messageId" = t.id
+			ORDER BY span.position, span.id LIMIT %[4]d
+		) AS span`, archive.MaxValue, tooLarge, spanColumns(), maxSpans+1)
+	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
+		(` + selectSpans + `)::text
+		FROM (
+			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId"
+			ORDER BY m."channelId", m."directMessageGroupId", greatest(m."sentAt", p."sentAt"), p.id IS NOT NULL, m.id OFFSET 0
+		) AS t`
+}
+
+// tooLarge stands in the result of selectMessages for spans that exceed archive.MaxValue.
+const tooLarge = "too large"
+
+func spanColumns() string {
+	list := []string{"id", "type", "text", "userId", "specialKind", "communityId", "aliasId"}
+	for i, name := range list {
+		list[i] = fmt.Sprintf("left(span.%s::text, %d)", quote(name), maxSpanText+1)
+	}
+	return strings.Join(list, ", ")
+}
+
+// copyMessages is the step that copies messages with their spans.
+func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
+	done := int64(0)
+	return s.readBatches(ctx, s.selectMessages(), batchMessages, func(rows [][]*string) error {
+		batch := make([]*importer.MessageRow, 0, len(rows))
+		for _, values := range rows {
+			id := values[0]
+			location := locationOf("Message", id) // names the row in the report
+			if id == nil {
+				to.LeaveOut(location, importer.KindMessage, "it has no id")
+				continue
+			}
+			if spans := values[len(messageColumns)]; spans != nil && *spans == tooLarge {
+				to.LeaveOut(location, importer.KindMessage, archive.ErrTooLong.Error())
+				continue
+			}
+			batch = append(batch, s.message(location, values))
+		}
+		done += int64(len(rows))
+		to.Progress(done)
+		storeNothingElse := func(pgx.Tx) error { return nil }
+		return to.InsertMessages(ctx, batch, storeNothingElse)
+	})
+}
+
+// message converts a row of selectMessages.
+func (s *source) message(location string, values []*string) *importer.MessageRow {
+	m := &importer.MessageRow{Location: location}
+	get := func(column string) *string { return values[slices.Index(messageColumns, column)] }
+	// checked runs the check c on a column and collects its notes in m.Changes. The check must be one that never
+	// refuses a row, because checked would ignore the refusal.
+	checked := func(column string, c check) *string {
+		return c(value{text: get(column), source: s, changes: &m.Changes, refused: new("")})
+	}
+	m.ID = protocol.MessageID(s.idOf(*get("id"))) // idOf keeps a UUID, and derives one from any other text
+	// This only tests whether the id is a UUID, so the type parameter does not matter.
+	if _, err := protocol.ParseID[protocol.AnyID](*get("id")); err != nil {
+		m.Changes = append(m.Changes, "its id is not a UUID: it got a new one")
+	}
+	m.ChannelID = idOrNil[protocol.ChannelID](s, get("channelId"))
+	m.DirectMessageGroupID = idOrNil[protocol.GroupID](s, get("directMessageGroupId"))
+	m.AuthorID = idOrNil[protocol.UserID](s, get("authorId"))
+	m.SentAt = s.sentAt(m, get("sentAt"))
+	m.EditedAt = parseCheckedTime(checked("editedAt", pastTimeOrNull))
+	m.DeletedAt = parseCheckedTime(checked("deletedAt", pastTimeOrNull))
+	if pinned := get("pinned"); pinned != nil && *pinned == "true" {
+		m.Pinned, m.PinnedBy = true, idOrNil[protocol.UserID](s, get("pinnedBy"))
+		m.PinnedAt = parseCheckedTime(checked("pinnedAt", pastTimeOrNull))
+		if m.PinnedAt == nil {
+			m.PinnedAt = &m.SentAt
+		}
+	}
+	m.DeletedBy = idOrNil[protocol.UserID](s, get("deletedBy"))
+	m.DeletedByReason = checked("deletedByReason", textUpTo(maxText))
+	m.ParentMessageID = idOrNil[protocol.MessageID](s, get("parentMessageId"))
+	m.Spans = s.spans(m, values[len(messageColumns)])
+	m.SearchText = rules.SearchText(m.Spans)
+	return m
+}
+
+// idOrNil converts a foreign key of the source. It returns nil for NULL and for "".
+func idOrNil[ID ~[16]byte](s *source, text *string) *ID {
+	if text == nil || *text == "" {
+		return nil
+	}
+	return new(ID(s.idOf(*text)))
+}
+
+// parseCheckedTime parses the text that a check for times, such as pastTime, has returned. It returns nil for nil.
+func parseCheckedTime(text *string) *protocol.Instant {
+	if text == nil {
+		return nil
+	}
+	var at protocol.Instant
+	if err := at.UnmarshalJSON([]byte(`"` + *text + `"`)); err != nil {
+		return nil // impossible: the check has formatted it
+	}
+	return &at
+}
+
+// sentAt returns the time of a message. An impossible time becomes the nearest possible one, so that the messages keep
+// their order. The result is never later than the time of the import.
+func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
+	if text != nil {
+		if at, ok := parseTime(*text); ok && at <= s.now {
+			return at
+		}
+	}
+	m.Changes = append(m.Changes, "its time is impossible: changed to the nearest possible one")
+	// The check endTime returns the nearest possible time. Its note for the report does not fit a message, and is discarded.
+	unreported := value{text: text, source: s, changes: new([]string), refused: new("")}
+	if nearest := endTime(unreported); nearest != nil { // nil only if text is NULL
+		return min(*parseCheckedTime(nearest), s.now)
+	}
+	return s.now
+}
+
+// spans converts the JSON array of spans in the last column of selectMessages.
+func (s *source) spans(m *importer.MessageRow, list *string) []protocol.Span {
+	spans := []protocol.Span{}
+	if list == nil {
+		return spans
+	}
+	var rows [][7]*string
+	if err := json.Unmarshal([]byte(*list), &rows); err != nil {
+		m.Changes = append(m.Changes, "its text cannot be read: left empty")
+		return spans
+	}
+	change := func(text string) {
+		if !slices.Contains(m.Changes, text) {
+			m.Changes = append(m.Changes, text)
+		}
+	}
+	const shortened = "its text is too long: shortened"
+	if len(rows) > maxSpans {
+		rows = rows[:maxSpans]
+		change(shortened)
+	}
+	for i, row := range rows {
+		id, spanType, text, user, special, community, alias := row[0], row[1], row[2], row[3], row[4], row[5], row[6]
+		if text != nil && utf8.RuneCountInString(*text) > maxSpanText {
+			text = new(firstRunes(*text, maxSpanText))
+			change(shortened)
+		}
+		span := protocol.Span{MessageID: m.ID, Position: i, Type: protocol.SpanPlaintext, Text: text}
+		if id != nil {
+			span.ID = s.idOf(*id)
+		}
+		if spanType != nil && slices.Contains(protocol.SpanTypes, *spanType) {
+			span.Type = *spanType
+		} else if spanType != nil {
+			change("a part of it has a type that this server does not know: only the text of that part is imported")
+		}
+		span.UserID = idOrNil[protocol.UserID](s, user)
+		span.CommunityID, span.AliasID = idOrNil[protocol.AnyID](s, community), idOrNil[protocol.AnyID](s, alias)
+		if special != nil && (*special == protocol.SpecialHere || *special == protocol.SpecialChannel) {
+			span.SpecialKind = special
+		} else if special != nil {
+			change("it has a mention that this server does not know: only its text is imported")
+		}
+		spans = append(spans, span)
+	}
+	return spans
+}

@@ -1,0 +1,73 @@
+package filecheck
+
+import (
+	"bytes"
+	"io"
+
+	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Clean returns the type with which a file is stored, and its content without metadata. contentType is the type
+// that the sender declares, or "". The error is a *protocol.Error if refusedTypes has the type of the file, and
+// otherwise an error of in.
+//
+// Reading content fails with picture.ErrFormat if the file is an image whose metadata can't be removed. Such a file must
+// not be stored.
+func Clean(in io.Reader, contentType string, refusedTypes []string) (mimeType string, content io.Reader, err error) {
+	head, err := io.ReadAll(io.LimitReader(in, sniffLength))
+	if err != nil {
+		return "", nil, err
+	}
+	declared := declaredType(contentType)
+	if err := checkRefused(refusedTypes, declared, head); err != nil {
+		return "", nil, err
+	}
+	content = io.MultiReader(bytes.NewReader(head), in)
+	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil {
+		content = stripped
+	}
+	return storedType(declared, head), content, nil
+}
+
+// CheckImage sets the width and height of an image or video. f needs its MimeType, FileType and ResourceType.
+//
+// It returns a *protocol.Error for an image whose header is damaged, or that has too many pixels to be decoded safely.
+// An attachment becomes a file of unknown type instead, which clients offer as a download.
+func CheckImage(f *protocol.File, content io.ReadSeeker) error {
+	if !HasDimensions(f) {
+		return nil
+	}
+	width, height := Measure(f, content)
+	f.Width, f.Height = &width, &height
+	if f.FileType == "VIDEO" || f.MimeType == "image/svg+xml" { // accepted even if their size is unknown
+		return nil
+	}
+	err := protocol.CheckPixels(width, height)
+	switch {
+	case err != nil && f.ResourceType == protocol.FileAttachment:
+		f.MimeType, f.FileType = protocol.TypeUnknown, protocol.FileTypeOf(protocol.TypeUnknown)
+		return nil
+	case width == 0:
+		return protocol.ErrWrongFileType(f.ResourceType)
+	}
+	return err
+}
+
+// HasDimensions reports whether CheckImage reads the content of f.
+func HasDimensions(f *protocol.File) bool { return f.FileType == "IMAGE" || f.FileType == "VIDEO" }
+
+// Measure returns the width and height with which an image or video is shown, or zeros if they are unknown. It reads
+// only the header.
+func Measure(f *protocol.File, content io.ReadSeeker) (width, height int) {
+	var err error
+	if f.FileType == "VIDEO" {
+		width, height, err = picture.VideoSize(content)
+	} else {
+		width, height, err = picture.Size(content)
+	}
+	if err != nil {
+		return 0, 0
+	}
+	return width, height
+}
