@@ -9,6 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -30,7 +31,7 @@ type Config struct {
 	Signal http.HandlerFunc
 	Routes []Route // served besides the operations
 
-	Blobs        *persistence.Blobs  // stores the content of files
+	Blobs        *blob.Store         // stores the content of files
 	Files        protocol.FileSigner // verifies signed links to files
 	RefusedTypes []string            // media types that users may not upload, such as "video/*"
 	Recorders    Recorders           // reads recordings of screen shares

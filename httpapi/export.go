@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -126,7 +127,7 @@ func (s *Server) exportFiles(x *exchange, archive *zip.Writer, files []persisten
 	var missing []persistence.ExportedFile
 	for _, f := range files {
 		switch err := s.exportFile(x.r.Context(), archive, f); {
-		case errors.Is(err, persistence.ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported):
+		case errors.Is(err, blob.ErrNotFound), errors.Is(err, protocol.ErrFileUnsupported):
 			missing = append(missing, f)
 		case err != nil:
 			return err

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -58,7 +58,7 @@ func TestFileMemory(t *testing.T) {
 	}
 	uploadGrowth := peak()
 
-	id, path := protocol.NewRandomID[protocol.FileID](), persistence.NewBlobPath()
+	id, path := protocol.NewRandomID[protocol.FileID](), blob.NewPath()
 	w, err := server.http.cfg.Blobs.Create(t.Context(), server.http.cfg.Blobs.NewFileStorageType(), path)
 	if err != nil {
 		t.Fatal(err)

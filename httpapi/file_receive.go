@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/protocol"
@@ -235,7 +236,7 @@ func (u *upload) Write(p []byte) (int, error) {
 
 // create opens u.content at a new path in the storage.
 func (u *upload) create() (err error) {
-	path := persistence.NewBlobPath()
+	path := blob.NewPath()
 	if u.content, err = u.s.cfg.Blobs.Create(u.x.r.Context(), u.s.cfg.Blobs.NewFileStorageType(), path); err == nil {
 		u.path = path
 	}

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -128,16 +128,16 @@ func (s *Server) openFile(x *exchange, f *storedFile, start int64) (*fileContent
 	if start >= f.size { // a bucket cannot open the file there; http.ServeContent will refuse the range with 416
 		start = 0
 	}
-	blob, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
+	reader, err := s.cfg.Blobs.Open(ctx, f.storage, f.path, start, f.size)
 	if err != nil {
 		return nil, f.storageError(err)
 	}
-	return &fileContent{blob: blob}, nil
+	return &fileContent{blob: reader}, nil
 }
 
 // storageError translates an error of the storage for the client.
 func (f *storedFile) storageError(err error) error {
-	if errors.Is(err, persistence.ErrNoBlob) {
+	if errors.Is(err, blob.ErrNotFound) {
 		return f.errMissing
 	}
 	return err
@@ -148,8 +148,8 @@ func (f *storedFile) storageError(err error) error {
 // reads in another goroutine, which can still be running after ServeContent has returned.
 type fileContent struct {
 	mu   sync.Mutex
-	blob *persistence.BlobReader // nil: closed
-	err  error                   // of the last failed read
+	blob *blob.Reader // nil: closed
+	err  error        // of the last failed read
 }
 
 func (c *fileContent) Read(p []byte) (n int, err error) {

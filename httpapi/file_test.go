@@ -29,6 +29,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -57,7 +58,7 @@ type fileServer struct {
 func newFileServer(t *testing.T) *fileServer {
 	t.Helper()
 	server := &fileServer{t: t, dir: t.TempDir(), db: pgtest.New(t)}
-	blobs, err := persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: server.dir})
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: server.dir})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,7 +7,8 @@ import (
 	"io"
 	"syscall"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -26,12 +27,12 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 		if err := s.discardImportPart(x); err != nil {
 			return nil, err
 		}
-		return s.cfg.DB.FindImport(x.r.Context(), grant.ID) // the unchanged state
+		return importdb.FindTask(x.r.Context(), s.cfg.DB, grant.ID) // the unchanged state
 	}
 	if err := s.storeImportPart(x, grant); err != nil {
 		return nil, err
 	}
-	return s.cfg.DB.CountImportPart(x.r.Context(), grant.ID, grant.Number) // records the part and returns the new state
+	return importdb.CountPart(x.r.Context(), s.cfg.DB, grant.ID, grant.Number) // records the part and returns the new state
 }
 
 // importPartBudget is the number of bytes after which reading a part fails with errBudget. The extra byte lets a full
@@ -60,7 +61,7 @@ func (s *Server) storeImportPart(x *exchange, grant *protocol.ImportPartGrant) e
 	defer resetDeadlines()
 	ctx, abort := context.WithCancel(x.r.Context())
 	defer abort()
-	path := persistence.ImportPartPath(grant.ID, grant.Number)
+	path := blob.ImportPartPath(grant.ID, grant.Number)
 	stored, err := s.cfg.Blobs.Create(ctx, s.cfg.Blobs.NewFileStorageType(), path)
 	if err != nil {
 		return err

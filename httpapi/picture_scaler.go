@@ -13,7 +13,7 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 	"golang.org/x/sync/singleflight"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
@@ -34,7 +34,7 @@ const (
 // pictureScaler provides smaller versions of stored pictures. Each version is made on its first request
 // and stored next to the original. A node makes one at a time.
 type pictureScaler struct {
-	blobs  *persistence.Blobs
+	blobs  *blob.Store
 	known  *lru.Cache[string, scaledPicture] // versions that exist or cannot be made, by path in the storage
 	making singleflight.Group                // by path; if several requests need a version, only one makes it
 	slot   chan struct{}                     // has one element while a picture is scaled
@@ -46,7 +46,7 @@ type scaledPicture struct {
 	mimeType string
 }
 
-func newPictureScaler(blobs *persistence.Blobs) *pictureScaler {
+func newPictureScaler(blobs *blob.Store) *pictureScaler {
 	known, _ := lru.New[string, scaledPicture](maxKnownScaled) // fails only if the size is not positive
 	return &pictureScaler{blobs: blobs, known: known, slot: make(chan struct{}, 1)}
 }
@@ -61,7 +61,7 @@ func (s *pictureScaler) scaledOrOriginal(x *exchange, f *protocol.File, original
 	if width == 0 || !isScalable {
 		return original
 	}
-	path := persistence.PreviewPath(f.ID, width)
+	path := blob.PreviewPath(f.ID, width)
 	scaled, isKnown := s.known.Get(path)
 	if !isKnown {
 		var err error
@@ -121,7 +121,7 @@ func (s *pictureScaler) findOrMake(
 	ctx, cancel := context.WithTimeout(ctx, scaleTimeout)
 	defer cancel()
 	scaled.size, err = s.blobs.Size(ctx, original.storage, path)
-	if errors.Is(err, persistence.ErrNoBlob) {
+	if errors.Is(err, blob.ErrNotFound) {
 		scaled.size, err = s.scaleAndStore(ctx, original, path, width)
 	}
 	if err == nil && scaled.size > 0 {

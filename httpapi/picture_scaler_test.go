@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -49,7 +49,7 @@ func TestPreviewOfEarlierReleaseIsReplaced(t *testing.T) {
 	t.Parallel()
 	server := newFileServer(t)
 	f, _, _ := server.uploadPhoto()
-	if err := server.http.pictures.store(t.Context(), f.StorageType, persistence.ScaledPath(f.ID, 96), []byte("pale")); err != nil {
+	if err := server.http.pictures.store(t.Context(), f.StorageType, blob.ScaledPath(f.ID, 96), []byte("pale")); err != nil {
 		t.Fatal(err)
 	}
 	a := call(t, server.addr, "GET", "/api/file/"+f.ID.String()+"?w=96&v=2", "", withToken, `If-None-Match: "`+f.Checksum+`-96"`)
@@ -60,7 +60,7 @@ func TestPreviewOfEarlierReleaseIsReplaced(t *testing.T) {
 	if a := call(t, server.addr, "DELETE", "/api/file-upload/"+f.ID.String(), "", withToken); a.status != 200 {
 		t.Fatalf("delete: %d %s", a.status, a.body)
 	}
-	sweeper := persistence.FileSweeper{DB: server.db, Blobs: server.http.cfg.Blobs}
+	sweeper := blob.Sweeper{DB: server.db, Blobs: server.http.cfg.Blobs}
 	if _, err := sweeper.SweepDeleted(t.Context(), 0); err != nil || server.files() != 0 {
 		t.Errorf("%d files remain of the deleted image, %v", server.files(), err)
 	}

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -210,13 +212,12 @@ func TestDeleteClip(t *testing.T) {
 	t.Parallel()
 	m := newMessages(t)
 	ctx := t.Context()
-	dir := t.TempDir()
-	blobs := openStorage(t, persistence.BlobConfig{Dir: dir}, dir)
+	blobs := blobtest.New(t)
 	c := m.clip(10)
-	c.Path = persistence.NewBlobPath()
-	thumbnail := persistence.ThumbnailPath(c.File)
-	write(t, blobs, c.Path, []byte("0123456789"))
-	write(t, blobs, thumbnail, []byte("0123456789"))
+	c.Path = blob.NewPath()
+	thumbnail := blob.ThumbnailPath(c.File)
+	blobs.Write(t, c.Path, []byte("0123456789"))
+	blobs.Write(t, thumbnail, []byte("0123456789"))
 	if err := m.db.InsertClip(ctx, c); err != nil {
 		t.Fatal(err)
 	}
@@ -245,11 +246,11 @@ func TestDeleteClip(t *testing.T) {
 	if used := m.count(`SELECT storage_used_bytes FROM app_user WHERE id = $1`, m.user); succeeded != 1 || used != 10 {
 		t.Errorf("%d requests have deleted the clip, want 1; %d bytes are counted, want 10", succeeded, used)
 	}
-	sweeper := &persistence.FileSweeper{DB: m.db, Blobs: blobs.Blobs}
+	sweeper := &blob.Sweeper{DB: m.db, Blobs: blobs.Store}
 	if _, err := sweeper.SweepDeleted(ctx, 0); err != nil {
 		t.Fatal(err)
 	}
-	if files := blobs.files(); len(files) != 0 {
+	if files := blobs.Files(); len(files) != 0 {
 		t.Errorf("these files still exist: %v", files)
 	}
 	if n := m.count(`SELECT count(*) FROM file WHERE id = $1`, c.File); n != 0 {

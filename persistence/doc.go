@@ -1,7 +1,8 @@
-// Package persistence stores the server's data in Postgres, and the bytes of files in a directory or a bucket. It owns
-// the schema (see migrations/README.md), the SQL of every feature, the leases and the search index. It checks
-// permissions only where the check must be in the same transaction as the change. The search index is our own, because a
-// GIN index of Postgres would add about a hundred entries with every message.
+// Package persistence stores the server's data in Postgres. It owns the schema (see migrations/README.md), the SQL of every
+// feature, the leases and the search index. Package importdb has the SQL of imports, and package blob the bytes of files.
+//
+// The package checks permissions only where the check must be in the same transaction as the change. The search index is our
+// own, because a GIN index of Postgres would add about a hundred entries with every message.
 //
 // # Terms
 //
@@ -12,14 +13,13 @@
 //     message can mention by one name. A place, or conversation, is a channel or a group.
 //   - The seq of a message is its position in its place, starting at 1. Spans are the parts of its text, such as a mention.
 //   - A thread is a message with its replies. Deleting that message deletes the thread, which hides the replies.
-//   - A blob is the content of a file. A picture is the avatar or banner of a user, community or group.
+//   - A picture is the avatar or banner of a user, community or group.
 //   - A read receipt says up to which seq a user has read a place. An unstored receipt may not be in the database yet.
 //     An unread mark makes the last read messages count as unread again, without moving the receipt.
 //   - A notice is a message whose notifications are not all created yet. Withdrawing a notification deletes it and
 //     updates the unread count on the user's devices. The topic of an event says whose sockets receive the event.
 //   - A session lasts from login to logout. The next login in the same browser replaces the session.
-//   - An import copies data from another chat server, the origin. A run is one import, across any interruptions. The
-//     table import_row lists the imported rows. A placeholder is an imported user without an account, who can claim it.
+//   - A placeholder is an imported user without an account, who can claim it.
 //   - A folded name is a name in lower case and without accents, for searching (package fulltext).
 //   - Rows with deleted_at are marked as deleted: clients do not see them, and the job PurgeDeleted deletes them later.
 //     An account that is being deleted has leaving_at or, while its messages are deleted first, erasing_at.

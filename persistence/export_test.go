@@ -1,40 +1,16 @@
 package persistence
 
 import (
-	"fmt"
-	"path/filepath"
-	"runtime"
-	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Searches in tests must find all matches, however slow the machine is.
 func init() { searchTimeout, searchSoftTimeout = time.Minute, time.Minute }
-
-// DeclaredQueries returns every SQL text of the package by the location of its variable. Later texts of the same line
-// have a number.
-func DeclaredQueries() map[string]string {
-	all := make(map[string]string)
-	for _, q := range declaredQueries {
-		location := ""
-		frames := runtime.CallersFrames(q.stack[:])
-		for frame, more := frames.Next(); more; frame, more = frames.Next() {
-			if strings.Contains(frame.Function, "/persistence.") { // the last one initialises the variable
-				location = fmt.Sprintf("%s:%d", filepath.Base(frame.File), frame.Line)
-			}
-		}
-		key := location
-		for n := 2; all[key] != ""; n++ {
-			key = fmt.Sprintf("%s #%d", location, n)
-		}
-		all[key] = q.sql
-	}
-	return all
-}
 
 // CheckCompatible is checkCompatible.
 var CheckCompatible = checkCompatible
@@ -70,3 +46,6 @@ func ExportQueries() (all string) {
 
 // ReadTopics reads the topics of several users with one statement.
 var ReadTopics = (*DB).readTopics
+
+// DeclaredQueries is declared.Queries.
+var DeclaredQueries = declared.Queries

@@ -1,8 +1,6 @@
 package persistence
 
 import (
-	"context"
-
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -55,6 +53,16 @@ func insertMentions(arrayParams, storedMessages string) string {
 	WHERE num_nonnulls(u.id, a.id, nullif(n.kind, '')) = 1`
 }
 
+// insertCopiedMentions stores the mentions ($2 to $5, from mentionArgs) of the messages whose IDs are in $1.
+var insertCopiedMentions = query(`
+	WITH stored AS (SELECT unnest($1::uuid[]) AS id)` + insertMentions(`$2::uuid[], $3::uuid[], $4::uuid[], $5::text[]`, `stored`))
+
+// QueueMentions adds a statement to a batch that stores the mentions of MessageRows, for messages that were stored with COPY.
+func QueueMentions(b *pgx.Batch, rows []Row) {
+	ids := Column(rows, func(r *MessageRow) protocol.MessageID { return r.Message.ID })
+	b.Queue(insertCopiedMentions, append([]any{ids}, mentionArgs(rows, (*MessageRow).spans)...)...)
+}
+
 // removeUserMentions removes the ID and the name of a user from mentions. A trigger then has the search index rebuilt.
 var removeUserMentions = removeMentions("user_id", `spans = message_spans_without_user(m.spans, $1),
 	search_text = message_search_text(message_spans_without_user(m.spans, $1), m.search_text)`)
@@ -72,34 +80,4 @@ func removeMentions(column, assignments string) string {
 		deleted AS (
 			DELETE FROM message_mention x USING cleared WHERE x.message_id = cleared.id AND x.` + column + ` = $1)
 		SELECT id FROM cleared`)
-}
-
-// selectDeletedImportedUsers returns those of the users $1 whom an import has stored, and who were deleted since.
-var selectDeletedImportedUsers = query(`
-	SELECT r.id FROM import_row r WHERE r.kind = 'app_user' AND r.id = ANY ($1) AND NOT EXISTS (SELECT FROM app_user u WHERE u.id = r.id)`)
-
-// removeDeletedNames removes users who were deleted here from the mentions in imported messages. Otherwise a newer export
-// would bring their names back.
-func removeDeletedNames(ctx context.Context, tx pgx.Tx, messages []*ImportMessage) error {
-	var mentioned []protocol.AnyID
-	for _, m := range messages {
-		for _, s := range m.Spans {
-			mentioned = appendIfSet(mentioned, s.UserID)
-		}
-	}
-	if len(mentioned) == 0 {
-		return nil
-	}
-	ids, err := collect(ctx, tx, pgx.RowTo[protocol.UserID], selectDeletedImportedUsers, mentioned)
-	deleted := setOf(ids)
-	for _, m := range messages {
-		for i := range m.Spans {
-			if s := &m.Spans[i]; s.Type == protocol.SpanUser && s.UserID != nil && deleted[*s.UserID] {
-				s.Text, s.UserID = new(protocol.DeletedUserMention), nil
-				m.SearchText = protocol.SearchText(m.Spans)
-				m.recordChange("it mentions a user who was deleted here: the name is removed")
-			}
-		}
-	}
-	return err
 }

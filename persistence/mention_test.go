@@ -6,8 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5"
-
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -123,35 +121,6 @@ func TestMentionsLoseDeletedName(t *testing.T) {
 	m.mustStore(&persistence.MessageRow{Message: late}, &persistence.EditRow{ID: first.ID, EditedAt: 1, Spans: first.Spans, SearchText: first.SearchText})
 	check("stored after the deletion", late)
 	check("edited after the deletion", first)
-}
-
-// A newer export does not bring back the name of an imported user who was deleted here.
-func TestImportLeavesOutDeletedNames(t *testing.T) {
-	t.Parallel()
-	m := newMessages(t)
-	deleted, unknown := protocol.UserID{5}, protocol.UserID{6}
-	m.exec(`INSERT INTO import_row (kind, id, run_id) VALUES ('app_user', $1, 0)`, deleted)
-	imported := &persistence.ImportMessage{Message: *m.message(1, "@Bob", "@Stranger")}
-	for i, user := range []*protocol.UserID{&deleted, &unknown} {
-		imported.Spans[i].Type, imported.Spans[i].UserID = protocol.SpanUser, user
-	}
-	imported.SearchText = protocol.SearchText(imported.Spans)
-	i, err := m.db.StartImport(t.Context(), "test")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer i.Close()
-	err = i.Store(t.Context(), func(tx pgx.Tx) error {
-		return i.InsertMessages(t.Context(), tx, []*persistence.ImportMessage{imported})
-	},
-		func() persistence.ImportStep { return persistence.ImportStep{Name: "messages", Report: []byte("{}")} })
-	if err != nil {
-		t.Fatal(err)
-	}
-	got, err := m.db.Message(t.Context(), imported.ID)
-	if err != nil || *got.Spans[0].Text != protocol.DeletedUserMention || *got.SearchText != "@deleted user @stranger" {
-		t.Errorf("imported %+v, %v", got, err)
-	}
 }
 
 // Migration 78 removes the names that earlier releases have left in mentions. It keeps those of people whom an import has

@@ -57,7 +57,7 @@ var insertAnyMessages = `
 
 func anyMessageArgs(rows []Row) []any {
 	parents := Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID })
-	args := append(messageArgs(rows), parents, Column(rows, (*MessageRow).extra))
+	args := append(messageArgs(rows), parents, Column(rows, (*MessageRow).ExtraJSON))
 	return append(args, mentionArgs(rows, (*MessageRow).spans)...) // $14 to $17, for the rows of the table message_mention
 }
 
@@ -95,7 +95,8 @@ func (r *MessageRow) spans() (protocol.MessageID, []protocol.Span) {
 	return r.Message.ID, r.Message.Spans
 }
 
-func (r *MessageRow) extra() []byte {
+// ExtraJSON returns the value of the column extra.
+func (r *MessageRow) ExtraJSON() []byte {
 	if r.Message.Extra == nil {
 		return nil
 	}

@@ -56,7 +56,7 @@ func (db *DB) LockMigrations(ctx context.Context, f func() error) error {
 		return OneLine(fmt.Errorf("connect to migrate: %w", err))
 	}
 	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // this also releases the lock
-	if err := awaitLock(ctx, conn, tryMigrationLock, migrationLock); err != nil {
+	if err := AwaitLock(ctx, conn, tryMigrationLock, migrationLock); err != nil {
 		return OneLine(fmt.Errorf("lock migrations: %w", err))
 	}
 	return f()
@@ -108,9 +108,9 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	}
 }
 
-// awaitLock takes an advisory lock by repeating the query tryLock until it selects true. A query that waits for the lock
+// AwaitLock takes an advisory lock by repeating the query tryLock until it selects true. A query that waits for the lock
 // would hold a snapshot, and CREATE INDEX CONCURRENTLY in the migration of another node would wait for that snapshot.
-func awaitLock(ctx context.Context, conn *pgx.Conn, tryLock string, key int64) error {
+func AwaitLock(ctx context.Context, conn *pgx.Conn, tryLock string, key int64) error {
 	for {
 		var locked bool
 		if err := conn.QueryRow(ctx, tryLock, key).Scan(&locked); err != nil || locked {

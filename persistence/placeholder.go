@@ -76,7 +76,6 @@ var (
 	// recordCommunityClaim records that $1 was claimed with a link whose creator is no instance owner. run_id 0: no import.
 	recordCommunityClaim = query(`
 		INSERT INTO import_row (kind, id, run_id) VALUES ('placeholder claimed in community', $1, 0) ON CONFLICT DO NOTHING`)
-	selectCommunityClaims = query(`SELECT id FROM import_row WHERE kind = 'placeholder claimed in community'`)
 
 	activatePlaceholder = query(`
 		UPDATE app_user u SET placeholder = false, username = $2, display_name = coalesce(display_name, $2), email = $3,
@@ -199,13 +198,6 @@ func prepareClaim(b *pgx.Batch, c *claim) {
 	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}
-}
-
-// CommunityClaims returns the placeholders whose claim link did not come from an instance owner. A later import must not
-// give these people access to anything else: the link's creator may have used it, and may not read what the import adds.
-func (i *Import) CommunityClaims(ctx context.Context) (map[protocol.AnyID]bool, error) {
-	ids, err := collect(ctx, i.conn, pgx.RowTo[protocol.AnyID], selectCommunityClaims)
-	return setOf(ids), translateError(err, "load claimed placeholders")
 }
 
 // registerByClaim turns a placeholder into the new user's account and fills *r. It returns nil if n.InviteCode is not the

@@ -19,7 +19,7 @@ var (
 	// recordClaim records that the account $2 (foreign_id) has claimed the placeholder $1. A later import then gives
 	// new messages of the placeholder to the account. run_id is 0, because the row belongs to no import.
 	recordClaim = query(`
-		INSERT INTO import_row (kind, id, run_id, foreign_id) VALUES ('` + claimedPlaceholder + `', $1, 0, $2::uuid::text) ON CONFLICT DO NOTHING`)
+		INSERT INTO import_row (kind, id, run_id, foreign_id) VALUES ('` + ClaimedPlaceholder + `', $1, 0, $2::uuid::text) ON CONFLICT DO NOTHING`)
 
 	selectMerges = query(`SELECT id, merging_into FROM app_user WHERE merging_into IS NOT NULL AND leaving_at IS NULL ORDER BY id`)
 

@@ -91,7 +91,7 @@ var (
 	purgeParentNotifications = withdrawBatch(`SELECT id FROM notification WHERE message_id = $1 LIMIT $2`)
 
 	// purgeMessageFiles marks the files of messages as deleted, except clips, and detaches them. The foreign key
-	// would delete the rows of attached files with their messages, and FileSweeper would not know which bytes to delete.
+	// would delete the rows of attached files with their messages, and blob.Sweeper would not know which bytes to delete.
 	purgeMessageFiles = query(`
 		UPDATE file SET deleted_at = coalesce(deleted_at, now()), message_id = NULL
 		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT unnest($1::uuid[])`) + `)`)
@@ -100,7 +100,7 @@ var (
 )
 
 // PurgeDeleted deletes up to limit rows of one table that belong to a deleted thread, channel, group or community, and
-// the rows that refer to them. It marks files as deleted; FileSweeper deletes their bytes. Several nodes may call it at
+// the rows that refer to them. It marks files as deleted; blob.Sweeper deletes their bytes. Several nodes may call it at
 // the same time. more reports whether there may be other rows: then call it again.
 func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error) {
 	if found, err := db.purgeDeletedThread(ctx, limit); found || err != nil {

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence"
+	_ "github.com/rookery-chat/rookery/persistence/importdb" // declares its queries
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 

@@ -2,8 +2,8 @@ package persistence
 
 import (
 	"reflect"
-	"runtime"
 
+	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -110,20 +110,7 @@ func appendFields(list []reflect.Value, v reflect.Value) []reflect.Value {
 }
 
 // query declares an SQL text for TestPrepareAllQueries and returns it.
-func query(sql string) string {
-	q := declaredQuery{sql: sql}
-	runtime.Callers(1, q.stack[:])
-	declaredQueries = append(declaredQueries, q)
-	return sql
-}
-
-// declaredQueries has every SQL text of the package. It changes only while the program starts.
-var declaredQueries []declaredQuery
-
-type declaredQuery struct {
-	stack [16]uintptr // the callers of query, so that the test can name the file and line of the declaration
-	sql   string
-}
+var query = declared.Query
 
 // byPlace has two versions of a query (or of several): for channels, and for groups of direct messages.
 type byPlace[Q any] struct{ channel, group Q }

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -35,7 +35,7 @@ func (panickingReader) Read([]byte) (int, error) { panic("defect") }
 // TestStoreContent: imported files pass the checks of uploads.
 func TestStoreContent(t *testing.T) {
 	t.Parallel()
-	blobs, err := persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()})
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,7 +59,7 @@ func TestStoreContent(t *testing.T) {
 		"refused type":             {strings.NewReader("%PDF-1.7\n"), attachment, "", ""},
 		"panic":                    {io.MultiReader(strings.NewReader(strings.Repeat("a", 5000)), panickingReader{}), attachment, "", ""},
 	} {
-		path := persistence.NewBlobPath()
+		path := blob.NewPath()
 		content, err := s.StoreContent(t.Context(), c.from, "image/jpeg", c.resource, path)
 		if _, isRefused := errors.AsType[*importer.NoContentError](err); isRefused != (c.wantType == "") || content.MediaType != c.wantType {
 			t.Errorf("%s: %+v, %v, want the type %q", name, content, err, c.wantType)

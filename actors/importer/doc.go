@@ -53,14 +53,14 @@
 //
 // # How records are stored
 //
-//	Part.Read ─ recordWriter ─► users, communities, channels ... (tables of persistence.ImportTable)
+//	Part.Read ─ recordWriter ─► users, communities, channels ... (tables of importdb.Table)
 //	                       └──► the spool ─ storeMessages ─► messages with reactions, files and pins
 //
 // Each transaction also stores the report of its step. So an interrupted import continues with the right numbers, and a
-// record that is stored already is recognised by its id: see persistence.Import.
+// record that is stored already is recognised by its id: see importdb.Import.
 //
 // A message keeps its time even if newer ones are already in its channel, but is appended after them: see
-// persistence/import_order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
+// persistence/importdb/order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
 // without a line in the report. A dry run runs the same steps with a Store that only predicts: see dryrun.go.
 //
 // # Concurrency

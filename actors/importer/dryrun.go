@@ -7,7 +7,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -36,7 +36,7 @@ type dryRun struct {
 
 // doubt is about records that require a row which has not come yet. It may still come, because messages are in any order.
 type doubt struct {
-	persistence.ImportRequirement
+	importdb.Requirement
 	kind        Kind
 	mustBeAdded bool   // by this import
 	misplacedIn string // if not empty, the records are messages that would be misplaced there instead of left out
@@ -64,8 +64,8 @@ func (d *dryRun) setFor(table string) map[uint64]bool {
 // quotableTable is no table of the database. It has a row for each message and its place.
 const quotableTable = "quotable"
 
-func quotableIn(place string, message protocol.MessageID) persistence.ImportRequirement {
-	return persistence.ImportRequirement{Table: quotableTable, ID: place + message.String()}
+func quotableIn(place string, message protocol.MessageID) importdb.Requirement {
+	return importdb.Requirement{Table: quotableTable, ID: place + message.String()}
 }
 
 func (d *dryRun) remember(table, id string, isAdded bool) {
@@ -107,7 +107,7 @@ func (s *Store) lookUp(ctx context.Context, table string, ids []string) (known m
 }
 
 // lookUpRequired asks the database about those of the required rows that the export has not had.
-func (s *Store) lookUpRequired(ctx context.Context, required []persistence.ImportRequirement) error {
+func (s *Store) lookUpRequired(ctx context.Context, required []importdb.Requirement) error {
 	byTable := map[string][]string{}
 	for _, r := range required {
 		if r.ID != "" && s.dryRun.lacks(r.Table, r.ID) {
@@ -129,9 +129,9 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 			continue
 		}
 		var ids []string
-		var required []persistence.ImportRequirement
+		var required []importdb.Requirement
 		for _, r := range list.Rows {
-			ids, required = append(ids, *r.Values[0]), append(required, list.Table.Requirements(&r.ImportRow)...)
+			ids, required = append(ids, *r.Values[0]), append(required, list.Table.Requirements(&r.Row)...)
 		}
 		known, err := s.lookUp(ctx, list.Table.Name(), ids)
 		if err != nil {
@@ -141,7 +141,7 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 			return err
 		}
 		for i, r := range list.Rows {
-			if list.Table == persistence.ImportChannels {
+			if list.Table == importdb.Channels {
 				s.dryRun.channelNames[ids[i]] = "#" + printable(protocol.ValueOr(r.Values[1], ""))
 			}
 			if _, isKnown := known[ids[i]]; !isKnown {
@@ -152,21 +152,21 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 	return nil
 }
 
-func (s *Store) predictNewRow(t *persistence.ImportTable, r *Row) {
+func (s *Store) predictNewRow(t *importdb.Table, r *Row) {
 	d, id := s.dryRun, *r.Values[0]
 	if _, isCopy := d.find(t.Name(), id); isCopy {
 		return
 	}
-	for _, required := range t.Requirements(&r.ImportRow) {
+	for _, required := range t.Requirements(&r.Row) {
 		if d.lacks(required.Table, required.ID) {
-			d.addDoubt(doubt{ImportRequirement: required, kind: r.Kind}, r.Location)
+			d.addDoubt(doubt{Requirement: required, kind: r.Kind}, r.Location)
 			return
 		}
 	}
-	if t != persistence.ImportReactions { // they are many, and nothing refers to them
+	if t != importdb.Reactions { // they are many, and nothing refers to them
 		d.remember(t.Name(), id, true /* added */)
 	}
-	s.count(r.Location, r.Kind, persistence.ImportAdded, "" /* reason */, r.Changes)
+	s.count(r.Location, r.Kind, importdb.Added, "" /* reason */, r.Changes)
 }
 
 // predictMessages counts messages as InsertMessages would after storing them, and finds those that would be misplaced.
@@ -180,7 +180,7 @@ func (s *Store) predictMessages(ctx context.Context, messages []*MessageRow) err
 		return err
 	}
 	var fresh []*MessageRow
-	var required []persistence.ImportRequirement
+	var required []importdb.Requirement
 	var lists []protocol.AnyID
 	for i, m := range messages {
 		place, refusal := m.RequiredPlace()
@@ -210,40 +210,40 @@ func (s *Store) predictMessages(ctx context.Context, messages []*MessageRow) err
 	return nil
 }
 
-func parentOf(m *MessageRow) persistence.ImportRequirement {
-	return persistence.ImportRequirement{Table: "message", ID: m.ParentMessageID.String()}
+func parentOf(m *MessageRow) importdb.Requirement {
+	return importdb.Requirement{Table: "message", ID: m.ParentMessageID.String()}
 }
 
-// predictNewMessage handles a message that is not here yet. latest is the result of persistence.Import.LatestTimes.
+// predictNewMessage handles a message that is not here yet. latest is the result of importdb.Import.LatestTimes.
 func (s *Store) predictNewMessage(m *MessageRow, latest map[protocol.AnyID]protocol.Instant) {
 	d := s.dryRun
 	d.remember("message", m.ID.String(), true /* added */)
 	place, _ := m.RequiredPlace()
 	if d.lacks(place.Table, place.ID) {
-		d.addDoubt(doubt{ImportRequirement: place, kind: KindMessage}, m.Location)
+		d.addDoubt(doubt{Requirement: place, kind: KindMessage}, m.Location)
 	}
 	d.remember(quotableTable, quotableIn(place.ID, m.ID).ID, true /* added */)
 	if m.unquoted != nil {
 		if quoted := quotableIn(place.ID, *m.unquoted); d.lacks(quoted.Table, quoted.ID) {
-			d.addDoubt(doubt{ImportRequirement: quoted, kind: KindMessage}, m.Location)
+			d.addDoubt(doubt{Requirement: quoted, kind: KindMessage}, m.Location)
 		}
 	}
 	switch {
 	case m.SentAt < latest[m.List()]:
 		d.misplaced[place.ID]++
-		m.Changes = append(m.Changes, persistence.ImportMisplaced)
+		m.Changes = append(m.Changes, importdb.Misplaced)
 	case m.SentAt < latest[m.Place().ID()] && d.lacks("message", m.ParentMessageID.String()):
 		// Without its thread, a reply goes into the history of the place.
-		d.addDoubt(doubt{ImportRequirement: parentOf(m), kind: KindMessage, misplacedIn: place.ID}, m.Location)
+		d.addDoubt(doubt{Requirement: parentOf(m), kind: KindMessage, misplacedIn: place.ID}, m.Location)
 	}
-	s.count(m.Location, KindMessage, persistence.ImportAdded, "" /* reason */, m.Changes)
+	s.count(m.Location, KindMessage, importdb.Added, "" /* reason */, m.Changes)
 }
 
 // predictPins is the counterpart of setPinOutcomes.
-func (s *Store) predictPins(rows []*Row, pins []persistence.ImportedPin) {
+func (s *Store) predictPins(rows []*Row, pins []importdb.Pin) {
 	for i, pin := range pins {
-		message := persistence.ImportRequirement{Table: "message", ID: pin.Message.String(), Reason: reasonOldPin}
-		s.dryRun.addDoubt(doubt{ImportRequirement: message, kind: KindPin, mustBeAdded: true}, rows[i].Location)
+		message := importdb.Requirement{Table: "message", ID: pin.Message.String(), Reason: reasonOldPin}
+		s.dryRun.addDoubt(doubt{Requirement: message, kind: KindPin, mustBeAdded: true}, rows[i].Location)
 	}
 }
 
@@ -260,7 +260,7 @@ func (s *Store) settleDoubts() {
 		why, c := d.doubts[about], s.report.of(about.kind)
 		if about.misplacedIn != "" {
 			d.misplaced[about.misplacedIn] += why.Count
-			addReason(&c.Changes, persistence.ImportMisplaced, why.Count, why.Locations...)
+			addReason(&c.Changes, importdb.Misplaced, why.Count, why.Locations...)
 			continue
 		}
 		reasons, what, text := &c.LeftOut, "left out", about.Reason

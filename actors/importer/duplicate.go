@@ -8,7 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // A source may add a message several times, for instance if exports overlap, and the first copy is stored. The report shows
@@ -81,7 +81,7 @@ func (w *recordWriter) storeInSpool(tx pgx.Tx) error {
 
 // bypassSpool is what a dry run does with the pending messages: it checks them at once, in any order.
 func (w *recordWriter) bypassSpool() error {
-	var firstCopies []persistence.SpooledMessage
+	var firstCopies []importdb.SpooledMessage
 	for _, m := range w.messages {
 		entry, err := decodeSpooled(m.Data)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -64,7 +65,7 @@ func MatchEarlier(ctx context.Context, db *persistence.DB, source Source) error 
 	if !isNamed || db == nil {
 		return nil
 	}
-	stored, err := db.EarlierImports(ctx, source.Origin())
+	stored, err := importdb.ReadEarlier(ctx, db, source.Origin())
 	if err != nil || stored.Until == 0 {
 		return err
 	}
@@ -74,19 +75,19 @@ func MatchEarlier(ctx context.Context, db *persistence.DB, source Source) error 
 		Users: toKeys(stored.Users), Communities: toKeys(stored.Communities), Channels: toKeys(stored.Channels),
 		CommunityOf: func(channel Key) Key { return Key(stored.CommunityOf[string(channel)]) },
 		WereImported: func(ctx context.Context, traces []Trace) ([]bool, error) {
-			return db.WereImported(ctx, w.traceIDs(traces))
+			return importdb.WereImported(ctx, db, w.traceIDs(traces))
 		},
 		Messages: func(ctx context.Context, keys []Key) ([]StoredMessage, error) { return w.storedMessages(ctx, db, keys) },
 		HashText: w.hashText,
 		CommunityName: func(ctx context.Context, community Key) (string, error) {
-			return db.ImportedCommunityName(ctx, w.idOf("community", community))
+			return importdb.CommunityName(ctx, db, w.idOf("community", community))
 		},
 	})
 }
 
 func (w *recordWriter) hashText(m Message) TextHash {
 	sum := sha256.New()
-	for _, s := range w.convertMessage(spooled{Message: &m}, persistence.SpooledMessage{}).Spans {
+	for _, s := range w.convertMessage(spooled{Message: &m}, importdb.SpooledMessage{}).Spans {
 		_, _ = io.WriteString(sum, *s.Text)
 	}
 	return TextHash(sum.Sum(nil))
@@ -97,11 +98,11 @@ func (w *recordWriter) storedMessages(ctx context.Context, db *persistence.DB, k
 	for i, key := range keys {
 		ids[i] = w.idOf("message", key)
 	}
-	wereImported, err := db.WereImported(ctx, ids)
+	wereImported, err := importdb.WereImported(ctx, db, ids)
 	if err != nil {
 		return nil, err
 	}
-	texts, err := db.ImportedTexts(ctx, ids)
+	texts, err := importdb.Texts(ctx, db, ids)
 	if err != nil {
 		return nil, err
 	}

@@ -10,8 +10,9 @@ import (
 	"strconv"
 	"unicode/utf8"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -45,7 +46,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	if err != nil {
 		return nil, "", err
 	}
-	storagePath, content := persistence.NewBlobPath(), Content{}
+	storagePath, content := blob.NewPath(), Content{}
 	if !needsNoContent[id] {
 		content, err = w.copyFile(f, meta.resource, storagePath)
 		if missing, ok := errors.AsType[*NoContentError](err); ok {
@@ -57,7 +58,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 		r.Changes = append(r.Changes, content.Changes...)
 	}
 	mediaType := cmp.Or(content.MediaType, declaredType(f), protocol.TypeUnknown)
-	r.Values = []*string{ // the id, and then the columns of persistence.ImportFiles
+	r.Values = []*string{ // the id, and then the columns of importdb.Files
 		&id, &name, &mediaType, new(protocol.FileTypeOf(mediaType)),
 		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
 		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
@@ -103,7 +104,7 @@ func (w *recordWriter) addFile(location string, f File, meta fileMetadata) (hasC
 		w.LeaveOut(location, KindFile, "avatar or icon: "+whyMissing)
 		return false, nil
 	}
-	w.rows[persistence.ImportFiles] = append(w.rows[persistence.ImportFiles], r)
+	w.rows[importdb.Files] = append(w.rows[importdb.Files], r)
 	w.pendingCount++ // rows and messages that wait for the flush
 	return true, nil
 }
@@ -149,7 +150,7 @@ const kindAttachment Kind = "attachments"
 //
 // addFiles also writes the file ids of the pictures into entry.Message.Extra, which the caller then stores. An extra may
 // refer only to attachments of its message, so the pictures get attachment rows too.
-func (w *recordWriter) addFiles(entry *spooled, stored persistence.SpooledMessage, files, attachments *Rows) error {
+func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
 	for _, p := range m.Pictures {
@@ -185,7 +186,7 @@ func (w *recordWriter) addFiles(entry *spooled, stored persistence.SpooledMessag
 		}
 		files.Rows = append(files.Rows, r)
 		a := &Row{Location: entry.Location, Kind: kindAttachment}
-		// The id, and then the columns of persistence.ImportAttachments.
+		// The id, and then the columns of importdb.Attachments.
 		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), messageID, new(id.String()),
 			new(strconv.Itoa(i))}
 		attachments.Rows = append(attachments.Rows, a)

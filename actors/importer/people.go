@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
@@ -87,7 +87,7 @@ const (
 //	addRowWithoutKey(table, location, kind, id, columns...)     if the export has no key for the row, as for a membership
 //
 // changes are notes for the report on how the record was repaired. columns are the values after the id, in the order of
-// persistence/import_schema.go. Each is a *string, and nil is NULL.
+// persistence/importdb/schema.go. Each is a *string, and nil is NULL.
 //
 // idOf derives an id from a table name and keys. optionalID returns such an id as a column value: nil for an empty key.
 
@@ -99,7 +99,7 @@ func (w *recordWriter) addUser(location string, u User) error {
 	username := cleanWord(strings.ToLower(u.Username), maxLength, fallback) + placeholderSuffix
 	display := cleanName(cmp.Or(u.DisplayName, u.Username), maxDisplayName, username, &changes)
 	about, createdAt := optionalText("description", u.About, maxAbout, &changes), w.creationTime(u.CreatedAt, &changes)
-	added := w.addRow(persistence.ImportUsers, location, KindUser, u.Key, id, changes,
+	added := w.addRow(importdb.Users, location, KindUser, u.Key, id, changes,
 		&username,
 		nil,                    // email
 		new("false"),           // verified
@@ -125,7 +125,7 @@ func (w *recordWriter) addUser(location string, u User) error {
 		return err
 	}
 	// The user and the file refer to each other. So w.flush first stores both rows, and then sets the avatar.
-	w.userLinks = append(w.userLinks, persistence.UserLinks{User: protocol.UserID(id), Avatar: file})
+	w.userLinks = append(w.userLinks, importdb.UserLinks{User: protocol.UserID(id), Avatar: file})
 	return nil
 }
 
@@ -135,11 +135,11 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	var changes []string
 	name := cleanName(c.Name, maxName, "Community", &changes)
 	description, createdAt := optionalText("description", c.Description, maxAbout, &changes), w.creationTime(c.CreatedAt, &changes)
-	if !w.addRow(persistence.ImportCommunities, location, KindCommunity, c.Key, id, changes, name, createdAt, description) {
+	if !w.addRow(importdb.Communities, location, KindCommunity, c.Key, id, changes, name, createdAt, description) {
 		return nil
 	}
 	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
-		w.addRowWithoutKey(persistence.ImportRoles, location, kindRole, w.roleOf(c.Key, role.Kind),
+		w.addRowWithoutKey(importdb.Roles, location, kindRole, w.roleOf(c.Key, role.Kind),
 			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"), createdAt,
 			new(string(role.Kind)))
 	}
@@ -154,7 +154,7 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 	if err != nil || !hasContent {
 		return err
 	}
-	w.communityLinks = append(w.communityLinks, persistence.CommunityLinks{Community: protocol.CommunityID(id), Avatar: file})
+	w.communityLinks = append(w.communityLinks, importdb.CommunityLinks{Community: protocol.CommunityID(id), Avatar: file})
 	return nil
 }
 
@@ -194,11 +194,11 @@ func (w *recordWriter) addMembership(location string, community Key, user protoc
 	account := new(w.currentAccount(user).String()) // the user, or the account that has claimed this placeholder
 	// Do not use optionalID here. It returns nil for an empty key, and the role would then apply to the whole instance.
 	communityID := new(w.idOf("community", community).String())
-	if !w.addRowWithoutKey(persistence.ImportMembers, location, KindMember, id,
+	if !w.addRowWithoutKey(importdb.Members, location, KindMember, id,
 		w.timeOrImportStart(joinedAt), account, communityID) {
 		return
 	}
-	w.addRowWithoutKey(persistence.ImportRoleAssignments, location, kindAssignment,
+	w.addRowWithoutKey(importdb.RoleAssignments, location, kindAssignment,
 		w.idOf("role_assignment", community, Key(user.String())),
 		account, communityID, new(w.roleOf(community, role).String()))
 }
@@ -214,7 +214,7 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 		changes = append(changes, "this server has no topics: left out")
 	}
 	position, createdAt := min(max(c.Position, 0), math.MaxInt32), w.creationTime(c.CreatedAt, &changes)
-	w.addRow(persistence.ImportChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
+	w.addRow(importdb.Channels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
 		name, w.optionalID("community", c.Community), createdAt, &channelType,
 		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
 	if !c.Private {
@@ -229,7 +229,7 @@ func (w *recordWriter) addChannelMember(location string, channel Key, user proto
 	if !w.mayJoin(location, KindChannelMember, user) {
 		return
 	}
-	w.addRowWithoutKey(persistence.ImportChannelMembers, location, KindChannelMember,
+	w.addRowWithoutKey(importdb.ChannelMembers, location, KindChannelMember,
 		w.idOf("channel_membership", channel, Key(user.String())), w.timeOrImportStart(time.Time{} /* unknown */),
 		new(w.currentAccount(user).String()), w.optionalID("channel", channel), nil /* added by */)
 }
@@ -241,12 +241,12 @@ func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {
 	if name != g.Name {
 		changes = append(changes, "its name is not valid here: changed")
 	}
-	if !w.addRow(persistence.ImportAliasGroups, location, KindAliasGroup, g.Key, id, changes,
+	if !w.addRow(importdb.AliasGroups, location, KindAliasGroup, g.Key, id, changes,
 		&name, w.optionalID("community", g.Community), w.timeOrImportStart(time.Time{} /* unknown */)) {
 		return
 	}
 	for _, member := range g.Members {
-		w.addRowWithoutKey(persistence.ImportAliasMembers, location, kindAliasMember,
+		w.addRowWithoutKey(importdb.AliasMembers, location, kindAliasMember,
 			w.idOf("alias_group_member", g.Key, member), new(id.String()), w.optionalID("app_user", member))
 	}
 }
@@ -276,12 +276,12 @@ func (w *recordWriter) addConversation(location string, c Conversation) {
 	}
 	var changes []string
 	name, createdAt := optionalText("name", c.Name, maxName, &changes), w.creationTime(c.CreatedAt, &changes)
-	if !w.addRow(persistence.ImportGroups, location, KindConversation, c.Key, id, changes,
+	if !w.addRow(importdb.Groups, location, KindConversation, c.Key, id, changes,
 		name, createdAt, new(strconv.FormatBool(isGroup)), low, high) {
 		return
 	}
 	for _, member := range members {
-		w.addRowWithoutKey(persistence.ImportGroupMembers, location, kindConversationMember,
+		w.addRowWithoutKey(importdb.GroupMembers, location, kindConversationMember,
 			w.idOf("direct_message_group_member", c.Key, member),
 			new(id.String()), w.optionalID("app_user", member), createdAt)
 	}

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -66,7 +67,7 @@ func runDry(ctx context.Context, target Target, job Job, options Options) (s *St
 	}
 	s = &Store{Target: target, dryRun: newDryRun(), report: report{}, details: options.Details}
 	if target.DB != nil {
-		if s.Import, err = target.DB.InspectImports(ctx); err != nil {
+		if s.Import, err = importdb.Inspect(ctx, target.DB); err != nil {
 			return nil, err
 		}
 		defer s.Import.Close()

@@ -11,7 +11,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -23,11 +23,11 @@ const (
 )
 
 // recordTables are the tables of records, in an order in which rows are stored before others refer to them.
-var recordTables = []*persistence.ImportTable{
-	persistence.ImportUsers, persistence.ImportCommunities, persistence.ImportRoles, persistence.ImportChannels,
-	persistence.ImportMembers, persistence.ImportRoleAssignments, persistence.ImportChannelMembers,
-	persistence.ImportAliasGroups, persistence.ImportAliasMembers,
-	persistence.ImportGroups, persistence.ImportGroupMembers, persistence.ImportFiles,
+var recordTables = []*importdb.Table{
+	importdb.Users, importdb.Communities, importdb.Roles, importdb.Channels,
+	importdb.Members, importdb.RoleAssignments, importdb.ChannelMembers,
+	importdb.AliasGroups, importdb.AliasMembers,
+	importdb.Groups, importdb.GroupMembers, importdb.Files,
 }
 
 // recordWriter turns the records of a part into rows. It implements Output.
@@ -40,7 +40,7 @@ type recordWriter struct {
 
 	importStarted protocol.Instant // maybe before an interruption
 
-	defaults persistence.ImportDefaults        // what new users and communities get, such as the storage quota
+	defaults importdb.Defaults                 // what new users and communities get, such as the storage quota
 	claimed  map[protocol.AnyID]protocol.AnyID // accounts that have claimed placeholders, by the ids of the placeholders
 
 	// communityClaims has those of the claimed placeholders whose claim link did not come from an instance owner. Such
@@ -48,12 +48,12 @@ type recordWriter struct {
 	communityClaims map[protocol.AnyID]bool
 
 	// What the next flush stores.
-	rows           map[*persistence.ImportTable][]*Row
-	messages       []persistence.SpooledMessage
-	userLinks      []persistence.UserLinks      // avatars: stored last, because user and file refer to each other
-	communityLinks []persistence.CommunityLinks // avatars and banners of communities, also stored after the rows
-	pendingCount   int                          // number of these rows and messages
-	pendingBytes   int                          // size of these messages
+	rows           map[*importdb.Table][]*Row
+	messages       []importdb.SpooledMessage
+	userLinks      []importdb.UserLinks      // avatars: stored last, because user and file refer to each other
+	communityLinks []importdb.CommunityLinks // avatars and banners of communities, also stored after the rows
+	pendingCount   int                       // number of these rows and messages
+	pendingBytes   int                       // size of these messages
 
 	// Caches.
 	seen       map[protocol.AnyID]bool     // ids of rows that need not be stored again
@@ -69,7 +69,7 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	now := protocol.InstantOf(time.Now())
 	w = &recordWriter{
 		Store: s, ctx: ctx, source: source, now: now, importStarted: now,
-		rows: map[*persistence.ImportTable][]*Row{}, seen: map[protocol.AnyID]bool{},
+		rows: map[*importdb.Table][]*Row{}, seen: map[protocol.AnyID]bool{},
 		avatarHasContent: map[protocol.AnyID]bool{}, spooledIDs: map[protocol.MessageID]bool{},
 	}
 	if s.Import == nil {
@@ -185,9 +185,9 @@ func refusalReason(r Record) string {
 }
 
 // addRow queues a row for the next flush, unless a row with this id was added recently. changes lists how the record
-// was repaired. The last arguments are the columns after the id, in the order of persistence/import_schema.go; nil is
+// was repaired. The last arguments are the columns after the id, in the order of persistence/importdb/schema.go; nil is
 // NULL.
-func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind Kind, key Key, id protocol.AnyID,
+func (w *recordWriter) addRow(t *importdb.Table, location string, kind Kind, key Key, id protocol.AnyID,
 	changes []string, values ...*string) (added bool) {
 	if w.seen[id] {
 		return false
@@ -203,7 +203,7 @@ func (w *recordWriter) addRow(t *persistence.ImportTable, location string, kind 
 }
 
 // addRowWithoutKey is addRow for a row that has no key of its own in the export, such as a membership.
-func (w *recordWriter) addRowWithoutKey(t *persistence.ImportTable, location string, kind Kind, id protocol.AnyID,
+func (w *recordWriter) addRowWithoutKey(t *importdb.Table, location string, kind Kind, id protocol.AnyID,
 	values ...*string) (added bool) {
 	return w.addRow(t, location, kind, "" /* key */, id, nil /* changes */, values...)
 }

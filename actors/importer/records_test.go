@@ -16,6 +16,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -116,7 +117,7 @@ func newTarget(t *testing.T) importer.Target {
 	t.Helper()
 	to := importer.Target{DB: pgtest.New(t), Reload: func(context.Context) error { return nil }}
 	var err error
-	if to.Blobs, err = persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()}); err != nil {
+	if to.Blobs, err = blob.Open(t.Context(), blob.Config{Dir: t.TempDir()}); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = to.Blobs.Close() })

@@ -14,13 +14,15 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Target is the instance into which an import copies. Its nodes may be running or stopped.
 type Target struct {
 	DB    *persistence.DB
-	Blobs *persistence.Blobs
+	Blobs *blob.Store
 	// RefusedTypes are the media types that users may not upload.
 	RefusedTypes []string
 	// Reload makes the running nodes load what was imported.
@@ -72,7 +74,7 @@ type Step struct {
 
 // isDone reports whether a step can be skipped, because this import completed it before an interruption. The map holds
 // the steps that began before the interruption, by name.
-func (s Step) isDone(earlier map[string]persistence.ImportStep) bool {
+func (s Step) isDone(earlier map[string]importdb.Step) bool {
 	return earlier[s.Name].Done && !s.Repeats
 }
 
@@ -143,7 +145,7 @@ func copyRecords(ctx context.Context, target Target, job Job, options Options) (
 	if job.isEmpty() {
 		return nil, errNothingFound
 	}
-	run, err := target.DB.StartImport(ctx, job.Origin)
+	run, err := importdb.Start(ctx, target.DB, job.Origin)
 	if err != nil {
 		return nil, err
 	}
@@ -191,13 +193,13 @@ func (w *detailsWriter) Write(p []byte) (int, error) {
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.
-func runSteps(ctx context.Context, target Target, run *persistence.Import, job Job,
+func runSteps(ctx context.Context, target Target, run *importdb.Import, job Job,
 	options Options) (fullReport report, err error) {
 	stored, err := run.Steps(ctx)
 	if err != nil {
 		return nil, err
 	}
-	earlier := make(map[string]persistence.ImportStep, len(stored)) // the steps that began before an interruption
+	earlier := make(map[string]importdb.Step, len(stored)) // the steps that began before an interruption
 	for _, begun := range stored {
 		earlier[begun.Name] = begun
 	}
@@ -236,7 +238,7 @@ func (s *Store) runStep(ctx context.Context, step Step) error {
 	}
 	// Import.Store stores rows and the state of their step in one transaction. Here only the state is left to store.
 	writeNoRows := func(pgx.Tx) error { return nil }
-	completedStep := func() persistence.ImportStep { return s.state(true /* done */) }
+	completedStep := func() importdb.Step { return s.state(true /* done */) }
 	return s.Import.Store(ctx, writeNoRows, completedStep)
 }
 

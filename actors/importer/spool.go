@@ -12,7 +12,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/rules"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,7 +22,7 @@ const (
 	maxEmoji      = 64      // characters of a reaction
 )
 
-// spooled is an entry of the spool: a message or a pin. It is stored as JSON in persistence.SpooledMessage.Data.
+// spooled is an entry of the spool: a message or a pin. It is stored as JSON in importdb.SpooledMessage.Data.
 type spooled struct {
 	Location string   `json:"place"`             // where the record is in the export
 	Changes  []string `json:"changes,omitempty"` // descriptions of repairs, for the report
@@ -59,7 +59,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 		}
 	}
 	entry := spooled{Location: printable(location), Changes: changes, Message: &m}
-	w.spool(entry, persistence.SpooledMessage{
+	w.spool(entry, importdb.SpooledMessage{
 		ID: protocol.MessageID(w.idOf("message", m.Key)), Place: place, SentAt: at, Position: m.Order})
 	return nil
 }
@@ -67,7 +67,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 func (w *recordWriter) addPin(location string, p Pin) {
 	p.At = timeOrZeroIfImpossible(p.At, w.now)
 	w.spool(spooled{Location: printable(location), Pin: &p},
-		persistence.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
+		importdb.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
 }
 
 // nearestPossibleTime limits t to the period from 1980 until now.
@@ -109,7 +109,7 @@ func withoutOutOfRangeTimes(e protocol.MessageExtra, changes *[]string) *protoco
 }
 
 // spool queues an entry, which w later writes to the spool. m has the fields by which the database sorts the entries.
-func (w *recordWriter) spool(entry spooled, m persistence.SpooledMessage) {
+func (w *recordWriter) spool(entry spooled, m importdb.SpooledMessage) {
 	data, err := json.Marshal(entry)
 	if err != nil {
 		panic(err) // cannot happen: json refuses only times after the year 9999, which were changed
@@ -130,7 +130,7 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 		if err != nil {
 			return err
 		}
-		last, done := persistence.SpooledMessage{}, int64(0)
+		last, done := importdb.SpooledMessage{}, int64(0)
 		for {
 			list, err := s.Import.Spooled(ctx, last, batchMessages)
 			if err != nil || len(list) == 0 {
@@ -151,14 +151,14 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 }
 
 // storeBatch stores messages with everything that belongs to them, and deletes them from the spool, in one transaction.
-func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
+func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	var messages []*MessageRow
-	var pins []persistence.ImportedPin
+	var pins []importdb.Pin
 	pinRows := Rows{} // only for the report, so it has no Table
-	files, attachments := Rows{Table: persistence.ImportFiles}, Rows{Table: persistence.ImportAttachments}
-	reactions := Rows{Table: persistence.ImportReactions}
+	files, attachments := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}
+	reactions := Rows{Table: importdb.Reactions}
 	inBatch := map[protocol.MessageID]bool{}
-	var rest []persistence.SpooledMessage
+	var rest []importdb.SpooledMessage
 	for i, spoolRow := range list {
 		entry, err := decodeSpooled(spoolRow.Data)
 		if err != nil {
@@ -170,7 +170,7 @@ func (w *recordWriter) storeBatch(list []persistence.SpooledMessage) error {
 		}
 		inBatch[spoolRow.ID] = true
 		if p := entry.Pin; p != nil {
-			pin := persistence.ImportedPin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
+			pin := importdb.Pin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
 			if p.User != "" {
 				pin.By = w.userOf(p.User) // the placeholder, or the account that has claimed it
 			}
@@ -218,11 +218,11 @@ const reasonOldPin = "this import has not added its message"
 // setPinOutcomes sets the outcome of each pin for the report. rows[i] belongs to pins[i], and pinned lists the messages
 // that were really pinned. An import pins only messages that it has added itself, because users may have unpinned a
 // message of an earlier import.
-func setPinOutcomes(rows []*Row, pins []persistence.ImportedPin, pinned []protocol.MessageID) {
+func setPinOutcomes(rows []*Row, pins []importdb.Pin, pinned []protocol.MessageID) {
 	for i, r := range rows {
-		r.Outcome, r.Reason = persistence.ImportAdded, ""
+		r.Outcome, r.Reason = importdb.Added, ""
 		if !slices.Contains(pinned, pins[i].Message) {
-			r.Outcome, r.Reason = persistence.ImportRefused, reasonOldPin
+			r.Outcome, r.Reason = importdb.Refused, reasonOldPin
 		}
 	}
 }
@@ -235,7 +235,7 @@ func instantOrZero(t time.Time) protocol.Instant {
 }
 
 // convertMessage converts a message of the spool. spoolRow is the row from which entry was decoded.
-func (w *recordWriter) convertMessage(entry spooled, spoolRow persistence.SpooledMessage) *MessageRow {
+func (w *recordWriter) convertMessage(entry spooled, spoolRow importdb.SpooledMessage) *MessageRow {
 	exported := entry.Message
 	m := &MessageRow{Location: entry.Location}
 	m.ID, m.SentAt, m.Changes = spoolRow.ID, spoolRow.SentAt, entry.Changes
@@ -315,7 +315,7 @@ func (w *recordWriter) setMention(s *protocol.Span, exported Span) {
 }
 
 // reactionRows returns the rows of the reactions to a message.
-func (w *recordWriter) reactionRows(entry spooled, spoolRow persistence.SpooledMessage) []*Row {
+func (w *recordWriter) reactionRows(entry spooled, spoolRow importdb.SpooledMessage) []*Row {
 	var rows []*Row
 	for _, exported := range entry.Message.Reactions {
 		if utf8.RuneCountInString(exported.Emoji) > maxEmoji || rules.CheckEmoji(exported.Emoji) != nil {

@@ -5,7 +5,7 @@ import (
 	"os"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // status shows the progress of an import with an estimate of the remaining time.
@@ -30,7 +30,7 @@ const eraseLine = "\r\x1b[K"
 
 // newStatus returns the status before the first step. begunSteps has the steps that began before an interruption, by
 // name.
-func newStatus(options Options, steps []Step, begunSteps map[string]persistence.ImportStep) *status {
+func newStatus(options Options, steps []Step, begunSteps map[string]importdb.Step) *status {
 	s := &status{out: options.Status, onProgress: options.OnProgress, started: time.Now(), updated: time.Now()}
 	if s.out != nil {
 		info, err := s.out.Stat()

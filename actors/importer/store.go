@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -22,7 +23,7 @@ const maxStoreAttempts = 20
 type Store struct {
 	Target // the instance into which the import copies
 	// Import is nil in a dry run without a database. In any dry run, only its methods that read may be called.
-	Import *persistence.Import
+	Import *importdb.Import
 
 	dryRun   *dryRun          // nil: the import is real
 	step     string           // name
@@ -33,20 +34,20 @@ type Store struct {
 
 // Row is a row with its location in the source.
 type Row struct {
-	persistence.ImportRow
+	importdb.Row
 	Location string
 	Kind     Kind // what the report counts the row as, such as "users"
 }
 
 // Rows are rows of one table.
 type Rows struct {
-	Table *persistence.ImportTable
+	Table *importdb.Table
 	Rows  []*Row
 }
 
 // MessageRow is a message with its location in the source.
 type MessageRow struct {
-	persistence.ImportMessage
+	importdb.Message
 	Location string
 
 	unquoted *protocol.MessageID // the message that it answers, if that is not stored; for a dry run
@@ -62,7 +63,7 @@ func (s *Store) Do(ctx context.Context, f func(tx pgx.Tx) error, rows ...Rows) e
 	if s.IsDryRun() {
 		return s.predictRows(ctx, rows)
 	}
-	updateReport := func() persistence.ImportStep {
+	updateReport := func() importdb.Step {
 		for _, list := range rows {
 			for _, r := range list.Rows {
 				s.count(r.Location, r.Kind, r.Outcome, r.Reason, r.Changes) // f has set Outcome, Reason and Changes
@@ -80,9 +81,9 @@ func (s *Store) Insert(ctx context.Context, rows Rows) error {
 
 // InsertIn stores rows in a transaction of Do. The caller must also pass the rows to Do, which counts them.
 func (s *Store) InsertIn(ctx context.Context, tx pgx.Tx, rows Rows) error {
-	list := make([]*persistence.ImportRow, len(rows.Rows))
+	list := make([]*importdb.Row, len(rows.Rows))
 	for i, r := range rows.Rows {
-		list[i] = &r.ImportRow
+		list[i] = &r.Row
 	}
 	return s.Import.Insert(ctx, tx, rows.Table, list)
 }
@@ -98,9 +99,9 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 		}
 		return s.predictRows(ctx, rows)
 	}
-	list := make([]*persistence.ImportMessage, len(messages))
+	list := make([]*importdb.Message, len(messages))
 	for i, m := range messages {
-		list[i] = &m.ImportMessage
+		list[i] = &m.Message
 	}
 	for attempt := 1; ; attempt++ {
 		err := s.Do(ctx, func(tx pgx.Tx) error {
@@ -123,10 +124,10 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 }
 
 // count adds a record to the report. why is the reason if the record was refused. changes are the repairs by the core.
-func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutcome, why string, changes []string) {
+func (s *Store) count(location string, kind Kind, outcome importdb.Outcome, why string, changes []string) {
 	c := s.report.of(kind)
 	switch outcome {
-	case persistence.ImportAdded:
+	case importdb.Added:
 		c.Added++
 		if len(changes) > 0 {
 			c.Changed++
@@ -135,12 +136,12 @@ func (s *Store) count(location string, kind Kind, outcome persistence.ImportOutc
 			addReason(&c.Changes, change, 1 /* count */, printable(location)) // counts the records for each kind of repair
 			s.detail("repaired", kind, location, change)
 		}
-	case persistence.ImportKnown: // the record existed before this import
+	case importdb.Known: // the record existed before this import
 		c.Known++
-	case persistence.ImportRefused:
+	case importdb.Refused:
 		s.LeaveOut(location, kind, why)
-	case persistence.ImportCounted: // this import has already stored and counted the record, perhaps before an interruption
-	case persistence.ImportPending: // cannot happen; report it anyway, so that the totals add up
+	case importdb.Counted: // this import has already stored and counted the record, perhaps before an interruption
+	case importdb.Pending: // cannot happen; report it anyway, so that the totals add up
 		s.LeaveOut(location, kind, "it was not processed")
 	}
 }
@@ -173,12 +174,12 @@ func (s *Store) detail(what string, kind Kind, location, why string) {
 func (s *Store) Progress(done int64) { s.progress(done) }
 
 // state returns what the database keeps about the step: its name, its report, and whether it is done.
-func (s *Store) state(done bool) persistence.ImportStep {
+func (s *Store) state(done bool) importdb.Step {
 	text, err := json.Marshal(s.report)
 	if err != nil {
 		panic(err) // impossible: numbers and texts only
 	}
-	return persistence.ImportStep{Name: s.step, Done: done, Report: text}
+	return importdb.Step{Name: s.step, Done: done, Report: text}
 }
 
 // maxPrintable is how many characters of a text printable returns.

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -54,7 +54,7 @@ func TestFileDeletionContinues(t *testing.T) {
 	exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
 		VALUES ($1, 'x', 'text/plain', 'DOCUMENT', 1, 'c', $2, 'MESSAGE_ATTACHMENT', '00/00000000000000000000000000000')`, file, ada.UserID)
 	exec(`INSERT INTO message_attachment (id, message_id, file_id) SELECT gen_random_uuid(), id, $1 FROM message`, file)
-	blobs, err := persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()})
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -62,7 +62,7 @@ func TestFileDeletionContinues(t *testing.T) {
 	now := protocol.InstantOf(time.Now())
 	remainingFiles := func() (n int) { // deletes the rows of files whose deletion is finished, and counts the others
 		t.Helper()
-		if _, err := (&persistence.FileSweeper{DB: s.cfg.DB, Blobs: blobs}).SweepDeleted(t.Context(), now); err != nil {
+		if _, err := (&blob.Sweeper{DB: s.cfg.DB, Blobs: blobs}).SweepDeleted(t.Context(), now); err != nil {
 			t.Fatal(err)
 		}
 		if err := s.cfg.DB.Pool().QueryRow(t.Context(), `SELECT count(*) FROM file`).Scan(&n); err != nil {

@@ -1,6 +1,9 @@
 package service
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"github.com/rookery-chat/rookery/persistence/importdb"
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 func init() {
 	atEdge(protocol.ImportList, (*Service).listImports)
@@ -12,11 +15,11 @@ func init() {
 }
 
 func (s *Service) listImports(c command[protocol.None]) ([]protocol.Import, error) {
-	return s.cfg.DB.Imports(c)
+	return importdb.Tasks(c, s.cfg.DB)
 }
 
 func (s *Service) createImport(c command[protocol.CreateImport]) (protocol.Import, error) {
-	return s.cfg.DB.CreateImport(c, protocol.NewID[protocol.AnyID](), c.Req)
+	return importdb.CreateTask(c, s.cfg.DB, protocol.NewID[protocol.AnyID](), c.Req)
 }
 
 func (s *Service) createSemaphoreImport(c command[protocol.CreateSemaphoreImport]) (protocol.Import, error) {
@@ -24,7 +27,7 @@ func (s *Service) createSemaphoreImport(c command[protocol.CreateSemaphoreImport
 	if err != nil {
 		return protocol.Import{}, err
 	}
-	return s.cfg.DB.CreateSemaphoreImport(c, protocol.NewID[protocol.AnyID](), c.Req, dbAddressAndName)
+	return importdb.CreateSemaphoreTask(c, s.cfg.DB, protocol.NewID[protocol.AnyID](), c.Req, dbAddressAndName)
 }
 
 func (s *Service) startImport(c command[protocol.StartImport]) (protocol.Import, error) {
@@ -33,18 +36,18 @@ func (s *Service) startImport(c command[protocol.StartImport]) (protocol.Import,
 			return protocol.Import{}, err
 		}
 	}
-	return s.cfg.DB.StartImportTask(c, c.Req)
+	return importdb.StartTask(c, s.cfg.DB, c.Req)
 }
 
 func (s *Service) deleteImport(c command[protocol.DeleteImport]) (protocol.Success, error) {
-	return protocol.Success{Success: true}, s.cfg.DB.DeleteImport(c, c.Req.ID)
+	return protocol.Success{Success: true}, importdb.DeleteTask(c, s.cfg.DB, c.Req.ID)
 }
 
 // authorizeImportPart returns the size in bytes that an uploaded part of a file must have; the HTTP server then stores
 // the part. If this is not the part that the import expects next, the size is 0 and the HTTP server ignores the part.
 func (s *Service) authorizeImportPart(c command[protocol.SendImportPart]) (protocol.ImportPartGrant, error) {
 	grant := protocol.ImportPartGrant{ID: c.Req.ID, Number: c.Req.Number}
-	i, err := s.cfg.DB.FindImport(c, c.Req.ID)
+	i, err := importdb.FindTask(c, s.cfg.DB, c.Req.ID)
 	if err == nil && i.State == protocol.ImportUploading && c.Req.Number == i.ReceivedParts { // parts are numbered from 0
 		remainingBytes := i.FileSize - int64(c.Req.Number)*protocol.ImportPartSize
 		grant.Size = min(protocol.ImportPartSize, remainingBytes)

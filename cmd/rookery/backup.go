@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 // storageFlags are the flags that say where a server stores its data.
@@ -67,7 +68,7 @@ func writeArchive(ctx context.Context, cfg *config, allowedMissing int64, to io.
 		return nil, err
 	}
 	defer db.close()
-	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
+	blobs, err := blob.Open(ctx, cfg.blobConfig())
 	if err != nil {
 		return nil, fmt.Errorf("open file storage: %w", err)
 	}

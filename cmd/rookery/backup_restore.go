@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 )
 
@@ -59,7 +60,7 @@ func restore(ctx context.Context, cfg *config, command *cli.Command) error {
 	if err := requireStoppedServer(ctx, cfg, db.DB); err != nil {
 		return err
 	}
-	blobs, err := persistence.OpenBlobs(ctx, cfg.blobConfig())
+	blobs, err := blob.Open(ctx, cfg.blobConfig())
 	if err != nil {
 		return fmt.Errorf("open file storage: %w", err)
 	}

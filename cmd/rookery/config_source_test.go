@@ -13,7 +13,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 // commandConfig returns the settings with which a command such as backup runs.
@@ -74,7 +74,7 @@ func TestCommandsUseTheRunningServer(t *testing.T) {
 		API: http.NotFoundHandler(),
 		State: func(context.Context) (admin.State, error) {
 			return admin.State{Settings: admin.Settings{
-				DatabaseURL: "postgres://127.0.0.1/running", Files: "/srv/files", Blobs: persistence.BlobConfig{URL: "s3://running"},
+				DatabaseURL: "postgres://127.0.0.1/running", Files: "/srv/files", Blobs: blob.Config{URL: "s3://running"},
 				BucketVariables: map[string]string{"AWS_ACCESS_KEY_ID": "of the server"},
 			}}, nil
 		},

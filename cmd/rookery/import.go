@@ -18,7 +18,9 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // importSource is an open source of an import.
@@ -152,7 +154,7 @@ func inspectTarget(ctx context.Context, cfg *config, out io.Writer) (target impo
 		fmt.Fprintf(out, "Warning: the export isn't compared with what the server already has: %v\n\n", err)
 		return target, func() {}
 	}
-	if hasTables, err := db.HasImportTables(ctx); hasTables || err != nil { // the dry run reports a lasting error itself
+	if hasTables, err := importdb.HasTables(ctx, db.DB); hasTables || err != nil { // the dry run reports a lasting error itself
 		target.DB = db.DB
 	}
 	return target, db.close
@@ -217,7 +219,7 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 			return target, nil, err
 		}
 	}
-	if target.Blobs, err = persistence.OpenBlobs(ctx, blobs); err != nil {
+	if target.Blobs, err = blob.Open(ctx, blobs); err != nil {
 		return target, nil, fmt.Errorf("open file storage: %w", err)
 	}
 	opened = append(opened, func() { _ = target.Blobs.Close() })

@@ -15,8 +15,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/semaphore"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
 	"github.com/rookery-chat/rookery/actors/importer/worker"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
@@ -35,7 +35,7 @@ func openArgument(ctx context.Context, command *cli.Command) (importSource, erro
 	}
 	// A subcommand has only one of the flags --name, --server and --public; the other two read as zero values.
 	// ClaimedImport is the database record of an import from the web client. Here it only carries the flags to openExport.
-	options := &persistence.ClaimedImport{
+	options := &importdb.ClaimedTask{
 		Name:   cmp.Or(command.String("name"), command.String("server")),
 		Public: command.Bool("public"),
 	}
@@ -59,7 +59,7 @@ func openArgument(ctx context.Context, command *cli.Command) (importSource, erro
 //
 //   - Name is the name of the new community for Slack, and the name of the old server for Mattermost.
 //   - Public lets every member read the channels from Discord.
-func openExport(ctx context.Context, platform string, options *persistence.ClaimedImport,
+func openExport(ctx context.Context, platform string, options *importdb.ClaimedTask,
 	path string) (worker.Source, error) {
 	switch platform {
 	case "slack":

@@ -29,6 +29,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -53,7 +54,7 @@ type server struct {
 	writer        *writebehind.Writer    // queues rows for Postgres
 	socketPoller  *socket.Poller         // reads from all connections of clients
 	redis         redis.UniversalClient  // nil: rate limits are per node
-	blobs         *persistence.Blobs     // files of users
+	blobs         *blob.Store            // files of users
 	storage       storageCheck           // whether all nodes have the same files
 	media         *media.Servers         // voice and video
 	recorder      *recorder.Recorder     // records screen shares

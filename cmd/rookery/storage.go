@@ -7,7 +7,8 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
-	_ "github.com/rookery-chat/rookery/persistence/buckets" // for --blob-url
+	"github.com/rookery-chat/rookery/persistence/blob"
+	_ "github.com/rookery-chat/rookery/persistence/blob/buckets" // for --blob-url
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -30,18 +31,18 @@ func (s *server) openRedis(ctx context.Context) error {
 }
 
 // blobConfig returns where the files of users are stored.
-func (c *config) blobConfig() persistence.BlobConfig {
+func (c *config) blobConfig() blob.Config {
 	dir := c.filesDir
 	if dir == "" {
 		dir = filepath.Join(c.data, uploadsDir)
 	}
-	return persistence.BlobConfig{Dir: dir, URL: c.blobURL}
+	return blob.Config{Dir: dir, URL: c.blobURL}
 }
 
 // openBlobs opens the storage of uploaded files. An invalid address is an error. If the storage does not answer,
 // openBlobs only logs a warning.
 func (s *server) openBlobs(ctx context.Context) (err error) {
-	if s.blobs, err = persistence.OpenBlobs(ctx, s.cfg.blobConfig()); err != nil {
+	if s.blobs, err = blob.Open(ctx, s.cfg.blobConfig()); err != nil {
 		return fmt.Errorf("open file storage: %w", err)
 	}
 	ctx, cancel := context.WithTimeout(ctx, 5*time.Second)

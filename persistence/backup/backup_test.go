@@ -16,6 +16,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/s3test"
@@ -45,7 +46,7 @@ func TestRestore(t *testing.T) {
 // TestOtherStorage: the files of a directory can be restored into a bucket.
 func TestOtherStorage(t *testing.T) {
 	url, _ := s3test.Start(t)
-	from, to := newInstance(t, pgtest.New(t)), withBlobs(t, pgtest.Empty(t), persistence.BlobConfig{Dir: t.TempDir(), URL: url})
+	from, to := newInstance(t, pgtest.New(t)), withBlobs(t, pgtest.Empty(t), blob.Config{Dir: t.TempDir(), URL: url})
 	from.fill(10)
 	name, _ := from.backUp(nil)
 	to.mustRestore(name)
@@ -64,7 +65,7 @@ func TestBrokenBucketConnection(t *testing.T) {
 	bucket, _ := s3test.Start(t)
 	options, endpoint, _ := strings.Cut(bucket, "endpoint=")
 	proxy := pgtest.NewProxy(t, endpoint)
-	from := withBlobs(t, pgtest.New(t), persistence.BlobConfig{Dir: t.TempDir(), URL: options + "endpoint=" + proxy.URL()})
+	from := withBlobs(t, pgtest.New(t), blob.Config{Dir: t.TempDir(), URL: options + "endpoint=" + proxy.URL()})
 	from.fill(1)
 	content := make([]byte, 40<<20) // more than the buffers between the server and the backup can have
 	_, _ = rand.NewChaCha8([32]byte{}).Read(content)
@@ -209,7 +210,7 @@ func TestFilesDuringBackup(t *testing.T) {
 	if err := from.blobs.Delete(t.Context(), protocol.StorageLocal, lost); err != nil {
 		t.Fatal(err)
 	}
-	sweeper := &persistence.FileSweeper{DB: from.db, Blobs: from.blobs}
+	sweeper := &blob.Sweeper{DB: from.db, Blobs: from.blobs}
 	sweep := func() {
 		t.Helper()
 		if more, err := sweeper.SweepDeleted(t.Context(), protocol.InstantOf(time.Now())); more || err != nil {

@@ -13,12 +13,13 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 // Source is what Create reads.
 type Source struct {
 	DB       *persistence.DB
-	Blobs    *persistence.Blobs
+	Blobs    *blob.Store
 	Release  string // version of this program
 	Progress Progress
 

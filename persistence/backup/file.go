@@ -10,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 type storedFile struct{ StorageType, Path string }
@@ -69,7 +70,7 @@ func (c *creator) addFiles(ctx context.Context) error {
 		}
 		for _, f := range files {
 			err := c.addFile(ctx, f, copied)
-			if errors.Is(err, persistence.ErrNoBlob) {
+			if errors.Is(err, blob.ErrNotFound) {
 				c.summary.Missing++
 				_, err = fmt.Fprintf(missing, "%s: the storage %s does not have it\n", f.Path, f.StorageType)
 			}
@@ -80,7 +81,7 @@ func (c *creator) addFiles(ctx context.Context) error {
 	}
 }
 
-// addFile writes a file. It returns persistence.ErrNoBlob if the storage does not have it.
+// addFile writes a file. It returns blob.ErrNotFound if the storage does not have it.
 func (c *creator) addFile(ctx context.Context, f storedFile, copied *counter) error {
 	size, err := c.Blobs.Size(ctx, f.StorageType, f.Path)
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -20,18 +21,18 @@ import (
 type instance struct {
 	t     testing.TB
 	db    *persistence.DB
-	blobs *persistence.Blobs
+	blobs *blob.Store
 	dir   string // of the files
 }
 
 func newInstance(t testing.TB, db *persistence.DB) *instance {
 	t.Helper()
-	return withBlobs(t, db, persistence.BlobConfig{Dir: t.TempDir()})
+	return withBlobs(t, db, blob.Config{Dir: t.TempDir()})
 }
 
-func withBlobs(t testing.TB, db *persistence.DB, cfg persistence.BlobConfig) *instance {
+func withBlobs(t testing.TB, db *persistence.DB, cfg blob.Config) *instance {
 	t.Helper()
-	blobs, err := persistence.OpenBlobs(t.Context(), cfg)
+	blobs, err := blob.Open(t.Context(), cfg)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +84,7 @@ func (i *instance) fill(messages int) {
 // upload stores a file and its row.
 func (i *instance) upload(content []byte) protocol.FileID {
 	i.t.Helper()
-	id, path := protocol.NewID[protocol.FileID](), persistence.NewBlobPath()
+	id, path := protocol.NewID[protocol.FileID](), blob.NewPath()
 	i.write(path, content)
 	i.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_type, storage_path)
 		VALUES ($1, 'a', 'text/plain', 'OTHER', $2, '', $3, 'CUSTOM_EMOJI', $4, $5)`, id, len(content), ada, i.blobs.NewFileStorageType(), path)

@@ -14,12 +14,13 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 // Restore fills a database that is empty, or that a server has started with but no one has used. It stores the files in
 // blobs. It refuses a damaged archive and a database with data before it changes anything. If it is interrupted, the
 // database has nothing of the archive, and Restore can begin again. No server may be running with the database.
-func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *persistence.Blobs) error {
+func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.Store) error {
 	if err := RequireUnused(ctx, db); err != nil { // before anything changes the schema
 		return err
 	}
@@ -76,7 +77,7 @@ func inTx(ctx context.Context, db *persistence.DB, f func(pgx.Tx) error) error {
 }
 
 // storeFile stores a file of an archive, unless an interrupted restore has already stored the same file.
-func storeFile(ctx context.Context, blobs *persistence.Blobs, name string, e entry) error {
+func storeFile(ctx context.Context, blobs *blob.Store, name string, e entry) error {
 	if path.Clean("/"+name) != "/"+name { // such as ../x, which is outside the storage
 		return errors.New("it is not a path in a storage")
 	}
@@ -84,7 +85,7 @@ func storeFile(ctx context.Context, blobs *persistence.Blobs, name string, e ent
 	if err == nil { // the file exists already
 		return compareFile(ctx, blobs, name, size, e)
 	}
-	if !errors.Is(err, persistence.ErrNoBlob) {
+	if !errors.Is(err, blob.ErrNotFound) {
 		return err
 	}
 	ctx, cancel := context.WithCancel(ctx)
@@ -100,7 +101,7 @@ func storeFile(ctx context.Context, blobs *persistence.Blobs, name string, e ent
 }
 
 // compareFile returns an error if the stored file, which has the given size, differs from the file of the archive.
-func compareFile(ctx context.Context, blobs *persistence.Blobs, name string, size int64, e entry) error {
+func compareFile(ctx context.Context, blobs *blob.Store, name string, size int64, e entry) error {
 	stored, err := blobs.Open(ctx, blobs.NewFileStorageType(), name, 0 /* from the start */, size)
 	if err != nil {
 		return err

@@ -11,6 +11,8 @@ import (
 	"github.com/robfig/cron/v3"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -81,12 +83,14 @@ func Chores(db *persistence.DB) []Chore {
 }
 
 // FileChores returns the scheduled work on the bytes of files.
-func FileChores(db *persistence.DB, blobs *persistence.Blobs) []Chore {
-	s := &persistence.FileSweeper{DB: db, Blobs: blobs}
+func FileChores(db *persistence.DB, blobs *blob.Store) []Chore {
+	s := &blob.Sweeper{DB: db, Blobs: blobs}
 	return []Chore{
-		{"file.sweep", "*/10 * * * *", s.SweepDeleted},   // files that are marked as deleted
-		{"file.orphans", "20 4 * * *", s.SweepOrphans},   // bytes that belong to no row
-		{"import.sweep", "*/10 * * * *", s.SweepImports}, // the uploads of finished or expired imports
+		{"file.sweep", "*/10 * * * *", s.SweepDeleted}, // files that are marked as deleted
+		{"file.orphans", "20 4 * * *", s.SweepOrphans}, // bytes that belong to no row
+		{"import.sweep", "*/10 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) { // the uploads of finished or expired imports
+			return importdb.SweepTasks(ctx, db, blobs, now)
+		}},
 	}
 }
 
@@ -113,7 +117,7 @@ func singleStep(do func(context.Context, protocol.Instant) error) stepFunc {
 // MeasureFiles returns a chore that measures images and videos whose width and height are not known, such as clips and
 // imported files. measure returns zeros if it cannot read the file, which is then not measured again.
 func MeasureFiles(
-	db *persistence.DB, blobs *persistence.Blobs,
+	db *persistence.DB, blobs *blob.Store,
 	measure func(f *protocol.File, content io.ReadSeeker) (width, height int),
 ) Chore {
 	const filesPerStep = 50
@@ -129,7 +133,7 @@ func MeasureFiles(
 			case err == nil:
 				width, height = measure(&f.File, content)
 				content.Close()
-			case errors.Is(err, persistence.ErrNoBlob), errors.Is(err, protocol.ErrFileUnsupported): // store the size 0 x 0
+			case errors.Is(err, blob.ErrNotFound), errors.Is(err, protocol.ErrFileUnsupported): // store the size 0 x 0
 			default:
 				return false, err
 			}

@@ -16,6 +16,7 @@ import (
 	"github.com/riverqueue/river"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -42,7 +43,7 @@ const (
 
 // Thumbnails configures thumbnails of videos.
 type Thumbnails struct {
-	Blobs *persistence.Blobs
+	Blobs *blob.Store
 	// FFmpeg is the path of the program. Empty: this node makes no thumbnails, but other nodes might.
 	FFmpeg string
 	// OnReady, if not nil, is called for each message that shows a video with a new thumbnail.
@@ -237,18 +238,18 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 
 // storeAndAnnounce stores the thumbnail, and then calls OnReady for the messages that show the video.
 func (w *thumbnailWorker) storeAndAnnounce(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
-	storageType, path := video.File.StorageType, persistence.ThumbnailPath(video.File.ID)
+	storageType, path := video.File.StorageType, blob.ThumbnailPath(video.File.ID)
 	ctx, abort := context.WithCancel(ctx)
 	defer abort()
-	blob, err := w.Blobs.Create(ctx, storageType, path)
+	file, err := w.Blobs.Create(ctx, storageType, path)
 	if err != nil {
 		return err
 	}
-	if _, err := blob.Write(thumbnail); err != nil {
+	if _, err := file.Write(thumbnail); err != nil {
 		abort() // so that Close stores nothing
-		return errors.Join(err, blob.Close())
+		return errors.Join(err, file.Close())
 	}
-	if err := blob.Close(); err != nil {
+	if err := file.Close(); err != nil {
 		return err
 	}
 	err = w.db.SetThumbnail(ctx, video.File.ID, path)

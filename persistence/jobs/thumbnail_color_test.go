@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -64,7 +64,7 @@ func TestOutdatedThumbnailIsReplaced(t *testing.T) {
 	startNode(t, Config{DB: db, Thumbnails: &Thumbnails{Blobs: videos.blobs, FFmpeg: ffmpeg}})
 	pgtest.Eventually(t, "the video has a new thumbnail", func() bool {
 		video, err := db.Video(t.Context(), id)
-		return err == nil && video.Thumbnail == persistence.ThumbnailPath(id)
+		return err == nil && video.Thumbnail == blob.ThumbnailPath(id)
 	})
 	if outdated, err := db.OutdatedThumbnails(t.Context(), 10); len(outdated) != 0 || err != nil {
 		t.Errorf("still outdated: %v, %v", outdated, err)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -42,7 +43,7 @@ func TestThumbnail(t *testing.T) {
 			t.Errorf("OnReady was called for %+v", p)
 		}
 		g, err := db.Video(t.Context(), id)
-		if err != nil || g.Thumbnail != persistence.ThumbnailPath(id) {
+		if err != nil || g.Thumbnail != blob.ThumbnailPath(id) {
 			t.Fatalf("%q, %v", g.Thumbnail, err)
 		}
 		size, err := blobs.Size(t.Context(), blobs.NewFileStorageType(), g.Thumbnail)
@@ -145,7 +146,7 @@ func TestThumbnailAttempts(t *testing.T) {
 // videoStore stores videos of a user, who has attached all of them to one message.
 type videoStore struct {
 	db      *persistence.DB
-	blobs   *persistence.Blobs
+	blobs   *blob.Store
 	user    protocol.UserID
 	message protocol.MessageID
 	group   protocol.GroupID
@@ -153,7 +154,7 @@ type videoStore struct {
 
 func newVideoStore(t *testing.T, db *persistence.DB) *videoStore {
 	t.Helper()
-	blobs, err := persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()})
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -206,7 +207,7 @@ func (s *videoStore) saveClip(t *testing.T, content []byte) protocol.FileID {
 
 func (s *videoStore) storeBytes(t *testing.T, content []byte) (path string) {
 	t.Helper()
-	path = persistence.NewBlobPath()
+	path = blob.NewPath()
 	w, err := s.blobs.Create(t.Context(), s.blobs.NewFileStorageType(), path)
 	if err != nil {
 		t.Fatal(err)

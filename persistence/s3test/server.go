@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	_ "gocloud.dev/blob/s3blob" // lets package persistence open the bucket
+	_ "gocloud.dev/blob/s3blob" // lets package blob open the bucket
 
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )

@@ -13,7 +13,8 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -26,7 +27,7 @@ const (
 )
 
 // fileTable describes the table File. An unknown fileType becomes "OTHER". A row with an unknown resourceType is refused.
-var fileTable = table{name: "File", kind: importer.KindFile, into: persistence.ImportFiles, columns: []column{
+var fileTable = table{name: "File", kind: importer.KindFile, into: importdb.Files, columns: []column{
 	{"filename", filename},
 	{"mimeType", mediaType},
 	{"fileType", oneOfOrFirst("OTHER", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT")},
@@ -146,7 +147,7 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importer.Row, isComplete bool) error {
 	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
 	// First describe an empty file without a thumbnail. The real values follow when the copy has succeeded.
-	newPath := persistence.NewBlobPath()
+	newPath := blob.NewPath()
 	r.Values[fileStorage], r.Values[filePath], r.Values[fileThumbnail] = new(to.StorageType()), &newPath, nil
 	r.Values[fileSize], r.Values[fileChecksum] = new("0"), new("")
 	if isComplete {
@@ -179,7 +180,7 @@ func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *impor
 	if err != nil {
 		return err
 	}
-	thumbnailPath := persistence.ThumbnailPath(id)
+	thumbnailPath := blob.ThumbnailPath(id)
 	_, err = s.copyBlob(ctx, to, oldPath, "" /* any type */, protocol.FileUserAvatar /* whose checks apply */, thumbnailPath)
 	if _, isMissing := errors.AsType[*importer.NoContentError](err); isMissing {
 		return nil // this server will make a new thumbnail

@@ -6,7 +6,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -24,11 +24,11 @@ func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
 	// columnList selects NULL for a column that an older version of Semaphore lacks.
 	sql := `SELECT ` + s.columnList("User", "id", "avatarUrl", "bannerUrl", "bannedById") + ` FROM "User" t`
 	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
-		var list []persistence.UserLinks
+		var list []importdb.UserLinks
 		for _, values := range rows {
 			id, avatar, banner, bannedBy := values[0], values[1], values[2], values[3]
 			if id != nil && (avatar != nil || banner != nil || bannedBy != nil) {
-				list = append(list, persistence.UserLinks{
+				list = append(list, importdb.UserLinks{
 					User: protocol.UserID(s.idOf(*id)), BannedBy: idOrZero[protocol.UserID](s, bannedBy),
 					Avatar: idOrZero[protocol.FileID](s, avatar), Banner: idOrZero[protocol.FileID](s, banner),
 				})
@@ -43,11 +43,11 @@ func (s *source) linkUsers(ctx context.Context, to *importer.Store) error {
 func (s *source) linkCommunities(ctx context.Context, to *importer.Store) error {
 	sql := `SELECT ` + s.columnList("Community", "id", "avatar", "banner") + ` FROM "Community" t`
 	return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
-		var list []persistence.CommunityLinks
+		var list []importdb.CommunityLinks
 		for _, values := range rows {
 			id, avatar, banner := values[0], values[1], values[2]
 			if id != nil && (avatar != nil || banner != nil) {
-				list = append(list, persistence.CommunityLinks{
+				list = append(list, importdb.CommunityLinks{
 					Community: protocol.CommunityID(s.idOf(*id)),
 					Avatar:    idOrZero[protocol.FileID](s, avatar), Banner: idOrZero[protocol.FileID](s, banner),
 				})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,9 +17,9 @@ import (
 // imported, and this server recognises an imported token by its signature and its id.
 //
 // Each entry of columns is a column of the source, or an SQL expression in parentheses, with its check. The entries fill
-// the columns of persistence.ImportLogins in order. The check foreignKey converts an id to a UUID. The check pastTime
+// the columns of importdb.Logins in order. The check foreignKey converts an id to a UUID. The check pastTime
 // replaces a missing, impossible or future time by the time of the import.
-var logins = table{name: "RefreshToken", kind: kindLogin, into: persistence.ImportLogins, columns: []column{
+var logins = table{name: "RefreshToken", kind: kindLogin, into: importdb.Logins, columns: []column{
 	{"userId", foreignKey},
 	{`(coalesce(t."familyId", t.id))`, foreignKey}, // family_id: the same in all tokens of one login
 	{`(t.id)`, tokenHash},                          // token_hash

@@ -9,7 +9,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // maxForeignID limits Row.ForeignID, in characters. That field keeps the original id of a row whose id is not a UUID.
@@ -25,10 +25,10 @@ const (
 
 // table says how the rows of a table are copied.
 type table struct {
-	name    string                   // in the source
-	kind    importer.Kind            // what the report calls the rows
-	into    *persistence.ImportTable // the destination table
-	columns []column                 // one for each column of the destination table except the id, in the same order
+	name    string          // in the source
+	kind    importer.Kind   // what the report calls the rows
+	into    *importdb.Table // the destination table
+	columns []column        // one for each column of the destination table except the id, in the same order
 	// order is the SQL after ORDER BY, or empty for any order. If rows conflict, for example because they have the same
 	// name, the first row wins.
 	order string

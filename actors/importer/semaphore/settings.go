@@ -7,7 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 )
 
 // settingsTable has checks that repair a bad value. The arguments of intInRange are the minimum, the maximum and the default.
@@ -61,7 +61,7 @@ func (s *source) replaceInstance(ctx context.Context, to *importer.Store, r *imp
 	if err != nil {
 		return err
 	}
-	settings := persistence.ImportedInstance{
+	settings := importdb.Instance{
 		ID: s.idOf(*id), Name: *name, Description: description, RegistrationMode: *registrationMode,
 		CreatedAt: *parseCheckedTime(createdAt), UpdatedAt: *parseCheckedTime(updatedAt),
 		DefaultQuota: quota, MaxFileSize: size,

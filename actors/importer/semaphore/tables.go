@@ -7,7 +7,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -112,7 +112,7 @@ const oldestFirst = `t."createdAt", t.id`
 
 var people = []table{
 	// This server stores usernames in lower case. If the source has both anna and Anna, anna comes first and keeps the name.
-	{name: "User", kind: importer.KindUser, into: persistence.ImportUsers,
+	{name: "User", kind: importer.KindUser, into: importdb.Users,
 		order: `t.username <> lower(t.username), ` + oldestFirst, columns: []column{
 			{"username", username}, {"email", email}, {"verified", boolOrDefault(false)}, {"hashedPassword", passwordHash},
 			{"role", instanceRole}, {"createdAt", pastTime}, {"lastSeen", pastTimeOrNull}, {"displayName", textUpTo(maxName)},
@@ -123,23 +123,23 @@ var people = []table{
 			// imported users who cannot log in yet. Users of Semaphore can, because they keep their passwords.
 			{"(false)", boolOrDefault(false)},
 		}},
-	{name: "UserAppearanceSettings", kind: kindAppearance, into: persistence.ImportAppearance, columns: []column{
+	{name: "UserAppearanceSettings", kind: kindAppearance, into: importdb.Appearance, columns: []column{
 		{"userId", foreignKey}, {"themeMode", nameOrDefault(maxName, "dark")},
 		{"accentColor", nameOrDefault(maxName, "blue")}, {"intensity", nameOrDefault(maxName, "minimal")},
 		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
-	{name: "UserNotificationSettings", kind: kindNotifySettings, into: persistence.ImportNotificationSettings, columns: []column{
+	{name: "UserNotificationSettings", kind: kindNotifySettings, into: importdb.NotificationSettings, columns: []column{
 		{"userId", foreignKey}, {"desktopEnabled", boolOrDefault(true)}, {"playSound", boolOrDefault(true)},
 		{"soundType", oneOfOrFirst("default", "mention", "dm")}, {"doNotDisturb", boolOrDefault(false)},
 		{"dndStartTime", timeOfDay}, {"dndEndTime", timeOfDay},
 		{"defaultChannelLevel", oneOfOrFirst("mentions", "all", "none")}, {"dmNotifications", boolOrDefault(true)},
 		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
-	{name: "UserBlock", kind: kindBlock, into: persistence.ImportBlocks, columns: []column{
+	{name: "UserBlock", kind: kindBlock, into: importdb.Blocks, columns: []column{
 		{"blockerId", foreignKey}, {"blockedId", foreignKey}, {"createdAt", pastTime},
 	}},
 	// Two users may each have sent the other a request. An accepted friendship comes first, and so wins.
-	{name: "Friendship", kind: kindFriendship, into: persistence.ImportFriendships,
+	{name: "Friendship", kind: kindFriendship, into: importdb.Friendships,
 		order: `t.status <> 'ACCEPTED', ` + oldestFirst, columns: []column{
 			{"userAId", foreignKey}, {"userBId", foreignKey}, {"createdAt", pastTime},
 			{"status", oneOfOrRefuse("PENDING", "ACCEPTED", "BLOCKED")},
@@ -154,60 +154,60 @@ const communityOfAssignedRole = `(
 	FROM "Role" r WHERE r.id = t."roleId")`
 
 var communities = []table{
-	{name: "Community", kind: importer.KindCommunity, into: persistence.ImportCommunities, order: oldestFirst, columns: []column{
+	{name: "Community", kind: importer.KindCommunity, into: importdb.Communities, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "Community")}, {"createdAt", pastTime}, {"description", textUpTo(maxText)},
 	}},
-	{name: "Membership", kind: importer.KindMember, into: persistence.ImportMembers, columns: []column{
+	{name: "Membership", kind: importer.KindMember, into: importdb.Members, columns: []column{
 		{"joinedAt", pastTime}, {"userId", foreignKey}, {"communityId", foreignKey},
 	}},
-	{name: "Role", kind: kindRole, into: persistence.ImportRoles, order: oldestFirst, before: freeRoleNames, columns: []column{
+	{name: "Role", kind: kindRole, into: importdb.Roles, order: oldestFirst, before: freeRoleNames, columns: []column{
 		{"name", nameOrDefault(maxName, "Role")}, {"communityId", foreignKey}, {"isDefault", boolOrDefault(false)},
 		{"actions", knownActions}, {"createdAt", pastTime},
 		{"(NULL)", textUpTo(maxName)}, // Semaphore has no kinds: the trigger role_kind_from_name sets them
 	}},
-	{name: "UserRoles", kind: kindAssignment, into: persistence.ImportRoleAssignments, columns: []column{
+	{name: "UserRoles", kind: kindAssignment, into: importdb.RoleAssignments, columns: []column{
 		{"userId", foreignKey}, {communityOfAssignedRole, roleCommunity}, {"roleId", foreignKey},
 	}},
-	{name: "Channel", kind: importer.KindChannel, into: persistence.ImportChannels, order: oldestFirst, columns: []column{
+	{name: "Channel", kind: importer.KindChannel, into: importdb.Channels, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "channel")}, {"communityId", foreignKey}, {"createdAt", pastTime},
 		{"type", oneOfOrFirst(protocol.ChannelText, protocol.ChannelVoice)},
 		{"position", intInRange(math.MinInt32, math.MaxInt32, 0)}, {"slowmodeSeconds", intInRange(0, math.MaxInt32, 0)},
 		{"isPrivate", boolOrDefault(false)},
 	}},
-	{name: "ChannelMembership", kind: importer.KindChannelMember, into: persistence.ImportChannelMembers, columns: []column{
+	{name: "ChannelMembership", kind: importer.KindChannelMember, into: importdb.ChannelMembers, columns: []column{
 		{"joinedAt", pastTime}, {"userId", foreignKey}, {"channelId", foreignKey}, {"addedBy", foreignKey},
 	}},
-	{name: "ChannelNotificationOverride", kind: kindOverride, into: persistence.ImportChannelOverrides, columns: []column{
+	{name: "ChannelNotificationOverride", kind: kindOverride, into: importdb.ChannelOverrides, columns: []column{
 		{"userId", foreignKey}, {"channelId", foreignKey}, {"level", oneOfOrRefuse("all", "mentions", "none")},
 		{"createdAt", pastTime}, {"updatedAt", pastTime},
 	}},
-	{name: "AliasGroup", kind: importer.KindAliasGroup, into: persistence.ImportAliasGroups, order: oldestFirst, columns: []column{
+	{name: "AliasGroup", kind: importer.KindAliasGroup, into: importdb.AliasGroups, order: oldestFirst, columns: []column{
 		{"name", nameOrDefault(maxName, "group")}, {"communityId", foreignKey}, {"createdAt", pastTime},
 	}},
-	{name: "AliasGroupMember", kind: kindAliasMember, into: persistence.ImportAliasMembers, columns: []column{
+	{name: "AliasGroupMember", kind: kindAliasMember, into: importdb.AliasMembers, columns: []column{
 		{"aliasGroupId", foreignKey}, {"userId", foreignKey},
 	}},
-	{name: "CommunityBan", kind: kindBan, into: persistence.ImportBans, columns: []column{
+	{name: "CommunityBan", kind: kindBan, into: importdb.Bans, columns: []column{
 		{"communityId", foreignKey}, {"userId", foreignKey}, {"moderatorId", foreignKey}, {"reason", textUpTo(maxText)},
 		{"createdAt", pastTime}, {"expiresAt", endTime}, {"active", boolOrDefault(true)},
 	}},
-	{name: "CommunityTimeout", kind: kindTimeout, into: persistence.ImportTimeouts, columns: []column{
+	{name: "CommunityTimeout", kind: kindTimeout, into: importdb.Timeouts, columns: []column{
 		{"communityId", foreignKey}, {"userId", foreignKey}, {"moderatorId", foreignKey}, {"reason", textUpTo(maxText)},
 		{"createdAt", pastTime}, {"expiresAt", endTime},
 	}},
 }
 
 var invites = []table{
-	{name: "InstanceInvite", kind: kindInvite, into: persistence.ImportInvites, columns: []column{
+	{name: "InstanceInvite", kind: kindInvite, into: importdb.Invites, columns: []column{
 		{"code", textUpTo(maxName)}, {"createdById", foreignKey}, {"maxUses", asIs},
 		// Cap the count: on the old server, concurrent registrations could use an invite more than maxUses times.
 		{`(greatest(0, least(t.uses, t."maxUses")))`, intInRange(0, math.MaxInt32, 0)},
 		{"validUntil", endTime}, {"createdAt", pastTime}, {"disabled", boolOrDefault(false)},
 	}},
-	{name: "InstanceInviteUsage", kind: kindInviteUse, into: persistence.ImportInviteUses, columns: []column{
+	{name: "InstanceInviteUsage", kind: kindInviteUse, into: importdb.InviteUses, columns: []column{
 		{"inviteId", foreignKey}, {"userId", foreignKey}, {"usedAt", pastTime},
 	}},
-	{name: "InstanceInviteDefaultCommunity", kind: kindInvited, into: persistence.ImportInviteCommunities, columns: []column{
+	{name: "InstanceInviteDefaultCommunity", kind: kindInvited, into: importdb.InviteCommunities, columns: []column{
 		{"inviteId", foreignKey}, {"communityId", foreignKey},
 	}},
 }
@@ -220,52 +220,52 @@ func pairMember(aggregate string) string {
 }
 
 var conversations = []table{
-	{name: "DirectMessageGroup", kind: importer.KindConversation, into: persistence.ImportGroups,
+	{name: "DirectMessageGroup", kind: importer.KindConversation, into: importdb.Groups,
 		order: oldestFirst, columns: []column{
 			{"name", textUpTo(maxName)}, {"createdAt", pastTime}, {"isGroup", boolOrDefault(true)},
 			{pairMember("min"), foreignKey}, {pairMember("max"), foreignKey},
 		}},
-	{name: "DirectMessageGroupMember", kind: kindDMMember, into: persistence.ImportGroupMembers, columns: []column{
+	{name: "DirectMessageGroupMember", kind: kindDMMember, into: importdb.GroupMembers, columns: []column{
 		{"groupId", foreignKey}, {"userId", foreignKey}, {"joinedAt", pastTime},
 	}},
 }
 
 var aboutMessages = []table{
-	{name: "MessageAttachment", kind: kindAttachment, into: persistence.ImportAttachments, columns: []column{
+	{name: "MessageAttachment", kind: kindAttachment, into: importdb.Attachments, columns: []column{
 		{"messageId", foreignKey}, {"fileId", foreignKey}, {"position", intInRange(0, math.MaxInt32, 0)},
 	}},
-	{name: "MessageReaction", kind: importer.KindReaction, into: persistence.ImportReactions, columns: []column{
+	{name: "MessageReaction", kind: importer.KindReaction, into: importdb.Reactions, columns: []column{
 		{"messageId", foreignKey}, {"emoji", emoji}, {"userId", foreignKey}, {"createdAt", pastTime},
 	}},
-	{name: "ThreadSubscriber", kind: kindSubscriber, into: persistence.ImportSubscribers, columns: []column{
+	{name: "ThreadSubscriber", kind: kindSubscriber, into: importdb.Subscribers, columns: []column{
 		{"userId", foreignKey}, {"parentMessageId", foreignKey}, {"subscribedAt", pastTime},
 	}},
 	// A user can have only one receipt per conversation here. The latest receipt comes first, and so wins.
-	{name: "ReadReceipt", kind: kindReceipt, into: persistence.ImportReceipts, order: `t."lastReadAt" DESC`, columns: []column{
+	{name: "ReadReceipt", kind: kindReceipt, into: importdb.Receipts, order: `t."lastReadAt" DESC`, columns: []column{
 		{"userId", foreignKey}, {"channelId", foreignKey}, {"directMessageGroupId", foreignKey},
 		{"lastReadMessageId", foreignKey}, {"lastReadAt", pastTime},
 	}},
-	{name: "Notification", kind: kindNotification, into: persistence.ImportNotifications, columns: []column{
+	{name: "Notification", kind: kindNotification, into: importdb.Notifications, columns: []column{
 		{"userId", foreignKey},
 		{"type", oneOfOrRefuse("USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE", "CHANNEL_MESSAGE", "THREAD_REPLY")},
 		{"messageId", foreignKey}, {"channelId", foreignKey}, {"directMessageGroupId", foreignKey},
 		{"authorId", foreignKey}, {"parentMessageId", foreignKey}, {"read", boolOrDefault(false)},
 		{"dismissed", boolOrDefault(false)}, {"createdAt", pastTime},
 	}},
-	{name: "ModerationLog", kind: kindLog, into: persistence.ImportModerationLogs, columns: []column{
+	{name: "ModerationLog", kind: kindLog, into: importdb.ModerationLogs, columns: []column{
 		{"communityId", foreignKey}, {"moderatorId", foreignKey}, {"targetUserId", foreignKey},
 		{"targetMessageId", foreignKey},
 		{"action", oneOfOrRefuse("BAN_USER", "UNBAN_USER", "KICK_USER", "TIMEOUT_USER", "REMOVE_TIMEOUT", "DELETE_MESSAGE", "PIN_MESSAGE", "UNPIN_MESSAGE")},
 		{"reason", textUpTo(maxText)}, {"metadata", jsonObject(maxObject)}, {"createdAt", pastTime},
 	}},
-	{name: "ReplayClip", kind: kindClip, into: persistence.ImportClips, columns: []column{
+	{name: "ReplayClip", kind: kindClip, into: importdb.Clips, columns: []column{
 		{"userId", foreignKey}, {"fileId", foreignKey}, {"channelId", foreignKey},
 		{"durationSeconds", intInRange(0, math.MaxInt32, 0)}, {"isPublic", boolOrDefault(false)},
 		{"capturedAt", pastTime},
 	}},
 }
 
-var pushSubscriptions = table{name: "PushSubscription", kind: kindPush, into: persistence.ImportPushSubscriptions, columns: []column{
+var pushSubscriptions = table{name: "PushSubscription", kind: kindPush, into: importdb.PushSubscriptions, columns: []column{
 	{"userId", foreignKey}, {"endpoint", pushEndpoint}, {"keys", jsonObject(maxObject)},
 	{"userAgent", textUpTo(maxAgent)}, {"createdAt", pastTime}, {"updatedAt", pastTime},
 }}

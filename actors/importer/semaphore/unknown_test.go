@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -52,7 +52,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 	}
 	defer closeSource()
 	to := importer.Target{DB: pgtest.New(t), Reload: func(context.Context) error { return nil }}
-	if to.Blobs, err = persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()}); err != nil {
+	if to.Blobs, err = blob.Open(t.Context(), blob.Config{Dir: t.TempDir()}); err != nil {
 		t.Fatal(err)
 	}
 	defer to.Blobs.Close()

@@ -4,7 +4,7 @@ import (
 	"context"
 	"time"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -14,7 +14,7 @@ const (
 	// extendTimeout is how long a task goes on while its claim cannot be extended. The task must stop before the claim
 	// expires, because another worker then takes the import. The margin of 8 seconds covers the longest time between two
 	// checks of this timeout: extendInterval (2 seconds) plus storeTimeout (5 seconds).
-	extendTimeout = persistence.ImportClaimTime - 8*time.Second
+	extendTimeout = importdb.ClaimTime - 8*time.Second
 )
 
 // extendClaim starts a goroutine that periodically extends the claim and stores the progress of the task, until stop is
@@ -64,5 +64,5 @@ func (t *task) storeProgress(ctx context.Context) (hasClaim bool, err error) {
 	if p == nil { // the task has not begun its first phase, in which it copies the uploaded parts into one file
 		p = &protocol.ImportProgress{Phase: phaseCopying}
 	}
-	return t.Target.DB.ExtendImportClaim(ctx, t.ID, t.workerID, *p)
+	return importdb.ExtendClaim(ctx, t.Target.DB, t.ID, t.workerID, *p)
 }

@@ -11,7 +11,7 @@ import (
 	"time"
 	"unicode"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -66,7 +66,7 @@ func (t *task) checkSpace() error {
 // copyPart copies an uploaded part from the file storage to dst. The first part has the number 0.
 func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
 	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize) // the last part can be smaller
-	blobs, path := t.Target.Blobs, persistence.ImportPartPath(t.ID, number)
+	blobs, path := t.Target.Blobs, blob.ImportPartPath(t.ID, number)
 	storageType := blobs.NewFileStorageType() // the parts are in the storage that this server uses for new files
 	part, err := blobs.Open(ctx, storageType, path, 0 /* from the beginning */, size)
 	if err == nil {
@@ -77,7 +77,7 @@ func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
 		return nil
 	}
 	isTooShort := err == io.EOF //nolint:errorlint // a wrapped EOF means a lost connection instead
-	if isTooShort || errors.Is(err, persistence.ErrNoBlob) {
+	if isTooShort || errors.Is(err, blob.ErrNotFound) {
 		return &failure{err: err, text: "A part of the uploaded export is missing in the storage of files. Delete this " +
 			"import, and upload the export again."}
 	}

@@ -16,6 +16,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -48,7 +50,7 @@ func newMove(t *testing.T) *move {
 	t.Helper()
 	m := &move{T: t, db: pgtest.New(t), url: semaphoretest.Database(t, "correct horse")}
 	m.exec(`INSERT INTO app_user (id, username, password_hash, role) VALUES (gen_random_uuid(), 'anna', '', 'OWNER')`)
-	blobs, err := persistence.OpenBlobs(t.Context(), persistence.BlobConfig{Dir: t.TempDir()})
+	blobs, err := blob.Open(t.Context(), blob.Config{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +78,7 @@ func (m *move) create(url, path string) {
 		}
 		c.FileName, c.FileSize, c.FileModifiedAt = "uploads.zip", int64(len(content)), protocol.InstantOf(time.Now())
 	}
-	i, err := m.db.CreateSemaphoreImport(m.Context(), protocol.NewID[protocol.AnyID](), c, "localhost:5432/semaphore")
+	i, err := importdb.CreateSemaphoreTask(m.Context(), m.db, protocol.NewID[protocol.AnyID](), c, "localhost:5432/semaphore")
 	if err != nil {
 		m.Fatal(err)
 	}
@@ -84,13 +86,13 @@ func (m *move) create(url, path string) {
 	if path == "" {
 		return
 	}
-	part, err := m.target.Blobs.Create(m.Context(), m.target.Blobs.NewFileStorageType(), persistence.ImportPartPath(i.ID, 0))
+	part, err := m.target.Blobs.Create(m.Context(), m.target.Blobs.NewFileStorageType(), blob.ImportPartPath(i.ID, 0))
 	if err == nil {
 		_, _ = part.Write(content)
 		err = part.Close()
 	}
 	if err == nil {
-		_, err = m.db.CountImportPart(m.Context(), i.ID, 0)
+		_, err = importdb.CountPart(m.Context(), m.db, i.ID, 0)
 	}
 	if err != nil {
 		m.Fatal(err)
@@ -110,7 +112,7 @@ func (m *move) stop(w *Worker) {
 }
 
 func (m *move) start(url string) error {
-	_, err := m.db.StartImportTask(m.Context(), protocol.StartImport{ID: m.id, DatabaseURL: url})
+	_, err := importdb.StartTask(m.Context(), m.db, protocol.StartImport{ID: m.id, DatabaseURL: url})
 	return err
 }
 
@@ -118,7 +120,7 @@ func (m *move) await(state string) (i protocol.Import) {
 	m.Helper()
 	pgtest.Eventually(m, "the import is "+state, func() bool {
 		var err error
-		if i, err = m.db.FindImport(m.Context(), m.id); err != nil {
+		if i, err = importdb.FindTask(m.Context(), m.db, m.id); err != nil {
 			m.Fatal(err)
 		}
 		if i.Error != nil && state != protocol.ImportFailed {
@@ -136,7 +138,7 @@ func (m *move) expectURL(want bool) {
 	if err := m.db.Pool().QueryRow(m.Context(), `SELECT num_nonnulls(database_url, refresh_secret) > 0 FROM import_task WHERE id = $1`, m.id).Scan(&stored); err != nil || stored != want {
 		m.Errorf("the URL of the old database is stored: %t, %v, want %t", stored, err, want)
 	}
-	i, err := m.db.FindImport(m.Context(), m.id)
+	i, err := importdb.FindTask(m.Context(), m.db, m.id)
 	if err != nil {
 		m.Fatal(err)
 	}
@@ -236,7 +238,7 @@ func TestSemaphoreFailure(t *testing.T) {
 	}
 	m.await(protocol.ImportReady)
 	m.expectURL(true)
-	if err := m.db.DeleteImport(t.Context(), m.id); err != nil {
+	if err := importdb.DeleteTask(t.Context(), m.db, m.id); err != nil {
 		t.Fatal(err)
 	}
 	var stored int

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -28,8 +29,8 @@ const (
 
 // task is the work on a claimed import: to check the export or, in the state IMPORTING, to import it.
 type task struct {
-	*Worker                    // provides Open and Target
-	*persistence.ClaimedImport // provides State, FileName, Source (such as "slack"), Parts (how many) and the options
+	*Worker               // provides Open and Target
+	*importdb.ClaimedTask // provides State, FileName, Source (such as "slack"), Parts (how many) and the options
 
 	log      *slog.Logger
 	progress atomic.Pointer[protocol.ImportProgress]
@@ -53,7 +54,7 @@ func (t *task) showCheck(pass float64) func(share float64, remaining time.Durati
 }
 
 // checkOrImport opens the export and counts its records. Then it makes a dry run or, in the state IMPORTING, imports them.
-func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
+func (t *task) checkOrImport(ctx context.Context) (outcome importdb.TaskOutcome, err error) {
 	file := "" // path of the temporary copy of the export
 	defer t.deleteTemporaryCopy()
 	if t.Parts > 0 { // imports from Semaphore may have no file
@@ -70,7 +71,7 @@ func (t *task) checkOrImport(ctx context.Context) (outcome persistence.ImportTas
 		return outcome, err
 	}
 	defer closeSource()
-	outcome = persistence.ImportTaskOutcome{State: protocol.ImportReady, Found: []protocol.ImportCount{}}
+	outcome = importdb.TaskOutcome{State: protocol.ImportReady, Found: []protocol.ImportCount{}}
 	for _, f := range job.Found {
 		if f.Count > 0 {
 			outcome.Found = append(outcome.Found, protocol.ImportCount{Kind: string(f.Kind), Count: f.Count})
@@ -92,7 +93,7 @@ func (t *task) openExport(ctx context.Context, file string) (job importer.Job, c
 	if t.State == protocol.ImportChecking {
 		onProgress = t.showCheck(0)
 	}
-	source, err := t.Open(ctx, t.Source, t.ClaimedImport, file)
+	source, err := t.Open(ctx, t.Source, t.ClaimedTask, file)
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
@@ -114,7 +115,7 @@ func (t *task) importRecords(ctx context.Context, job importer.Job) (result prot
 	onProgress := t.showPhase(phaseImporting)
 	for {
 		result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress})
-		if !errors.Is(err, persistence.ErrImportRuns) { // Copy has waited for a few seconds, so the loop needs no pause
+		if !errors.Is(err, importdb.ErrRunning) { // Copy has waited for a few seconds, so the loop needs no pause
 			break
 		}
 	}
@@ -181,7 +182,7 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 		if other == t.Source {
 			continue
 		}
-		if source, otherErr := t.Open(ctx, other, t.ClaimedImport, file); otherErr == nil {
+		if source, otherErr := t.Open(ctx, other, t.ClaimedTask, file); otherErr == nil {
 			_ = source.Close()
 			return &failure{fmt.Sprintf("%s is an export of %s, not of %s. Delete this import, and choose %s for a new one.",
 				t.FileName, otherTexts.name, sourceTexts[t.Source].name, otherTexts.name), err}

@@ -17,7 +17,8 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -49,10 +50,10 @@ func TestCrashes(t *testing.T) {
 		{protocol.ImportChecking, 1, panicked}, {protocol.ImportChecking, 2, notBegun},
 		{protocol.ImportRunning, 2, panicked}, {protocol.ImportRunning, 3, notBegun},
 	} {
-		open := func(context.Context, string, *persistence.ClaimedImport, string) (Source, error) { panic("defect") }
+		open := func(context.Context, string, *importdb.ClaimedTask, string) (Source, error) { panic("defect") }
 		crashing := &task{
 			Worker: &Worker{Config: Config{Dir: t.TempDir(), Open: open}}, log: slog.New(slog.DiscardHandler),
-			ClaimedImport: &persistence.ClaimedImport{State: c.state, Attempts: c.attempts},
+			ClaimedTask: &importdb.ClaimedTask{State: c.state, Attempts: c.attempts},
 		}
 		_, err := crashing.try(t.Context())
 		if f, isFailure := errors.AsType[*failure](err); !isFailure || !strings.Contains(f.text, c.want) {
@@ -68,31 +69,31 @@ func TestStopAfterImport(t *testing.T) {
 	if _, err := db.Pool().Exec(ctx, `INSERT INTO app_user (id, username, password_hash, role) VALUES (gen_random_uuid(), 'owner', '', 'OWNER')`); err != nil {
 		t.Fatal(err)
 	}
-	blobs, err := persistence.OpenBlobs(ctx, persistence.BlobConfig{Dir: t.TempDir()})
+	blobs, err := blob.Open(ctx, blob.Config{Dir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer blobs.Close()
-	i, err := db.CreateImport(ctx, protocol.NewID[protocol.AnyID](), protocol.CreateImport{
+	i, err := importdb.CreateTask(ctx, db, protocol.NewID[protocol.AnyID](), protocol.CreateImport{
 		Source: "slack", FileName: "export.zip", FileSize: 1, FileModifiedAt: protocol.InstantOf(time.Now()),
 	})
 	if err != nil {
 		t.Fatal(err)
 	}
-	part, err := blobs.Create(ctx, blobs.NewFileStorageType(), persistence.ImportPartPath(i.ID, 0))
+	part, err := blobs.Create(ctx, blobs.NewFileStorageType(), blob.ImportPartPath(i.ID, 0))
 	if err == nil {
 		_, _ = part.Write([]byte("x"))
 		err = part.Close()
 	}
 	if err == nil {
-		_, err = db.CountImportPart(ctx, i.ID, 0)
+		_, err = importdb.CountPart(ctx, db, i.ID, 0)
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
 	reloading, stopping := make(chan struct{}), make(chan struct{})
 	w := Start(Config{
-		Dir: t.TempDir(), Open: func(context.Context, string, *persistence.ClaimedImport, string) (Source, error) {
+		Dir: t.TempDir(), Open: func(context.Context, string, *importdb.ClaimedTask, string) (Source, error) {
 			return smallSource{}, nil
 		},
 		Target: importer.Target{DB: db, Blobs: blobs, Reload: func(ctx context.Context) error {
@@ -102,7 +103,7 @@ func TestStopAfterImport(t *testing.T) {
 		}},
 	})
 	pgtest.Eventually(t, "the export is checked", func() bool {
-		if i, err = db.FindImport(ctx, i.ID); err != nil || i.State == protocol.ImportFailed {
+		if i, err = importdb.FindTask(ctx, db, i.ID); err != nil || i.State == protocol.ImportFailed {
 			t.Fatal(i, err)
 		}
 		return i.State == protocol.ImportReady
@@ -110,7 +111,7 @@ func TestStopAfterImport(t *testing.T) {
 	if i.Preview == nil || len(i.Preview.Reasons) != 1 || i.Preview.Reasons[0].Text != "it is damaged" {
 		t.Errorf("the check predicts %+v, want the damaged user", i.Preview)
 	}
-	if _, err := db.StartImportTask(ctx, protocol.StartImport{ID: i.ID}); err != nil {
+	if _, err := importdb.StartTask(ctx, db, protocol.StartImport{ID: i.ID}); err != nil {
 		t.Fatal(err)
 	}
 	<-reloading
@@ -119,7 +120,7 @@ func TestStopAfterImport(t *testing.T) {
 	if err := w.Stop(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if i, err = db.FindImport(ctx, i.ID); err != nil || i.State != protocol.ImportDone || i.Result == nil {
+	if i, err = importdb.FindTask(ctx, db, i.ID); err != nil || i.State != protocol.ImportDone || i.Result == nil {
 		t.Errorf("the import is %+v, %v, want a result", i, err)
 	}
 }

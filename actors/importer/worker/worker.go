@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -36,7 +37,7 @@ type Config struct {
 	// Dir is a directory for temporary copies of exports. Start deletes it.
 	Dir string
 	// Open opens file as an export of a platform, such as "slack". claim has the options that the owner has chosen.
-	Open func(ctx context.Context, platform string, claim *persistence.ClaimedImport, file string) (Source, error)
+	Open func(ctx context.Context, platform string, claim *importdb.ClaimedTask, file string) (Source, error)
 	// FreeSpace returns the free disk space of a directory.
 	FreeSpace func(dir string) (bytes uint64, known bool)
 	Log       *slog.Logger
@@ -93,7 +94,7 @@ func (w *Worker) run(ctx context.Context) {
 // poll carries out the next task, if there is one.
 func (w *Worker) poll(ctx context.Context) {
 	defer panics.Log(w.Log, "import")
-	claim, err := w.Target.DB.ClaimImport(ctx, w.workerID)
+	claim, err := importdb.ClaimTask(ctx, w.Target.DB, w.workerID)
 	switch {
 	case err != nil && ctx.Err() == nil && !persistence.IsUnreachable(err): // neither a shutdown nor a database outage
 		w.Log.Error("no import can be started", "error", err)
@@ -103,9 +104,9 @@ func (w *Worker) poll(ctx context.Context) {
 }
 
 // carryOut carries out the next task of an import, and stores how it has ended.
-func (w *Worker) carryOut(ctx context.Context, claim *persistence.ClaimedImport) {
+func (w *Worker) carryOut(ctx context.Context, claim *importdb.ClaimedTask) {
 	log := w.Log.With("import", claim.ID, "file", claim.FileName)
-	t := &task{Worker: w, ClaimedImport: claim, log: log}
+	t := &task{Worker: w, ClaimedTask: claim, log: log}
 	claimCtx, stopExtending := t.extendClaim(ctx) // claimCtx ends at shutdown, or if this worker loses the claim
 	outcome, taskErr := t.try(claimCtx)
 	shutdownOrClaimLost := claimCtx.Err() != nil // read this first, because stopExtending cancels claimCtx
@@ -117,20 +118,20 @@ func (w *Worker) carryOut(ctx context.Context, claim *persistence.ClaimedImport)
 	switch {
 	case taskErr == nil: // store a success even during shutdown: a retry would report all records as already imported
 		log.Info("the next step of an import is complete", "state", outcome.State)
-		storeErr = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
+		storeErr = importdb.FinishTask(storeCtx, w.Target.DB, claim.ID, w.workerID, outcome)
 	case ctx.Err() != nil: // the node is shutting down, so let another node continue
-		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */)
+		storeErr = importdb.ReleaseTask(storeCtx, w.Target.DB, claim.ID, w.workerID, 0 /* no delay */)
 	case shutdownOrClaimLost: // no shutdown, so this worker has lost the claim
 		log.Info("an import was deleted, or another node continues it")
-		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, 0 /* no delay */) // this was no crash
+		storeErr = importdb.ReleaseTask(storeCtx, w.Target.DB, claim.ID, w.workerID, 0 /* no delay */) // this was no crash
 	case errors.As(taskErr, &failed):
 		log.Info("an import has failed; the owner sees the reason", "error", taskErr)
-		outcome = persistence.ImportTaskOutcome{State: protocol.ImportFailed, Error: &failed.text}
-		storeErr = w.Target.DB.FinishImportTask(storeCtx, claim.ID, w.workerID, outcome)
+		outcome = importdb.TaskOutcome{State: protocol.ImportFailed, Error: &failed.text}
+		storeErr = importdb.FinishTask(storeCtx, w.Target.DB, claim.ID, w.workerID, outcome)
 	default:
 		log.Warn("an import was interrupted, because the database or the storage of files does not answer; "+
 			"it continues later", "error", taskErr)
-		storeErr = w.Target.DB.ReleaseImport(storeCtx, claim.ID, w.workerID, retryDelay)
+		storeErr = importdb.ReleaseTask(storeCtx, w.Target.DB, claim.ID, w.workerID, retryDelay)
 	}
 	if storeErr != nil {
 		log.Warn("how an import has ended could not be stored: it is repeated when its claim expires", "error", storeErr)
@@ -153,7 +154,7 @@ func (f *failure) Error() string {
 func (f *failure) Unwrap() error { return f.err }
 
 // try carries out a task. It returns a failure if the task panics, or was interrupted too often.
-func (t *task) try(ctx context.Context) (outcome persistence.ImportTaskOutcome, err error) {
+func (t *task) try(ctx context.Context) (outcome importdb.TaskOutcome, err error) {
 	if t.Attempts > maxAttempts[t.State] {
 		t.log.Error("a node stopped unexpectedly during an import, which now waits until an owner starts it again")
 		return outcome, &failure{text: "The server stopped unexpectedly during this import, so it doesn't continue " +

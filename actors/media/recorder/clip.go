@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/replay"
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -85,7 +86,7 @@ func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*
 	if clip.Size > storageQuota.Remaining {
 		return nil, protocol.ErrQuota(storageQuota.Remaining)
 	}
-	path := persistence.NewBlobPath()
+	path := blob.NewPath()
 	checksum, err := r.storeBytes(ctx, clip, path)
 	if err != nil {
 		return nil, err

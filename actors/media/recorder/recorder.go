@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -33,7 +34,7 @@ const (
 // Config configures a Recorder. All fields except Egress are required.
 type Config struct {
 	DB    *persistence.DB
-	Blobs *persistence.Blobs // stores clips
+	Blobs *blob.Store // stores clips
 	Log   *slog.Logger
 
 	// MediaServer returns the media server of this node; nil until it is started.

@@ -9,6 +9,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 )
 
 // Host is the machine on which a command runs, with the settings of its server.
@@ -27,8 +28,8 @@ type Settings struct {
 	Secrets     string // path of the file with the secrets
 	Files       string // directory of --files; empty: uploaded files are in Data or in a bucket
 	Ports       []Port
-	Blobs       persistence.BlobConfig // where uploaded files are
-	Join        []string               // addresses at which this server contacts other nodes to join their cluster
+	Blobs       blob.Config // where uploaded files are
+	Join        []string    // addresses at which this server contacts other nodes to join their cluster
 	HasVoice    bool
 	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string

@@ -11,6 +11,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -24,7 +25,7 @@ func (s *stage) storeClip(t *testing.T, dir string, user, channel protocol.AnyID
 	c := persistence.NewClip{
 		ID: protocol.NewID[protocol.AnyID](), User: protocol.UserID(user), Channel: protocol.ChannelID(channel), Seconds: 60,
 		File: protocol.NewRandomID[protocol.FileID](), Filename: "replay.mp4", Size: int64(len(content)), Checksum: "c",
-		Storage: blobs.NewFileStorageType(), Path: persistence.NewBlobPath(), At: protocol.InstantOf(time.Now()),
+		Storage: blobs.NewFileStorageType(), Path: blob.NewPath(), At: protocol.InstantOf(time.Now()),
 	}
 	w, err := blobs.Create(ctx, blobs.NewFileStorageType(), c.Path)
 	if err == nil {
@@ -354,13 +355,13 @@ func (c *clipTest) testAccountDeletion(t *testing.T) {
 }
 
 // openStores opens the database and the file storage of the server.
-func openStores(t *testing.T, stage *stage, dir string) (db *persistence.DB, blobs *persistence.Blobs, done func()) {
+func openStores(t *testing.T, stage *stage, dir string) (db *persistence.DB, blobs *blob.Store, done func()) {
 	t.Helper()
 	db, err := persistence.Open(within(t), persistence.Config{URL: stage.db.Config().ConnString(), MaxConns: 1})
 	if err != nil {
 		t.Fatal(err)
 	}
-	blobs, err = persistence.OpenBlobs(within(t), persistence.BlobConfig{Dir: dir})
+	blobs, err = blob.Open(within(t), blob.Config{Dir: dir})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -378,7 +379,7 @@ func sweepFiles(t *testing.T, stage *stage, dir string) {
 	ctx := within(t)
 	db, blobs, done := openStores(t, stage, dir)
 	defer done()
-	if _, err := (&persistence.FileSweeper{DB: db, Blobs: blobs}).SweepDeleted(ctx, 0); err != nil {
+	if _, err := (&blob.Sweeper{DB: db, Blobs: blobs}).SweepDeleted(ctx, 0); err != nil {
 		t.Fatal(err)
 	}
 }

@@ -1,0 +1,10 @@
+// Package buckets lets package blob store files in buckets of Amazon, Google, Microsoft and any S3-compatible
+// service: the imported drivers register themselves in gocloud.dev/blob. It is a separate package because the drivers are
+// larger than the rest of the server. Tests that do not import them build in half the time.
+package buckets
+
+import (
+	_ "gocloud.dev/blob/azureblob"
+	_ "gocloud.dev/blob/gcsblob"
+	_ "gocloud.dev/blob/s3blob"
+)

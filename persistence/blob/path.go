@@ -1,0 +1,63 @@
+package blob
+
+import (
+	"crypto/rand"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"strconv"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// The statement of persistence.DB.OrphanPaths knows these folders too.
+const (
+	thumbnailFolder = "thumbnails/"
+	importFolder    = "imports/"
+)
+
+// NewPath returns a random path, which nobody can guess, in one of 256 folders.
+func NewPath() string {
+	var random [16]byte
+	_, _ = rand.Read(random[:])
+	name := hex.EncodeToString(random[:])
+	return name[:2] + "/" + name[2:]
+}
+
+// ThumbnailPath returns the path of the thumbnail of a video.
+func ThumbnailPath(id protocol.FileID) string { return thumbnailFolder + id.String() + ".jpg" }
+
+// ScaledPath returns the path of a smaller version of an image.
+func ScaledPath(id protocol.FileID, width int) string {
+	return thumbnailFolder + id.String() + "-" + strconv.Itoa(width)
+}
+
+// PreviewPath returns the path of a smaller version of an image. Its number is the revision, followed by four digits for
+// the width. It has the form of ScaledPath, so that nodes of earlier releases delete it with its file too.
+func PreviewPath(id protocol.FileID, width int) string {
+	return ScaledPath(id, protocol.PreviewRevision*10_000+width)
+}
+
+// ImportFolder returns the folder of the uploaded parts of an import.
+func ImportFolder(id protocol.AnyID) string { return importFolder + id.String() + "/" }
+
+// ImportPartPath returns the path of an uploaded part in the storage that receives new files (NewFileStorageType).
+func ImportPartPath(id protocol.AnyID, number int) string {
+	return ImportFolder(id) + strconv.Itoa(number)
+}
+
+// ownPath matches this server's own paths. SweepOrphans must spare all others: they may be the operator's files.
+var ownPath = regexp.MustCompile(`^(?:` +
+	`[0-9a-f]{2}/[0-9a-f]{30}|` + // a file
+	`thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` + // a thumbnail (ID.jpg) or a scaled image (ID-width)
+	`imports/[0-9a-f-]{36}/[0-9]+` + // an uploaded part of an import (ID/number)
+	`)(?:\.[0-9a-f]+\.tmp)?$`) // any of them may be half-written
+
+// folders has the folders of a storage: 256 for files (see NewPath), one for thumbnails and one for imports.
+var folders = func() []string {
+	list := []string{thumbnailFolder, importFolder}
+	for n := range 256 {
+		list = append(list, fmt.Sprintf("%02x/", n))
+	}
+	return list
+}()

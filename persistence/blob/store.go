@@ -1,0 +1,256 @@
+package blob
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/url"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync/atomic"
+
+	cloudblob "gocloud.dev/blob"
+	"gocloud.dev/blob/fileblob"
+	"gocloud.dev/gcerrors"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	uploadPartSize    = 5 << 20 // bytes; S3 allows no smaller parts
+	uploadConcurrency = 2       // parts that one upload sends at the same time, each from memory
+	listPage          = 1000    // blobs that list reads at once
+)
+
+// ErrNotFound means that there is no blob (the bytes of one file) with the given path.
+var ErrNotFound = errors.New("no such blob")
+
+// Config says where the bytes of files are stored.
+type Config struct {
+	Dir string // a directory; Open creates it if it does not exist
+	// URL is the bucket for new files: s3://, azblob:// or gs://. Files that are already in Dir stay readable there.
+	// If URL is empty, new files are stored in Dir. A file:// URL names a directory to use instead of Dir.
+	URL string
+}
+
+// Store stores the bytes of files, in a bucket or in a directory. All nodes of a cluster must use the same one. The
+// row of a file has the path of its bytes and their storage type: protocol.StorageLocal (the directory), StorageS3,
+// StorageAzure or StorageGCS. Store is safe for concurrent use.
+type Store struct {
+	typeOfNewFiles string                       // a storage type
+	buckets        map[string]*cloudblob.Bucket // by storage type; the directory is opened as a Bucket, too
+	dir            string                       // path of the directory
+	unshared       atomic.Bool                  // see SetUnshared
+}
+
+// storageTypes has the storage type for each scheme of a bucket URL.
+var storageTypes = map[string]string{
+	"s3": protocol.StorageS3, "azblob": protocol.StorageAzure, "gs": protocol.StorageGCS, "file": protocol.StorageLocal,
+}
+
+// Open opens the storage. It does not check whether a bucket exists: see Store.CheckAccess.
+func Open(ctx context.Context, cfg Config) (*Store, error) {
+	dir, err := filepath.Abs(cfg.Dir)
+	if err != nil {
+		return nil, fmt.Errorf("directory for files: %w", err)
+	}
+	storageType := protocol.StorageLocal
+	var bucketURL *url.URL
+	if cfg.URL != "" {
+		if bucketURL, err = url.Parse(cfg.URL); err != nil {
+			return nil, errors.New("the address of the bucket is not a URL") // err could reveal a secret in the URL
+		}
+		if storageType = storageTypes[bucketURL.Scheme]; storageType == "" {
+			return nil, fmt.Errorf("a bucket is s3://, azblob://, gs:// or file://, not %q", bucketURL.Scheme)
+		}
+		if storageType == protocol.StorageLocal {
+			dir = bucketURL.Path
+		}
+	}
+	local, err := openDir(dir)
+	if err != nil {
+		return nil, err
+	}
+	buckets := map[string]*cloudblob.Bucket{protocol.StorageLocal: local}
+	if storageType != protocol.StorageLocal {
+		skipOptionalChecksums(bucketURL)
+		if buckets[storageType], err = cloudblob.OpenBucket(ctx, bucketURL.String()); err != nil {
+			return nil, errors.Join(fmt.Errorf("open bucket: %w", err), local.Close())
+		}
+	}
+	return &Store{typeOfNewFiles: storageType, buckets: buckets, dir: dir}, nil
+}
+
+func openDir(dir string) (*cloudblob.Bucket, error) {
+	b, err := fileblob.OpenBucket(dir, &fileblob.Options{
+		CreateDir: true, DirFileMode: 0o700, Metadata: fileblob.MetadataDontWrite,
+		NoTempDir: true, // a finished file is renamed, which is only possible within a file system
+	})
+	if err != nil {
+		return nil, fmt.Errorf("open directory for files: %w", err)
+	}
+	return b, nil
+}
+
+// skipOptionalChecksums changes the URL of an S3 bucket so that the client sends only required checksums. By default
+// Amazon's library always sends checksums, but some S3-compatible servers refuse them. The URL stays unchanged for
+// Amazon's own servers, for other kinds of buckets, and where the operator has configured checksums.
+func skipOptionalChecksums(bucket *url.URL) {
+	q := bucket.Query()
+	isAmazon := !q.Has("endpoint") && os.Getenv("AWS_ENDPOINT_URL") == "" && os.Getenv("AWS_ENDPOINT_URL_S3") == ""
+	if bucket.Scheme != "s3" || isAmazon {
+		return
+	}
+	for param, variable := range map[string]string{
+		"request_checksum_calculation": "AWS_REQUEST_CHECKSUM_CALCULATION",
+		"response_checksum_validation": "AWS_RESPONSE_CHECKSUM_VALIDATION",
+	} {
+		if !q.Has(param) && os.Getenv(variable) == "" {
+			q.Set(param, "when_required")
+		}
+	}
+	bucket.RawQuery = q.Encode()
+}
+
+// NewFileStorageType returns the storage type in which this server stores new files.
+func (b *Store) NewFileStorageType() string { return b.typeOfNewFiles }
+
+// StorageTypes returns all storage types that this server can read.
+func (b *Store) StorageTypes() []string { return slices.Sorted(maps.Keys(b.buckets)) }
+
+// CheckAccess returns an error if the bucket for new files does not exist or cannot be reached.
+func (b *Store) CheckAccess(ctx context.Context) error {
+	ok, err := b.buckets[b.typeOfNewFiles].IsAccessible(ctx)
+	switch {
+	case err != nil:
+		return persistence.OneLine(fmt.Errorf("reach bucket: %w", err))
+	case !ok:
+		return errors.New("reach bucket: it does not exist")
+	}
+	return nil
+}
+
+// Close closes the storage.
+func (b *Store) Close() error {
+	var err error
+	for _, bucket := range b.buckets {
+		err = errors.Join(err, bucket.Close())
+	}
+	return err
+}
+
+// Create returns a writer for a new blob. The blob is stored only if Close returns nil. To abort, cancel ctx before
+// Close; a bucket may keep the uploaded parts until its own clean-up deletes them.
+// Create, Size and Open return protocol.ErrFileUnsupported if this server has no storage of the given type.
+func (b *Store) Create(ctx context.Context, storageType, path string) (io.WriteCloser, error) {
+	if b.unshared.Load() {
+		return nil, ErrNotShared
+	}
+	bucket := b.buckets[storageType]
+	if bucket == nil {
+		return nil, protocol.ErrFileUnsupported
+	}
+	w, err := bucket.NewWriter(ctx, path, &cloudblob.WriterOptions{
+		ContentType: "application/octet-stream", BufferSize: uploadPartSize, MaxConcurrency: uploadConcurrency,
+	})
+	if err != nil {
+		return nil, persistence.OneLine(fmt.Errorf("write blob: %w", err))
+	}
+	if storageType == protocol.StorageLocal {
+		return &syncedFile{w, filepath.Join(b.dir, filepath.FromSlash(path))}, nil
+	}
+	return w, nil
+}
+
+// syncedFile is a new file in a directory. Close syncs it to the disk, so that it survives a loss of power.
+type syncedFile struct {
+	io.WriteCloser
+	path string
+}
+
+func (f *syncedFile) Close() error {
+	if err := f.WriteCloser.Close(); err != nil {
+		return err
+	}
+	if err := persistence.SyncPath(f.path); err != nil {
+		return fmt.Errorf("write blob: %w", err)
+	}
+	_ = persistence.SyncPath(filepath.Dir(f.path)) // syncs the file's name; fails where directories cannot be synced
+	return nil
+}
+
+// Delete deletes a blob. It returns nil if there is none.
+func (b *Store) Delete(ctx context.Context, storageType, path string) error {
+	if b.unshared.Load() {
+		return ErrNotShared
+	}
+	bucket := b.buckets[storageType]
+	if bucket == nil {
+		return fmt.Errorf("delete blob: this server has no storage of type %s", storageType)
+	}
+	if err := bucket.Delete(ctx, path); err != nil && gcerrors.Code(err) != gcerrors.NotFound {
+		return persistence.OneLine(fmt.Errorf("delete blob: %w", err))
+	}
+	return nil
+}
+
+// DeleteSome deletes at most limit blobs of a folder, in the storage for new files. more reports whether it has others.
+func (b *Store) DeleteSome(ctx context.Context, folder string, limit int) (more bool, err error) {
+	objects, next, err := b.buckets[b.typeOfNewFiles].ListPage(ctx, cloudblob.FirstPageToken, limit, &cloudblob.ListOptions{Prefix: folder})
+	if err != nil {
+		return false, persistence.OneLine(fmt.Errorf("list blobs: %w", err))
+	}
+	for _, o := range objects {
+		if err := b.Delete(ctx, b.typeOfNewFiles, o.Key); err != nil {
+			return false, err
+		}
+	}
+	return len(next) > 0, nil
+}
+
+// list calls onBlobs with each page of the blobs whose path begins with prefix. It stops at the first error.
+func (b *Store) list(ctx context.Context, storageType, prefix string, onBlobs func([]*cloudblob.ListObject) error) error {
+	for token := cloudblob.FirstPageToken; len(token) > 0; {
+		objects, next, err := b.buckets[storageType].ListPage(ctx, token, listPage, &cloudblob.ListOptions{Prefix: prefix})
+		if err != nil {
+			return persistence.OneLine(fmt.Errorf("list blobs: %w", err))
+		}
+		if err := onBlobs(objects); err != nil {
+			return err
+		}
+		token = next
+	}
+	return nil
+}
+
+// LocalPath returns the path of a blob in the file system. exists is false if the directory of b has no such blob.
+func (b *Store) LocalPath(storageType, path string) (fullPath string, exists bool) {
+	fullPath = filepath.Join(b.dir, filepath.FromSlash(path))
+	_, err := os.Stat(fullPath)
+	return fullPath, storageType == protocol.StorageLocal && err == nil
+}
+
+// Size returns the number of bytes of a blob. It returns ErrNotFound if there is none.
+func (b *Store) Size(ctx context.Context, storageType, path string) (int64, error) {
+	size, err := b.size(ctx, storageType, path)
+	return size, b.explainMissing(err)
+}
+
+func (b *Store) size(ctx context.Context, storageType, path string) (int64, error) {
+	bucket := b.buckets[storageType]
+	if bucket == nil {
+		return 0, protocol.ErrFileUnsupported
+	}
+	attributes, err := bucket.Attributes(ctx, path)
+	switch {
+	case gcerrors.Code(err) == gcerrors.NotFound:
+		return 0, ErrNotFound
+	case err != nil:
+		return 0, persistence.OneLine(fmt.Errorf("look for blob: %w", err))
+	}
+	return attributes.Size, nil
+}

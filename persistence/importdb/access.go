@@ -1,0 +1,43 @@
+package importdb
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var (
+
+	// selectImportedPrivate returns a PrivateChannel for those of the imported channels $1 that are private. A channel was
+	// imported as a private one if the same run has given it members.
+	selectImportedPrivate = query(`
+		SELECT c.id, c.name, c.opened_at IS NULL AND EXISTS (
+			SELECT FROM channel_membership cm JOIN import_row m ON m.kind = 'channel_membership' AND m.id = cm.id
+			WHERE cm.channel_id = c.id AND m.run_id = r.run_id)
+		FROM channel c JOIN import_row r ON r.kind = 'channel' AND r.id = c.id
+		WHERE c.id = ANY ($1) AND c.is_private AND c.deleted_at IS NULL ORDER BY c.name COLLATE "C"`)
+
+	openChannels = query(`UPDATE channel SET is_private = false WHERE id = ANY ($1)`)
+)
+
+// PrivateChannel is an imported channel that is private.
+type PrivateChannel struct {
+	ID         protocol.ChannelID
+	Name       string
+	AsImported bool // false: someone has made it private on this server
+}
+
+// PrivateChannels returns those of the imported channels that are private.
+func (i *Import) PrivateChannels(ctx context.Context, ids []protocol.ChannelID) ([]PrivateChannel, error) {
+	list, err := persistence.Collect(ctx, i.conn, pgx.RowToStructByPos[PrivateChannel], selectImportedPrivate, ids)
+	return list, persistence.TranslateError(err, "look for private channels")
+}
+
+// OpenChannels makes channels public.
+func (i *Import) OpenChannels(ctx context.Context, tx pgx.Tx, ids []protocol.ChannelID) error {
+	_, err := tx.Exec(ctx, openChannels, ids)
+	return persistence.TranslateError(err, "make channels public")
+}

@@ -1,0 +1,40 @@
+package importdb
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// selectDeletedImportedUsers returns those of the users $1 whom an import has stored, and who were deleted since.
+var selectDeletedImportedUsers = query(`
+	SELECT r.id FROM import_row r WHERE r.kind = 'app_user' AND r.id = ANY ($1) AND NOT EXISTS (SELECT FROM app_user u WHERE u.id = r.id)`)
+
+// removeDeletedNames removes users who were deleted here from the mentions in imported messages. Otherwise a newer export
+// would bring their names back.
+func removeDeletedNames(ctx context.Context, tx pgx.Tx, messages []*Message) error {
+	var mentioned []protocol.AnyID
+	for _, m := range messages {
+		for _, s := range m.Spans {
+			mentioned = appendIfSet(mentioned, s.UserID)
+		}
+	}
+	if len(mentioned) == 0 {
+		return nil
+	}
+	ids, err := persistence.Collect(ctx, tx, pgx.RowTo[protocol.UserID], selectDeletedImportedUsers, mentioned)
+	deleted := setOf(ids)
+	for _, m := range messages {
+		for i := range m.Spans {
+			if s := &m.Spans[i]; s.Type == protocol.SpanUser && s.UserID != nil && deleted[*s.UserID] {
+				s.Text, s.UserID = new(protocol.DeletedUserMention), nil
+				m.SearchText = protocol.SearchText(m.Spans)
+				m.recordChange("it mentions a user who was deleted here: the name is removed")
+			}
+		}
+	}
+	return err
+}
