@@ -88,7 +88,7 @@ func (d *dryRun) lacks(table, id string) bool {
 func (d *dryRun) addDoubt(about doubt, location string) {
 	why, isKnown := d.doubts[about]
 	if isKnown || len(d.doubts) < maxDoubts {
-		d.doubts[about] = why.plus(1 /* count */, printable(location))
+		d.doubts[about] = why.plus(1 /* count */, Printable(location))
 	}
 }
 
@@ -142,7 +142,7 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 		}
 		for i, r := range list.Rows {
 			if list.Table == importdb.Channels {
-				s.dryRun.channelNames[ids[i]] = "#" + printable(protocol.ValueOr(r.Values[1], ""))
+				s.dryRun.channelNames[ids[i]] = "#" + Printable(protocol.ValueOr(r.Values[1], ""))
 			}
 			if _, isKnown := known[ids[i]]; !isKnown {
 				s.predictNewRow(list.Table, r)

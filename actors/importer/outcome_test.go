@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/actors/importer/mattermost"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 )
 
 // TestQuotesInAnyOrder: a reply may be read before the message that it answers. The dry run foresees which get no quote.
@@ -61,10 +62,10 @@ func TestFailureAfterImport(t *testing.T) {
 		{truncatedExport{exportOf(onDay(1, 0))}, nil, "only a part of the export was imported"},
 		{exportOf(onDay(2, 0)), fullDisk{}, "the report file is incomplete: no space left"},
 	} {
-		o := importer.Options{DB: to.DB, Out: io.Discard, Details: c.details}
-		job, err := importer.NewJob(t.Context(), c.from, o)
+		o := importcli.Command{Options: importer.Options{DB: to.DB, Details: c.details}, Out: io.Discard}
+		job, err := o.NewJob(t.Context(), c.from)
 		if err == nil {
-			err = importer.Run(t.Context(), to, job, o)
+			err = o.Run(t.Context(), to, job)
 		}
 		if stored := list(t, to.DB, `SELECT search_text FROM message`); err == nil || !strings.Contains(err.Error(), c.want) || len(stored) != i+1 {
 			t.Errorf("got %v with the messages %q, want %q", err, stored, c.want)

@@ -3,12 +3,9 @@ package importer
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -32,34 +29,6 @@ func Preview(ctx context.Context, target Target, job Job, options Options) (prot
 	return preview, nil
 }
 
-// writePreview is Preview for a terminal. It fails if the export is damaged, so that a script stops before the import.
-func writePreview(ctx context.Context, target Target, job Job, options Options) error {
-	s, err := runDry(ctx, target, job, options)
-	if err != nil {
-		return err
-	}
-	count, places := s.dryRun.misplacedSummary()
-	writeMisplaced(options.Out, count, places)
-	if err := writePlan(options.Out, job); err != nil {
-		return err
-	}
-	s.report.writeAllReasons(options.Out, "Would be skipped:", "Would be repaired:")
-	if damage := cmp.Or(job.damage(), s.report.truncation()); damage != nil {
-		return errors.New("the export is damaged, so an import would be incomplete: " + damage.Error())
-	}
-	return nil
-}
-
-func writeMisplaced(out io.Writer, count int64, places []string) {
-	if count == 0 {
-		return
-	}
-	fmt.Fprintf(out, "Warning: messages that would be out of order: %d (in %s)\n"+
-		"They are older than messages that are already here. They keep their original times, but appear below the newer\n"+
-		"messages. For the right order, import this export into a new server, or restore a backup from before those messages.\n\n",
-		count, strings.Join(places, ", "))
-}
-
 // runDry runs all steps of a job with one Store that stores nothing, and returns that Store.
 func runDry(ctx context.Context, target Target, job Job, options Options) (s *Store, err error) {
 	if job.isEmpty() {
@@ -72,14 +41,13 @@ func runDry(ctx context.Context, target Target, job Job, options Options) (s *St
 		}
 		defer s.Import.Close()
 	}
-	status := newStatus(options, job.Steps, nil /* steps from before an interruption */)
-	defer status.clearLine()
+	meter := newProgressMeter(options, job.Steps, nil /* steps from before an interruption */)
 	for _, step := range job.Steps {
-		s.progress = func(done int64) { status.show(step, done) }
+		s.progress = func(done int64) { meter.update(step, done) }
 		if err := step.Run(ctx, s); err != nil {
-			return nil, fmt.Errorf("%s: %w", printable(step.Name), err)
+			return nil, fmt.Errorf("%s: %w", Printable(step.Name), err)
 		}
-		status.completeStep(step)
+		meter.completeStep(step)
 	}
 	s.settleDoubts()
 	return s, nil

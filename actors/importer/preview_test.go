@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -17,10 +18,10 @@ import (
 func dryRun(t *testing.T, to importer.Target, from importer.Source) (string, error) {
 	t.Helper()
 	var out bytes.Buffer
-	o := importer.Options{DB: to.DB, Out: &out, DryRun: true}
-	job, err := importer.NewJob(t.Context(), from, o)
+	o := importcli.Command{Options: importer.Options{DB: to.DB}, Out: &out, DryRun: true}
+	job, err := o.NewJob(t.Context(), from)
 	if err == nil {
-		err = importer.Run(t.Context(), importer.Target{DB: to.DB}, job, o)
+		err = o.Run(t.Context(), importer.Target{DB: to.DB}, job)
 	}
 	return out.String(), err
 }

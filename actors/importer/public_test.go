@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 )
 
 // TestOpenChannels: a later import opens the channels that an import made private, but none that someone closed here.
@@ -22,18 +23,18 @@ func TestOpenChannels(t *testing.T) {
 	execSQL(t, to, `UPDATE channel SET is_private = false WHERE name = 'closed again'`)
 	execSQL(t, to, `UPDATE channel SET is_private = true`)
 	for _, c := range []struct {
-		options    importer.Options
+		options    importcli.Command
 		wantPublic []string
 	}{
-		{importer.Options{}, nil},
-		{importer.Options{OpenChannels: true, DryRun: true}, nil},
-		{importer.Options{OpenChannels: true}, []string{"imported"}},
+		{importcli.Command{}, nil},
+		{importcli.Command{Options: importer.Options{OpenChannels: true}, DryRun: true}, nil},
+		{importcli.Command{Options: importer.Options{OpenChannels: true}}, []string{"imported"}},
 	} {
 		var out bytes.Buffer
 		c.options.Out = &out
-		job, err := importer.NewJob(t.Context(), channels(false), c.options)
+		job, err := c.options.NewJob(t.Context(), channels(false))
 		if err == nil {
-			err = importer.Run(t.Context(), to, job, c.options)
+			err = c.options.Run(t.Context(), to, job)
 		}
 		if got := list(t, to.DB, `SELECT name FROM channel WHERE NOT is_private`); err != nil || !slices.Equal(got, c.wantPublic) {
 			t.Errorf("%+v: public channels %q, %v, want %q", c.options, got, err, c.wantPublic)

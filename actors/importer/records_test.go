@@ -15,6 +15,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -102,10 +103,10 @@ func newExport() *export {
 func run(t *testing.T, to importer.Target, from importer.Source) string {
 	t.Helper()
 	var out bytes.Buffer
-	o := importer.Options{DB: to.DB, Out: &out, Status: os.Stderr}
-	job, err := importer.NewJob(t.Context(), from, o)
+	o := importcli.Command{Options: importer.Options{DB: to.DB}, Out: &out, Status: os.Stderr}
+	job, err := o.NewJob(t.Context(), from)
 	if err == nil {
-		err = importer.Run(t.Context(), to, job, o)
+		err = o.Run(t.Context(), to, job)
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -154,8 +154,8 @@ func TestIgnoredSlackName(t *testing.T) {
 		{"", "Garden", ""},
 		{"", "Garden", ""},
 		{"", "", ""},
-		{"", "Park", `--name has no effect: the workspace is already here as "Garden"`},
-		{"teams/north/", "Park", "--name has no effect: the workspaces of an organization"},
+		{"", "Park", `the given name has no effect: the workspace is already here as "Garden"`},
+		{"teams/north/", "Park", "the given name has no effect: the workspaces of an organization"},
 	} {
 		s, err := slack.Open(t.Context(), slack.Config{Name: c.name, Path: archivetest.Files{
 			"users.json": `[{"id":"U1","name":"mia","team_id":"T1"}]`, c.folder + "channels.json": `[{"id":"C1","name":"roses"}]`,
@@ -164,7 +164,7 @@ func TestIgnoredSlackName(t *testing.T) {
 			t.Fatal(err)
 		}
 		defer s.Close()
-		if report := run(t, to, s); !strings.Contains(report, c.want) || strings.Contains(report, "--name") != (c.want != "") {
+		if report := run(t, to, s); !strings.Contains(report, c.want) || strings.Contains(report, "the given name") != (c.want != "") {
 			t.Errorf("with the name %q, want %q:\n%s", c.name, c.want, report)
 		}
 	}

@@ -1,18 +1,13 @@
 package importer
 
 import (
-	"fmt"
-	"io"
 	"maps"
 	"slices"
-	"strings"
-	"text/tabwriter"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxLocations is how many locations in the export the report names for each reason. The file that the flag --report
-// writes lists all locations.
+// maxLocations is how many locations in the export the report names for each reason. Options.Details gets all of them.
 const maxLocations = 3
 
 // report counts what has happened to the records of an import, or of one of its steps.
@@ -87,19 +82,9 @@ func (r report) restarted() report {
 	return kept
 }
 
-// EndsTooEarly is a part of each reason with which a source leaves out the end of a truncated file of KindExport. A dry
-// run at a terminal then fails.
+// EndsTooEarly is a part of each reason with which a source leaves out the end of a truncated file of KindExport. Callers
+// recognize a damaged export by it.
 const EndsTooEarly = "it ends too early"
-
-// truncation returns an error if a file of the export is truncated.
-func (r report) truncation() error {
-	for _, why := range r.result().Reasons {
-		if why.Kind == string(KindExport) && strings.Contains(why.Text, EndsTooEarly) {
-			return fmt.Errorf("%s: %s", why.Places[0], EndsTooEarly)
-		}
-	}
-	return nil
-}
 
 // sum returns the number of records with any of the reasons.
 func sum(reasons map[string]reason) (n int64) {
@@ -115,58 +100,12 @@ func (c *counts) found() int64 { return c.Added + c.Known + sum(c.LeftOut) }
 // repaired returns the number of records that the core has repaired, plus the number of repairs by the source.
 func (c *counts) repaired() int64 { return c.Changed + sum(c.SourceChanges) }
 
-// write prints the result of an import: a table, and the reasons below it.
-func (r report) write(out io.Writer) error {
-	kinds := slices.Sorted(maps.Keys(r))
-	const minWidth, tabWidth, padding = 0, 0, 2
-	table := tabwriter.NewWriter(out, minWidth, tabWidth, padding, ' ', tabwriter.AlignRight)
-	fmt.Fprintln(table, "\tFOUND\tIMPORTED\tALREADY PRESENT\tSKIPPED\tREPAIRED\t")
-	for _, kind := range kinds {
-		c := r[kind]
-		if c.found() > 0 {
-			fmt.Fprintf(table, "%s\t%d\t%d\t%d\t%d\t%d\t\n", kind, c.found(), c.Added, c.Known, sum(c.LeftOut), c.repaired())
-		}
-	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	r.writeAllReasons(out, "Skipped:", "Repaired:")
-	return nil
-}
-
-// writeAllReasons prints why records were left out and why they were repaired, below these titles.
-func (r report) writeAllReasons(out io.Writer, leftOut, repaired string) {
-	kinds := slices.Sorted(maps.Keys(r))
-	writeReasons(out, leftOut, kinds, func(k Kind) map[string]reason { return r[k].LeftOut })
-	writeReasons(out, repaired, kinds, func(k Kind) map[string]reason { return r[k].allChanges() })
-}
-
 // allChanges returns why records were repaired, by the core or by the source.
 func (c *counts) allChanges() map[string]reason {
 	var all map[string]reason
 	addReasons(&all, c.Changes)
 	addReasons(&all, c.SourceChanges)
 	return all
-}
-
-// writeReasons prints the title, and a line for each reason of each kind. It prints nothing if there are no reasons.
-func writeReasons(out io.Writer, title string, kinds []Kind, reasons func(Kind) map[string]reason) {
-	titlePrinted := false
-	for _, kind := range kinds {
-		list := reasons(kind)
-		for _, text := range slices.Sorted(maps.Keys(list)) {
-			if !titlePrinted {
-				fmt.Fprintf(out, "\n%s\n", title)
-				titlePrinted = true
-			}
-			why := list[text]
-			more := ""
-			if why.Count > int64(len(why.Locations)) {
-				more = ", ..."
-			}
-			fmt.Fprintf(out, "  %s: %s: %d (%s%s)\n", kind, printable(text), why.Count, strings.Join(why.Locations, ", "), more)
-		}
-	}
 }
 
 // result returns the report in the form that clients get.

@@ -6,9 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
-	"text/tabwriter"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -78,7 +76,7 @@ func (s Step) isDone(earlier map[string]importdb.Step) bool {
 	return earlier[s.Name].Done && !s.Repeats
 }
 
-// Options say how an import runs, and what it prints and reports.
+// Options say how an import runs, and what it reports meanwhile.
 type Options struct {
 	// DB is the database of the target, for NewJob, which only reads it. It is nil in a dry run without one.
 	DB *persistence.DB
@@ -86,110 +84,36 @@ type Options struct {
 	// import has made them private.
 	OpenChannels bool
 
-	Out     io.Writer // for the plan and the result
-	DryRun  bool      // store nothing, and print what an import would do
 	Details io.Writer // gets a line for each record that was repaired or left out; nil: none
-	Status  *os.File  // for the progress; nil: none
-	// OnProgress is called several times a second, unless it is nil. share is the completed fraction of the work, from
-	// 0 to 1. remaining is the estimated time to the end, or 0 if there is no estimate yet. OnProgress must not block.
-	OnProgress func(share float64, remaining time.Duration)
+	// OnProgress is called several times a second, unless it is nil. It must not block.
+	OnProgress func(Progress)
+	// OnContinue is called before Copy continues an interrupted import, unless it is nil.
+	OnContinue func()
 }
 
-// interruptedError is an error after which the same import can continue.
-type interruptedError struct{ error }
+// InterruptedError is an error after which the same import can continue.
+type InterruptedError struct{ error }
 
-func (e *interruptedError) Unwrap() error { return e.error }
+func (e *InterruptedError) Unwrap() error { return e.error }
 
-// Run carries out a job for somebody at a terminal, or continues it after an interruption. It fails if the archive is
-// damaged or Options.Details cannot be written, but only after it has imported what it can.
-func Run(ctx context.Context, target Target, job Job, options Options) (err error) {
-	if options.Details != nil {
-		details := &detailsWriter{to: options.Details}
-		options.Details = details
-		defer func() { err = errors.Join(err, details.err) }()
-	}
-	if options.DryRun {
-		return writePreview(ctx, target, job, options)
-	}
-	if err := writePlan(options.Out, job); err != nil {
-		return err
-	}
-	fullReport, err := copyRecords(ctx, target, job, options)
-	if _, interrupted := errors.AsType[*interruptedError](err); interrupted {
-		if ctx.Err() != nil {
-			return errors.New("interrupted: run the same command again to continue")
-		}
-		return fmt.Errorf("%w (run the same command again to continue)", err)
-	}
-	if err != nil {
-		return err
-	}
-	fmt.Fprintln(options.Out)
-	err = fullReport.write(options.Out)
-	if damage := job.damage(); damage != nil {
-		err = errors.Join(err, fmt.Errorf("only a part of the export was imported, and importing the intact file adds the rest: %w", damage))
-	}
-	// If Reload fails, the import is complete nevertheless: everything is stored, and nodes load it when they restart.
-	return errors.Join(err, target.Reload(ctx))
-}
-
-// Copy is like Run, but returns the result instead of printing it. The caller must call Target.Reload afterwards.
+// Copy carries out a job, or continues it, and stores that it is complete. The caller must call Target.Reload afterwards.
 func Copy(ctx context.Context, target Target, job Job, options Options) (protocol.ImportResult, error) {
-	options.Out = io.Discard
-	fullReport, err := copyRecords(ctx, target, job, options)
-	return fullReport.result(), err
-}
-
-// copyRecords carries out a job, or continues it, and stores that it is complete. It returns the report of all steps.
-func copyRecords(ctx context.Context, target Target, job Job, options Options) (report, error) {
 	if job.isEmpty() {
-		return nil, errNothingFound
+		return protocol.ImportResult{}, errNothingFound
 	}
 	run, err := importdb.Start(ctx, target.DB, job.Origin)
 	if err != nil {
-		return nil, err
+		return protocol.ImportResult{}, err
 	}
 	defer run.Close()
-	if run.Continued {
-		fmt.Fprintln(options.Out, "\nContinuing the import that was interrupted.")
+	if run.Continued && options.OnContinue != nil {
+		options.OnContinue()
 	}
 	fullReport, err := runSteps(ctx, target, run, job, options)
 	if err != nil {
-		return nil, &interruptedError{err}
+		return protocol.ImportResult{}, &InterruptedError{err}
 	}
-	return fullReport, run.Finish(ctx)
-}
-
-// writePlan prints what an import has found and what it will do.
-func writePlan(out io.Writer, job Job) error {
-	fmt.Fprintf(out, "Found in %s:\n\n", printable(job.Origin))
-	table := tabwriter.NewWriter(out, 0, 0, 2, ' ', tabwriter.AlignRight)
-	for _, f := range job.Found {
-		if f.Count > 0 {
-			fmt.Fprintf(table, "%d\t %s\n", f.Count, printable(string(f.Kind)))
-		}
-	}
-	if err := table.Flush(); err != nil {
-		return err
-	}
-	for _, note := range job.Notes {
-		fmt.Fprintln(out, "\n"+note)
-	}
-	return nil
-}
-
-// detailsWriter remembers that a line of Options.Details was lost.
-type detailsWriter struct {
-	to  io.Writer
-	err error
-}
-
-func (w *detailsWriter) Write(p []byte) (int, error) {
-	n, err := w.to.Write(p)
-	if err != nil {
-		w.err = fmt.Errorf("the report file is incomplete: %w", err)
-	}
-	return n, err
+	return fullReport.result(), run.Finish(ctx)
 }
 
 // runSteps runs the steps that are not done yet, and those that repeat. It returns the report of all steps.
@@ -204,11 +128,10 @@ func runSteps(ctx context.Context, target Target, run *importdb.Import, job Job,
 		earlier[begun.Name] = begun
 	}
 	fullReport = report{}
-	status := newStatus(options, job.Steps, earlier)
-	defer status.clearLine()
+	meter := newProgressMeter(options, job.Steps, earlier)
 	for _, step := range job.Steps {
 		store := &Store{Target: target, Import: run, step: step.Name, report: report{}, details: options.Details}
-		store.progress = func(done int64) { status.show(step, done) }
+		store.progress = func(done int64) { meter.update(step, done) }
 		if before, hasBegun := earlier[step.Name]; hasBegun {
 			if err := json.Unmarshal(before.Report, &store.report); err != nil {
 				return nil, fmt.Errorf("read the report of an interrupted import: %w", err)
@@ -216,9 +139,9 @@ func runSteps(ctx context.Context, target Target, run *importdb.Import, job Job,
 		}
 		if !step.isDone(earlier) {
 			if err := store.runStep(ctx, step); err != nil {
-				return nil, fmt.Errorf("%s: %w", printable(step.Name), err)
+				return nil, fmt.Errorf("%s: %w", Printable(step.Name), err)
 			}
-			status.completeStep(step)
+			meter.completeStep(step)
 		}
 		fullReport.merge(store.report)
 	}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -34,14 +35,14 @@ func TestContinueWithNewerExport(t *testing.T) {
 	t.Parallel()
 	to := newTargetWithOwner(t)
 	first := newExport()
-	o := importer.Options{Out: io.Discard, Status: os.Stderr}
-	job, err := importer.NewJob(t.Context(), first, o)
+	o := importcli.Command{Out: io.Discard, Status: os.Stderr}
+	job, err := o.NewJob(t.Context(), first)
 	if err != nil {
 		t.Fatal(err)
 	}
 	errStopped := errors.New("stopped")
 	job.Steps[len(job.Steps)-1].Run = func(context.Context, *importer.Store) error { return errStopped }
-	if err := importer.Run(t.Context(), to, job, o); !errors.Is(err, errStopped) {
+	if err := o.Run(t.Context(), to, job); !errors.Is(err, errStopped) {
 		t.Fatal(err)
 	}
 	newer := newExport()
@@ -159,10 +160,10 @@ func TestFailedReload(t *testing.T) {
 	errReload := errors.New("a node does not answer")
 	to.Reload = func(context.Context) error { return errReload }
 	var out bytes.Buffer
-	o := importer.Options{Out: &out, Status: os.Stderr}
-	job, err := importer.NewJob(t.Context(), newExport(), o)
+	o := importcli.Command{Out: &out, Status: os.Stderr}
+	job, err := o.NewJob(t.Context(), newExport())
 	if err == nil {
-		err = importer.Run(t.Context(), to, job, o)
+		err = o.Run(t.Context(), to, job)
 	}
 	if !errors.Is(err, errReload) || !strings.Contains(out.String(), "IMPORTED") {
 		t.Errorf("%v\n%s", err, out.String())

@@ -58,7 +58,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 			return err
 		}
 	}
-	entry := spooled{Location: printable(location), Changes: changes, Message: &m}
+	entry := spooled{Location: Printable(location), Changes: changes, Message: &m}
 	w.spool(entry, importdb.SpooledMessage{
 		ID: protocol.MessageID(w.idOf("message", m.Key)), Place: place, SentAt: at, Position: m.Order})
 	return nil
@@ -66,7 +66,7 @@ func (w *recordWriter) addMessage(location string, m Message) (err error) {
 
 func (w *recordWriter) addPin(location string, p Pin) {
 	p.At = timeOrZeroIfImpossible(p.At, w.now)
-	w.spool(spooled{Location: printable(location), Pin: &p},
+	w.spool(spooled{Location: Printable(location), Pin: &p},
 		importdb.SpooledMessage{ID: protocol.MessageID(w.idOf("pin", p.Message)), Place: pinChannel})
 }
 

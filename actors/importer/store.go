@@ -133,7 +133,7 @@ func (s *Store) count(location string, kind Kind, outcome importdb.Outcome, why 
 			c.Changed++
 		}
 		for _, change := range changes {
-			addReason(&c.Changes, change, 1 /* count */, printable(location)) // counts the records for each kind of repair
+			addReason(&c.Changes, change, 1 /* count */, Printable(location)) // counts the records for each kind of repair
 			s.detail("repaired", kind, location, change)
 		}
 	case importdb.Known: // the record existed before this import
@@ -153,20 +153,20 @@ func (s *Store) LeaveOut(location string, kind Kind, why string) {
 
 // LeaveOutMany reports several records at one location, such as the rows of a table, that are not stored.
 func (s *Store) LeaveOutMany(location string, kind Kind, why string, count int64) {
-	addReason(&s.report.of(kind).LeftOut, why, count, printable(location))
+	addReason(&s.report.of(kind).LeftOut, why, count, Printable(location))
 	s.detail("left out", kind, location, why)
 }
 
 // Repaired reports a record that the source has changed.
 func (s *Store) Repaired(location string, kind Kind, change string) {
-	addReason(&s.report.of(kind).SourceChanges, change, 1 /* count */, printable(location))
+	addReason(&s.report.of(kind).SourceChanges, change, 1 /* count */, Printable(location))
 	s.detail("repaired", kind, location, change)
 }
 
 // detail writes a line about one record to s.details.
 func (s *Store) detail(what string, kind Kind, location, why string) {
 	if s.details != nil {
-		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, printable(location), printable(why))
+		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, Printable(location), Printable(why))
 	}
 }
 
@@ -182,11 +182,11 @@ func (s *Store) state(done bool) importdb.Step {
 	return importdb.Step{Name: s.step, Done: done, Report: text}
 }
 
-// maxPrintable is how many characters of a text printable returns.
+// maxPrintable is how many characters of a text Printable returns.
 const maxPrintable = 200
 
-// printable makes a text from an export safe for a terminal: short, and without control characters.
-func printable(text string) string {
+// Printable makes a text from an export safe for a terminal: short, and without control characters.
+func Printable(text string) string {
 	safe := make([]rune, 0, min(len(text), maxPrintable))
 	for _, r := range text {
 		if len(safe) == maxPrintable {

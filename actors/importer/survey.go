@@ -31,15 +31,14 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 	for i, p := range parts {
 		steps[i] = Step{Name: "checking " + p.Name, Size: p.Size}
 	}
-	status := newStatus(options, steps, nil /* steps from before an interruption */) // shows the progress
-	defer status.clearLine()
+	meter := newProgressMeter(options, steps, nil /* steps from before an interruption */)
 	for i, p := range parts {
 		recordsBefore := tally.records
-		tally.progress = func(done int64) { status.show(steps[i], done) }
+		tally.progress = func(done int64) { meter.update(steps[i], done) }
 		if err := p.Read(ctx, &tally); err != nil {
-			return job, fmt.Errorf("%s: %w", printable(p.Name), err)
+			return job, fmt.Errorf("%s: %w", Printable(p.Name), err)
 		}
-		status.completeStep(steps[i])
+		meter.completeStep(steps[i])
 		job.Steps = append(job.Steps, readingStep(source, p, tally.records-recordsBefore))
 	}
 	if err := tally.checkUsable(job.damage()); err != nil {
@@ -130,7 +129,7 @@ func (s *survey) Add(location string, r Record) error {
 
 // LeaveOut implements Output.
 func (s *survey) LeaveOut(location string, kind Kind, why string) {
-	addReason(&s.problems.of(kind).LeftOut, why, 1 /* count */, printable(location))
+	addReason(&s.problems.of(kind).LeftOut, why, 1 /* count */, Printable(location))
 	s.records++
 	s.counts[kind]++
 }
@@ -153,7 +152,7 @@ func (s *survey) checkUsable(damage error) error {
 	}
 	var problems []string
 	for _, r := range s.problems.result().Reasons {
-		problems = append(problems, r.Places[0]+": "+printable(r.Text))
+		problems = append(problems, r.Places[0]+": "+Printable(r.Text))
 	}
 	if len(problems) == 0 {
 		return errNothingFound

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/importer/semaphore"
 	"github.com/rookery-chat/rookery/actors/service"
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
@@ -33,7 +34,7 @@ func (s *server) openEdges(keys *secrets) error {
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        machine,                 // a function that returns the load of this machine
-		CheckSemaphore: checkSemaphore,          // for imports from Semaphore Chat
+		CheckSemaphore: semaphore.CheckURL,      // for imports from Semaphore Chat
 	})
 	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
 		return err

@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -25,7 +26,7 @@ import (
 
 // importSource is an open source of an import.
 type importSource struct {
-	newJob func(importer.Options) (importer.Job, error) // returns the job that imports its data
+	newJob func(importcli.Command) (importer.Job, error) // returns the job that imports its data
 	close  func()
 }
 
@@ -107,7 +108,14 @@ func openSemaphore(ctx context.Context, command *cli.Command) (source importSour
 	if err != nil {
 		return source, fmt.Errorf("--from: %w", err)
 	}
-	return importSource{func(importer.Options) (importer.Job, error) { return job, nil }, closeSource}, nil
+	if cfg.Files == "" {
+		job.Notes = append(job.Notes, "Without --files the names of uploaded files are imported, but not their contents.")
+	}
+	if cfg.RefreshKey == "" {
+		job.Notes = append(job.Notes, "Without --refresh-secret-file users have to log in again, unless this server has the same "+
+			"JWT_REFRESH_SECRET as the old one.")
+	}
+	return importSource{func(importcli.Command) (importer.Job, error) { return job, nil }, closeSource}, nil
 }
 
 // runImport carries out an import. It works whether or not the server is running.
@@ -118,8 +126,8 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	}
 	defer source.close()
 	out := admin.EscapingWriter{Writer: command.Root().Writer}
-	options := importer.Options{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run")}
-	if err := cmp.Or(cfg.requireDataDir(), cfg.requireLastBucket()); err != nil && !options.DryRun {
+	terminal := importcli.Command{Out: out, Status: os.Stderr, DryRun: command.Bool("dry-run")}
+	if err := cmp.Or(cfg.requireDataDir(), cfg.requireLastBucket()); err != nil && !terminal.DryRun {
 		return err
 	}
 	if name := command.String("report"); name != "" {
@@ -128,22 +136,22 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 			return fmt.Errorf("--report: %w", err)
 		}
 		defer func() { _ = file.Close() }()
-		options.Details = file
+		terminal.Details = file
 	}
 	var target importer.Target
 	var closeTarget func()
-	if options.DryRun {
+	if terminal.DryRun {
 		target, closeTarget = inspectTarget(ctx, cfg, out)
 	} else if target, closeTarget, err = openTarget(ctx, cfg); err != nil {
 		return err
 	}
 	defer closeTarget()
-	target.RefusedTypes, options.DB = filecheck.ParseTypes(cfg.refusedTypes), target.DB
-	job, err := source.newJob(options)
+	target.RefusedTypes, terminal.DB = filecheck.ParseTypes(cfg.refusedTypes), target.DB
+	job, err := source.newJob(terminal)
 	if err != nil {
 		return err
 	}
-	return importer.Run(ctx, target, job, options)
+	return terminal.Run(ctx, target, job)
 }
 
 // inspectTarget opens the database for a dry run, without creating or migrating it. An export can be checked on any

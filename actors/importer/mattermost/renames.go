@@ -20,8 +20,9 @@ const (
 	maxLookups = 20_000_000 // enough for about 6,000 users who were all renamed
 )
 
-var errTooManyRenames = errors.New("too many of its users and channels differ from those of the earlier import: " +
-	"if it comes from another Mattermost server, name that server with --server")
+// ErrTooManyRenames means that an export cannot be matched with an earlier import of the same Config.Server.
+var ErrTooManyRenames = errors.New("too many of its users and channels differ from those of the earlier import: " +
+	"if it comes from another Mattermost server, name that server")
 
 // matching finds the keys for one kind of names.
 type matching struct {
@@ -143,7 +144,7 @@ func (f *renameFinder) try(ctx context.Context, m *matching, name string, candid
 	traces := make([]importer.Trace, len(candidates))
 	for _, found := range m.samples[name] {
 		if f.lookups += len(candidates); f.lookups > maxLookups {
-			return errTooManyRenames
+			return ErrTooManyRenames
 		}
 		for i, key := range candidates {
 			m.keys[name] = key

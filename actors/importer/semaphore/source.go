@@ -161,24 +161,11 @@ func (s *source) job(ctx context.Context) (importer.Job, error) {
 		}
 		job.Steps = append(job.Steps, importer.Step{Name: step.name, Size: count, Run: step.run, Repeats: step.repeats})
 	}
-	job.Notes = s.notes()
+	job.Notes = []string{"All ids, times and passwords stay as they are. Nobody is notified."}
 	if s.files != nil {
 		job.Damage = s.files.Damage
 	}
 	return job, nil
-}
-
-// notes returns the hints that the user sees before the import begins.
-func (s *source) notes() []string {
-	notes := []string{"All ids, times and passwords stay as they are. Nobody is notified."}
-	if s.files == nil {
-		notes = append(notes, "Without --files the names of uploaded files are imported, but not their contents.")
-	}
-	if s.cfg.RefreshKey == "" {
-		notes = append(notes, "Without --refresh-secret-file users have to log in again, unless this server has the same "+
-			"JWT_REFRESH_SECRET as the old one.")
-	}
-	return notes
 }
 
 func quote(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }

@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/semaphore/semaphoretest"
+	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -57,7 +58,7 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 	}
 	defer to.Blobs.Close()
 	var out bytes.Buffer
-	if err := importer.Run(t.Context(), to, job, importer.Options{Out: &out}); err != nil {
+	if err := (importcli.Command{Out: &out}).Run(t.Context(), to, job); err != nil {
 		t.Fatal(err)
 	}
 	for text, count := range map[string]int{

@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
@@ -98,4 +99,22 @@ func Refusal(err error, database *pgx.ConnConfig) *protocol.Error {
 			With(protocol.ErrorDetails{Address: address})
 	}
 	return unreadable("cannot be read", persistence.OneLine(err).Error())
+}
+
+// checkTimeout is how long CheckURL tries to reach a database.
+const checkTimeout = 5 * time.Second
+
+// CheckURL checks whether the Semaphore Chat database at a URL can be imported. It returns "host:port/name" of the
+// database. Unlike the URL, this text contains no password, so it can be shown to the user.
+func CheckURL(ctx context.Context, text string) (displayName string, err error) {
+	database, err := ParseURL(text)
+	if err != nil {
+		return "", Refusal(err, nil /* no database */)
+	}
+	ctx, cancel := context.WithTimeout(ctx, checkTimeout)
+	defer cancel()
+	if err := Check(ctx, database); err != nil {
+		return "", Refusal(err, database)
+	}
+	return Place(database), nil
 }

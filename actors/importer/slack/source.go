@@ -190,9 +190,9 @@ func (s *Source) whyNameIsIgnored(w *workspace) string {
 	case s.givenName == "" || s.givenName == cmp.Or(w.nameHere, w.name):
 		return ""
 	case w.nameHere != "":
-		return `--name has no effect: the workspace is already here as "` + w.nameHere + `"`
+		return `the given name has no effect: the workspace is already here as "` + w.nameHere + `"`
 	}
-	return "--name has no effect: the workspaces of an organization keep their own names"
+	return "the given name has no effect: the workspaces of an organization keep their own names"
 }
 
 // OpenFile implements importer.Source.

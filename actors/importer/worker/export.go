@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode"
 
+	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -46,7 +47,7 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 		}
 		shareDone := float64(number+1) / float64(t.Parts)
 		remaining := time.Duration(float64(time.Since(started)) * (1 - shareDone) / shareDone)
-		onProgress(shareDone, remaining)
+		onProgress(importer.Progress{Share: shareDone, Remaining: remaining})
 	}
 	return path, nil
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -38,19 +39,21 @@ type task struct {
 
 // showPhase sets the phase that clients see. It returns a function that updates the progress within that phase: share
 // is the fraction that is done, from 0 to 1.
-func (t *task) showPhase(phase string) func(share float64, remaining time.Duration) {
+func (t *task) showPhase(phase string) func(importer.Progress) {
 	t.progress.Store(&protocol.ImportProgress{Phase: phase})
-	return func(share float64, remaining time.Duration) {
-		seconds := int64(remaining.Seconds())
-		t.progress.Store(&protocol.ImportProgress{Phase: phase, Share: min(share, 1), SecondsLeft: seconds})
+	return func(p importer.Progress) {
+		seconds := int64(p.Remaining.Seconds())
+		t.progress.Store(&protocol.ImportProgress{Phase: phase, Share: min(p.Share, 1), SecondsLeft: seconds})
 	}
 }
 
 // showCheck is like showPhase for one of the two passes of a check: pass 0 counts the records, and pass 1 is the dry run.
-func (t *task) showCheck(pass float64) func(share float64, remaining time.Duration) {
+func (t *task) showCheck(pass float64) func(importer.Progress) {
 	show := t.showPhase(phaseChecking)
-	show(pass/2, 0)
-	return func(share float64, remaining time.Duration) { show((pass+share)/2, time.Duration(pass)*remaining) }
+	show(importer.Progress{Share: pass / 2})
+	return func(p importer.Progress) {
+		show(importer.Progress{Share: (pass + p.Share) / 2, Remaining: time.Duration(pass) * p.Remaining})
+	}
 }
 
 // checkOrImport opens the export and counts its records. Then it makes a dry run or, in the state IMPORTING, imports them.
@@ -93,7 +96,7 @@ func (t *task) openExport(ctx context.Context, file string) (job importer.Job, c
 	if t.State == protocol.ImportChecking {
 		onProgress = t.showCheck(0)
 	}
-	source, err := t.Open(ctx, t.Source, t.ClaimedTask, file)
+	source, err := t.Open(ctx, t.Source, file, t.sourceOptions())
 	if err != nil {
 		return job, nil, t.explainSource(ctx, file, err)
 	}
@@ -107,6 +110,10 @@ func (t *task) openExport(ctx context.Context, file string) (job importer.Job, c
 		return job, nil, &failure{fmt.Sprintf("The server cannot read %s: %s.", t.FileName, t.errorText(file, err)), err}
 	}
 	return job, closeSource, nil
+}
+
+func (t *task) sourceOptions() sources.Options {
+	return sources.Options{Name: t.Name, Public: t.Public}
 }
 
 // importRecords imports the records of an export. Only one import can run at a time, so it waits while another one,
@@ -182,7 +189,7 @@ func (t *task) explainSource(ctx context.Context, file string, err error) error 
 		if other == t.Source {
 			continue
 		}
-		if source, otherErr := t.Open(ctx, other, t.ClaimedTask, file); otherErr == nil {
+		if source, otherErr := t.Open(ctx, other, file, t.sourceOptions()); otherErr == nil {
 			_ = source.Close()
 			return &failure{fmt.Sprintf("%s is an export of %s, not of %s. Delete this import, and choose %s for a new one.",
 				t.FileName, otherTexts.name, sourceTexts[t.Source].name, otherTexts.name), err}

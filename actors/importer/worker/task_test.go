@@ -17,6 +17,7 @@ import (
 	smithyhttp "github.com/aws/smithy-go/transport/http"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -50,7 +51,7 @@ func TestCrashes(t *testing.T) {
 		{protocol.ImportChecking, 1, panicked}, {protocol.ImportChecking, 2, notBegun},
 		{protocol.ImportRunning, 2, panicked}, {protocol.ImportRunning, 3, notBegun},
 	} {
-		open := func(context.Context, string, *importdb.ClaimedTask, string) (Source, error) { panic("defect") }
+		open := func(context.Context, string, string, sources.Options) (sources.Source, error) { panic("defect") }
 		crashing := &task{
 			Worker: &Worker{Config: Config{Dir: t.TempDir(), Open: open}}, log: slog.New(slog.DiscardHandler),
 			ClaimedTask: &importdb.ClaimedTask{State: c.state, Attempts: c.attempts},
@@ -93,7 +94,7 @@ func TestStopAfterImport(t *testing.T) {
 	}
 	reloading, stopping := make(chan struct{}), make(chan struct{})
 	w := Start(Config{
-		Dir: t.TempDir(), Open: func(context.Context, string, *importdb.ClaimedTask, string) (Source, error) {
+		Dir: t.TempDir(), Open: func(context.Context, string, string, sources.Options) (sources.Source, error) {
 			return smallSource{}, nil
 		},
 		Target: importer.Target{DB: db, Blobs: blobs, Reload: func(ctx context.Context) error {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -25,19 +26,13 @@ const (
 // to read an export, so it is never repeated. An import reads an export that has passed, so it gets a second attempt.
 var maxAttempts = map[string]int{protocol.ImportChecking: 1, protocol.ImportRunning: 2}
 
-// Source is an open export.
-type Source interface {
-	importer.Source
-	Close() error
-}
-
 // Config configures the worker of a node. Only FreeSpace and Log may be nil.
 type Config struct {
 	Target importer.Target
 	// Dir is a directory for temporary copies of exports. Start deletes it.
 	Dir string
-	// Open opens file as an export of a platform, such as "slack". claim has the options that the owner has chosen.
-	Open func(ctx context.Context, platform string, claim *importdb.ClaimedTask, file string) (Source, error)
+	// Open is sources.Open, except in tests.
+	Open func(ctx context.Context, platform, path string, options sources.Options) (sources.Source, error)
 	// FreeSpace returns the free disk space of a directory.
 	FreeSpace func(dir string) (bytes uint64, known bool)
 	Log       *slog.Logger

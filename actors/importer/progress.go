@@ -1,0 +1,55 @@
+package importer
+
+import (
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence/importdb"
+)
+
+// Progress is how far an import has come.
+type Progress struct {
+	Step      string        // name of the current step
+	Share     float64       // the completed fraction of the work, from 0 to 1
+	Remaining time.Duration // estimated time to the end; 0: there is no estimate yet
+}
+
+// progressInterval is the time between two calls of Options.OnProgress.
+const progressInterval = 200 * time.Millisecond
+
+// progressMeter reports the progress of an import with an estimate of the remaining time.
+type progressMeter struct {
+	onProgress func(Progress) // may be nil
+	started    time.Time
+	updated    time.Time // the last time when progress was reported
+	total      int64     // work that this process has to do: the sum of Step.Size, which is roughly a number of rows
+	completed  int64     // the part of total that belongs to completed steps
+}
+
+// newProgressMeter returns the meter before the first step. begunSteps has the steps that began before an interruption, by
+// name.
+func newProgressMeter(options Options, steps []Step, begunSteps map[string]importdb.Step) *progressMeter {
+	m := &progressMeter{onProgress: options.OnProgress, started: time.Now(), updated: time.Now()}
+	for _, step := range steps {
+		if !step.isDone(begunSteps) {
+			m.total += step.Size
+		}
+	}
+	return m
+}
+
+// update reports the progress of the whole import. doneInStep is how much of step.Size the current step has done. It does
+// nothing if the last update was a moment ago, so it is cheap to call often.
+func (m *progressMeter) update(step Step, doneInStep int64) {
+	if m.onProgress == nil || time.Since(m.updated) < progressInterval {
+		return
+	}
+	m.updated = time.Now()
+	done := m.completed + min(doneInStep, step.Size)
+	p := Progress{Step: step.Name, Share: float64(done) / float64(max(m.total, 1))}
+	if elapsed := time.Since(m.started); done > 0 && elapsed > time.Second {
+		p.Remaining = time.Duration(float64(elapsed) * float64(m.total-done) / float64(done))
+	}
+	m.onProgress(p)
+}
+
+func (m *progressMeter) completeStep(step Step) { m.completed += step.Size }
