@@ -17,8 +17,3 @@ var AttachmentAdd = Define[AddAttachment, Message](Operation{
 	Name: "attachment.add", Method: "POST", Path: "/api/messages/{id}/attachments",
 	Home: KindChannel, Key: "id", Locate: LocateMessage, Permission: ActionReadMessage,
 })
-
-// ExpireUploads asks a conversation to stop waiting for the uploads of a message if UploadTimeout has passed.
-type ExpireUploads struct {
-	Message MessageID `json:"m"`
-}

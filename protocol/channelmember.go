@@ -46,9 +46,6 @@ type LeaveChannel struct {
 	ChannelID ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
 }
 
-// ChannelMembersGrant means that the caller may read the members. The edge reads them from Postgres.
-type ChannelMembersGrant struct{}
-
 // Operations on memberships of private channels. Callers need no permission to list their own memberships or to leave.
 var (
 	ChannelMemberAdd = Define[AddChannelMember, ChannelMembership](Operation{

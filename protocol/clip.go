@@ -76,27 +76,6 @@ func ClipPlace(destination string, channel *ChannelID, group *GroupID) (Place, e
 	return Place{}, Invalid([]FieldError{{Field: field, Rule: "isUuid", Message: field + " must be a UUID"}})
 }
 
-// Messages to the actors of channels and direct message groups.
-type (
-	// CheckClipTarget asks whether a user may post a clip in the conversation. The answer is *Done or an error.
-	CheckClipTarget struct {
-		User  UserID `json:"u"`
-		Owner bool   `json:"o"` // the user is an instance owner
-	}
-	// PostClip sends a message that shows a clip, with the user as its author. A retry with the same message id sends
-	// no second message. The answer is *ClipPosted.
-	PostClip struct {
-		User    UserID    `json:"u"`
-		Owner   bool      `json:"o"` // the user is an instance owner
-		Clip    AnyID     `json:"c"`
-		Message MessageID `json:"m"` // the id that the new message gets
-	}
-	// ClipPosted means that the message with the clip is stored.
-	ClipPosted struct {
-		Message MessageID `json:"m"`
-	}
-)
-
 // Operations on clips.
 var (
 	ClipList = Define[ListClips, []Clip](Operation{

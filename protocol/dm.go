@@ -104,11 +104,6 @@ type GroupMembers struct {
 	Avatar               *FileID  `json:"avatar"`
 }
 
-// DirectGrant means that the caller may read a group. The edge reads it from Postgres.
-type DirectGrant struct {
-	ID GroupID `json:"i"`
-}
-
 // Operations on direct messages. Members of a group have every permission there, and others have none. So any
 // Permission below, such as ActionDeleteMessage for leaving, only requires that the caller is a member.
 var (
@@ -154,15 +149,3 @@ var (
 var (
 	EventDMGroupUpdated = DefineEvent[GroupMembers]("dmGroupUpdated")
 )
-
-// GroupOpened notifies a group that CreateDirect has created it or found it again. All Users become members, even
-// users who had left, and their sockets join the group's topic. The answer is *Done when the members are stored.
-type GroupOpened struct {
-	Users []UserID `json:"u"`
-}
-
-// PairBlocked notifies a group of two that one member has blocked or unblocked the other. The answer is *Done. From
-// then on, the group refuses messages if Blocked is true, and accepts them otherwise.
-type PairBlocked struct {
-	Blocked bool `json:"b"`
-}

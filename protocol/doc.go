@@ -17,7 +17,9 @@
 // rate limits. Event is the name in Socket.IO, where AckHasReply puts the reply into the acknowledgement.
 //
 // In an update request, an absent or null field leaves the stored value unchanged; only in a Patch does null remove it.
-// Actors also send each other messages that are not operations. "The answer is *Done" names the reply to such a message.
+//
+// A feature's file, such as member.go, has what clients see. The file beside it, member_node.go, has the grants and the other
+// messages that only actors and nodes send each other. "The answer is *Done" names the reply to such a message.
 // Nodes of two releases run side by side during an upgrade, so json names and the names in wireTypes never change.
 //
 // # Terms

@@ -76,14 +76,6 @@ type UploadFile struct {
 	ResourceID   string `json:"resourceId" rule:"optional,string"` // the user, community, group or message that the file is for; empty: not known yet
 }
 
-// UploadGrant means that the caller may upload a file. At most one field is set, and says what the file is for.
-// All fields are nil if, for example, the file is for a message that does not exist yet.
-type UploadGrant struct {
-	UserID      *UserID
-	CommunityID *CommunityID
-	MessageID   *MessageID
-}
-
 // UploadForMessage asks whether the caller may upload a file for a message. Only the message's author may.
 type UploadForMessage struct {
 	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
@@ -110,13 +102,6 @@ type GetFile struct {
 type GetContent struct {
 	ID    FileID `path:"id" json:"id" rule:"pathID"`
 	Width string `query:"w" json:"w"` // the width in pixels that the client needs; empty: the original
-}
-
-// FileGrant means that the caller may read a file. It says where the content is.
-type FileGrant struct {
-	File      File
-	Path      string // in the storage
-	Thumbnail string // path of the thumbnail; empty: none
 }
 
 // FileMetadata describes a file without its content.
@@ -169,21 +154,6 @@ var (
 		Name: "file.signedUrl", Method: "GET", Path: "/api/file/{id}/signed-url", Rate: RateBurst, Home: KindEdge,
 	})
 )
-
-// FileChanged makes a conversation read a message from Postgres again, because one of the message's files has got a
-// thumbnail or was deleted. If FileChanged gets lost, clients get the old message until the conversation reloads it.
-type FileChanged struct {
-	Message MessageID `json:"m"`
-}
-
-// FilesDeleted notifies a conversation that files of its messages were deleted. It may get lost, like FileChanged.
-type FilesDeleted struct {
-	Files    []FileID    `json:"f"`
-	Messages []MessageID `json:"m"` // at most MaxMessagesInFilesDeleted
-}
-
-// MaxMessagesInFilesDeleted is the largest number of messages in one FilesDeleted.
-const MaxMessagesInFilesDeleted = 100
 
 // SignedURLSeconds is how long a signed link works.
 const SignedURLSeconds = 3600

@@ -109,15 +109,6 @@ type DeleteCommunityInvite struct {
 	Code        string      `path:"code" json:"code" rule:"trim"`
 }
 
-// InvitesGrant means that the caller may list their own invites to the community. The edge then reads them.
-type InvitesGrant struct{}
-
-// AdmitMember asks a community to accept a user who has an invite. The answer is *Membership.
-type AdmitMember struct {
-	ID   AnyID  `json:"i"` // of the new membership, chosen by the sender and the same for every retry
-	User UserID `json:"u"`
-}
-
 // Operations on invites. To list or delete their own invites to a community, users need the permission to create them.
 var (
 	InviteCreate = Define[CreateInvite, Invite](Operation{

@@ -139,22 +139,6 @@ type MessagePage struct {
 	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page in the same direction; absent on the last one
 }
 
-// PageGrant answers a request for a page of messages. It contains the page, or lets the edge read it from Postgres.
-type PageGrant struct {
-	Page     json.RawMessage `json:"page"` // a MessagePage; nil: read it from Postgres, with the fields below
-	Limit    int             `json:"limit"`
-	Newer    bool            `json:"newer"`  // read the messages after the cursor; false: those before it
-	Cursor   int64           `json:"cursor"` // a seq; 0: start with the newest message, or with the oldest if Newer is set
-	CursorID MessageID       `json:"after"`  // if set, the position of this message is used instead of Cursor
-}
-
-// MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the
-// message from Postgres, and must check that it belongs to the given place.
-type MessageNotInMemory struct {
-	ID MessageID `json:"i"`
-	In Place     `json:"c"` // the channel or group in which the message must be
-}
-
 // GetMessage returns one message.
 type GetMessage struct {
 	ID MessageID `path:"id" json:"id" rule:"pathUUID"`
@@ -281,14 +265,6 @@ type (
 		UserID               *UserID    `json:"userId"` // who removed the reaction; null: several users
 	}
 )
-
-// Typing notifies the actor of a conversation that a user has started or stopped typing. It comes from the relay, which
-// knows whether the user's socket belongs to the conversation.
-type Typing struct {
-	User   UserID `json:"u"`
-	Conn   ConnID `json:"c"` // the socket on which the user types; it does not get the event userTyping
-	Active bool   `json:"a"` // the user has started typing; false: the user has stopped
-}
 
 // UserTyping is the payload of userTyping.
 type UserTyping struct {

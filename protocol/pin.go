@@ -1,6 +1,6 @@
 package protocol
 
-// Requests of moderators about messages: to pin them, and to delete the messages of other users.
+// Requests about pins.
 type (
 	// PinMessage pins a message to its channel.
 	PinMessage struct {
@@ -9,8 +9,6 @@ type (
 	}
 	// UnpinMessage unpins a message.
 	UnpinMessage PinMessage
-	// RemoveMessage deletes a message of another user and records that in the moderation log.
-	RemoveMessage PinMessage
 	// ListPins returns the pinned messages of a channel, in the order in which they were pinned.
 	ListPins struct {
 		ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
@@ -32,7 +30,7 @@ type PinnedMessage struct {
 	Author *Author `json:"author"` // null: the account was deleted
 }
 
-// Operations of moderators on messages. Moderators may use them even on messages of users with a higher role.
+// Operations on pins. Moderators may pin and unpin even the messages of users with a higher role.
 var (
 	MessagePin = Define[PinMessage, Moderated](Operation{
 		Name: "message.pin", Method: "POST", Path: "/api/moderation/pin/{messageId}", Status: 200,
@@ -41,10 +39,6 @@ var (
 	MessageUnpin = Define[UnpinMessage, Moderated](Operation{
 		Name: "message.unpin", Method: "DELETE", Path: "/api/moderation/pin/{messageId}",
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionUnpinMessage,
-	})
-	MessageDeleteByModerator = Define[RemoveMessage, Moderated](Operation{
-		Name: "message.remove", Method: "DELETE", Path: "/api/moderation/message/{messageId}",
-		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionDeleteAnyMessage,
 	})
 	// PinList uses its TimedGrant only as the permission to read the pins.
 	PinList = DefineGranted[ListPins, TimedGrant, []PinnedMessage](Operation{

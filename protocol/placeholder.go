@@ -25,9 +25,6 @@ type ClaimLink struct {
 	ExpiresAt Instant `json:"expiresAt"`
 }
 
-// ClaimLinkGrant means that the caller may create a link for a member of the community. The edge creates the link.
-type ClaimLinkGrant struct{}
-
 // GetClaim asks which placeholder a link is for.
 type GetClaim struct {
 	Token string `json:"token" rule:"trim,max=128,string,nonempty"` // ClaimLink.Token

@@ -28,19 +28,6 @@ type Presences struct {
 	Presence map[string]bool `json:"presence"`
 }
 
-// AskOnline asks a user actor whether its user is online. The answer is *IsOnline.
-type AskOnline struct{}
-
-// IsOnline answers AskOnline.
-type IsOnline struct {
-	Online bool `json:"o"`
-	Active bool `json:"a"` // the user is active (not idle) in at least one client
-}
-
-// AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, whose field Online
-// holds the count.
-type AskOnlineCount struct{}
-
 // MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent
 // within a node. Topic.ID is the id of the community.
 type MemberListChanged struct{ Topic Topic }

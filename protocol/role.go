@@ -110,11 +110,6 @@ type (
 	}
 )
 
-// RoleUsersGrant means that the caller may read who has a role. The edge then reads these users from Postgres.
-type RoleUsersGrant struct {
-	RoleID RoleID `json:"r"` // zero: the community has no such role
-}
-
 // Requests that change the roles of a community. Their tags list the rules in the order in which clients expect the errors:
 //   - "name" removes invisible characters and extra spaces.
 //   - "arrayMin=1" demands at least one element, and "eachAction" accepts only known actions.

@@ -37,19 +37,6 @@ type RosterRow struct {
 	Online  bool       `json:"online"`
 }
 
-// RosterGrant is the community's answer to GetRoster. The edge adds the names of the members.
-type RosterGrant struct {
-	Groups  []RosterGroup  `json:"g"`
-	Members []RosterMember `json:"m"`
-}
-
-// RosterMember is a member in a RosterGrant.
-type RosterMember struct {
-	User   UserID   `json:"u"`
-	Roles  []RoleID `json:"r"`
-	Online bool     `json:"o"`
-}
-
 // MemberRoster returns a part of the member list. The edge makes the Roster from the RosterGrant of the community.
 var MemberRoster = DefineGranted[GetRoster, RosterGrant, Roster](Operation{
 	Name: "member.roster", Method: "GET", Path: "/api/membership/community/{communityId}/roster",

@@ -1,0 +1,49 @@
+package protocol
+
+// OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
+// has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
+// later messages without storing them. The relays instruct clients to delete those messages, because the new owner will
+// reuse their seqs.
+const OwnerReplaced = "succeeded" // as in "the old owner was succeeded by a new one"
+
+// Fanout carries one event to the relay of a node.
+type Fanout struct {
+	Event
+	Serial Serial `json:"l"`           // identifies the event on all nodes
+	Trace  string `json:"r,omitempty"` // the parent of the relay's tracing span; empty: the request is not traced
+}
+
+// MoveSockets moves sockets into and out of topics. A relay handles the events and the MoveSockets of one actor in the
+// order in which the actor sent them.
+type MoveSockets struct {
+	SocketsOf Topic    `json:"o"` // the sockets of this topic move
+	Join      []Topic  `json:"j"` // the topics that they join
+	Leave     []Topic  `json:"l"` // the topics that they leave
+	Only      []UserID `json:"u"` // move only the sockets of these users; empty: of all users
+	Except    []UserID `json:"b"` // do not move the sockets of these users
+}
+
+// RemoveSockets removes sockets from topics, for example because a channel was deleted or has become private.
+type RemoveSockets struct {
+	Topics []Topic  `json:"t"`
+	Keep   []UserID `json:"k"` // the sockets of these users stay
+	// PublicChannels is optional. If it is set, Topics[0] must be a community, and these are public channels of it.
+	// The relay first removes sockets from Topics. Then it removes from these channels every socket that is not in the
+	// community's topic.
+	PublicChannels []Topic `json:"i"`
+}
+
+// Activate starts an actor that is not running, and has no other effect. The answer is *Done.
+type Activate struct{}
+
+// Done is an answer without content.
+type Done struct{}
+
+// CloseSockets asks the relays to close the sockets that a user has opened with certain logins.
+type CloseSockets struct {
+	Logins // which of the user's logins; zero: all
+
+	User        UserID `json:"u"`
+	Reason      string `json:"r"`           // shown to the clients
+	HasNewLogin bool   `json:"n,omitempty"` // the user connects again at once, and so stays online
+}

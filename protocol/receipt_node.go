@@ -1,0 +1,63 @@
+package protocol
+
+// ReadGrant means that the caller may read the conversation. The owner sends it only after Postgres has stored all
+// messages that were sent before the request. The edge then reads the result from Postgres, or asks the caller's user
+// actor to move the caller's read position.
+type ReadGrant struct {
+	In Place `json:"i"`
+
+	// Seq and SentAt belong to the message that the request names. Seq is 0 if the owner does not have that message in
+	// memory. The edge then reads both from Postgres.
+	Seq    int64   `json:"s"`
+	SentAt Instant `json:"t"`
+
+	// Sending a message moves the sender's read position to that message. UnstoredPosition is this new position of the
+	// caller while Postgres has not stored it yet. Otherwise it is zero.
+	UnstoredPosition ReadPosition `json:"o"`
+}
+
+// ReadPosition says how far a user has read a conversation.
+type ReadPosition struct {
+	Message MessageID `json:"m"` // the last message that the user has read
+	Seq     int64     `json:"s"` // of this message
+	At      Instant   `json:"a"` // when the user has read it
+}
+
+// AdvanceReadPosition asks a user actor to store how far the user has read, after MarkRead. The answer is
+// *Receipt with the new state.
+type AdvanceReadPosition struct {
+	In      Place     `json:"i"`
+	Message MessageID `json:"m"` // the last message that the user has read
+	Seq     int64     `json:"s"`
+	SentAt  Instant   `json:"t"`
+
+	// ReadByWriting is true if the user has sent this message or a later one. The other members of a group then get no
+	// event, because they already know that the user has read this far.
+	ReadByWriting bool `json:"k"`
+}
+
+// MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
+// The answer is *Unread.
+type MoveReadPositionBack struct {
+	In               Place        `json:"i"`
+	Seq              int64        `json:"s"` // of the message
+	UnstoredPosition ReadPosition `json:"o"` // see ReadGrant
+}
+
+// SendersHaveRead asks a conversation's actor to mark notifications as read. When Ada writes a message, she counts as
+// having read all earlier ones, so her notifications about them become read too. The actor sends SendersHaveRead to
+// itself once her new read position is stored.
+type SendersHaveRead struct {
+	Users []UserID `json:"u"`
+}
+
+// AskUnstored asks a node which of a user's conversations have messages that the node has accepted but may not have
+// stored in Postgres yet. Unread counts must include these messages. The answer is *Unstored.
+type AskUnstored struct {
+	User UserID `json:"u"`
+}
+
+// Unstored answers AskUnstored.
+type Unstored struct {
+	Places []Place `json:"p"`
+}
