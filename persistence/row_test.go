@@ -50,7 +50,7 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 	checked := 0
 	for location, sql := range persistence.DeclaredQueries() {
 		switch file, _, _ := strings.Cut(location, ":"); file {
-		case "message_row.go", "pin.go", "thread.go", "notice.go", "reaction.go", "receipt.go", "purge.go", "unread.go":
+		case "message_row.go", "pin.go", "moderation_message.go", "thread.go", "notice.go", "reaction.go", "receipt.go", "purge.go", "unread.go":
 		default:
 			continue
 		}
@@ -61,7 +61,7 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 			}
 		})
 	}
-	if checked < 8 { // at least one in each file
+	if checked < 9 { // at least one in each file
 		t.Errorf("only %d statements were checked", checked)
 	}
 }

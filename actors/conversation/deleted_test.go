@@ -44,3 +44,30 @@ func TestAccountDeleted(t *testing.T) {
 		t.Errorf("author %v, want none", m.AuthorID)
 	}
 }
+
+// Memory removes a deleted alias group from mentions in the same way as Postgres.
+func TestAliasDeleted(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	group := protocol.NewID[protocol.AliasGroupID]()
+	env.exec(t, `INSERT INTO alias_group (id, name, community_id) VALUES ($1, $2, $3)`, group, group.String(), env.community)
+	name := group.String()
+	req := conv.sendRequest("hello")
+	req.Spans = append(req.Spans, protocol.SpanInput{Type: protocol.SpanAlias, Text: &name, AliasID: &name})
+	if _, err := do(conv, (*State).sendMessage, by(env.users[1]), req); err != nil {
+		t.Fatal(err)
+	}
+	conv.flush()
+	env.exec(t, `DELETE FROM alias_group WHERE id = $1`, group)
+	if _, err := conv.state.removeDeletedAlias(conv.turn(protocol.Caller{}), &protocol.AliasDeleted{Group: group}); err != nil {
+		t.Fatal(err)
+	}
+	inMemory := conv.list(protocol.ListMessages{Limit: 10})
+	if inMemory.Messages[0].Spans[1].AliasID != nil {
+		t.Errorf("spans in memory: %+v", inMemory.Messages[0].Spans)
+	}
+	if stored := decodePage(t, conv.storedPage(protocol.PageGrant{Limit: 10})); stored.Messages[0].Spans[1].AliasID != nil {
+		t.Errorf("stored spans: %+v", stored.Messages[0].Spans)
+	}
+}

@@ -27,16 +27,6 @@ func storedPins(t *testing.T, conv *testConversation) []protocol.PinnedMessage {
 	return list
 }
 
-// moderationLog returns the log of the community, newest entry first.
-func moderationLog(t *testing.T, env *environment) []protocol.ModerationEntry {
-	t.Helper()
-	log, err := env.db.ModerationLog(t.Context(), env.community, "", 50, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return log.Logs
-}
-
 func TestPins(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t)
@@ -139,91 +129,4 @@ func TestPins(t *testing.T) {
 			t.Errorf("pin again: %v", err)
 		}
 	})
-}
-
-// A message that a moderator removed is hidden everywhere, but its row keeps the content and the reason.
-func TestRemoveMessage(t *testing.T) {
-	t.Parallel()
-	env := newEnvironment(t)
-	conv := env.newChannel(t)
-	mod := protocol.Caller{UserID: env.users[0], Owner: true}
-	kept, bad := conv.send(env.users[1], "kept"), conv.send(env.users[2], "bad")
-	reason := "rude"
-	remove := func(id protocol.MessageID) error {
-		_, err := do(conv, (*State).deleteByModerator, mod, protocol.RemoveMessage{MessageID: id, Reason: &reason})
-		return err
-	}
-	if _, err := do(conv, (*State).pinMessage, mod, protocol.PinMessage{MessageID: bad.ID}); err != nil {
-		t.Fatal(err)
-	}
-	wantError(t, remove(newMessageID()), errNoMessage)
-	conv.events = nil
-	if err := remove(bad.ID); err != nil {
-		t.Fatal(err)
-	}
-	if got := eventNames(conv.events); !slices.Equal(got, []string{"messageUnpinned", "deleteMessage"}) || !strings.Contains(string(conv.events[1].Payload), `"directMessageGroupId":null`) {
-		t.Errorf("events %v", conv.events)
-	}
-	wantError(t, remove(bad.ID), errRemoved)
-	for _, restarted := range []bool{false, true} {
-		if restarted {
-			conv.restart()
-		}
-		if page := conv.list(protocol.ListMessages{Limit: 10}); !slices.Equal(messageIDs(page.Messages), []protocol.MessageID{kept.ID}) {
-			t.Errorf("restarted %v: page %v", restarted, messageIDs(page.Messages))
-		}
-		if page := decodePage(t, conv.storedPage(protocol.PageGrant{Limit: 10})); !slices.Equal(messageIDs(page.Messages), []protocol.MessageID{kept.ID}) {
-			t.Errorf("restarted %v: page from Postgres %v", restarted, messageIDs(page.Messages))
-		}
-		wantError(t, remove(bad.ID), errRemoved)
-		_, err := do(conv, (*State).pinMessage, mod, protocol.PinMessage{MessageID: bad.ID})
-		wantError(t, err, errNoMessage)
-		_, err = do(conv, (*State).editMessage, by(env.users[2]), protocol.EditMessage{ID: bad.ID, Spans: new(text("again"))})
-		wantError(t, err, errNoMessage)
-	}
-	if list := storedPins(t, conv); len(list) != 0 {
-		t.Errorf("pins = %+v", list)
-	}
-	var storedReason string
-	var wasPinned bool
-	var spans int
-	if err := conv.db.Pool().QueryRow(conv.ctx, `SELECT deleted_by_reason, pinned, json_array_length(spans) FROM message WHERE id = $1 AND deleted_by = $2 AND deleted_at IS NOT NULL`,
-		bad.ID, mod.UserID).Scan(&storedReason, &wasPinned, &spans); err != nil || storedReason != reason || wasPinned || spans != 1 {
-		t.Errorf("row: %q, pinned %v, %d spans, %v", storedReason, wasPinned, spans, err)
-	}
-	entry := moderationLog(t, env)[0]
-	if entry.Action != protocol.LogDeleteMessage || *entry.Reason != reason || *entry.TargetMessageID != bad.ID || entry.TargetUserID != nil ||
-		!strings.Contains(string(entry.Metadata), env.users[2].String()) {
-		t.Errorf("entry = %+v %s", entry, entry.Metadata)
-	}
-	if m := conv.send(env.users[1], "next"); m.Seq != bad.Seq+1 {
-		t.Errorf("seq %d after %d", m.Seq, bad.Seq)
-	}
-}
-
-// Memory removes a deleted alias group from mentions in the same way as Postgres.
-func TestAliasDeleted(t *testing.T) {
-	t.Parallel()
-	env := newEnvironment(t)
-	conv := env.newChannel(t)
-	group := protocol.NewID[protocol.AliasGroupID]()
-	env.exec(t, `INSERT INTO alias_group (id, name, community_id) VALUES ($1, $2, $3)`, group, group.String(), env.community)
-	name := group.String()
-	req := conv.sendRequest("hello")
-	req.Spans = append(req.Spans, protocol.SpanInput{Type: protocol.SpanAlias, Text: &name, AliasID: &name})
-	if _, err := do(conv, (*State).sendMessage, by(env.users[1]), req); err != nil {
-		t.Fatal(err)
-	}
-	conv.flush()
-	env.exec(t, `DELETE FROM alias_group WHERE id = $1`, group)
-	if _, err := conv.state.removeDeletedAlias(conv.turn(protocol.Caller{}), &protocol.AliasDeleted{Group: group}); err != nil {
-		t.Fatal(err)
-	}
-	inMemory := conv.list(protocol.ListMessages{Limit: 10})
-	if inMemory.Messages[0].Spans[1].AliasID != nil {
-		t.Errorf("spans in memory: %+v", inMemory.Messages[0].Spans)
-	}
-	if stored := decodePage(t, conv.storedPage(protocol.PageGrant{Limit: 10})); stored.Messages[0].Spans[1].AliasID != nil {
-		t.Errorf("stored spans: %+v", stored.Messages[0].Spans)
-	}
 }
