@@ -54,12 +54,12 @@ const loginColumns = `id, username, password_hash, role, banned`
 // LoginByUsername finds an account by its lower-case name. It returns NotFound if there is none. Do not send this error
 // to clients, because it reveals which accounts exist.
 func (db *DB) LoginByUsername(ctx context.Context, username string) (LoginRow, error) {
-	return readRow(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByName, username)
+	return readRowOrError(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByName, username)
 }
 
 // LoginByID finds an account by its ID. It returns NotFound if there is none.
 func (db *DB) LoginByID(ctx context.Context, user protocol.UserID) (LoginRow, error) {
-	return readRow(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByID, user)
+	return readRowOrError(ctx, db, "read account for login", errNoUser, scanStruct[LoginRow], selectLoginByID, user)
 }
 
 // AccountState is what the server needs to check an access token: whether it is still accepted, and what it allows.
@@ -83,7 +83,7 @@ func (db *DB) AccountState(ctx context.Context, user protocol.UserID, now protoc
 	if err == nil && !found {
 		err = errNoUser
 	}
-	return s, translateError(err, "read account "+user.String())
+	return s, TranslateError(err, "read account "+user.String())
 }
 
 // readAccountStates reads the accounts for several calls of AccountState.
@@ -122,7 +122,7 @@ func (db *DB) SetAccountBan(ctx context.Context, owner Owner, ban AccountBan) (p
 		err := tx.QueryRow(ctx, lockAccount, ban.User).Scan(&role)
 		switch {
 		case err != nil:
-			return ifNoRows(err, errNoUser)
+			return replaceNoRows(err, errNoUser)
 		case ban.User == ban.By:
 			return protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot ban yourself")
 		case ban.Banned && role == protocol.RoleOwner:
@@ -134,7 +134,7 @@ func (db *DB) SetAccountBan(ctx context.Context, owner Owner, ban AccountBan) (p
 				return err
 			}
 		}
-		return tx.QueryRow(ctx, setBan, ban.User, ban.Banned, ban.At, ban.By).Scan(fieldsOf(&u)...)
+		return tx.QueryRow(ctx, setBan, ban.User, ban.Banned, ban.At, ban.By).Scan(fieldPointers(&u)...)
 	})
 	return u, err
 }
@@ -166,7 +166,7 @@ var (
 
 // AdminUser reads an account as administrators see it. It returns NotFound if there is no such account.
 func (db *DB) AdminUser(ctx context.Context, id protocol.UserID) (protocol.AdminUser, error) {
-	return readRow(ctx, db, "read account "+id.String(), errNoUser, scanStruct[protocol.AdminUser], selectAdminUser, id)
+	return readRowOrError(ctx, db, "read account "+id.String(), errNoUser, scanStruct[protocol.AdminUser], selectAdminUser, id)
 }
 
 // AccountFilter says which accounts AdminUsers lists. A zero field means all.
@@ -196,7 +196,7 @@ func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.
 		if err := checkRoleChange(ctx, tx, caller, id, role); err != nil {
 			return err
 		}
-		return tx.QueryRow(ctx, setUserRole, id, role).Scan(fieldsOf(&u)...)
+		return tx.QueryRow(ctx, setUserRole, id, role).Scan(fieldPointers(&u)...)
 	})
 	return u, err
 }

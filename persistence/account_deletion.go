@@ -62,7 +62,7 @@ var (
 
 // fileNotShown is an SQL condition: the file f belongs to no user, community or message, and is no attachment or picture.
 const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message_id IS NULL
-	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isPicture
+	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isAvatarOrBanner
 
 // detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
 // Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
@@ -144,7 +144,7 @@ func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion,
 		if err := checkDeletable(ctx, tx, d); err != nil {
 			return err
 		}
-		if err := execOr(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
+		if err := execExpectingChange(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
 			return err
 		}
 		keepNone := protocol.SessionID{}
@@ -182,7 +182,7 @@ func (db *DB) LeavingAccounts(ctx context.Context) ([]protocol.UserID, error) {
 // has passed, it stops and returns true, and the caller must call it again.
 func (db *DB) DetachDeletedUser(ctx context.Context, user protocol.UserID, timeLimit time.Duration) (more bool, err error) {
 	more, err = db.changeInBatches(ctx, timeLimit, detachStatements, user, rowsPerBatch)
-	return more, translateError(err, "detach user "+user.String())
+	return more, TranslateError(err, "detach user "+user.String())
 }
 
 // changeInBatches repeats each statement until it changes no more rows. It returns true if timeLimit ran out first.
@@ -298,7 +298,7 @@ type ErasingAccount struct {
 // NextErasing returns the account whose erasure began first, or nil if there is none. It ignores the first skip accounts,
 // so that the caller can pass over accounts whose messages it cannot delete at the moment.
 func (db *DB) NextErasing(ctx context.Context, skip int) (*ErasingAccount, error) {
-	return findRow(ctx, db, "look for accounts to erase", scanStruct[ErasingAccount], selectErasing, skip)
+	return readRowOrNil(ctx, db, "look for accounts to erase", scanStruct[ErasingAccount], selectErasing, skip)
 }
 
 // PlacedMessage is a message and its conversation.

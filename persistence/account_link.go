@@ -65,7 +65,7 @@ var errOpensHidden = protocol.Forbidden(protocol.ReasonLinkNeedsOwner, "Only an 
 // refuseIfOpensHidden returns refusal if a link for an account would give its creator access to something new: a creator
 // can always use their own link. Call it when a link is created and again when it is used, because both users may have changed.
 func refuseIfOpensHidden(ctx context.Context, q querier, refusal error, creator, account protocol.UserID) error {
-	if opensHidden, err := firstOf(ctx, q, pgx.RowTo[bool], selectOpensHidden, creator, account); err != nil || !*opensHidden {
+	if opensHidden, err := firstRowOrNil(ctx, q, pgx.RowTo[bool], selectOpensHidden, creator, account); err != nil || !*opensHidden {
 		return err
 	}
 	return refusal

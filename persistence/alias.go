@@ -50,7 +50,7 @@ var errNoAlias = protocol.NotFound(protocol.ReasonAliasGroupNotFound, "Alias gro
 // CommunityOfAlias finds the community of an alias group, which never changes, or returns NotFound.
 func (db *DB) CommunityOfAlias(ctx context.Context, id protocol.AliasGroupID) (protocol.CommunityID, error) {
 	operation := "find community of alias group " + id.String()
-	return readRow(ctx, db, operation, errNoAlias, pgx.RowTo[protocol.CommunityID], selectCommunityOfAlias, id)
+	return readRowOrError(ctx, db, operation, errNoAlias, pgx.RowTo[protocol.CommunityID], selectCommunityOfAlias, id)
 }
 
 // Aliases lists the alias groups of a community by name.
@@ -64,7 +64,7 @@ func (db *DB) Alias(ctx context.Context, id protocol.AliasGroupID) (*protocol.Al
 	b := &pgx.Batch{}
 	queueAlias(b, id, g)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return g, translateError(ifNoRows(err, errNoAlias), "read alias group "+id.String())
+	return g, TranslateError(replaceNoRows(err, errNoAlias), "read alias group "+id.String())
 }
 
 // queueAlias adds queries to a batch. When the batch runs, they store the alias group with its members in *g.
@@ -128,7 +128,7 @@ func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMem
 func (db *DB) changeAlias(ctx context.Context, owner Owner, community protocol.CommunityID, id protocol.AliasGroupID,
 	change func(pgx.Tx) error) error {
 	return db.fencedTx(ctx, owner, "change alias group", func(tx pgx.Tx) error {
-		if err := execOr(ctx, tx, errNoAlias, lockAlias, id, community); err != nil {
+		if err := execExpectingChange(ctx, tx, errNoAlias, lockAlias, id, community); err != nil {
 			return err
 		}
 		return change(tx)
@@ -164,7 +164,7 @@ func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.C
 	}
 	const noTimeLimit time.Duration = math.MaxInt64
 	if _, err := db.changeInBatches(ctx, noTimeLimit, []string{removeAliasMentions}, id, rowsPerBatch); err != nil {
-		return translateError(err, "remove mentions of alias group")
+		return TranslateError(err, "remove mentions of alias group")
 	}
 	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
@@ -188,7 +188,7 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 			return errMember
 		}
 		errIsMember := protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this group")
-		if err := execOr(ctx, tx, errIsMember, insertAliasMembers, id, []protocol.UserID{user}); err != nil {
+		if err := execExpectingChange(ctx, tx, errIsMember, insertAliasMembers, id, []protocol.UserID{user}); err != nil {
 			return err
 		}
 		// The count includes the new member. Returning errFull rolls back the insert.
@@ -202,7 +202,7 @@ func (db *DB) RemoveAliasMember(ctx context.Context, owner Owner, community prot
 	id protocol.AliasGroupID, user protocol.UserID) error {
 	errNoMember := protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this group")
 	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
-		return execOr(ctx, tx, errNoMember, deleteAliasMember, id, user)
+		return execExpectingChange(ctx, tx, errNoMember, deleteAliasMember, id, user)
 	})
 }
 

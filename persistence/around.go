@@ -16,7 +16,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	perSide int) (*StoredPage, error) {
 	// The first row is the message in the middle. On each side of it, the query returns up to perSide+1 messages. The
 	// last of them is not on the page: it only shows that there is another page on this side.
-	rows, _ := db.pool.Query(ctx, messageQueries.of(in).around, in.ID(), id, perSide) // ForEachRow returns the error
+	rows, _ := db.pool.Query(ctx, messageQueries.forPlace(in).around, in.ID(), id, perSide) // ForEachRow returns the error
 	type message struct {
 		seq  int64
 		text []byte // JSON
@@ -30,7 +30,7 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 		return nil
 	})
 	if err != nil || len(list) == 0 {
-		return nil, translateError(err, "read around message "+id.String())
+		return nil, TranslateError(err, "read around message "+id.String())
 	}
 	center := list[0].seq
 	slices.SortFunc(list, func(a, b message) int { return cmp.Compare(b.seq, a.seq) }) // newest first

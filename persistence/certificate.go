@@ -64,7 +64,7 @@ func (c *Certificates) Store(ctx context.Context, key string, value []byte) erro
 
 // Load implements certmagic.Storage.
 func (c *Certificates) Load(ctx context.Context, key string) ([]byte, error) {
-	return readRow(ctx, c.db, "get certificate", fs.ErrNotExist, pgx.RowTo[[]byte], loadCertificate, certificatePrefix+key)
+	return readRowOrError(ctx, c.db, "get certificate", fs.ErrNotExist, pgx.RowTo[[]byte], loadCertificate, certificatePrefix+key)
 }
 
 // Delete implements certmagic.Storage.
@@ -118,18 +118,18 @@ func (c *Certificates) find(ctx context.Context, key string) ([]certmagic.KeyInf
 		info.Key = strings.TrimPrefix(info.Key, certificatePrefix)
 		return info, err
 	}
-	found, err := collect(ctx, c.db.pool, scanInfo, listCertificates, certificatePrefix+key)
+	found, err := Collect(ctx, c.db.pool, scanInfo, listCertificates, certificatePrefix+key)
 	if err == nil && len(found) == 0 {
 		return nil, fs.ErrNotExist
 	}
-	return found, translateError(err, "find certificates")
+	return found, TranslateError(err, "find certificates")
 }
 
 // Lock implements certmagic.Storage. It waits until the lock is free, even if this process holds it. The lock is a row,
 // because an advisory lock would occupy a connection until Unlock. That can take days if an order keeps failing.
 func (c *Certificates) Lock(ctx context.Context, name string) error {
 	for {
-		locked, err := readValue[bool](ctx, c.db, "lock certificates",
+		locked, err := readValueOrZero[bool](ctx, c.db, "lock certificates",
 			lockCertificate, certificateLockPrefix+name, c.holder, certificateLockLife)
 		if locked || err != nil {
 			return err

@@ -102,7 +102,7 @@ func (db *DB) DeletedChannels(ctx context.Context, community protocol.CommunityI
 
 // CommunityOfChannel finds the community of a channel, which never changes. It returns NotFound for a deleted channel.
 func (db *DB) CommunityOfChannel(ctx context.Context, id protocol.ChannelID) (protocol.CommunityID, error) {
-	return readRow(ctx, db, "find community of channel "+id.String(), protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found"),
+	return readRowOrError(ctx, db, "find community of channel "+id.String(), protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found"),
 		pgx.RowTo[protocol.CommunityID], selectCommunityOfChannel, id)
 }
 
@@ -130,7 +130,7 @@ var (
 
 func scanChannelMember(row pgx.CollectableRow) (protocol.ChannelMembership, error) {
 	m := protocol.ChannelMembership{User: &protocol.PublicUser{}}
-	err := row.Scan(fieldsOf(&m.ID, &m.UserID, &m.ChannelID, &m.JoinedAt, &m.AddedBy, m.User)...)
+	err := row.Scan(fieldPointers(&m.ID, &m.UserID, &m.ChannelID, &m.JoinedAt, &m.AddedBy, m.User)...)
 	return m, err
 }
 
@@ -144,19 +144,19 @@ func (db *DB) ChannelMembers(ctx context.Context, channel protocol.ChannelID, af
 // ChannelMembership reads the membership of a user in a channel. It returns NotFound if there is none.
 func (db *DB) ChannelMembership(ctx context.Context, channel protocol.ChannelID,
 	user protocol.UserID) (protocol.ChannelMembership, error) {
-	return readRow(ctx, db, "read channel membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found"),
-		scanPrefix[protocol.ChannelMembership], selectChannelMember, channel, user)
+	return readRowOrError(ctx, db, "read channel membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Channel membership not found"),
+		scanLeadingFields[protocol.ChannelMembership], selectChannelMember, channel, user)
 }
 
 // ChannelMembershipsOf lists the memberships of a user in private channels.
 func (db *DB) ChannelMembershipsOf(ctx context.Context, user protocol.UserID) ([]protocol.ChannelMembership, error) {
 	return listRows(ctx, db, "list channel memberships of user",
-		scanPrefix[protocol.ChannelMembership], selectChannelMembershipsOf, user)
+		scanLeadingFields[protocol.ChannelMembership], selectChannelMembershipsOf, user)
 }
 
 // UserExists reports whether an account exists.
 func (db *DB) UserExists(ctx context.Context, id protocol.UserID) (bool, error) {
-	return readValue[bool](ctx, db, "look for user", selectUserExists, id)
+	return readValueOrZero[bool](ctx, db, "look for user", selectUserExists, id)
 }
 
 // AddChannelMember makes a user a member of a channel. It returns NotFound if the user does not exist.

@@ -43,7 +43,7 @@ func (db *DB) InsertClip(ctx context.Context, c NewClip) error {
 		_, err := tx.Exec(ctx, insertClip, c.ID, c.User, c.File, c.Channel, c.Seconds, c.At)
 		return err
 	})
-	return translateError(err, "store clip")
+	return TranslateError(err, "store clip")
 }
 
 // selectClipToPost requires that the user $2 owns both the clip and its file: in imported data, the owners may differ.
@@ -60,7 +60,7 @@ type ClipToPost struct {
 // ClipToPost reads a clip of the user, or nil if there is none.
 func (db *DB) ClipToPost(ctx context.Context, clip protocol.AnyID, user protocol.UserID) (*ClipToPost, error) {
 	// Not scanStruct, which expects a column for each field of File: attachmentText selects File as one JSON value.
-	return findRow(ctx, db, "read clip "+clip.String(), pgx.RowToStructByPos[ClipToPost], selectClipToPost, clip, user)
+	return readRowOrNil(ctx, db, "read clip "+clip.String(), pgx.RowToStructByPos[ClipToPost], selectClipToPost, clip, user)
 }
 
 const clipColumns = `r.id, r.file_id, r.channel_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename`
@@ -100,13 +100,13 @@ func (db *DB) Clips(ctx context.Context, user protocol.UserID, publicOnly bool) 
 
 // Clip reads a clip of the user. It returns ErrNoClip if the user has no such clip.
 func (db *DB) Clip(ctx context.Context, clip protocol.AnyID, user protocol.UserID) (protocol.Clip, error) {
-	return readRow(ctx, db, "read clip", protocol.ErrNoClip, scanClip, selectClip, clip, user)
+	return readRowOrError(ctx, db, "read clip", protocol.ErrNoClip, scanClip, selectClip, clip, user)
 }
 
 // UpdateClip sets whether all users may see a clip; nil changes nothing. It returns ErrNoClip if there is no such clip.
 func (db *DB) UpdateClip(ctx context.Context, clip protocol.AnyID, user protocol.UserID,
 	public *bool) (protocol.Clip, error) {
-	return readRow(ctx, db, "update clip", protocol.ErrNoClip, scanClip, updateClip, clip, user, public)
+	return readRowOrError(ctx, db, "update clip", protocol.ErrNoClip, scanClip, updateClip, clip, user, public)
 }
 
 // DeleteClip deletes a clip of the user and marks its file as deleted, so that a job deletes the bytes. It returns the
@@ -119,11 +119,11 @@ func (db *DB) DeleteClip(ctx context.Context, clip protocol.AnyID, user protocol
 			return err
 		}
 		if err := tx.QueryRow(ctx, deleteClip, clip, user).Scan(&file); err != nil {
-			return ifNoRows(err, protocol.ErrNoClip)
+			return replaceNoRows(err, protocol.ErrNoClip)
 		}
-		return execOr(ctx, tx, protocol.ErrNoClip, markClipFileDeleted, file, at) // fails if the file is marked already
+		return execExpectingChange(ctx, tx, protocol.ErrNoClip, markClipFileDeleted, file, at) // fails if the file is marked already
 	})
-	return file, translateError(err, "delete clip")
+	return file, TranslateError(err, "delete clip")
 }
 
 // selectMessagesWithClips returns at most $2 messages that show clips of the user $1.

@@ -10,8 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isPicture is an SQL condition: the file f is the picture of a community or a group. It ignores pictures of users.
-const isPicture = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
+// isAvatarOrBanner is an SQL condition: the file f is the picture of a community or a group. It ignores pictures of users.
+const isAvatarOrBanner = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
@@ -40,14 +40,14 @@ var (
 			message_retention_days = $8, log_retention_days = $9, file_retention_days = $10
 		WHERE id = $1`)
 
-	// lockPicture finds and locks the file $1 if the user $2 has uploaded it for the purpose $3, and for the community $4
+	// lockAvatarOrBanner finds and locks the file $1 if the user $2 has uploaded it for the purpose $3, and for the community $4
 	// or for no particular community. An empty purpose allows all files of the user.
-	lockPicture = query(`
+	lockAvatarOrBanner = query(`
 		SELECT id FROM file WHERE id = $1 AND uploaded_by = $2 AND deleted_at IS NULL
 			AND ($3 = '' OR (resource_type = $3 AND (community_id IS NULL OR community_id = $4))) FOR SHARE`)
 
-	markUnusedPicturesDeleted = query(`
-		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isPicture)
+	markUnusedImagesDeleted = query(`
+		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isAvatarOrBanner)
 
 	markCommunityDeleted = query(`UPDATE community SET deleted_at = $2 WHERE id = $1`)
 	markChannelsDeleted  = query(`UPDATE channel SET deleted_at = $2 WHERE community_id = $1 AND deleted_at IS NULL`)
@@ -92,9 +92,9 @@ type Timeout struct {
 func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protocol.Instant) (CommunityRows, error) {
 	var r CommunityRows
 	b := &pgx.Batch{}
-	queueFirst(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
+	queueRowOrNil(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
-	queueRow(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now))
+	queueRowOrZero(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now))
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
 	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
@@ -104,7 +104,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	if r.Community == nil { // the other queries also find rows of a community that is marked as deleted
 		r = CommunityRows{}
 	}
-	return r, translateError(err, "read community "+id.String())
+	return r, TranslateError(err, "read community "+id.String())
 }
 
 // NewCommunity is a community with everything that it has from the start.
@@ -122,7 +122,7 @@ func (db *DB) CreateCommunity(ctx context.Context, owner Owner, c NewCommunity) 
 	anyPurpose, noCommunity := "", protocol.CommunityID{}
 	return db.fencedTx(ctx, owner, "create community", func(tx pgx.Tx) error {
 		for _, picture := range []*protocol.FileID{c.Community.Avatar, c.Community.Banner} {
-			if err := checkPicture(ctx, tx, picture, c.Founder, anyPurpose, noCommunity); err != nil {
+			if err := checkAvatarOrBanner(ctx, tx, picture, c.Founder, anyPurpose, noCommunity); err != nil {
 				return err
 			}
 		}
@@ -152,12 +152,12 @@ func (db *DB) UpdateCommunity(ctx context.Context, owner Owner, old, updated pro
 	avatarChanged, bannerChanged := !sameFile(old.Avatar, updated.Avatar), !sameFile(old.Banner, updated.Banner)
 	return db.fencedTx(ctx, owner, "update community", func(tx pgx.Tx) error {
 		if avatarChanged {
-			if err := checkPicture(ctx, tx, updated.Avatar, user, protocol.FileCommunityAvatar, updated.ID); err != nil {
+			if err := checkAvatarOrBanner(ctx, tx, updated.Avatar, user, protocol.FileCommunityAvatar, updated.ID); err != nil {
 				return err
 			}
 		}
 		if bannerChanged {
-			if err := checkPicture(ctx, tx, updated.Banner, user, protocol.FileCommunityBanner, updated.ID); err != nil {
+			if err := checkAvatarOrBanner(ctx, tx, updated.Banner, user, protocol.FileCommunityBanner, updated.ID); err != nil {
 				return err
 			}
 		}
@@ -165,7 +165,7 @@ func (db *DB) UpdateCommunity(ctx context.Context, owner Owner, old, updated pro
 		b.Queue(updateCommunity, updated.ID, updated.Name, updated.Description,
 			avatarChanged, updated.Avatar, bannerChanged, updated.Banner,
 			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays)
-		b.Queue(markUnusedPicturesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
+		b.Queue(markUnusedImagesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
@@ -174,10 +174,10 @@ func sameFile(a, b *protocol.FileID) bool {
 	return a == b || a != nil && b != nil && *a == *b
 }
 
-// checkPicture locks the file of a new picture, if there is one. It returns NotFound unless user has uploaded the file for
+// checkAvatarOrBanner locks the file of a new picture, if there is one. It returns NotFound unless user has uploaded the file for
 // the given purpose, such as protocol.FileGroupAvatar. An empty purpose allows any file of the user. community is the
 // community that gets the picture; it is zero for users, groups and new communities.
-func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user protocol.UserID, purpose string,
+func checkAvatarOrBanner(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user protocol.UserID, purpose string,
 	community protocol.CommunityID) error {
 	if file == nil {
 		return nil
@@ -185,7 +185,7 @@ func checkPicture(ctx context.Context, tx pgx.Tx, file *protocol.FileID, user pr
 	if _, err := tx.Exec(ctx, lockAccount, user); err != nil { // lock the user before the file, to avoid deadlocks
 		return err
 	}
-	return execOr(ctx, tx, protocol.ErrFileNotFound, lockPicture, *file, user, purpose, community)
+	return execExpectingChange(ctx, tx, protocol.ErrFileNotFound, lockAvatarOrBanner, *file, user, purpose, community)
 }
 
 // DeleteCommunity marks a community with its channels and pictures as deleted. It returns the alias groups of the
@@ -196,7 +196,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, owner Owner, c protocol.Commu
 	b.Queue(markCommunityDeleted, c.ID, now)
 	b.Queue(markChannelsDeleted, c.ID, now)
 	b.Queue(removeFromInvites, c.ID) // invites to the instance no longer add users to this community
-	b.Queue(markUnusedPicturesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
+	b.Queue(markUnusedImagesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, c.ID)
 	err = db.fencedBatch(ctx, owner, "delete community", b)
 	return aliases, err
@@ -211,7 +211,7 @@ var errNoCommunity = protocol.NotFound(protocol.ReasonCommunityNotFound, "Commun
 
 // ExistingCommunity returns id if the community exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingCommunity(ctx context.Context, id protocol.CommunityID) (protocol.CommunityID, error) {
-	return readRow(ctx, db, "look for community "+id.String(), errNoCommunity,
+	return readRowOrError(ctx, db, "look for community "+id.String(), errNoCommunity,
 		pgx.RowTo[protocol.CommunityID], selectExistingCommunity, id)
 }
 
@@ -258,7 +258,7 @@ func (db *DB) CommunityPage(ctx context.Context, text string, after protocol.Com
 	if text = fulltext.FoldName(text); text != "" {
 		var err error
 		if matching, err = db.communitiesNamed(ctx, text); err != nil {
-			return nil, translateError(err, "look for communities by name")
+			return nil, TranslateError(err, "look for communities by name")
 		}
 	}
 	return listRows(ctx, db, "list communities with counts",
@@ -284,6 +284,6 @@ func (db *DB) communitiesNamed(ctx context.Context, text string) ([]protocol.Com
 
 // CommunityDetail reads a community with its numbers of members, channels and messages, or returns NotFound.
 func (db *DB) CommunityDetail(ctx context.Context, id protocol.CommunityID) (protocol.CommunityDetail, error) {
-	return readRow(ctx, db, "read community "+id.String()+" with counts", errNoCommunity,
+	return readRowOrError(ctx, db, "read community "+id.String()+" with counts", errNoCommunity,
 		scanStruct[protocol.CommunityDetail], selectCommunityDetail, id)
 }

@@ -36,5 +36,5 @@ func (db *DB) Diagnose(ctx context.Context) (Diagnosis, error) {
 	row := db.pool.QueryRow(ctx, selectDiagnosis)
 	err := row.Scan(&d.Version, &d.HasTables, &d.TablesOfOthers, &d.MaxConnections, &d.Connections, &d.FoldsCase, &clock)
 	d.ClockAhead = time.Until(clock)
-	return d, translateError(err, "examine the database")
+	return d, TranslateError(err, "examine the database")
 }

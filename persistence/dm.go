@@ -102,15 +102,15 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 	var g *Group
 	log, members, blocked := &Log{}, []protocol.UserID{}, false
 	b := &pgx.Batch{}
-	queueFirst(b, &g, func(row pgx.CollectableRow) (r Group, err error) {
+	queueRowOrNil(b, &g, func(row pgx.CollectableRow) (r Group, err error) {
 		err = row.Scan(&r.Name, &r.Avatar, &r.IsGroup, &r.CreatedAt, &r.Pair[0], &r.Pair[1], &r.HasCall)
 		return r, err
 	}, selectGroup, id)
 	queueList(b, &members, pgx.RowTo[protocol.UserID], selectGroupMembers, id)
-	queueRow(b, &blocked, selectGroupBlocked, id)
+	queueRowOrZero(b, &blocked, selectGroupBlocked, id)
 	log.queue(b, protocol.InGroup(id), scope)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return nil, nil, translateError(err, "load direct message group "+id.String())
+		return nil, nil, TranslateError(err, "load direct message group "+id.String())
 	}
 	if g != nil {
 		g.Members, g.Blocked = members, blocked
@@ -122,7 +122,7 @@ var errNoGroup = protocol.NotFound(protocol.ReasonDMNotFound, "DM group not foun
 
 // ExistingGroup returns id if the group exists, or NotFound. It returns the ID so that callers can cache it.
 func (db *DB) ExistingGroup(ctx context.Context, id protocol.GroupID) (protocol.GroupID, error) {
-	return readRow(ctx, db, "look for group", errNoGroup, pgx.RowTo[protocol.GroupID], selectExistingGroup, id)
+	return readRowOrError(ctx, db, "look for group", errNoGroup, pgx.RowTo[protocol.GroupID], selectExistingGroup, id)
 }
 
 // NewGroup describes a group for OpenGroup.
@@ -173,7 +173,7 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		batch.Queue(insertUnacknowledgedGroups, []protocol.GroupID{n.ID})
 		return tx.SendBatch(ctx, batch).Close()
 	})
-	return id, translateError(err, "open direct message group")
+	return id, TranslateError(err, "open direct message group")
 }
 
 // newMembershipIDs returns a new ID for each user's membership. The IDs ascend, so sorting by ID keeps the users' order.
@@ -224,13 +224,13 @@ func (db *DB) UpdateGroup(ctx context.Context, owner Owner, id protocol.GroupID,
 	return db.fencedTx(ctx, owner, "update direct message group", func(tx pgx.Tx) error {
 		if !sameFile(old.Avatar, updated.Avatar) {
 			noCommunity := protocol.CommunityID{}
-			if err := checkPicture(ctx, tx, updated.Avatar, user, protocol.FileGroupAvatar, noCommunity); err != nil {
+			if err := checkAvatarOrBanner(ctx, tx, updated.Avatar, user, protocol.FileGroupAvatar, noCommunity); err != nil {
 				return err
 			}
 		}
 		b := &pgx.Batch{}
 		b.Queue(updateGroup, id, updated.Name, updated.Avatar)
-		b.Queue(markUnusedPicturesDeleted, []*protocol.FileID{old.Avatar}, now)
+		b.Queue(markUnusedImagesDeleted, []*protocol.FileID{old.Avatar}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
@@ -246,7 +246,7 @@ func (db *DB) LeaveGroup(ctx context.Context, owner Owner, id protocol.GroupID, 
 
 // DirectGroup reads a group as its members see it. It returns NotFound if there is no such group.
 func (db *DB) DirectGroup(ctx context.Context, id protocol.GroupID) (protocol.DirectGroup, error) {
-	return readRow(ctx, db, "read direct message group", errNoGroup, scanDirectGroup, selectDirectGroup, id)
+	return readRowOrError(ctx, db, "read direct message group", errNoGroup, scanDirectGroup, selectDirectGroup, id)
 }
 
 // DirectGroups lists at most limit groups of a user. The groups with the newest messages come first.

@@ -13,7 +13,6 @@
 //     message can mention by one name. A place, or conversation, is a channel or a group.
 //   - The seq of a message is its position in its place, starting at 1. Spans are the parts of its text, such as a mention.
 //   - A thread is a message with its replies. Deleting that message deletes the thread, which hides the replies.
-//   - A picture is the avatar or banner of a user, community or group.
 //   - A read receipt says up to which seq a user has read a place. An unstored receipt may not be in the database yet.
 //     An unread mark makes the last read messages count as unread again, without moving the receipt.
 //   - A notice is a message whose notifications are not all created yet. Withdrawing a notification deletes it and
@@ -26,20 +25,14 @@
 //
 // # Statements
 //
-// Each SQL text is declared with query, so that a test can check it against the schema. forChannelsAndGroups makes two
-// versions of a text, and of(place) chooses one. Constants such as publicUserColumns list the columns for a struct, with
-// a fixed table alias (u users, m messages, f files). Other constants are conditions, such as threadVisible: m is not a
-// reply in a deleted thread. Structs are read (scanStruct, fieldsOf; scanPrefix: only the first fields) and turned into
-// arguments (Columns) by position, so their fields must be in the order of the columns.
+// Each SQL text is declared with query, so that a test can check it against the schema. Constants such as publicUserColumns
+// list the columns for a struct, with a fixed table alias (u users, m messages, f files). Other constants are conditions, such
+// as threadVisible: m is not a reply in a deleted thread. Structs are read (scanStruct) and turned into arguments (Columns) by
+// position, so their fields must be in the order of the columns. read.go has the functions that run statements.
 //
-// If there is no row, findRow and firstOf return nil, readValue returns zero, and readRow, execOr and ifNoRows return
-// the given error. refuseIf returns the given error if a query selects true. queueList, queueFirst and queueRow add a
-// query to a batch, and fill a variable when the batch runs. translateError returns a protocol.Error if the client has
-// caused the error, and otherwise adds the name of the operation. OneLine removes line breaks from an error.
-//
-// A zero ID or Instant (milliseconds since 1970) is NULL in SQL, unless zeroNotNull wraps it. Rows without an ID type get
-// IDs from protocol.NewRandomID[protocol.AnyID]. The database rounds times to milliseconds, so truncate them first. Functions that
-// list a page take the last row of the previous page as the argument "after", which is zero for the first page.
+// A zero ID or Instant (milliseconds since 1970) is NULL in SQL, unless zeroNotNull wraps it. The database rounds times to
+// milliseconds, so truncate them first. Functions that list a page take the last row of the previous page as the argument
+// "after", which is zero for the first page.
 //
 // Transactions that change many rows run disableTableScans, so that Postgres uses indexes. To avoid deadlocks, lock users
 // before files, and rows in the order of their IDs. Text is sorted with COLLATE "C", which is the same on every system.

@@ -50,9 +50,9 @@ var violations = map[string]*protocol.Error{
 // codeBadText is the SQLSTATE for a text that contains a zero byte.
 const codeBadText = "22021"
 
-// translateError returns a protocol.Error if the client has caused err, for example by a name that is taken. To all
+// TranslateError returns a protocol.Error if the client has caused err, for example by a name that is taken. To all
 // other errors it adds a description of the operation that failed. It returns nil for nil.
-func translateError(err error, operation string) error {
+func TranslateError(err error, operation string) error {
 	if err == nil {
 		return nil
 	}

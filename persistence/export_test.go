@@ -5,7 +5,6 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -46,6 +45,3 @@ func ExportQueries() (all string) {
 
 // ReadTopics reads the topics of several users with one statement.
 var ReadTopics = (*DB).readTopics
-
-// DeclaredQueries is declared.Queries.
-var DeclaredQueries = declared.Queries

@@ -99,13 +99,13 @@ type UploadAllowance struct {
 
 // UploadAllowance reads how much a user may upload. For an unknown user it returns a protocol.NotFound.
 func (db *DB) UploadAllowance(ctx context.Context, user protocol.UserID) (UploadAllowance, error) {
-	return readRow(ctx, db, "read quota of user", errNoUser, scanStruct[UploadAllowance], selectUploadAllowance, user)
+	return readRowOrError(ctx, db, "read quota of user", errNoUser, scanStruct[UploadAllowance], selectUploadAllowance, user)
 }
 
 // StoreFile stores the row of an upload, whose bytes are already stored at path. It returns protocol.ErrQuota if the
 // file exceeds the quota of its uploader, and a protocol.NotFound if its user, community or message does not exist.
 func (db *DB) StoreFile(ctx context.Context, f protocol.File, path string) error {
-	return translateError(storeFile(ctx, db.pool, f, path), "store file")
+	return TranslateError(storeFile(ctx, db.pool, f, path), "store file")
 }
 
 func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path string) error {
@@ -116,7 +116,7 @@ func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path stri
 		return err
 	}
 	// There is no such user, or the quota is exceeded.
-	allowance, err := firstOf(ctx, poolOrTx, scanStruct[UploadAllowance], selectUploadAllowance, f.UploadedByID)
+	allowance, err := firstRowOrNil(ctx, poolOrTx, scanStruct[UploadAllowance], selectUploadAllowance, f.UploadedByID)
 	switch {
 	case err != nil:
 		return err
@@ -128,7 +128,7 @@ func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path stri
 
 // FileAccess reads the FileAccess of a file for a user. For a deleted file it returns protocol.ErrFileNotFound.
 func (db *DB) FileAccess(ctx context.Context, id protocol.FileID, user protocol.UserID) (FileAccess, error) {
-	return readRow(ctx, db, "read file", protocol.ErrFileNotFound, scanStruct[FileAccess], selectFileAccess, user, id)
+	return readRowOrError(ctx, db, "read file", protocol.ErrFileNotFound, scanStruct[FileAccess], selectFileAccess, user, id)
 }
 
 // When a file is deleted, an event is published to the readers of each message that shows it. There may be many such
@@ -143,8 +143,8 @@ const recordUnpublishedDeletion = `untold_after = CASE
 
 var lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
 
-// selectPictureUsed must run after lockFile: until the file is locked, a community or group can make it its picture.
-var selectPictureUsed = query(`SELECT ` + isPicture + ` FROM file f WHERE f.id = $1`)
+// selectIsAvatarOrBanner must run after lockFile: until the file is locked, a community or group can make it its picture.
+var selectIsAvatarOrBanner = query(`SELECT ` + isAvatarOrBanner + ` FROM file f WHERE f.id = $1`)
 
 var markFileDeleted = query(`
 	UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
@@ -160,17 +160,17 @@ func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.
 		}
 		var uploader protocol.UserID // zero: the account was deleted
 		if err := tx.QueryRow(ctx, lockFile, id).Scan(&uploader); err != nil {
-			return ifNoRows(err, protocol.ErrFileNotFound)
+			return replaceNoRows(err, protocol.ErrFileNotFound)
 		}
 		if uploader != user {
 			return protocol.ErrForeignFile
 		}
-		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectPictureUsed, id); err != nil {
+		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectIsAvatarOrBanner, id); err != nil {
 			return err
 		}
-		return tx.QueryRow(ctx, markFileDeleted, id, at).Scan(fieldsOf(&f)...)
+		return tx.QueryRow(ctx, markFileDeleted, id, at).Scan(fieldPointers(&f)...)
 	})
-	return f, translateError(err, "delete file")
+	return f, TranslateError(err, "delete file")
 }
 
 var selectUnpublishedDeletions = query(`

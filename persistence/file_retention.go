@@ -28,7 +28,7 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.banner_file_id = f.id)
 	AND NOT EXISTS (SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
-	AND NOT ` + isPicture + `)` // isPicture covers only communities and groups
+	AND NOT ` + isAvatarOrBanner + `)` // isAvatarOrBanner covers only communities and groups
 
 // filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.
 const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days))`
@@ -77,19 +77,19 @@ func newFileSweep(condition string) fileSweep {
 func (db *DB) SweepUploads(ctx context.Context, now protocol.Instant,
 	after protocol.FileID) (last protocol.FileID, err error) {
 	last, err = db.sweepFiles(ctx, sweepUnused, now, after)
-	return last, translateError(err, "delete unused uploads")
+	return last, TranslateError(err, "delete unused uploads")
 }
 
 // ExpireFiles marks expired files as deleted (see isExpired). Its arguments and results are those of SweepUploads.
 func (db *DB) ExpireFiles(ctx context.Context, now protocol.Instant,
 	after protocol.FileID) (last protocol.FileID, err error) {
 	if after.IsZero() { // most instances have no retention period for files, and need not check them
-		if needed, err := readValue[bool](ctx, db, "look for periods of files", selectHasRetention); err != nil || !needed {
+		if needed, err := readValueOrZero[bool](ctx, db, "look for periods of files", selectHasRetention); err != nil || !needed {
 			return last, err
 		}
 	}
 	last, err = db.sweepFiles(ctx, sweepExpired, now, after)
-	return last, translateError(err, "delete old files")
+	return last, TranslateError(err, "delete old files")
 }
 
 func (db *DB) sweepFiles(ctx context.Context, s fileSweep, now protocol.Instant,
@@ -99,7 +99,7 @@ func (db *DB) sweepFiles(ctx context.Context, s fileSweep, now protocol.Instant,
 		Uploader  protocol.UserID
 		MayDelete bool
 	}
-	checked, err := collect(ctx, db.pool, scanStruct[checkedFile], s.selectNext, zeroNotNull(protocol.AnyID(after)), now, filesPerStep)
+	checked, err := Collect(ctx, db.pool, scanStruct[checkedFile], s.selectNext, zeroNotNull(protocol.AnyID(after)), now, filesPerStep)
 	if err != nil {
 		return last, err
 	}
@@ -126,7 +126,7 @@ func (db *DB) markFilesDeleted(ctx context.Context, markDeleted string, files []
 		if _, err := tx.Exec(ctx, lockUsers, uploaders); err != nil {
 			return err
 		}
-		locked, err := collect(ctx, tx, pgx.RowTo[protocol.FileID], lockUploads, files)
+		locked, err := Collect(ctx, tx, pgx.RowTo[protocol.FileID], lockUploads, files)
 		if err != nil {
 			return err
 		}

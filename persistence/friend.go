@@ -73,12 +73,12 @@ func (db *DB) FriendRequests(ctx context.Context, user protocol.UserID, limit in
 	queueList(b, &r.Sent, scanStruct[protocol.FriendRequest], selectSentRequests, user, limit)
 	queueList(b, &r.Received, scanStruct[protocol.FriendRequest], selectReceivedRequests, user, limit)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return r, translateError(err, "list friend requests of user")
+	return r, TranslateError(err, "list friend requests of user")
 }
 
 // FriendshipBetween returns the friendship or the friend request between two users, or nil.
 func (db *DB) FriendshipBetween(ctx context.Context, a, b protocol.UserID) (*protocol.Friendship, error) {
-	return findRow(ctx, db, "read friendship", scanStruct[protocol.Friendship], selectFriendship, a, b)
+	return readRowOrNil(ctx, db, "read friendship", scanStruct[protocol.Friendship], selectFriendship, a, b)
 }
 
 func lockTwoUsers(ctx context.Context, tx pgx.Tx, a, b protocol.UserID, errIfMissing error) error {
@@ -103,7 +103,7 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		if err := refuseIf(ctx, tx, errBlocked, selectBlockWithAny, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
 			return err
 		}
-		existing, err := firstOf(ctx, tx, scanStruct[protocol.Friendship], lockFriendship, f.UserAID, f.UserBID)
+		existing, err := firstRowOrNil(ctx, tx, scanStruct[protocol.Friendship], lockFriendship, f.UserAID, f.UserBID)
 		switch {
 		case err != nil:
 			return err
@@ -123,7 +123,7 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		_, err = tx.Exec(ctx, acceptFriendship, f.ID)
 		return err
 	})
-	return f, translateError(err, "request friend")
+	return f, TranslateError(err, "request friend")
 }
 
 // FriendChange says how ChangeFriendship changes a friendship, and under which conditions.
@@ -145,7 +145,7 @@ func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.Fri
 		if err := storeCommand(ctx, tx, owner); err != nil { // ErrAlreadyDone for a repeated command
 			return err
 		}
-		f, err := firstOf(ctx, tx, scanStruct[protocol.Friendship], lockFriendshipByID, id)
+		f, err := firstRowOrNil(ctx, tx, scanStruct[protocol.Friendship], lockFriendshipByID, id)
 		switch {
 		case err != nil:
 			return err
@@ -166,9 +166,9 @@ func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.Fri
 		return err
 	})
 	if errors.Is(err, ErrAlreadyDone) && c.Accept { // return the friendship again, or ErrAlreadyDone if it no longer exists
-		return readRow(ctx, db, "read friendship", ErrAlreadyDone, scanStruct[protocol.Friendship], selectFriendshipByID, id)
+		return readRowOrError(ctx, db, "read friendship", ErrAlreadyDone, scanStruct[protocol.Friendship], selectFriendshipByID, id)
 	}
-	return changed, translateError(err, "change friendship")
+	return changed, TranslateError(err, "change friendship")
 }
 
 var (
@@ -218,10 +218,10 @@ func (db *DB) BlockUser(ctx context.Context, blocker, blocked protocol.UserID,
 		if _, err := tx.Exec(ctx, insertBlock, protocol.NewRandomID[protocol.AnyID](), blocker, blocked, at); err != nil {
 			return err
 		}
-		ended, err = firstOf(ctx, tx, scanStruct[protocol.Friendship], endFriendship, blocker, blocked)
+		ended, err = firstRowOrNil(ctx, tx, scanStruct[protocol.Friendship], endFriendship, blocker, blocked)
 		return err
 	})
-	return ended, translateError(err, "block user")
+	return ended, TranslateError(err, "block user")
 }
 
 // UnblockUser deletes a block, if there is one.
@@ -236,7 +236,7 @@ func (db *DB) BlockedUsers(ctx context.Context, blocker protocol.UserID, limit i
 
 // HasBlocked reports whether blocker has blocked the user other.
 func (db *DB) HasBlocked(ctx context.Context, blocker, other protocol.UserID) (bool, error) {
-	return readValue[bool](ctx, db, "look for block", selectIsBlocked, blocker, other)
+	return readValueOrZero[bool](ctx, db, "look for block", selectIsBlocked, blocker, other)
 }
 
 // GroupsAffectedByBlock lists the groups to which a block between two users would apply (see selectGroupBlocked).
@@ -246,5 +246,5 @@ func (db *DB) GroupsAffectedByBlock(ctx context.Context, a, b protocol.UserID) (
 
 // IsGroupBlocked reports whether any block applies to a group, so that nobody can write there.
 func (db *DB) IsGroupBlocked(ctx context.Context, id protocol.GroupID) (bool, error) {
-	return readValue[bool](ctx, db, "look for a block", selectGroupBlocked, id)
+	return readValueOrZero[bool](ctx, db, "look for a block", selectGroupBlocked, id)
 }

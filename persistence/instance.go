@@ -56,8 +56,8 @@ const (
 const setupTokenName = "onboarding/setup-token"
 
 var (
-	// ensureSettings inserts the only row of the table. The column singleton is unique and always true.
-	ensureSettings = query(`INSERT INTO instance_settings (id) VALUES ($1) ON CONFLICT (singleton) DO NOTHING`)
+	// EnsureSettings inserts the only row of the table. The column singleton is unique and always true.
+	EnsureSettings = query(`INSERT INTO instance_settings (id) VALUES ($1) ON CONFLICT (singleton) DO NOTHING`)
 
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,
@@ -112,11 +112,11 @@ func (db *DB) LoadOrCreateInstance(ctx context.Context, owner Owner, roles []pro
 	var r InstanceRows
 	err := db.fencedTx(ctx, owner, "read instance", func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
-		b.Queue(ensureSettings, protocol.NewRandomID[protocol.AnyID]())
+		b.Queue(EnsureSettings, protocol.NewRandomID[protocol.AnyID]())
 		for _, role := range roles {
 			b.Queue(ensureInstanceRole, role.ID, role.Name, role.IsDefault, role.Actions, role.CreatedAt, role.Kind)
 		}
-		queueRow(b, &r, selectInstance)
+		queueRowOrZero(b, &r, selectInstance)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return r, err
@@ -153,7 +153,7 @@ func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) err
 		if err := tx.QueryRow(ctx, lockInstance).Scan(nil /* registration mode */, &quota); err != nil {
 			return err
 		}
-		if err := execOr(ctx, tx, ErrSetupToken, deleteSetupToken, n.SetupToken, n.At); err != nil {
+		if err := execExpectingChange(ctx, tx, ErrSetupToken, deleteSetupToken, n.SetupToken, n.At); err != nil {
 			return err
 		}
 		if err := refuseIf(ctx, tx, ErrSetupDone, selectSetupDone); err != nil {

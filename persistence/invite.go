@@ -190,7 +190,7 @@ func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
 func inviteRefusal(ctx context.Context, tx pgx.Tx, code string, now protocol.Instant) error {
 	var isExhausted, isExpired bool
 	if err := tx.QueryRow(ctx, selectInviteLimitsReached, code, now).Scan(&isExhausted, &isExpired); err != nil {
-		return ifNoRows(err, errNoSuchInvite)
+		return replaceNoRows(err, errNoSuchInvite)
 	}
 	reason := protocol.ReasonInviteDisabled
 	if isExhausted {
@@ -237,7 +237,7 @@ func (db *DB) Invites(ctx context.Context, creator protocol.UserID) ([]protocol.
 
 // Invite finds an invite by its code, even if it is disabled or expired, with its newest uses, or returns NotFound.
 func (db *DB) Invite(ctx context.Context, code string) (protocol.Invite, error) {
-	return readRow(ctx, db, "read invite", errInviteNotFound, scanInvite, selectInviteByCode, code, 1 /* invite */, maxUsages)
+	return readRowOrError(ctx, db, "read invite", errInviteNotFound, scanInvite, selectInviteByCode, code, 1 /* invite */, maxUsages)
 }
 
 // InvitePublic is like Invite, for users who only have the code. The result does not say who has used the invite. It
@@ -247,11 +247,11 @@ func (db *DB) InvitePublic(ctx context.Context, code string) (protocol.Invite, e
 	var communities []protocol.InviteCommunity
 	var allowsRegistration *bool
 	b := &pgx.Batch{}
-	queueFirst(b, &i, scanInvite, selectInviteByCode, code, 1 /* invite */, 0 /* uses */)
+	queueRowOrNil(b, &i, scanInvite, selectInviteByCode, code, 1 /* invite */, 0 /* uses */)
 	queueList(b, &communities, scanInvitedTo, selectInvitedTo, code)
-	queueFirst(b, &allowsRegistration, pgx.RowTo[bool], selectAllowsRegistration, code)
+	queueRowOrNil(b, &allowsRegistration, pgx.RowTo[bool], selectAllowsRegistration, code)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return protocol.Invite{}, translateError(err, "find invite")
+		return protocol.Invite{}, TranslateError(err, "find invite")
 	}
 	if i == nil {
 		return protocol.Invite{}, errInviteNotFound
@@ -276,7 +276,7 @@ func (db *DB) DeleteInvite(ctx context.Context, owner Owner, code string, user p
 func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.UserID, isInstanceOwner bool) error {
 	var creator protocol.UserID // zero: the account was deleted
 	if err := tx.QueryRow(ctx, lockInvite, code).Scan(&creator); err != nil {
-		return ifNoRows(err, errInviteNotFound)
+		return replaceNoRows(err, errInviteNotFound)
 	}
 	if creator != user && !isInstanceOwner {
 		return protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite")
@@ -320,12 +320,12 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		var valid, usedBefore, usedRecently bool // the last two: by this user
 		row := tx.QueryRow(ctx, lockInviteForUser, code, user, now, now-acceptAgainWindow)
 		if err := row.Scan(&invite, &valid, &usedBefore, &usedRecently); err != nil {
-			return ifNoRows(err, errNoSuchInvite)
+			return replaceNoRows(err, errNoSuchInvite)
 		}
 		if !valid && !usedRecently {
 			return inviteRefusal(ctx, tx, code, now)
 		}
-		invited, err := collect(ctx, tx, scanStruct[InvitedCommunity], selectInvitedCommunities, invite, user, now)
+		invited, err := Collect(ctx, tx, scanStruct[InvitedCommunity], selectInvitedCommunities, invite, user, now)
 		if err != nil {
 			return err
 		}
@@ -343,5 +343,5 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, user, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
-	return communities, translateError(err, "accept invite")
+	return communities, TranslateError(err, "accept invite")
 }

@@ -30,5 +30,5 @@ var (
 
 // IsKnownNetwork reports whether a network is a known network of the user.
 func (db *DB) IsKnownNetwork(ctx context.Context, user protocol.UserID, network string) (bool, error) {
-	return readValue[bool](ctx, db, "look for network of a login", selectNetworkKnown, user, network)
+	return readValueOrZero[bool](ctx, db, "look for network of a login", selectNetworkKnown, user, network)
 }

@@ -35,7 +35,7 @@ func lastAdminOf(ctx context.Context, tx pgx.Tx, user protocol.UserID, community
 	if _, err := tx.Exec(ctx, lockAdminRoles, user, community); err != nil {
 		return nil, err
 	}
-	return collect(ctx, tx, pgx.RowTo[string], selectLastAdminOf, user, community)
+	return Collect(ctx, tx, pgx.RowTo[string], selectLastAdminOf, user, community)
 }
 
 // refuseLastAdmin returns refusal if a user is the last admin of a community. If refusal is nil, it does nothing.

@@ -156,13 +156,13 @@ func storeCommand(ctx context.Context, tx pgx.Tx, owner Owner) error {
 // CommandDone reports whether an earlier activation has stored the effect of the owner's command. If so, the command has
 // succeeded even if its repetition fails. For example, repeating the deletion of a channel fails with NotFound.
 func (db *DB) CommandDone(ctx context.Context, owner Owner) (bool, error) {
-	return readValue[bool](ctx, db, "look up command of "+owner.String(),
+	return readValueOrZero[bool](ctx, db, "look up command of "+owner.String(),
 		selectDoneCommand, owner.Kind, owner.ID, owner.Command, owner.Epoch)
 }
 
-// fencedTx is Fenced with errors for clients, see translateError.
+// fencedTx is Fenced with errors for clients, see TranslateError.
 func (db *DB) fencedTx(ctx context.Context, owner Owner, operation string, f func(pgx.Tx) error) error {
-	return translateError(db.Fenced(ctx, owner, f), operation)
+	return TranslateError(db.Fenced(ctx, owner, f), operation)
 }
 
 func (db *DB) fencedBatch(ctx context.Context, owner Owner, operation string, b *pgx.Batch) error {
@@ -186,7 +186,7 @@ var takeLease = query(`
 // node is the name of the caller's node, only for people who read the table.
 func (db *DB) TakeLease(ctx context.Context, kind, id, node string) (epoch int64, err error) {
 	err = db.pool.QueryRow(ctx, takeLease, kind, id, node).Scan(&epoch)
-	return epoch, translateError(err, "take lease of "+kind+" "+id)
+	return epoch, TranslateError(err, "take lease of "+kind+" "+id)
 }
 
 const (
@@ -212,7 +212,7 @@ var sweepLeases = query(`
 // if there may be further leases to delete. If an actor still runs under a deleted lease, its next write is refused.
 func (db *DB) SweepLeases(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepLeases, protocol.InstantOf(now.Time().Add(-leaseRetention)), sweepBatch)
-	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep leases")
+	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep leases")
 }
 
 // The table untold_change has the numbers of changes that are stored, but that other nodes have not yet acknowledged.

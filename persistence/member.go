@@ -74,7 +74,7 @@ var (
 
 func scanMember(row pgx.CollectableRow) (protocol.Membership, error) {
 	m := protocol.Membership{User: &protocol.PublicUser{}}
-	err := row.Scan(fieldsOf(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, m.User)...)
+	err := row.Scan(fieldPointers(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, m.User)...)
 	return m, err
 }
 
@@ -108,7 +108,7 @@ func (db *DB) MembershipsOf(ctx context.Context, user protocol.UserID) ([]protoc
 
 // Membership reads one membership. It returns NotFound if there is none.
 func (db *DB) Membership(ctx context.Context, community protocol.CommunityID, user protocol.UserID) (protocol.Membership, error) {
-	return readRow(ctx, db, "read membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Membership not found"), scanPrefix[protocol.Membership], selectMemberRow, community, user)
+	return readRowOrError(ctx, db, "read membership", protocol.NotFound(protocol.ReasonMemberNotFound, "Membership not found"), scanLeadingFields[protocol.Membership], selectMemberRow, community, user)
 }
 
 // NewMember is a new membership with the role and the channel that new members get.
@@ -129,7 +129,7 @@ func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstan
 		err := tx.QueryRow(ctx, lockNewMember, m.UserID, m.CommunityID, m.JoinedAt).Scan(&placeholder, &isInstanceOwner, &banned)
 		switch {
 		case err != nil:
-			return ifNoRows(err, protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"))
+			return replaceNoRows(err, protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"))
 		case placeholder: // a community may offer a link to claim a placeholder only if it is in no other community
 			return errPlaceholder
 		case banned:
@@ -203,12 +203,12 @@ type MemberRows struct {
 func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user protocol.UserID) (MemberRows, error) {
 	var r MemberRows
 	b := &pgx.Batch{}
-	queueFirst(b, &r.Membership, scanPrefix[protocol.Membership], selectMemberRow, community, user)
+	queueRowOrNil(b, &r.Membership, scanLeadingFields[protocol.Membership], selectMemberRow, community, user)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRolesInCommunity, user, community)
 	queueList(b, &r.PrivateChannels, pgx.RowTo[protocol.ChannelID], selectPrivateChannelsOfMember, community, user)
-	queueRow(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
+	queueRowOrZero(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return r, translateError(err, "read member "+user.String()+" of "+community.String())
+	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())
 }
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those seen after $2.

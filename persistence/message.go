@@ -147,7 +147,7 @@ type LogScope struct {
 
 // queue adds queries to a batch. When the batch runs, they store the log in *l.
 func (l *Log) queue(b *pgx.Batch, in protocol.Place, scope LogScope) {
-	q := messageQueries.of(in)
+	q := messageQueries.forPlace(in)
 	oneMore := scope.MaxMessages + 1 // to see whether there are older messages
 	b.Queue(q.recent, in.ID(), oneMore).Query(func(rows pgx.Rows) error {
 		newestFirst, err := pgx.CollectRows(rows, scanMessage)
@@ -156,21 +156,21 @@ func (l *Log) queue(b *pgx.Batch, in protocol.Place, scope LogScope) {
 		slices.Reverse(l.Messages)
 		return err
 	})
-	queueRow(b, &l.LastSeq, q.lastSeq, in.ID())
+	queueRowOrZero(b, &l.LastSeq, q.lastSeq, in.ID())
 	queueList(b, &l.RecentSends, scanStruct[RecentSend], q.recentSends, in.ID(), scope.MaxRecentSends, scope.RecentSendsSince)
-	queueRow(b, &l.Mark, selectChangeMark, string(in.Kind()), in.ID().String())
+	queueRowOrZero(b, &l.Mark, selectChangeMark, string(in.Kind()), in.ID().String())
 }
 
 // ChannelLog reads the settings and the newest messages of a channel in one round trip.
 func (db *DB) ChannelLog(ctx context.Context, channel protocol.ChannelID, scope LogScope) (protocol.ChannelSettings, *Log, error) {
 	settings, log := protocol.ChannelSettings{NotFound: true}, &Log{} // NotFound stays true if there is no such channel
 	b := &pgx.Batch{}
-	queueRow(b, &settings, selectChannelSettings, channel)
+	queueRowOrZero(b, &settings, selectChannelSettings, channel)
 	log.queue(b, protocol.InChannel(channel), scope)
 	const maxScanned = 5000 // of the newest messages, to find the users who must wait in slow mode
 	queueList(b, &log.LastSends, scanStruct[LastSend], selectLastSends, channel, maxScanned, scope.Now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return settings, nil, translateError(err, "load channel "+channel.String())
+		return settings, nil, TranslateError(err, "load channel "+channel.String())
 	}
 	return settings, log, nil
 }
@@ -184,11 +184,11 @@ var errNoMessage = protocol.NotFound(protocol.ReasonMessageNotFound, "Message no
 
 // Message reads one message. It returns NotFound if there is none or it was deleted.
 func (db *DB) Message(ctx context.Context, id protocol.MessageID) (*protocol.Message, error) {
-	m, err := readRow(ctx, db, "read message "+id.String(), errNoMessage, scanMessage, selectMessage, id)
+	m, err := readRowOrError(ctx, db, "read message "+id.String(), errNoMessage, scanMessage, selectMessage, id)
 	return &m.Message, err
 }
 
 // PlaceOfMessage finds the conversation of a message, which never changes. It returns NotFound if there is none.
 func (db *DB) PlaceOfMessage(ctx context.Context, id protocol.MessageID) (protocol.Place, error) {
-	return readRow(ctx, db, "find place of message "+id.String(), errNoMessage, scanStruct[protocol.Place], selectPlaceOfMessage, id)
+	return readRowOrError(ctx, db, "find place of message "+id.String(), errNoMessage, scanStruct[protocol.Place], selectPlaceOfMessage, id)
 }

@@ -7,11 +7,11 @@ import (
 )
 
 // Messages are ordered by seq, and usually their times grow with it. The exception is a backdated message, which an import
-// has appended after newer ones. Code that relies on the order of times must use positionTime, and find backdated messages
+// has appended after newer ones. Code that relies on the order of times must use PositionTime, and find backdated messages
 // by their own index.
 
-// positionTime is an SQL expression: the latest time of the message m and of all messages before it.
-const positionTime = `coalesce(m.position_at, m.sent_at)`
+// PositionTime is an SQL expression: the latest time of the message m and of all messages before it.
+const PositionTime = `coalesce(m.position_at, m.sent_at)`
 
 // isBackdatedIn returns an SQL condition: m is a backdated message of the channel or group with this ID.
 func isBackdatedIn(place string) string {
@@ -28,7 +28,7 @@ var selectFirstSince = forChannelsAndGroups(func(column string) string {
 			UNION ALL
 			SELECT CASE WHEN middle.is_early THEN (low + high) / 2 ELSE low END, CASE WHEN middle.is_early THEN high ELSE (low + high) / 2 END
 			FROM bisection, LATERAL (
-				SELECT ` + positionTime + ` < $2 AS is_early FROM message m
+				SELECT ` + PositionTime + ` < $2 AS is_early FROM message m
 				WHERE m.` + column + ` = $1 AND m.seq >= (low + high) / 2 ORDER BY m.seq LIMIT 1
 			) AS middle WHERE high - low > 1
 		)
@@ -43,7 +43,7 @@ var selectFirstSince = forChannelsAndGroups(func(column string) string {
 // MessagePageSince is like MessagePage. Its page runs towards newer messages, and begins with the earliest one that was
 // sent at the time since or later.
 func (db *DB) MessagePageSince(ctx context.Context, in protocol.Place, since protocol.Instant, limit int) (*StoredPage, error) {
-	seq, err := readValue[int64](ctx, db, "look for a date in "+in.String(), selectFirstSince.of(in), in.ID(), max(since, 1) /* 0 is NULL */)
+	seq, err := readValueOrZero[int64](ctx, db, "look for a date in "+in.String(), selectFirstSince.forPlace(in), in.ID(), max(since, 1) /* 0 is NULL */)
 	if err != nil || seq == 0 {
 		return &StoredPage{Text: []byte(`{"messages":[]}`)}, err
 	}

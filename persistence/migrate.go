@@ -147,7 +147,7 @@ var selectCompatibility = query(`SELECT coalesce(obj_description(to_regclass('` 
 
 // refuseForeignDatabase returns an error if the database belongs to another application, because it has other tables.
 func (db *DB) refuseForeignDatabase(ctx context.Context) error {
-	tables, err := collect(ctx, db.pool, pgx.RowTo[string], selectTables)
+	tables, err := Collect(ctx, db.pool, pgx.RowTo[string], selectTables)
 	if err != nil {
 		return OneLine(fmt.Errorf("list the tables of the database: %w", err))
 	}

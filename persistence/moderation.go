@@ -106,7 +106,7 @@ func (db *DB) TimeoutMember(ctx context.Context, owner Owner, act ModerationAct,
 
 // IsInstanceOwner reports whether a user is an owner of the instance.
 func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, error) {
-	return readValue[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
+	return readValueOrZero[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
 // banOrTimeoutListQuery builds the query for one page. $1 is the community, $2 the current time, $3 the last row of the
@@ -147,7 +147,7 @@ func joinedUserColumns(alias string) string {
 // scanWithUsers scans a row whose columns are in the order: fields, user, moderator. A missing user or moderator stays nil.
 func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser, fields ...any) error {
 	var u, mod protocol.PublicUser
-	err := row.Scan(fieldsOf(append(fields, &u, &mod)...)...)
+	err := row.Scan(fieldPointers(append(fields, &u, &mod)...)...)
 	if !u.ID.IsZero() {
 		*user = &u
 	}
@@ -191,13 +191,13 @@ func (db *DB) Timeouts(ctx context.Context, community protocol.CommunityID, now 
 func (db *DB) ModerationLog(ctx context.Context, community protocol.CommunityID, action string, limit, offset int) (protocol.ModerationLog, error) {
 	var log protocol.ModerationLog
 	b := &pgx.Batch{}
-	queueRow(b, &log.Total, countModerationLog, community, action)
+	queueRowOrZero(b, &log.Total, countModerationLog, community, action)
 	queueList(b, &log.Logs, scanModerationEntry, selectModerationLog, community, action, limit, offset)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return log, translateError(err, "read moderation log of "+community.String())
+	return log, TranslateError(err, "read moderation log of "+community.String())
 }
 
 // TimeoutReason returns why a member is timed out. It returns nil if no reason was given or there is no timeout.
 func (db *DB) TimeoutReason(ctx context.Context, community protocol.CommunityID, user protocol.UserID) (*string, error) {
-	return readValue[*string](ctx, db, "read the reason of a timeout", selectTimeoutReason, community, user)
+	return readValueOrZero[*string](ctx, db, "read the reason of a timeout", selectTimeoutReason, community, user)
 }

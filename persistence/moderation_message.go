@@ -89,5 +89,5 @@ func (*ModerationRow) Statement() *Statement { return insertModeration }
 
 // MessageRemoved reports whether a message of a conversation exists, but is marked as deleted.
 func (db *DB) MessageRemoved(ctx context.Context, in protocol.Place, id protocol.MessageID) (bool, error) {
-	return readValue[bool](ctx, db, "look for message "+id.String(), messageQueries.of(in).removed, in.ID(), id)
+	return readValueOrZero[bool](ctx, db, "look for message "+id.String(), messageQueries.forPlace(in).removed, in.ID(), id)
 }

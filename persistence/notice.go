@@ -90,9 +90,9 @@ var (
 			WHERE n.queued_at > now() AND n.queued_at > m.sent_at + interval '1 day' LIMIT $1)`)
 )
 
-// rowExists returns an SQL condition that means EXISTS (SELECT <from>), but makes Postgres do one index lookup for each user.
+// RowExists returns an SQL condition that means EXISTS (SELECT <from>), but makes Postgres do one index lookup for each user.
 // With EXISTS, Postgres would read all members of the community for each batch of users.
-func rowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
+func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
 
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
 // candidates selects the users, and the statement decides which of them to notify. The arguments are:
@@ -127,17 +127,17 @@ func notifyStatement(candidates string) string {
 			WHEN p.subscribed THEN 'THREAD_REPLY' -- from here on, the message is in a channel
 			WHEN coalesce(o.level, s.default_channel_level, 'mentions') = 'none' THEN NULL
 			WHEN $10::boolean OR p.user_id = ANY ($8::uuid[])
-				OR ` + rowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
+				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
-		FROM (SELECT user_id, ` + rowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
+		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
 		CROSS JOIN LATERAL (SELECT FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
 		WHERE p.user_id <> $5::uuid -- the user is not the author, has not blocked the author, and may read the place
-			AND NOT ` + rowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
+			AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
 			AND CASE WHEN $3::uuid IS NOT NULL
-				THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
-				ELSE ` + rowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean)`) + ` END
+				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
+				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean)`) + ` END
 	), added AS (
 		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id, created_at, read)
 		SELECT gen_random_uuid(), user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
@@ -154,7 +154,7 @@ func notifyStatement(candidates string) string {
 	), continued AS (
 		UPDATE notice SET after_user = h.last, queued_at = greatest(queued_at, now()) FROM handled h WHERE message_id = $1::uuid AND h.n >= $13
 	)
-	SELECT a.id, a.user_id, coalesce(a.type, ''), a.id IS NOT NULL AND ` + rowExists(`FROM push_subscription s WHERE s.user_id = a.user_id`) + `, h.n >= $13
+	SELECT a.id, a.user_id, coalesce(a.type, ''), a.id IS NOT NULL AND ` + RowExists(`FROM push_subscription s WHERE s.user_id = a.user_id`) + `, h.n >= $13
 	FROM handled h LEFT JOIN added a ON NOT a.read`
 }
 
@@ -214,7 +214,7 @@ type EnqueuePushes func(ctx context.Context, tx pgx.Tx, pushes []Push) error
 func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindOnline, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
 	r := NotifyStepResult{At: now}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		n, err := firstOf(ctx, tx, scanStruct[Notice], claimNotice, protocol.LargeCommunityAbove)
+		n, err := firstRowOrNil(ctx, tx, scanStruct[Notice], claimNotice, protocol.LargeCommunityAbove)
 		if err != nil || n == nil {
 			return err
 		}
@@ -244,7 +244,7 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 		}
 		return pushNotifications(ctx, tx, toPush, enqueue)
 	})
-	return r, found, translateError(err, "make notifications")
+	return r, found, TranslateError(err, "make notifications")
 }
 
 // onlineInBatch returns which members of the next batch are online, for the mention @here.
@@ -253,7 +253,7 @@ func onlineInBatch(ctx context.Context, tx pgx.Tx, n *Notice, online FindOnline)
 	if n.Private {
 		sql, scope = nextChannelMembers, protocol.AnyID(n.In.Channel)
 	}
-	members, err := collect(ctx, tx, pgx.RowTo[protocol.UserID], sql, scope, n.After, NoticeBatch)
+	members, err := Collect(ctx, tx, pgx.RowTo[protocol.UserID], sql, scope, n.After, NoticeBatch)
 	if err != nil || len(members) == 0 {
 		return nil, err
 	}
@@ -285,12 +285,12 @@ func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned 
 // PushNotification enqueues the pushes of a test notification. NotifyStep enqueues those of messages.
 func (db *DB) PushNotification(ctx context.Context, id protocol.AnyID, enqueue EnqueuePushes) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error { return pushNotifications(ctx, tx, []protocol.AnyID{id}, enqueue) })
-	return translateError(err, "push notification")
+	return TranslateError(err, "push notification")
 }
 
 // pushNotifications enqueues a push for each push subscription of the users who have these notifications.
 func pushNotifications(ctx context.Context, tx pgx.Tx, notifications []protocol.AnyID, enqueue EnqueuePushes) error {
-	pushes, err := collect(ctx, tx, scanStruct[Push], selectPushes, notifications)
+	pushes, err := Collect(ctx, tx, scanStruct[Push], selectPushes, notifications)
 	if err != nil {
 		return err
 	}
@@ -306,7 +306,7 @@ func (db *DB) PostponeNotice(ctx context.Context, id protocol.MessageID, now pro
 // SweepNotices deletes notices whose notifications still fail after a day. It returns true if there may be more.
 func (db *DB) SweepNotices(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepNotices, sweepBatch)
-	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep notices")
+	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep notices")
 }
 
 // NoticeRow stores a notice, so that NotifyStep makes the notifications of the message later. Enqueue it together with

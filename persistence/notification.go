@@ -78,7 +78,7 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldsOf(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
+	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}
@@ -100,12 +100,12 @@ func (db *DB) Notifications(
 	queueList(b, &p.Notifications, scanShownNotification, selectNotifications, user, unreadOnly, limit, offset)
 	b.Queue(countNotifications, user, unreadOnly).QueryRow(func(row pgx.Row) error { return row.Scan(&p.Total, &p.UnreadCount) })
 	err = db.pool.SendBatch(ctx, b).Close()
-	return p, translateError(err, "list notifications of "+user.String())
+	return p, TranslateError(err, "list notifications of "+user.String())
 }
 
 // UnreadNotifications counts the notifications of a user that are neither read nor dismissed.
 func (db *DB) UnreadNotifications(ctx context.Context, user protocol.UserID) (int, error) {
-	return readValue[int](ctx, db, "count notifications", countUnreadNotifications, user)
+	return readValueOrZero[int](ctx, db, "count notifications", countUnreadNotifications, user)
 }
 
 // ReadNotification marks a notification as read. It returns NotFound if the user has no such notification.
@@ -121,19 +121,19 @@ func (db *DB) DismissNotification(ctx context.Context, user protocol.UserID, id 
 // changeNotification runs a statement of updateNotification. It returns NotFound if the user has no such notification.
 func (db *DB) changeNotification(ctx context.Context, sql string, user protocol.UserID, id protocol.AnyID) (protocol.Notification, error) {
 	defer db.wakeNotificationWorkers() // to send the event that the statement has stored
-	return readRow(ctx, db, "change notification", errNoNotification, scanStruct[protocol.Notification], sql, id, user)
+	return readRowOrError(ctx, db, "change notification", errNoNotification, scanStruct[protocol.Notification], sql, id, user)
 }
 
 // ReadNotifications marks all notifications of a user as read and returns how many were unread.
 func (db *DB) ReadNotifications(ctx context.Context, user protocol.UserID) (int, error) {
 	defer db.wakeNotificationWorkers()
-	return readValue[int](ctx, db, "read notifications", readNotifications, user)
+	return readValueOrZero[int](ctx, db, "read notifications", readNotifications, user)
 }
 
 // DeleteNotification deletes a notification. It returns NotFound if the user has no such notification.
 func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id protocol.AnyID) error {
 	defer db.wakeNotificationWorkers()
-	return translateError(execOr(ctx, db.pool, errNoNotification, deleteNotification, id, user), "delete notification")
+	return TranslateError(execExpectingChange(ctx, db.pool, errNoNotification, deleteNotification, id, user), "delete notification")
 }
 
 // InsertTestNotification stores a notification without a message, with which users test their own devices.
@@ -147,7 +147,7 @@ func (db *DB) ClearNotifications(ctx context.Context, user protocol.UserID) (pro
 	c := protocol.ClearedNotifications{Success: true, Message: "All notification data cleared"}
 	err := db.pool.QueryRow(ctx, clearNotifications, user).Scan(&c.NotificationsDeleted, &c.SettingsDeleted, &c.OverridesDeleted)
 	db.wakeNotificationWorkers()
-	return c, translateError(err, "clear notifications")
+	return c, TranslateError(err, "clear notifications")
 }
 
 const (
@@ -207,7 +207,7 @@ func (db *DB) ChangeNotificationSettings(
 
 // ChannelOverride reads the notification level that a user has set for a channel; nil: the user's default level applies.
 func (db *DB) ChannelOverride(ctx context.Context, user protocol.UserID, channel protocol.ChannelID) (*protocol.ChannelOverride, error) {
-	return findRow(ctx, db, "read level of channel", scanStruct[protocol.ChannelOverride], selectOverride, user, channel)
+	return readRowOrNil(ctx, db, "read level of channel", scanStruct[protocol.ChannelOverride], selectOverride, user, channel)
 }
 
 // SetChannelOverride sets the notification level of a user for a channel.
@@ -244,7 +244,7 @@ var (
 // there may be others. The call may read much of the table, so make it less often than SweepExcessNotifications.
 func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, sweepOldNotifications, now-notificationRetention, sweepBatch)
-	return tag.RowsAffected() == sweepBatch, translateError(err, "sweep old notifications")
+	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep old notifications")
 }
 
 // SweepExcessNotifications deletes all but the newest protocol.MaxNotifications of each user, for one page of users. It deletes
@@ -252,6 +252,6 @@ func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (
 // users are done. The Instant parameter exists only because package jobs expects this signature.
 func (db *DB) SweepExcessNotifications(ctx context.Context, _ protocol.Instant, after protocol.UserID) (last protocol.UserID, err error) {
 	const checkedUsers = 500
-	return readValue[protocol.UserID](ctx, db, "sweep notifications", sweepExcessNotifications, after, checkedUsers,
+	return readValueOrZero[protocol.UserID](ctx, db, "sweep notifications", sweepExcessNotifications, after, checkedUsers,
 		protocol.MaxNotifications, sweepBatch)
 }

@@ -109,13 +109,13 @@ func (db *DB) wakeNotificationWorkers() {
 func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Context, []NotificationEvent)) (more bool, err error) {
 	var hasEvents bool
 	if err := db.pool.QueryRow(ctx, selectAnyEvent).Scan(&hasEvents); err != nil || !hasEvents {
-		return false, translateError(err, "look for notification events")
+		return false, TranslateError(err, "look for notification events")
 	}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, lockEvents, int64(eventLock)); err != nil {
 			return err
 		}
-		events, err := collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
+		events, err := Collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
 		if err != nil || len(events) == 0 {
 			return err
 		}
@@ -140,7 +140,7 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 		}
 		return tx.SendBatch(ctx, b).Close()
 	})
-	return more && err == nil, translateError(err, "send notification events")
+	return more && err == nil, TranslateError(err, "send notification events")
 }
 
 func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error) {
@@ -198,21 +198,21 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 // a conversation, and the statement updateMessages adds one when an edit may have removed a mention.
 var (
 	// conversationReadable is an SQL condition: the user of the notification n may read its conversation.
-	// Test notifications have no conversation, and pass. rowExists is an EXISTS that is faster for many notifications.
+	// Test notifications have no conversation, and pass. RowExists is an EXISTS that is faster for many notifications.
 	conversationReadable = `CASE
 		WHEN n.channel_id IS NOT NULL THEN ` + readsChannel("n.user_id", "n.channel_id") + `
 		WHEN n.direct_message_group_id IS NOT NULL
-			THEN ` + rowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
+			THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.user_id = n.user_id AND g.group_id = n.direct_message_group_id`) + `
 		ELSE true END`
 
 	// messageStillNotifies is an SQL condition: the message of the notification n exists, and one of these holds:
 	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread.
 	//   - The message mentions the user, an alias group of the user, or everybody (special_kind: @channel or @here).
 	//     @here counts as everybody, because it is not known who was online.
-	messageStillNotifies = `(` + rowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
+	messageStillNotifies = `(` + RowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
-		OR ` + rowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
-			OR `+rowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `))`
+		OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
+			OR `+RowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `))`
 )
 
 // reviewKind describes the reviews of channels, or those of messages.
@@ -273,9 +273,9 @@ func (db *DB) ReviewNotifications(ctx context.Context) (more bool, err error) {
 	var users, channels, messages int // numbers of reviews that were due
 	b := &pgx.Batch{}
 	b.Queue(disableTableScans)
-	queueRow(b, &users, reviewUsers, maxUsers)
-	queueRow(b, &channels, reviewChannel, pageSize)
-	queueRow(b, &messages, reviewMessage, pageSize)
+	queueRowOrZero(b, &users, reviewUsers, maxUsers)
+	queueRowOrZero(b, &channels, reviewChannel, pageSize)
+	queueRowOrZero(b, &messages, reviewMessage, pageSize)
 	err = db.pool.SendBatch(ctx, b).Close()
-	return err == nil && users+channels+messages > 0, translateError(err, "review notifications")
+	return err == nil && users+channels+messages > 0, TranslateError(err, "review notifications")
 }

@@ -38,12 +38,12 @@ func (db *DB) MessagePage(ctx context.Context, in protocol.Place, g protocol.Pag
 	rows, _ := db.pool.Query(ctx, sql, args...) // buildPage returns the error
 	reverse := g.Newer                          // the queries for newer messages return the oldest first
 	page, err := buildPage(rows, "messages" /* JSON field of the list */, in, g.Limit, reverse)
-	return page, translateError(err, "list messages of "+in.String())
+	return page, TranslateError(err, "list messages of "+in.String())
 }
 
 // pageQuery returns the query for a page and its arguments. It asks for one extra message, to see if there is a next page.
 func pageQuery(in protocol.Place, g protocol.PageGrant) (string, []any) {
-	q, id, limit := messageQueries.of(in), in.ID(), g.Limit+1
+	q, id, limit := messageQueries.forPlace(in), in.ID(), g.Limit+1
 	switch {
 	case !g.CursorID.IsZero() && g.Newer: // after the message with this ID
 		return q.after, []any{id, limit, g.CursorID}

@@ -48,7 +48,7 @@ var errBadReset = protocol.BadRequest(protocol.ReasonResetLinkInvalid, "Invalid 
 
 // PasswordHash reads the hash of an account's password.
 func (db *DB) PasswordHash(ctx context.Context, user protocol.UserID) (string, error) {
-	return readRow(ctx, db, "read password hash of user "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectPasswordHash, user)
+	return readRowOrError(ctx, db, "read password hash of user "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectPasswordHash, user)
 }
 
 // RenewPasswordHash replaces the hash old by a new hash of the same password. It does nothing if another hash is stored.
@@ -76,7 +76,7 @@ func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, er
 		ok = true
 		return revokeOldAccess(ctx, tx, c)
 	})
-	return ok, translateError(err, "change password")
+	return ok, TranslateError(err, "change password")
 }
 
 // revokeOldAccess deletes everything that a thief of the old password may have created: reset links, push subscriptions,
@@ -111,7 +111,7 @@ type NewReset struct {
 func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 	event := linkEvent{Type: protocol.ResetLinkCreated, User: r.User, Creator: r.By, FromCommandLine: r.FromCommandLine, At: r.At}
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		err := execOr(ctx, tx, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires, r.FromCommandLine)
+		err := execExpectingChange(ctx, tx, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires, r.FromCommandLine)
 		if err != nil {
 			return err
 		}
@@ -123,19 +123,19 @@ func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 	if err == nil {
 		db.logLinkEvent(&event)
 	}
-	return translateError(err, "store reset link")
+	return TranslateError(err, "store reset link")
 }
 
 // ResetPending reports whether there is an unused reset link whose token has this hash. It lets the caller skip the slow
 // hashing of the new password for an unknown link. Only ResetPassword checks whether the link has expired.
 func (db *DB) ResetPending(ctx context.Context, hash [32]byte) (bool, error) {
-	user, err := readValue[protocol.UserID](ctx, db, "look for reset link", selectReset, hash[:])
+	user, err := readValueOrZero[protocol.UserID](ctx, db, "look for reset link", selectReset, hash[:])
 	return !user.IsZero(), err
 }
 
 // ResetCurrent is like ResetPending, but also reports false for a link that has expired at the time at.
 func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Instant) (bool, error) {
-	user, err := readValue[protocol.UserID](ctx, db, "look for current reset link", selectCurrentReset, hash[:], at)
+	user, err := readValueOrZero[protocol.UserID](ctx, db, "look for current reset link", selectCurrentReset, hash[:], at)
 	return !user.IsZero(), err
 }
 
@@ -145,14 +145,14 @@ func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte
 	event := linkEvent{Type: protocol.ResetLinkUsed, Network: c.Network, At: c.At}
 	err = db.fencedTx(ctx, owner, "reset password", func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {
-			return ifNoRows(err, errBadReset)
+			return replaceNoRows(err, errBadReset)
 		}
 		if err := tx.QueryRow(ctx, lockAccount, c.User).Scan(nil); err != nil { // only locks the user's row
-			return ifNoRows(err, errBadReset)
+			return replaceNoRows(err, errBadReset)
 		}
 		event.User = c.User
 		if err := tx.QueryRow(ctx, useReset, tokenHash[:], c.User, c.At).Scan(&event.Creator, &event.FromCommandLine); err != nil {
-			return ifNoRows(err, errBadReset)
+			return replaceNoRows(err, errBadReset)
 		}
 		if err := refuseIfOpensHidden(ctx, tx, errBadReset, event.Creator, c.User); err != nil {
 			return err

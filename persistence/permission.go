@@ -12,7 +12,7 @@ const isInstanceOwner = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.ro
 // readsChannel returns an SQL condition: a user may read a channel. Postgres checks only this channel, instead of
 // listing all that the user may read.
 func readsChannel(user, channel string) string {
-	return rowExists(`FROM readable_channels(` + user + `) AS readable WHERE readable.id = ` + channel)
+	return RowExists(`FROM readable_channels(` + user + `) AS readable WHERE readable.id = ` + channel)
 }
 
 // permittedCommunities returns a query: the communities, also deleted ones, in which a user is a member with a permission.

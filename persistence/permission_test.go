@@ -15,6 +15,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -359,7 +360,7 @@ func TestPermissionFunctionsAreInlined(t *testing.T) {
 	const functions = `(community_permission|channel_permission|readable_channels)`
 	use, call := regexp.MustCompile(functions), regexp.MustCompile(`Function Scan on `+functions)
 	checked := 0
-	for location, sql := range persistence.DeclaredQueries() {
+	for location, sql := range declared.Queries() {
 		if strings.Contains(sql, "'READ_MESSAGE' =") {
 			t.Errorf("%s looks for READ_MESSAGE in roles by itself", location)
 		}

@@ -113,7 +113,7 @@ func (db *DB) StoreClaim(ctx context.Context, n NewClaim) error {
 		err := tx.QueryRow(ctx, selectClaimable, n.User, n.Community).Scan(&claimable, &isMember, &elsewhere)
 		switch {
 		case err != nil:
-			return ifNoRows(err, errNoUser)
+			return replaceNoRows(err, errNoUser)
 		case !isMember:
 			return errNoUser
 		case !claimable:
@@ -132,7 +132,7 @@ func (db *DB) StoreClaim(ctx context.Context, n NewClaim) error {
 	if err == nil {
 		db.logLinkEvent(&event)
 	}
-	return translateError(err, "store claim link")
+	return TranslateError(err, "store claim link")
 }
 
 func hashToken(token string) []byte {
@@ -156,7 +156,7 @@ func (c *claim) allowsRegistration(mode string) bool {
 
 // findClaim returns the claim link with a token, or nil if the link is not valid.
 func findClaim(ctx context.Context, q querier, token string, now protocol.Instant) (*claim, error) {
-	c, err := firstOf(ctx, q, scanStruct[claim], selectClaim, hashToken(token), now)
+	c, err := firstRowOrNil(ctx, q, scanStruct[claim], selectClaim, hashToken(token), now)
 	if err != nil || c == nil {
 		return nil, err
 	}
@@ -176,7 +176,7 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	c, err := findClaim(ctx, db.pool, token, now)
 	switch {
 	case err != nil:
-		return shown, translateError(err, "find claim link")
+		return shown, TranslateError(err, "find claim link")
 	case c == nil:
 		return shown, errBadClaim
 	}
@@ -185,10 +185,10 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	b.Queue(selectClaimShown, c.Placeholder).QueryRow(func(row pgx.Row) error {
 		return row.Scan(&shown.Username, &shown.DisplayName, &shown.Avatar, &shown.Communities)
 	})
-	queueRow(b, &mode, selectRegistrationMode)
+	queueRowOrZero(b, &mode, selectRegistrationMode)
 	err = db.pool.SendBatch(ctx, b).Close()
 	shown.ID, shown.AllowsRegistration = c.Placeholder, c.allowsRegistration(mode)
-	return shown, translateError(err, "describe claim link")
+	return shown, TranslateError(err, "describe claim link")
 }
 
 // prepareClaim queues statements that remove the placeholder's roles, except Member. Unless the link is from an
@@ -207,7 +207,7 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 	if err != nil || c == nil || !c.allowsRegistration(mode) {
 		return nil, err
 	}
-	if err := execOr(ctx, tx, errBadClaim, useClaim, hashToken(n.InviteCode), hashToken(n.ID.String())); err != nil {
+	if err := execExpectingChange(ctx, tx, errBadClaim, useClaim, hashToken(n.InviteCode), hashToken(n.ID.String())); err != nil {
 		return nil, err
 	}
 	b := &pgx.Batch{}
@@ -215,7 +215,7 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 	b.Queue(resetCommunityJoinTimes, c.Placeholder, n.At)
 	b.Queue(resetChannelJoinTimes, c.Placeholder, n.At)
 	b.Queue(activatePlaceholder, c.Placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {
-		return row.Scan(fieldsOf(&r.User)...)
+		return row.Scan(fieldPointers(&r.User)...)
 	})
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {

@@ -171,7 +171,7 @@ func (db *DB) BeginMerge(
 			return err
 		}
 		// This statement serves as a check: it finds no row if the account is being deleted.
-		if err := execOr(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
+		if err := execExpectingChange(ctx, tx, errNoUser, lockFutureMembers, []protocol.UserID{account}); err != nil {
 			return err
 		}
 		if claim.MergingInto.IsZero() {
@@ -219,7 +219,7 @@ func (db *DB) MoveTraces(ctx context.Context, m Merge, limit time.Duration) (mor
 		unmoved, err = db.execByIndex(ctx, awaitUnmoved, m.Placeholder)
 		more = unmoved > 0
 	}
-	return more, translateError(err, "move messages of placeholder "+m.Placeholder.String())
+	return more, TranslateError(err, "move messages of placeholder "+m.Placeholder.String())
 }
 
 // FinishMerge marks the placeholder for deletion. Call it after MoveTraces has moved everything.

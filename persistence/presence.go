@@ -50,7 +50,7 @@ var (
 // presence are published. The user's communities receive them too, but are not in the list.
 func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]protocol.Topic, error) {
 	audience, _, err := db.presenceAudiences.get(ctx, user) // concurrent calls share one query
-	return slices.Clone(audience), translateError(err, "list friends and groups of "+user.String())
+	return slices.Clone(audience), TranslateError(err, "list friends and groups of "+user.String())
 }
 
 // readPresenceAudiences runs the shared query of PresenceAudience. Users without topics are not in the result.
@@ -58,7 +58,7 @@ func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID
 	audiences := map[protocol.UserID][]protocol.Topic{}
 	var user protocol.UserID
 	var topic protocol.Topic
-	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldsOf(&user, &topic), func() {
+	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldPointers(&user, &topic), func() {
 		audiences[user] = append(audiences[user], topic) // runs for each row, after it was scanned into user and topic
 	})
 	return audiences, err

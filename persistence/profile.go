@@ -16,8 +16,8 @@ var (
 		UPDATE app_user SET display_name = $2, avatar_file_id = $3, banner_file_id = $4, bio = $5, status = $6, status_updated_at = $7
 		WHERE id = $1`)
 
-	// markPicturesDeleted marks the files $1 as deleted if the user $2 has uploaded them for a profile.
-	markPicturesDeleted = query(`
+	// markProfileImagesDeleted marks the files $1 as deleted if the user $2 has uploaded them for a profile.
+	markProfileImagesDeleted = query(`
 		UPDATE file SET deleted_at = $3
 		WHERE id = ANY ($1) AND uploaded_by = $2 AND resource_type IN ('USER_AVATAR', 'USER_BANNER') AND deleted_at IS NULL`)
 
@@ -47,8 +47,8 @@ type Profile struct {
 func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileChange) (p Profile, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		var statusAt *protocol.Instant
-		if err := tx.QueryRow(ctx, lockProfile, id).Scan(fieldsOf(&p.User, &statusAt)...); err != nil {
-			return ifNoRows(err, errNoUser)
+		if err := tx.QueryRow(ctx, lockProfile, id).Scan(fieldPointers(&p.User, &statusAt)...); err != nil {
+			return replaceNoRows(err, errNoUser)
 		}
 		replaced, err := applyProfile(ctx, tx, &p.User, c)
 		if err != nil {
@@ -61,7 +61,7 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 		b := &pgx.Batch{}
 		b.Queue(updateProfile, id, u.DisplayName, u.AvatarID, u.BannerID, u.Bio, u.Status, statusAt)
 		if len(replaced) > 0 {
-			b.Queue(markPicturesDeleted, replaced, id, c.At)
+			b.Queue(markProfileImagesDeleted, replaced, id, c.At)
 		}
 		queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, id)
 		queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, id)
@@ -70,7 +70,7 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 		}
 		return storeFoldedNamesOf(ctx, tx, id) // so that the user search finds the new display name
 	})
-	return p, translateError(err, "change profile")
+	return p, TranslateError(err, "change profile")
 }
 
 // applyProfile makes the changes c in u, without storing them, and returns the pictures that were replaced. It returns
@@ -81,20 +81,20 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 		u.DisplayName = &u.Username
 	}
 	u.Bio, u.Status = c.Bio.Or(u.Bio), c.Status.Or(u.Status)
-	changePicture := func(purpose string, before, after *protocol.FileID) error { // a nil ID means no picture
+	changeImage := func(purpose string, before, after *protocol.FileID) error { // a nil ID means no picture
 		if sameFile(before, after) {
 			return nil
 		}
 		if before != nil {
 			replaced = append(replaced, *before)
 		}
-		return checkPicture(ctx, tx, after, u.ID, purpose, protocol.CommunityID{} /* for no community */)
+		return checkAvatarOrBanner(ctx, tx, after, u.ID, purpose, protocol.CommunityID{} /* for no community */)
 	}
 	avatar, banner := c.Avatar.Or(u.AvatarID), c.Banner.Or(u.BannerID)
-	if err := changePicture(protocol.FileUserAvatar, u.AvatarID, avatar); err != nil {
+	if err := changeImage(protocol.FileUserAvatar, u.AvatarID, avatar); err != nil {
 		return nil, err
 	}
-	if err := changePicture(protocol.FileUserBanner, u.BannerID, banner); err != nil {
+	if err := changeImage(protocol.FileUserBanner, u.BannerID, banner); err != nil {
 		return nil, err
 	}
 	u.AvatarID, u.BannerID = avatar, banner

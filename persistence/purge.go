@@ -104,16 +104,16 @@ var (
 // the same time. more reports whether there may be other rows: then call it again.
 func (db *DB) PurgeDeleted(ctx context.Context, limit int) (more bool, err error) {
 	if found, err := db.purgeDeletedThread(ctx, limit); found || err != nil {
-		return err == nil, translateError(err, "purge thread") // after a successful step, there may be more
+		return err == nil, TranslateError(err, "purge thread") // after a successful step, there may be more
 	}
 	for _, p := range purges {
-		id, err := readValue[protocol.AnyID](ctx, db, "look for a deleted "+p.kind, p.next)
+		id, err := readValueOrZero[protocol.AnyID](ctx, db, "look for a deleted "+p.kind, p.next)
 		if err != nil {
 			return false, err
 		}
 		if !id.IsZero() {
 			err = db.purgeStep(ctx, p, id, limit)
-			return err == nil, translateError(err, "purge "+p.kind)
+			return err == nil, TranslateError(err, "purge "+p.kind)
 		}
 	}
 	return false, nil
@@ -128,7 +128,7 @@ func (db *DB) purgeStep(ctx context.Context, p purge, id protocol.AnyID, limit i
 		}
 	}
 	if p.messages != "" {
-		messages, err := collect(ctx, db.pool, pgx.RowTo[protocol.MessageID], p.messages, id, limit)
+		messages, err := Collect(ctx, db.pool, pgx.RowTo[protocol.MessageID], p.messages, id, limit)
 		if err != nil {
 			return err
 		}
@@ -154,10 +154,10 @@ func (db *DB) purgeDeletedThread(ctx context.Context, limit int) (found bool, er
 		keepSeq := &KeepSeqRow{ID: protocol.NewID[protocol.MessageID](), At: now}
 		err := tx.QueryRow(ctx, selectDeletedThread).Scan(&parent, &keepSeq.In.Channel, &keepSeq.In.Group, &keepSeq.Seq)
 		if err != nil {
-			return ifNoRows(err, nil)
+			return replaceNoRows(err, nil)
 		}
 		found = true
-		messages, err := collect(ctx, tx, pgx.RowTo[protocol.MessageID], selectRepliesToPurge, parent, limit)
+		messages, err := Collect(ctx, tx, pgx.RowTo[protocol.MessageID], selectRepliesToPurge, parent, limit)
 		if err != nil {
 			return err
 		}

@@ -88,11 +88,11 @@ type VAPID struct {
 // AgreeVAPID stores the offered keys if there are none, and returns the stored ones. So all nodes use the same keys.
 func (db *DB) AgreeVAPID(ctx context.Context, offered VAPID) (stored VAPID, err error) {
 	b := &pgx.Batch{}
-	b.Queue(ensureSettings, protocol.NewRandomID[protocol.AnyID]()) // creates the row of instance_settings if it is missing
+	b.Queue(EnsureSettings, protocol.NewRandomID[protocol.AnyID]()) // creates the row of instance_settings if it is missing
 	b.Queue(agreeVAPID, offered.PublicKey, offered.PrivateKey, offered.Subject)
-	queueRow(b, &stored, selectVAPID)
+	queueRowOrZero(b, &stored, selectVAPID)
 	err = db.pool.SendBatch(ctx, b).Close()
-	return stored, translateError(err, "store VAPID keys")
+	return stored, TranslateError(err, "store VAPID keys")
 }
 
 // VAPID reads the stored keys. It returns the zero value if there are none.
@@ -115,7 +115,7 @@ func (db *DB) SubscribeToPushes(ctx context.Context, user protocol.UserID, sessi
 		QueryRow(func(row pgx.Row) error { return row.Scan(nil) }) // ignores the id; ErrNoRows if nothing was stored
 	b.Queue(trimSubscriptions, user, protocol.MaxSubscriptions)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return translateError(ifNoRows(err, protocol.ErrUnauthorized), "store push subscription")
+	return TranslateError(replaceNoRows(err, protocol.ErrUnauthorized), "store push subscription")
 }
 
 // UnsubscribeFromPushes deletes a subscription of the user, if there is one with this endpoint.
@@ -158,7 +158,7 @@ type Recipient struct {
 // PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or
 // lost access to the message, or if the notification, the message or the subscription was deleted.
 func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
-	return findRow(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
+	return readRowOrNil(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
 }
 
 // CallRecipients lists the browsers that may be notified when a user starts a call in a direct message group.

@@ -46,7 +46,7 @@ var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 })
 
 // Statement implements Row.
-func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.of(r.In) }
+func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.forPlace(r.In) }
 
 // upsertReceipt moves the read receipt of the user $2 in the place $3 forward to the message $4 (seq $5, sent at $6, read
 // at $7). A new receipt gets the ID $1. If the message was deleted, the receipt stores NULL instead of $4.
@@ -155,11 +155,11 @@ func (db *DB) MarkNotificationsRead(ctx context.Context, in protocol.Place, user
 // markNotificationsRead does the work of MarkNotificationsRead, and returns how many notifications it has marked. If there
 // are any, it stores an event that lists them. receipt is JSON to include in that event, or nil.
 func (db *DB) markNotificationsRead(ctx context.Context, in protocol.Place, users []protocol.UserID, receipt []byte) (int64, error) {
-	marked, err := db.pool.Exec(ctx, updateNotificationsRead.of(in), users, in.ID(), receipt)
+	marked, err := db.pool.Exec(ctx, updateNotificationsRead.forPlace(in), users, in.ID(), receipt)
 	if marked.RowsAffected() > 0 {
 		db.wakeNotificationWorkers() // there is an event to send
 	}
-	return marked.RowsAffected(), translateError(err, "mark notifications as read")
+	return marked.RowsAffected(), TranslateError(err, "mark notifications as read")
 }
 
 // moveReceipt is AdvanceReceipt without the notifications.
@@ -167,16 +167,16 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 	in := progress.In
 	r := AdvanceResult{Receipt: protocol.Receipt{UserID: progress.User, ChannelID: in.Channel.Ptr(), DirectMessageGroupID: in.Group.Ptr()}}
 	b := &pgx.Batch{} // Postgres runs a batch as one transaction
-	b.Queue(upsertReceipt.of(in), protocol.NewRandomID[protocol.AnyID](), progress.User, in.ID(), progress.Message, progress.Seq, progress.SentAt, progress.At).
+	b.Queue(upsertReceipt.forPlace(in), protocol.NewRandomID[protocol.AnyID](), progress.User, in.ID(), progress.Message, progress.Seq, progress.SentAt, progress.At).
 		Exec(func(done pgconn.CommandTag) error {
 			r.Moved = done.RowsAffected() > 0
 			return nil
 		})
-	b.Queue(selectReceipt.of(in), progress.User, in.ID()).QueryRow(func(row pgx.Row) error {
+	b.Queue(selectReceipt.forPlace(in), progress.User, in.ID()).QueryRow(func(row pgx.Row) error {
 		return row.Scan(&r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt)
 	})
 	err := db.pool.SendBatch(ctx, b).Close()
-	return r, translateError(err, "move read receipt")
+	return r, TranslateError(err, "move read receipt")
 }
 
 // selectLastRead returns the last message that the user $1 has read in the place $2. The subquery "newer" chooses between
@@ -229,7 +229,7 @@ var (
 // receipt, which may not have reached the database yet, or zero.
 func (db *DB) LastRead(ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition) (protocol.MessageID, error) {
 	const maxScanned = scannedPerUnread * protocol.MaxUnread // the same limit as for counting unread messages
-	return readValue[protocol.MessageID](ctx, db, "look up last read message", selectLastRead.of(in),
+	return readValueOrZero[protocol.MessageID](ctx, db, "look up last read message", selectLastRead.forPlace(in),
 		user, in.ID(), unstored.Message, unstored.Seq, maxScanned)
 }
 
@@ -241,7 +241,7 @@ func (db *DB) PositionOfMessage(ctx context.Context, id protocol.MessageID, expe
 	if err == nil && actual != expected {
 		err = protocol.ErrReadElsewhere
 	}
-	return seq, sentAt, translateError(ifNoRows(err, protocol.ErrReadNoMessage), "find message")
+	return seq, sentAt, TranslateError(replaceNoRows(err, protocol.ErrReadNoMessage), "find message")
 }
 
 // PeerReads lists when the members of a group, except the viewer, have last read messages there.

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/rookery-chat/rookery/persistence"
 	_ "github.com/rookery-chat/rookery/persistence/importdb" // declares its queries
+	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -27,7 +27,7 @@ func TestRecordQueries(t *testing.T) {
 	}
 	defer f.Close()
 	w := gzip.NewWriter(f)
-	if err := json.NewEncoder(w).Encode(persistence.DeclaredQueries()); err != nil {
+	if err := json.NewEncoder(w).Encode(declared.Queries()); err != nil {
 		t.Fatal(err)
 	}
 	if err := w.Close(); err != nil {

@@ -52,7 +52,7 @@ type Replay struct {
 
 // ActiveReplay reads the active recording of a user. It returns nil if there is none.
 func (db *DB) ActiveReplay(ctx context.Context, user protocol.UserID) (*Replay, error) {
-	return findRow(ctx, db, "read recording of a user", scanStruct[Replay], selectReplay, user)
+	return readRowOrNil(ctx, db, "read recording of a user", scanStruct[Replay], selectReplay, user)
 }
 
 // BeginReplay stores a new recording, or returns false if the community already has maxActive active recordings.
@@ -65,7 +65,7 @@ func (db *DB) BeginReplay(ctx context.Context, r Replay, community protocol.Comm
 // EndReplay records that a recording has ended. failure says why it failed; empty: it was stopped. EndReplay returns
 // the recording, or nil if it had already ended.
 func (db *DB) EndReplay(ctx context.Context, id protocol.AnyID, failure string, at protocol.Instant) (*Replay, error) {
-	return findRow(ctx, db, "end a recording", scanStruct[Replay], endReplay, id, failure, at)
+	return readRowOrNil(ctx, db, "end a recording", scanStruct[Replay], endReplay, id, failure, at)
 }
 
 // SetEgressID stores the ID that LiveKit Egress has given to a recording. It returns false if the recording has ended.
@@ -80,8 +80,8 @@ func (db *DB) MoveReplay(ctx context.Context, id protocol.AnyID, oldNode, newNod
 
 // NodesOfReplays returns the node that has each of the given recordings. It leaves out recordings that have ended.
 func (db *DB) NodesOfReplays(ctx context.Context, ids []protocol.AnyID) (map[protocol.AnyID]string, error) {
-	nodes, err := readMap[protocol.AnyID, string](ctx, db.pool, selectNodesOfReplays, ids)
-	return nodes, translateError(err, "list recordings")
+	nodes, err := CollectMap[protocol.AnyID, string](ctx, db.pool, selectNodesOfReplays, ids)
+	return nodes, TranslateError(err, "list recordings")
 }
 
 // ClaimReplays records that a node has found the files of recordings on its disk. It returns those that are still active.

@@ -31,9 +31,9 @@ func tooOldBefore(days, column string) string {
 			(SELECT min(m.sent_at) FROM message m WHERE ` + isBackdatedIn("c.id") + `)) < kept_since)`
 }
 
-// outlivesRetention is an SQL condition: the message m is pinned or has replies. With a plain EXISTS in place of rowExists,
+// outlivesRetention is an SQL condition: the message m is pinned or has replies. With a plain EXISTS in place of RowExists,
 // Postgres would read the replies of all conversations.
-var outlivesRetention = `(m.pinned OR ` + rowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `)`
+var outlivesRetention = `(m.pinned OR ` + RowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `)`
 
 var (
 	// selectRetentionCandidates returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.
@@ -93,7 +93,7 @@ type ExpiredBatch struct {
 // ExpiredMessages checks the next limit messages whose seq is greater than after. It returns those that were sent before the
 // cutoff, except messages that are pinned or have replies. When it reaches a newer message, it goes on with the backdated ones.
 func (db *DB) ExpiredMessages(ctx context.Context, in protocol.Place, after int64, cutoff protocol.Instant, limit int) (ExpiredBatch, error) {
-	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], selectRetentionCandidates.of(in),
+	list, err := listByIndex(ctx, db, "look for old messages in "+in.String(), scanStruct[checkedMessage], selectRetentionCandidates.forPlace(in),
 		in.ID(), after, cutoff, limit)
 	b := ExpiredBatch{Through: after, More: len(list) == limit}
 	for _, m := range list {
@@ -123,7 +123,7 @@ type checkedMessage struct {
 // ExpireModerationLogs deletes up to limit old entries of moderation logs. more reports whether there may be others.
 func (db *DB) ExpireModerationLogs(ctx context.Context, now protocol.Instant, limit int) (more bool, err error) {
 	tag, err := db.pool.Exec(ctx, deleteOldModerationLogs, now, limit)
-	return tag.RowsAffected() == int64(limit), translateError(err, "delete old moderation logs")
+	return tag.RowsAffected() == int64(limit), TranslateError(err, "delete old moderation logs")
 }
 
 // ipCutoff returns an SQL expression for the time before which rows with users' IP addresses are deleted: the current time $1

@@ -112,7 +112,7 @@ func (db *DB) UnassignRole(ctx context.Context, owner Owner, community protocol.
 
 // RoleExists reports whether a role exists, in any community or of the instance.
 func (db *DB) RoleExists(ctx context.Context, id protocol.RoleID) (bool, error) {
-	return readValue[bool](ctx, db, "look for role "+id.String(), selectRoleExists, id)
+	return readValueOrZero[bool](ctx, db, "look for role "+id.String(), selectRoleExists, id)
 }
 
 // RolesInCommunity lists the roles of a member, oldest first. It lists none for users who are not members.
@@ -185,7 +185,7 @@ func (rights InstanceRights) Actions() protocol.ActionSet {
 func readInstanceRights(ctx context.Context, q querier, user protocol.UserID) (rights InstanceRights, err error) {
 	rows, _ := q.Query(ctx, selectInstanceRights, user) // ForEachRow returns the error
 	var r protocol.Role
-	_, err = pgx.ForEachRow(rows, fieldsOf(&rights.IsOwner, &rights.Banned, &r), func() error {
+	_, err = pgx.ForEachRow(rows, fieldPointers(&rights.IsOwner, &rights.Banned, &r), func() error {
 		if !r.ID.IsZero() { // zero: the user has no roles
 			rights.Roles = append(rights.Roles, r)
 		}
@@ -198,7 +198,7 @@ func readInstanceRights(ctx context.Context, q querier, user protocol.UserID) (r
 // InstanceRights reads the rights of a user on the instance. It returns the zero value if there is no such user.
 func (db *DB) InstanceRights(ctx context.Context, user protocol.UserID) (InstanceRights, error) {
 	rights, err := readInstanceRights(ctx, db.pool, user)
-	return rights, translateError(err, "read instance roles of user")
+	return rights, TranslateError(err, "read instance roles of user")
 }
 
 // changeInstanceRole locks a role of the instance and calls change in the same transaction. It reads the caller's rights only
@@ -209,8 +209,8 @@ func (db *DB) changeInstanceRole(ctx context.Context, owner Owner, caller protoc
 	return db.fencedTx(ctx, owner, "change instance role", func(tx pgx.Tx) error {
 		var r protocol.Role
 		var community protocol.CommunityID
-		if err := tx.QueryRow(ctx, lockRole, id).Scan(fieldsOf(&r, &community)...); err != nil {
-			return ifNoRows(err, errMissing)
+		if err := tx.QueryRow(ctx, lockRole, id).Scan(fieldPointers(&r, &community)...); err != nil {
+			return replaceNoRows(err, errMissing)
 		}
 		if !community.IsZero() {
 			return errInCommunity
@@ -263,7 +263,7 @@ func (db *DB) UpdateInstanceRole(
 			return err
 		}
 		updated = r
-		holders, err = collect(ctx, tx, pgx.RowTo[protocol.UserID], selectHolderIDs, id, maxHolders)
+		holders, err = Collect(ctx, tx, pgx.RowTo[protocol.UserID], selectHolderIDs, id, maxHolders)
 		return err
 	})
 	return updated, holders, err
@@ -316,7 +316,7 @@ func (db *DB) UnassignInstanceRole(
 	errNotAssigned := protocol.NotFound(protocol.ReasonRoleNotAssigned, "User role assignment not found")
 	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNotAssigned, errNotAssigned, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		// Delete before the check, so that errNotAssigned takes priority. If the check fails, the deletion is rolled back.
-		if err := execOr(ctx, tx, errNotAssigned, deleteInstanceAssignment, user, id); err != nil {
+		if err := execExpectingChange(ctx, tx, errNotAssigned, deleteInstanceAssignment, user, id); err != nil {
 			return err
 		}
 		return check(rights, r)

@@ -120,7 +120,7 @@ func forChannelsAndGroups[Q any](newQuery func(column string) Q) byPlace[Q] {
 	return byPlace[Q]{channel: newQuery("channel_id"), group: newQuery("direct_message_group_id")}
 }
 
-func (q byPlace[Q]) of(p protocol.Place) Q {
+func (q byPlace[Q]) forPlace(p protocol.Place) Q {
 	if p.Kind() == protocol.KindDM {
 		return q.group
 	}

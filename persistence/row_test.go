@@ -1,17 +1,19 @@
 package persistence_test
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
 
-	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/internal/declared"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// Postgres accepts every statement of the package with the newest schema.
+// Postgres accepts every statement of this package and of importdb with the newest schema.
 func TestPrepareAllQueries(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
@@ -20,9 +22,11 @@ func TestPrepareAllQueries(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer conn.Release()
-	all := persistence.DeclaredQueries()
-	if len(all) == 0 {
-		t.Fatal("no query is declared")
+	all := declared.Queries()
+	for _, file := range []string{"message.go:", "importdb/message.go:"} {
+		if !slices.ContainsFunc(slices.Collect(maps.Keys(all)), func(location string) bool { return strings.HasPrefix(location, file) }) {
+			t.Fatalf("%s no query is declared", file)
+		}
 	}
 	for location, sql := range all {
 		t.Run(location, func(t *testing.T) {
@@ -48,7 +52,7 @@ func TestMessagesAreFoundByIndex(t *testing.T) {
 	}
 	fullScan := regexp.MustCompile(`Seq Scan on (message|message_attachment|message_mention|message_reaction|thread_subscriber|file|notification|read_receipt)\b.*`)
 	checked := 0
-	for location, sql := range persistence.DeclaredQueries() {
+	for location, sql := range declared.Queries() {
 		switch file, _, _ := strings.Cut(location, ":"); file {
 		case "message_row.go", "pin.go", "moderation_message.go", "thread.go", "notice.go", "reaction.go", "receipt.go", "purge.go", "unread.go":
 		default:

@@ -145,7 +145,7 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 	s := &search{
 		request: q, query: query, conversations: conversations, wanted: q.Offset + q.Limit, started: time.Now(),
 		isHit:   map[messageKey]struct{}{},
-		sql:     searches.of(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
+		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
 		filters: []any{q.Author, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType)},
 	}
 	s.terms, s.termsVersion0 = q.terms(query), q.terms(fulltext.ParseVersion0(q.Query))
@@ -169,7 +169,7 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) error {
 	var h hit
 	var text string
-	var positionAt protocol.Instant // see positionTime
+	var positionAt protocol.Instant // see PositionTime
 	_, err := pgx.ForEachRow(rows, []any{&h.conversation, &h.seq, &h.id, &h.sentAt, &positionAt, &text}, func() error {
 		if set := takenFrom[h.messageKey]; set != nil {
 			// Candidates are read from the end, so those that remain in the set come before this one.
@@ -225,7 +225,7 @@ func (s *search) loadMessages(ctx context.Context) ([]protocol.Message, error) {
 	for i, h := range hits {
 		ids[i], positions[h.id] = h.id, i
 	}
-	found, err := collect(ctx, s.tx, scanMessage, selectMessages, ids) // in any order
+	found, err := Collect(ctx, s.tx, scanMessage, selectMessages, ids) // in any order
 	if err != nil {
 		return nil, err
 	}

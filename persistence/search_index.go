@@ -146,7 +146,7 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 		}
 		var indexed, newest int64
 		if err := tx.QueryRow(ctx, lockSearchState, id).Scan(&indexed); err != nil {
-			return ifNoRows(err, nil)
+			return replaceNoRows(err, nil)
 		}
 		if err := tx.QueryRow(ctx, selectNewestSeq, id).Scan(&newest); err != nil || newest-indexed < minSegmentMessages {
 			return err // nil if there are too few new messages
@@ -165,13 +165,13 @@ func (db *DB) indexConversation(ctx context.Context, id protocol.AnyID) error {
 		_, err = tx.Exec(ctx, updateSearchState, id, last)
 		return err
 	})
-	return translateError(err, "index messages of "+id.String())
+	return TranslateError(err, "index messages of "+id.String())
 }
 
 // mergeStart decides how many earlier segments to merge into a new segment for the seqs first to last (see maxMergeRatio). It
 // returns the seq at which the merged segment begins, which is first if nothing is merged.
 func mergeStart(ctx context.Context, tx pgx.Tx, id protocol.AnyID, first, last int64) (int64, error) {
-	starts, err := collect(ctx, tx, pgx.RowTo[int64], selectLastSegments, id)
+	starts, err := Collect(ctx, tx, pgx.RowTo[int64], selectLastSegments, id)
 	if err != nil {
 		return first, err
 	}
@@ -291,7 +291,7 @@ func (db *DB) IndexMessages(ctx context.Context, now protocol.Instant) (more boo
 		err = db.pool.QueryRow(ctx, selectOutdatedSegment, fulltext.Version).Scan(&id, &first)
 	}
 	if err != nil {
-		return false, translateError(ifNoRows(err, nil), "look for a segment to build again")
+		return false, TranslateError(replaceNoRows(err, nil), "look for a segment to build again")
 	}
 	return true, db.rebuildSegment(ctx, id, first)
 }
@@ -306,11 +306,11 @@ func (db *DB) rebuildSegment(ctx context.Context, id protocol.AnyID, first int64
 			err = tx.QueryRow(ctx, selectSegmentLastSeq, id, first).Scan(&last)
 		}
 		if err != nil {
-			return ifNoRows(err, nil)
+			return replaceNoRows(err, nil)
 		}
 		return indexRange(ctx, tx, id, first, last)
 	})
-	return translateError(err, "rebuild a search segment of "+id.String())
+	return TranslateError(err, "rebuild a search segment of "+id.String())
 }
 
 // SweepSearch deletes up to limit rows of deleted conversations from one index table. more is true if it has deleted any.
@@ -318,7 +318,7 @@ func (db *DB) SweepSearch(ctx context.Context, limit int) (more bool, err error)
 	for _, sql := range sweepSearch {
 		tag, err := db.pool.Exec(ctx, sql, limit)
 		if err != nil || tag.RowsAffected() > 0 {
-			return err == nil /* more */, translateError(err, "sweep search")
+			return err == nil /* more */, TranslateError(err, "sweep search")
 		}
 	}
 	return false, nil

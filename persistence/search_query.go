@@ -8,7 +8,7 @@ type searchStatements struct {
 }
 
 // searchedColumns are the columns that a search reads of a message m. Each statement selects the conversation ID before them.
-const searchedColumns = `m.seq, m.id, m.sent_at, ` + positionTime + `, m.search_text`
+const searchedColumns = `m.seq, m.id, m.sent_at, ` + PositionTime + `, m.search_text`
 
 // searchFilters apply the filters of a MessageSearch to a message m: $1 author, $2 sent after, $3 sent before, $4 has
 // attachment, $5 file type. NULL means any.

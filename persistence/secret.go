@@ -24,11 +24,11 @@ func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	b.Queue(sweepDoneCommands, now)
 	b.Queue(sweepClaims, now)
 	b.Queue(sweepDeletedAccounts, now)
-	return translateError(db.pool.SendBatch(ctx, b).Close(), "sweep secrets and commands")
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "sweep secrets and commands")
 }
 
 // AgreeSecret returns the value of a secret that all nodes share. If none is stored yet, it stores the offered value.
 func (db *DB) AgreeSecret(ctx context.Context, name, offered string) (string, error) {
 	const prefix = "shared/" // the table also has secrets of other kinds, such as the set-up token
-	return readValue[string](ctx, db, "agree on secret "+name, agreeSecret, prefix+name, offered)
+	return readValueOrZero[string](ctx, db, "agree on secret "+name, agreeSecret, prefix+name, offered)
 }

@@ -176,7 +176,7 @@ func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok 
 		b.Queue(trimNetworks, t.User, maxNetworks)
 		return tx.SendBatch(ctx, b).Close()
 	})
-	return ok, translateError(err, "open session")
+	return ok, TranslateError(err, "open session")
 }
 
 // Rotation is the result of RotateSession.
@@ -197,13 +197,13 @@ func (db *DB) RotateSession(ctx context.Context, old protocol.AnyID, oldHash [32
 		r.Valid = true
 		return r, nil
 	case !errors.Is(err, pgx.ErrNoRows):
-		return r, translateError(err, "rotate session")
+		return r, TranslateError(err, "rotate session")
 	}
 	err = db.InTx(ctx, func(tx pgx.Tx) (err error) {
 		r, err = rotateUsedToken(ctx, tx, old, oldHash, next)
 		return err
 	})
-	return r, translateError(err, "rotate used token")
+	return r, TranslateError(err, "rotate used token")
 }
 
 // rotateUsedToken is the second step of RotateSession, for a refresh token that rotateRefreshToken has not found. If it
@@ -213,12 +213,12 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 	var r Rotation
 	// Lock the account before the token, because transactions that end sessions lock them in this order.
 	if err := tx.QueryRow(ctx, lockIfNotBanned, next.User).Scan(nil); err != nil {
-		return r, ifNoRows(err, nil) // no row: the user is banned or deleted
+		return r, replaceNoRows(err, nil) // no row: the user is banned or deleted
 	}
 	var consumed protocol.Instant
 	err := tx.QueryRow(ctx, lockUsedRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At).Scan(&r.Session, &consumed)
 	if err != nil {
-		return r, ifNoRows(err, nil) // no row: the token is unknown or has expired
+		return r, replaceNoRows(err, nil) // no row: the token is unknown or has expired
 	}
 	if next.At.Time().Sub(consumed.Time()) <= reuseGrace {
 		r.Valid = true
@@ -245,12 +245,12 @@ var errNoSession = protocol.NotFound(protocol.ReasonSessionNotFound, "Session no
 
 // SessionByTokenID finds the session of a valid refresh token by the token's ID. It returns NotFound if there is none.
 func (db *DB) SessionByTokenID(ctx context.Context, user protocol.UserID, token protocol.AnyID, now protocol.Instant) (protocol.SessionID, error) {
-	return readRow(ctx, db, "find session", errNoSession, pgx.RowTo[protocol.SessionID], selectSessionByTokenID, token, user, now)
+	return readRowOrError(ctx, db, "find session", errNoSession, pgx.RowTo[protocol.SessionID], selectSessionByTokenID, token, user, now)
 }
 
 // SessionByToken finds the session of a refresh token, even of a consumed one. It returns NotFound if there is none.
 func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token protocol.AnyID, hash [32]byte) (protocol.SessionID, error) {
-	return readRow(ctx, db, "find session", errNoSession, pgx.RowTo[protocol.SessionID], selectSessionByToken,
+	return readRowOrError(ctx, db, "find session", errNoSession, pgx.RowTo[protocol.SessionID], selectSessionByToken,
 		token, user, tokenHashes(token, hash))
 }
 
@@ -262,7 +262,7 @@ func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents} {
 		b.Queue(sweep, now)
 	}
-	return translateError(db.pool.SendBatch(ctx, b).Close(), "sweep sessions")
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "sweep sessions")
 }
 
 func nullIfEmpty(s string) *string {
@@ -349,7 +349,7 @@ func (db *DB) LogOut(
 	b.Queue(lockAccount, user)
 	queueSessionEnd(b, user, sessions, now)
 	queueRevocation(b, user, tokens, now)
-	return translateError(db.pool.SendBatch(ctx, b).Close(), "log out")
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "log out")
 }
 
 // EndSession ends a session that the user has chosen in the list of sessions, and deletes its push subscriptions. It also
@@ -369,7 +369,7 @@ func (db *DB) EndSession(
 		ended = append(ended, session)
 		return revokeSessions(ctx, tx, user, ended, now)
 	})
-	return ended, translateError(err, "end session")
+	return ended, TranslateError(err, "end session")
 }
 
 // EndOtherSessions ends all sessions of a user except keep, with their push subscriptions. It returns how many sessions
@@ -384,5 +384,5 @@ func (db *DB) EndOtherSessions(
 		ended, err = endSessionsExcept(ctx, tx, user, keep, now)
 		return err
 	})
-	return ended, translateError(err, "end other sessions")
+	return ended, TranslateError(err, "end other sessions")
 }

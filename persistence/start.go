@@ -54,18 +54,18 @@ func (db *DB) FirstScreen(
 	var channelUnreads, groupUnreads []protocol.Unread
 	countArgs := unreadArgs(user, unstored, protocol.MaxOverviewUnread)
 	b := &pgx.Batch{}
-	queueRow(b, &s.User, selectPublicUser, user)
+	queueRowOrZero(b, &s.User, selectPublicUser, user)
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
 	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
 	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
 	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
-	queueList(b, &s.Calls, scanPrefix[protocol.StartCall], selectStartCalls, user, protocol.MaxStartCalls)
+	queueList(b, &s.Calls, scanLeadingFields[protocol.StartCall], selectStartCalls, user, protocol.MaxStartCalls)
 	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
-	queueRow(b, &s.Notifications.Unread, countUnreadNotifications, user)
-	queueRow(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
+	queueRowOrZero(b, &s.Notifications.Unread, countUnreadNotifications, user)
+	queueRowOrZero(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return nil, translateError(err, "read first screen of "+user.String())
+		return nil, TranslateError(err, "read first screen of "+user.String())
 	}
 	if err := db.fillCommunities(ctx, s, communities, channels, channelUnreads); err != nil {
 		return nil, err
@@ -131,6 +131,6 @@ func (db *DB) sumByCommunity(ctx context.Context, unread []protocol.Unread) (map
 	for i, u := range unread {
 		channels[i], counts[i], mentions[i] = *u.ChannelID, u.UnreadCount, u.MentionCount
 	}
-	sums, err := readMap[protocol.CommunityID, unreadSum](ctx, db.pool, selectUnreadSums, channels, counts, mentions)
-	return sums, translateError(err, "add up unread messages of communities")
+	sums, err := CollectMap[protocol.CommunityID, unreadSum](ctx, db.pool, selectUnreadSums, channels, counts, mentions)
+	return sums, TranslateError(err, "add up unread messages of communities")
 }

@@ -70,7 +70,7 @@ func scanUserStorage(row pgx.CollectableRow) (s protocol.UserStorage, err error)
 
 // UserStorage reads how much a user stores. It returns NotFound if there is no such user.
 func (db *DB) UserStorage(ctx context.Context, user protocol.UserID) (protocol.UserStorage, error) {
-	return readRow(ctx, db, "read storage of user", errNoUser, scanUserStorage, selectUserStorage, user)
+	return readRowOrError(ctx, db, "read storage of user", errNoUser, scanUserStorage, selectUserStorage, user)
 }
 
 // UsersByStorage lists a page of the users who have used at least q.MinPercentUsed percent of their quota, the fullest
@@ -78,21 +78,21 @@ func (db *DB) UserStorage(ctx context.Context, user protocol.UserID) (protocol.U
 func (db *DB) UsersByStorage(ctx context.Context, q protocol.ListStorage) (l protocol.UserStorageList, err error) {
 	b := &pgx.Batch{}
 	queueList(b, &l.Users, scanUserStorage, selectFullestUsers, q.Skip, q.Take, q.MinPercentUsed)
-	queueRow(b, &l.Total, countFullestUsers, q.MinPercentUsed)
+	queueRowOrZero(b, &l.Total, countFullestUsers, q.MinPercentUsed)
 	err = db.pool.SendBatch(ctx, b).Close()
-	return l, translateError(err, "list storage of users")
+	return l, TranslateError(err, "list storage of users")
 }
 
 // InstanceStorage adds up what all users store. It is slow: it reads all users and files. It leaves the field Server empty.
 func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, err error) {
 	userCounts := &s.UserStorageDistribution // a struct with five counts: under 25 % of the quota, 25 to 50 %, ...
 	b := &pgx.Batch{}
-	totalAndCounts := fieldsOf(&s.TotalUserCount, userCounts)
+	totalAndCounts := fieldPointers(&s.TotalUserCount, userCounts)
 	b.Queue(countUsersByFullness).QueryRow(func(row pgx.Row) error { return row.Scan(totalAndCounts...) })
 	queueList(b, &s.StorageByType, scanStruct[protocol.TypeStorage], selectStorageByType)
 	b.Queue(selectStorageLimits).QueryRow(func(row pgx.Row) error { return row.Scan(&s.DefaultQuotaBytes, &s.MaxFileSizeBytes) })
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
-		return s, translateError(err, "add up storage")
+		return s, TranslateError(err, "add up storage")
 	}
 	for _, t := range s.StorageByType {
 		s.TotalStorageUsedBytes += t.Bytes
@@ -126,7 +126,7 @@ func (db *DB) changeStorage(
 	ctx context.Context, owner Owner, operation string, b *pgx.Batch, user protocol.UserID,
 ) (protocol.UserStorage, error) {
 	var s *protocol.UserStorage
-	queueFirst(b, &s, scanUserStorage, selectUserStorage, user)
+	queueRowOrNil(b, &s, scanUserStorage, selectUserStorage, user)
 	if err := db.fencedBatch(ctx, owner, operation, b); err != nil {
 		return protocol.UserStorage{}, err
 	}
@@ -144,7 +144,7 @@ func (db *DB) RecountStorage(ctx context.Context) (corrected int64, err error) {
 	for {
 		var ids []protocol.UserID
 		err := db.InTx(ctx, func(tx pgx.Tx) (err error) {
-			if ids, err = collect(ctx, tx, pgx.RowTo[protocol.UserID], lockForRecount, last, batchSize); err != nil {
+			if ids, err = Collect(ctx, tx, pgx.RowTo[protocol.UserID], lockForRecount, last, batchSize); err != nil {
 				return err
 			}
 			tag, err := tx.Exec(ctx, recountStorage, ids)
@@ -152,7 +152,7 @@ func (db *DB) RecountStorage(ctx context.Context) (corrected int64, err error) {
 			return err
 		})
 		if err != nil || len(ids) < batchSize {
-			return corrected, translateError(err, "recount storage")
+			return corrected, TranslateError(err, "recount storage")
 		}
 		last = ids[len(ids)-1]
 	}

@@ -100,10 +100,10 @@ func (db *DB) ThreadPage(ctx context.Context, g protocol.ThreadGrant) (*StoredPa
 	}
 	rows, _ := db.pool.Query(ctx, sql, g.Parent, g.Limit+1, g.Cursor, g.CursorID) // an extra row reveals a next page
 	page, err := buildPage(rows, "replies" /* JSON field of the list */, g.In, g.Limit, reverse)
-	return page, translateError(err, "list replies to "+g.Parent.String())
+	return page, TranslateError(err, "list replies to "+g.Parent.String())
 }
 
 // IsSubscribedToThread reports whether a user gets notifications for the replies to a message.
 func (db *DB) IsSubscribedToThread(ctx context.Context, user protocol.UserID, parent protocol.MessageID) (bool, error) {
-	return readValue[bool](ctx, db, "look for a subscription", selectSubscribed, user, parent)
+	return readValueOrZero[bool](ctx, db, "look for a subscription", selectSubscribed, user, parent)
 }

@@ -43,12 +43,12 @@ var (
 // Video returns a video's row and the paths of its bytes and thumbnail, or ErrFileNotFound. Although this data has the
 // type FileGrant, Video checks no permission.
 func (db *DB) Video(ctx context.Context, id protocol.FileID) (protocol.FileGrant, error) {
-	return readRow(ctx, db, "read video", protocol.ErrFileNotFound, scanStruct[protocol.FileGrant], selectVideo, id)
+	return readRowOrError(ctx, db, "read video", protocol.ErrFileNotFound, scanStruct[protocol.FileGrant], selectVideo, id)
 }
 
 // SetThumbnail stores the path of a file's thumbnail. It returns ErrFileNotFound if the file was deleted.
 func (db *DB) SetThumbnail(ctx context.Context, id protocol.FileID, path string) error {
-	return translateError(execOr(ctx, db.pool, protocol.ErrFileNotFound, setThumbnail, id, path), "store thumbnail")
+	return TranslateError(execExpectingChange(ctx, db.pool, protocol.ErrFileNotFound, setThumbnail, id, path), "store thumbnail")
 }
 
 // MessagesWithFile lists at most limit messages that show a file, sorted by ID.

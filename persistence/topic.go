@@ -40,14 +40,14 @@ type topicRow struct {
 // the user may read, groups of direct messages and alias groups. Callers must not change the list.
 func (db *DB) Topics(ctx context.Context, id protocol.UserID) ([]protocol.Topic, error) {
 	topics, _, err := db.topics.get(ctx, id)
-	return topics, translateError(err, "list topics of user "+id.String())
+	return topics, TranslateError(err, "list topics of user "+id.String())
 }
 
 // readTopics reads the topics of several users with one query. db.topics uses it to combine concurrent calls of Topics.
 func (db *DB) readTopics(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
 	rowsOf := make(map[protocol.AnyID][]topicRow, len(users)) // by user; the rows of public channels by community
 	var row topicRow
-	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldsOf(&row), func() { // called after each scan into row
+	err := db.forEachJoinedRow(ctx, selectTopics, []any{users}, fieldPointers(&row), func() { // called after each scan into row
 		rowsOf[row.Of] = append(rowsOf[row.Of], row)
 	})
 	topicsOf := make(map[protocol.UserID][]protocol.Topic, len(users))

@@ -147,7 +147,7 @@ func (db *DB) Unread(ctx context.Context, user protocol.UserID, unstored []Unsto
 	queueList(b, &channels, scanStruct[protocol.Unread], selectUnreadChannels, args...)
 	queueList(b, &groups, scanStruct[protocol.Unread], selectUnreadGroups, args...)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return append(channels, groups...), translateError(err, "count unread messages of "+user.String())
+	return append(channels, groups...), TranslateError(err, "count unread messages of "+user.String())
 }
 
 // UnreadIn counts the unread messages of a user in one place, which the user must be allowed to read. unstored is the
@@ -159,7 +159,7 @@ func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Pl
 	}
 	args := append(unreadArgs(user, receipts, protocol.MaxUnread), in.ID())
 	u, err := readRowOrZero(ctx, db, "count unread messages of "+user.String(), scanStruct[protocol.Unread],
-		selectUnreadPlace.of(in), args...)
+		selectUnreadPlace.forPlace(in), args...)
 	u.ChannelID, u.DirectMessageGroupID = in.Channel.Ptr(), in.Group.Ptr() // there is no row if nothing is unread
 	return u, err
 }
@@ -201,8 +201,8 @@ func (db *DB) MarkUnread(
 			return protocol.Unread{}, err
 		}
 	}
-	if _, err := db.pool.Exec(ctx, markUnread.of(in), user, in.ID(), seq); err != nil {
-		return protocol.Unread{}, translateError(err, "mark as unread")
+	if _, err := db.pool.Exec(ctx, markUnread.forPlace(in), user, in.ID(), seq); err != nil {
+		return protocol.Unread{}, TranslateError(err, "mark as unread")
 	}
 	return db.UnreadIn(ctx, user, in, protocol.ReadPosition{} /* no unstored receipt any more */)
 }
@@ -238,7 +238,7 @@ func (db *DB) Overview(
 	var err error
 	switch {
 	case !ask.Unread:
-		o.Communities, err = collect(ctx, db.pool, scanPrefix[protocol.CommunityOverview], selectOverview, user)
+		o.Communities, err = Collect(ctx, db.pool, scanLeadingFields[protocol.CommunityOverview], selectOverview, user)
 	case len(unstored) == 0: // nearly all clients that connect after a restart
 		o, _ /* found */, err = db.overviews.get(ctx, user) // one call of readOverviews serves many concurrent callers
 	default:
@@ -246,7 +246,7 @@ func (db *DB) Overview(
 		overviews, err = db.countOverviews(ctx, []protocol.UserID{user}, unstored)
 		o = overviews[user]
 	}
-	return &o, translateError(err, "read overview of "+user.String())
+	return &o, TranslateError(err, "read overview of "+user.String())
 }
 
 // ofUser is a row of a query that forEachUser runs for many users at once.

@@ -81,7 +81,7 @@ var errNoUser = protocol.NotFound(protocol.ReasonUserNotFound, "User not found")
 
 // PublicUser reads the public profile of a user. It returns NotFound if there is no such user.
 func (db *DB) PublicUser(ctx context.Context, id protocol.UserID) (protocol.PublicUser, error) {
-	return readRow(ctx, db, "read user "+id.String(), errNoUser, scanStruct[protocol.PublicUser], selectPublicUser, id)
+	return readRowOrError(ctx, db, "read user "+id.String(), errNoUser, scanStruct[protocol.PublicUser], selectPublicUser, id)
 }
 
 // PublicUsers reads the public profiles of those users who exist, in any order.
@@ -99,14 +99,14 @@ type UserRows struct {
 func (db *DB) User(ctx context.Context, id protocol.UserID) (UserRows, error) {
 	r, _, err := db.users.get(ctx, id)          // calls readUsers, once for many concurrent callers; r is zero if not found
 	r.Communities = slices.Clone(r.Communities) // other callers may have got the same slice
-	return r, translateError(err, "read user "+id.String())
+	return r, TranslateError(err, "read user "+id.String())
 }
 
 func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protocol.UserID]UserRows, error) {
 	users := make(map[protocol.UserID]UserRows, len(ids))
 	var user protocol.PublicUser
 	var communities []protocol.CommunityID
-	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldsOf(&user, &communities), func() {
+	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities), func() {
 		users[user.ID] = UserRows{User: new(user), Communities: communities}
 		user, communities = protocol.PublicUser{}, nil // so that the next row gets its own memory
 	})
@@ -143,13 +143,13 @@ func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Regis
 		if err := tx.QueryRow(ctx, lockInstance).Scan(&mode, &quota); err != nil {
 			return err
 		}
-		existing, err := firstOf(ctx, tx, pgx.RowTo[protocol.UserID], selectRegistered, n.ID, hashToken(n.ID.String()))
+		existing, err := firstRowOrNil(ctx, tx, pgx.RowTo[protocol.UserID], selectRegistered, n.ID, hashToken(n.ID.String()))
 		switch {
 		case err != nil:
 			return err
 		case existing != nil:
 			b := &pgx.Batch{}
-			queueRow(b, &r.User, selectPublicUser, *existing)
+			queueRowOrZero(b, &r.User, selectPublicUser, *existing)
 			queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, *existing)
 			return tx.SendBatch(ctx, b).Close()
 		case mode == RegistrationClosed:
@@ -184,7 +184,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 			return err
 		}
 	}
-	err := tx.QueryRow(ctx, insertUser, n.ID, n.Username, n.Email, n.PasswordHash, quota, n.At).Scan(fieldsOf(&r.User)...)
+	err := tx.QueryRow(ctx, insertUser, n.ID, n.Username, n.Email, n.PasswordHash, quota, n.At).Scan(fieldPointers(&r.User)...)
 	if err != nil {
 		return err
 	}

@@ -56,7 +56,7 @@ var (
 
 // UserByName finds a user by the exact username. It returns NotFound if there is none.
 func (db *DB) UserByName(ctx context.Context, name string) (protocol.PublicUser, error) {
-	return readRow(ctx, db, "read user by name", errNoUser, scanStruct[protocol.PublicUser], selectUserByName, name)
+	return readRowOrError(ctx, db, "read user by name", errNoUser, scanStruct[protocol.PublicUser], selectUserByName, name)
 }
 
 // Users lists at most limit users, sorted by username. If the user "after" was deleted, the page is empty.
@@ -134,7 +134,7 @@ func (n *userNames) folded() (text string, pieces []int32) {
 // storeFoldedNames stores the folded names of the users whom a query selects, and returns the number of users. sql is
 // selectNames or selectUnfolded, and arg its argument.
 func storeFoldedNames(ctx context.Context, tx pgx.Tx, sql string, arg any) (count int, err error) {
-	list, err := collect(ctx, tx, scanStruct[userNames], sql, arg)
+	list, err := Collect(ctx, tx, scanStruct[userNames], sql, arg)
 	if err != nil || len(list) == 0 {
 		return 0, err
 	}
@@ -158,5 +158,5 @@ func (db *DB) FoldMissingNames(ctx context.Context) (count int, err error) {
 		count, err = storeFoldedNames(ctx, tx, selectUnfolded, maxUsers)
 		return err
 	})
-	return count, translateError(err, "fold names of users")
+	return count, TranslateError(err, "fold names of users")
 }

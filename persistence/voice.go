@@ -75,9 +75,9 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 	b := &pgx.Batch{}
 	b.Queue(selectVoiceRoom, id).QueryRow(func(row pgx.Row) error { return row.Scan(&r.Place.Channel, &r.Place.Group, &r.Node) })
 	queueList(b, &r.Muted, pgx.RowTo[protocol.UserID], selectVoiceMutes, id)
-	queueList(b, &r.Members, scanPrefix[protocol.VoiceUser], selectVoiceMembers, id)
+	queueList(b, &r.Members, scanLeadingFields[protocol.VoiceUser], selectVoiceMembers, id)
 	err = db.pool.SendBatch(ctx, b).Close()
-	return r, translateError(err, "read the call in "+id.String())
+	return r, TranslateError(err, "read the call in "+id.String())
 }
 
 // VoiceProfile is a user who is in a call or wants to join it.
@@ -108,7 +108,7 @@ func (db *DB) VoiceRooms(ctx context.Context) ([]protocol.AnyID, error) {
 
 // HasVoiceRoom reports whether a call is running in a channel or group.
 func (db *DB) HasVoiceRoom(ctx context.Context, id protocol.AnyID) (bool, error) {
-	return readValue[bool](ctx, db, "look for a call", existsVoiceRoom, id)
+	return readValueOrZero[bool](ctx, db, "look for a call", existsVoiceRoom, id)
 }
 
 // EndVoiceRoom deletes the stored state of a call.
@@ -117,7 +117,7 @@ func (db *DB) EndVoiceRoom(ctx context.Context, id protocol.AnyID) error {
 	b.Queue(deleteVoiceRoom, id)
 	b.Queue(deleteVoiceMutes, id)
 	b.Queue(deleteVoiceMembersExcept, id, []protocol.UserID{} /* nobody */)
-	return translateError(db.pool.SendBatch(ctx, b).Close(), "end a call")
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "end a call")
 }
 
 // MuteInVoice stores that a moderator has muted a user in a call, or unmuted them if mute is false.
@@ -150,7 +150,7 @@ func (db *DB) StoreVoiceMembers(
 	b.Queue(insertVoiceMembers, id, users, joinedAt)
 	queueList(b, &other, scanStruct[OtherCall], selectOtherCalls, added, id)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return other, translateError(err, "store who is in a call")
+	return other, TranslateError(err, "store who is in a call")
 }
 
 // CallsOf lists the calls in which a user is.
@@ -165,7 +165,7 @@ func (db *DB) VoiceChannelsOf(ctx context.Context, user protocol.UserID) ([]prot
 
 // DisplayNameOf returns the name that others see of a user, or ErrUnauthorized if there is no such user.
 func (db *DB) DisplayNameOf(ctx context.Context, user protocol.UserID) (string, error) {
-	return readRow(ctx, db, "read the name of "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectDisplayName, user)
+	return readRowOrError(ctx, db, "read the name of "+user.String(), protocol.ErrUnauthorized, pgx.RowTo[string], selectDisplayName, user)
 }
 
 var (
@@ -210,5 +210,5 @@ func (db *DB) VoiceTicket(
 	b.Queue(insertVoiceTicket, id, user, room, session, expires).QueryRow(func(row pgx.Row) error { return row.Scan(&id) })
 	b.Queue(trimVoiceTickets, user, maxTicketsPerUser)
 	err := db.pool.SendBatch(ctx, b).Close()
-	return id, translateError(ifNoRows(err, protocol.ErrUnauthorized), "make a ticket for a call")
+	return id, TranslateError(replaceNoRows(err, protocol.ErrUnauthorized), "make a ticket for a call")
 }

@@ -63,7 +63,7 @@ func lastPositionQuery(placeColumn string) string {
 func (i *Import) setPositions(ctx context.Context, tx pgx.Tx, messages []*Message) error {
 	type position struct {
 		seq int64
-		at  protocol.Instant // persistence.PositionTime
+		at  protocol.Instant // see persistence.PositionTime
 	}
 	ends := map[protocol.Place]position{}
 	var backdated []*Message
