@@ -26,7 +26,7 @@ func TestSocketIOHandshake(t *testing.T) {
 	c.expect(`44/admin,{"message":"Invalid namespace"}`)
 	u := newUser()
 	c.send(`40{"token":"` + token(u) + `"}`) // without Bearer
-	if ok := c.next(); !regexp.MustCompile(`^40\{"sid":"[\w-]{20}","pid":"[\w-]{22}\.[a-z2-7]{8}"\}$`).MatchString(ok) {
+	if ok := c.next(); !regexp.MustCompile(`^40\{"sid":"[\w-]{20}","pid":"[\w-]{22}\."\}$`).MatchString(ok) {
 		t.Fatalf("connect %s", ok)
 	}
 	env.waitFor("registration", func() bool { return len(env.conns) == 1 })
@@ -145,7 +145,7 @@ func TestSocketIOAcksAndExceptions(t *testing.T) {
 	for _, step := range []struct{ send, want string }{
 		{`420["sendMessage",{"a":"ok"}]`, `430["` + id.String() + `"]`},
 		{`421["sendMessage",{"a":"forbidden"}]`, `42["exception",{"status":"error","message":"Forbidden resource","cause":{"pattern":"sendMessage","data":{"a":"forbidden"}},"errorCode":"FORBIDDEN"}]`},
-		{`422["sendMessage"]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage"},"errorCode":"NOT_FOUND"}]`},
+		{`422["sendMessage"]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage"},"errorCode":"INTERNAL"}]`},
 		{`423["sendMessage",{"a":"invalid"}]`, `42["exception",[{"property":"spans","children":[],"constraints":{"isArray":"spans must be an array"}}]]`},
 		{`424["sendMessage",{"a":"broken"}]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage","data":{"a":"broken"}},"errorCode":"INTERNAL"}]`},
 		{`42["sendMessage",{"a":"unacked"}]`, ``},

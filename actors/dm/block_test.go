@@ -1,7 +1,6 @@
 package dm
 
 import (
-	"errors"
 	"slices"
 	"testing"
 	"time"
@@ -28,7 +27,7 @@ func TestBlockInGroups(t *testing.T) {
 	}
 	expectForbidden := func(what string, err error) {
 		t.Helper()
-		if !errors.Is(err, protocol.ErrForbidden) {
+		if !protocol.HasCode(err, protocol.CodeForbidden) {
 			t.Errorf("%s: %v, want forbidden", what, err)
 		}
 	}

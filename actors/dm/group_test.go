@@ -51,10 +51,10 @@ func TestBlockedPair(t *testing.T) {
 		t.Errorf("without a block: %v", err)
 	}
 	s.group.Blocked = true
-	if err := s.CheckSend(turn.Turn{}, 0); !errors.Is(err, protocol.ErrForbidden) {
+	if err := s.CheckSend(turn.Turn{}, 0); !errors.Is(err, errBlocked) {
 		t.Errorf("send: %v", err)
 	}
-	if err := s.CheckChange(turn.Turn{}); !errors.Is(err, protocol.ErrForbidden) {
+	if err := s.CheckChange(turn.Turn{}); !errors.Is(err, errBlocked) {
 		t.Errorf("change: %v", err)
 	}
 }
