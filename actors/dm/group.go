@@ -277,5 +277,7 @@ func (s *State) removeDeletedAccount(t turn.Turn, m *protocol.AuthorDeleted) (tu
 		out.Stop = true
 		return out, nil
 	}
-	return s.removeMember(m.User), nil
+	removal := s.removeMember(m.User)
+	removal.Events = slices.Concat(out.Events, removal.Events)
+	return removal, nil
 }
