@@ -3,7 +3,7 @@ import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Mark } from "../parts/bird";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
-import { failure, type Picture, paused, picture, watch } from "../state/console";
+import { failure, paused, type Snapshot, snapshot, watch } from "../state/console";
 import { instance } from "../state/me";
 import { go } from "../state/route";
 import { text } from "../text";
@@ -26,7 +26,7 @@ const overview = "/instance/overview";
 export default function LiveConsole() {
   useEffect(watch, []);
   const [selected, select] = useState<string>();
-  const shown = picture.value;
+  const shown = snapshot.value;
   const node = shown?.now.nodes.find(({ id }) => id === selected);
   // A layout effect, so that no key reaches the handler of an earlier state.
   useLayoutEffect(() => {
@@ -46,13 +46,13 @@ export default function LiveConsole() {
           <main class={css.map}>
             <Totals now={shown.now} />
             <LastEvent now={shown.now} />
-            <NodeMap picture={shown} selected={selected} select={select} />
+            <NodeMap snapshot={shown} selected={selected} select={select} />
           </main>
           <aside class={css.side} tabIndex={0} aria-label={texts.console.title}>
             {node && <NodeDetail node={node} close={() => select(undefined)} />}
             <Busiest channels={shown.now.channels} />
-            <MailboxWait picture={shown} />
-            <Queues picture={shown} />
+            <MailboxWait snapshot={shown} />
+            <Queues snapshot={shown} />
             <Actors figures={shown.now.total} />
           </aside>
           <Rate now={shown.now} />
@@ -65,7 +65,7 @@ export default function LiveConsole() {
   );
 }
 
-function Head({ shown }: { shown?: Picture }) {
+function Head({ shown }: { shown?: Snapshot }) {
   const isPaused = paused.value;
   const now = shown?.now;
   return (
@@ -73,7 +73,7 @@ function Head({ shown }: { shown?: Picture }) {
       <IconButton icon={ArrowLeft} label={text.common.back} onClick={() => go(overview)} />
       <Mark />
       <h1>{instance.value?.name}</h1>
-      {shown && <Health picture={shown} />}
+      {shown && <Health snapshot={shown} />}
       {now && <time dateTime={now.at}>{clock(now.at)}</time>}
       <IconButton
         icon={isPaused ? Play : Pause}
@@ -93,7 +93,7 @@ function toggleFullScreen() {
   void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen());
 }
 
-function Health({ picture: { now, places } }: { picture: Picture }) {
+function Health({ snapshot: { now, places } }: { snapshot: Snapshot }) {
   const failed = places.find(({ left }) => left === "FAILED");
   const silent = now.nodes.filter(({ state }) => state === "UNKNOWN").length;
   const trouble = failed

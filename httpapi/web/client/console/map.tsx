@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { isFresh, type Picture, type Place } from "../state/console";
+import { isFresh, type Place, type Snapshot } from "../state/console";
 import { texts } from "../text/settings";
 import { scaleOf } from "./dots";
 import { curve, type Layout, layOut, tallHeight, towards } from "./layout";
@@ -7,13 +7,13 @@ import * as css from "./map.module.css";
 import { figuresOf, NodeCircle } from "./node";
 
 interface Props {
-  picture: Picture;
+  snapshot: Snapshot;
   selected?: string;
   select: (id: string | undefined) => void;
 }
 
 /** All nodes with their actors, and the way of those that have just moved. */
-export function NodeMap({ picture: { now, places }, selected, select }: Props) {
+export function NodeMap({ snapshot: { now, places }, selected, select }: Props) {
   const frame = useRef<HTMLDivElement>(null);
   const [size, setSize] = useState<{ width: number; height: number }>();
   useLayoutEffect(() => {
@@ -41,7 +41,7 @@ export function NodeMap({ picture: { now, places }, selected, select }: Props) {
                 const at = layout.spots[i];
                 return at && <NodeCircle key={place.id} place={place} at={at} radius={layout.radius} scale={scale} />;
               })}
-              <Moves picture={now} places={places} layout={layout} />
+              <Moves snapshot={now} places={places} layout={layout} />
             </svg>
             {places.map((place, i) => (
               <NodeButton
@@ -128,7 +128,7 @@ function Links({ places, layout, isBusy }: { places: Place[]; layout: Layout; is
 }
 
 /** The way of the actors that have just moved to another node. */
-function Moves({ picture: now, places, layout }: { picture: Picture["now"]; places: Place[]; layout: Layout }) {
+function Moves({ snapshot: now, places, layout }: { snapshot: Snapshot["now"]; places: Place[]; layout: Layout }) {
   const spotOf = (id?: string, name?: string) =>
     layout.spots[places.findIndex((place) => place.id === id || (name !== undefined && place.name === name))];
   return (

@@ -1,11 +1,11 @@
-import { type Picture, quantile, total } from "../state/console";
+import { quantile, type Snapshot, total } from "../state/console";
 import { number } from "../text/format";
 import { texts } from "../text/settings";
 import * as css from "./side.module.css";
 import { atMost, duration } from "./time";
 
 /** How long requests wait in the mailboxes of actors. */
-export function MailboxWait({ picture: { mailboxWait: times, sinceStart } }: { picture: Picture }) {
+export function MailboxWait({ snapshot: { mailboxWait: times, sinceStart } }: { snapshot: Snapshot }) {
   const [half, slow] = [quantile(times, 0.5), quantile(times, 0.99)];
   const most = Math.max(1, ...times.counts);
   return (
@@ -46,7 +46,7 @@ export function MailboxWait({ picture: { mailboxWait: times, sinceStart } }: { p
   );
 }
 
-export function Queues({ picture: { now, commitTime } }: { picture: Picture }) {
+export function Queues({ snapshot: { now, commitTime } }: { snapshot: Snapshot }) {
   const { queuedRows, databaseUsed, databaseCapacity, resumable, recordings } = now.total;
   const commit = total(commitTime) > 0 ? quantile(commitTime, 0.5) : undefined;
   const rowsNote =

@@ -18,7 +18,7 @@ export interface Place {
 }
 
 /** What the page shows. It follows from all answers since the page was opened. */
-export interface Picture {
+export interface Snapshot {
   now: Console;
   places: Place[];
   mailboxWait: ConsoleTimes;
@@ -37,7 +37,7 @@ const spacing = 15_000;
 const enough = 20;
 
 /** Adds an answer to what the page shows. */
-export function follow(before: Picture | undefined, answer: Console): Picture {
+export function follow(before: Snapshot | undefined, answer: Console): Snapshot {
   const now = { ...answer, messages: keepMessages(before?.now, answer) };
   const since = Date.parse(now.at) - remembered;
   let earlier = (before?.earlier ?? []).filter(({ at }) => Date.parse(at) >= since);
@@ -109,7 +109,7 @@ export function messageRate({ at, messages, lastPeriod }: Console): number {
   return (full + present) / (10 + passed);
 }
 
-export const picture = signal<Picture | undefined>(undefined);
+export const snapshot = signal<Snapshot | undefined>(undefined);
 export const failure = signal<unknown>(undefined);
 export const paused = signal(false);
 
@@ -121,7 +121,7 @@ export function watch(): () => void {
     if (paused.peek()) return;
     try {
       const answer = await read("console.get", {});
-      if (!paused.peek()) picture.value = follow(picture.peek(), answer);
+      if (!paused.peek()) snapshot.value = follow(snapshot.peek(), answer);
       failure.value = undefined;
     } catch (reason) {
       failure.value = reason;

@@ -3,7 +3,7 @@ import { mock, test } from "node:test";
 import "./browser";
 import { dotsOf, scaleOf } from "../console/dots";
 import { layOut } from "../console/layout";
-import { follow, messageRate, picture, quantile, watch } from "../state/console";
+import { follow, messageRate, quantile, snapshot, watch } from "../state/console";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
 import type { Console, ConsoleEvent, ConsoleFigures, ConsoleNode } from "../wire/types";
@@ -126,7 +126,7 @@ test("the server is asked only while somebody looks", async () => {
   mock.timers.tick(60_000);
   assert.equal(asked(), 1, "there is one request at a time");
   await reply();
-  assert.equal(picture.value?.now.at, at(1));
+  assert.equal(snapshot.value?.now.at, at(1));
   mock.timers.tick(2000);
   assert.equal(asked(), 2);
   page.hidden = true;

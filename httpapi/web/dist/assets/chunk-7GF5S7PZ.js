@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-OWBG3OJM.js";import{b as t}from"/assets/chunk-XCTKDEKT.js";import{b as n}from"/assets/chunk-4OGHUKOI.js";import{Tb as e}from"/assets/chunk-GTBMBETG.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

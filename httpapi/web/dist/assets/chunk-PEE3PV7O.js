@@ -1,1 +1,0 @@
-import{gj as a,hj as t}from"/assets/chunk-GTBMBETG.js";var{managing:m}=await(t==="de"?import("/assets/managing-FPKMUQVZ.js"):import("/assets/managing-DHM3B2YI.js")),o={...a.manage,...m};export{o as a};

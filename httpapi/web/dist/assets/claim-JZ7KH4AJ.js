@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-3O5PVYWD.js";import"/assets/chunk-B2KKO4HB.js";import"/assets/chunk-SSZJ6AH4.js";import"/assets/chunk-LRHUDKWX.js";import"/assets/chunk-OWBG3OJM.js";import"/assets/chunk-2P3BGABK.js";import"/assets/chunk-MJBLPROY.js";import{fj as c}from"/assets/chunk-GTBMBETG.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-VQ32ZMUM.js";import"/assets/chunk-WV37FBIU.js";import"/assets/chunk-OWBG3OJM.js";import"/assets/chunk-4OGHUKOI.js";import{fj as d}from"/assets/chunk-GTBMBETG.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-TZUJ54JO.js";import"/assets/chunk-7XVBBTT6.js";import"/assets/chunk-MJBLPROY.js";import{fj as c}from"/assets/chunk-GTBMBETG.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

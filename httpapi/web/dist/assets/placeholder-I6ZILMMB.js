@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BOB4NWYE.js";import"/assets/chunk-K2UTFWVL.js";import"/assets/chunk-OWBG3OJM.js";import"/assets/chunk-MJBLPROY.js";import{fj as b}from"/assets/chunk-GTBMBETG.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

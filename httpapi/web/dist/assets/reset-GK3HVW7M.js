@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-YVETLE4U.js";import"/assets/chunk-SSZJ6AH4.js";import"/assets/chunk-LRHUDKWX.js";import"/assets/chunk-OWBG3OJM.js";import"/assets/chunk-2P3BGABK.js";import"/assets/chunk-MJBLPROY.js";import{fj as b}from"/assets/chunk-GTBMBETG.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
