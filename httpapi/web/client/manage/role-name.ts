@@ -2,5 +2,5 @@ import { manage } from "../text/managing";
 import type { Role } from "../wire/types";
 
 /** The name of a role. The default roles, which every community has, are translated. */
-export const roleName = ({ name, isDefault }: Pick<Role, "name" | "isDefault">) =>
-  (isDefault && manage.defaultRoles[name as keyof typeof manage.defaultRoles]) || name;
+export const roleName = ({ name, kind }: Pick<Role, "name" | "kind">) =>
+  manage.defaultRoles[kind as keyof typeof manage.defaultRoles] ?? name;

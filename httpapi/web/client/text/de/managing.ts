@@ -108,7 +108,7 @@ export const managing: typeof english = {
 
   newRole: "Neue Rolle",
   roleName: "Name der Rolle",
-  defaultRoles: { "Community Admin": "Admin", Moderator: "Moderator", Member: "Alle" },
+  defaultRoles: { COMMUNITY_ADMIN: "Admin", MODERATOR: "Moderator", MEMBER: "Alle" },
   forAll: "Diese Rolle bekommen alle, die beitreten.",
   defaultRole: "Diese Rolle hat jede Community. Du kannst ändern, was sie erlaubt, aber nicht ihren Namen.",
   roleAbove: "Diese Rolle darf mehr als du, deshalb kannst du sie nicht ändern.",

@@ -114,7 +114,7 @@ export const managing = {
   // Roles.
   newRole: "Create role",
   roleName: "Role name",
-  defaultRoles: { "Community Admin": "Admin", Moderator: "Moderator", Member: "Member" },
+  defaultRoles: { COMMUNITY_ADMIN: "Admin", MODERATOR: "Moderator", MEMBER: "Member" },
   forAll: "This role is assigned to everyone who joins.",
   defaultRole: "This is a built-in role. You can change its permissions, but not its name.",
   roleAbove: "You can't edit this role because it has permissions you don't.",

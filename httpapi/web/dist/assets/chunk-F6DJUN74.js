@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-HDKUFSYT.js";import{b as t}from"/assets/chunk-ZI3QRS7W.js";import{b as n}from"/assets/chunk-FIXNBXUO.js";import{Tb as e}from"/assets/chunk-I7JGL3OJ.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

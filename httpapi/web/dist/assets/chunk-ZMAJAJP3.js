@@ -1,1 +1,0 @@
-import{gj as a,hj as t}from"/assets/chunk-I7JGL3OJ.js";var{managing:m}=await(t==="de"?import("/assets/managing-3ERXC66G.js"):import("/assets/managing-NACP6A5W.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-WISQYBNG.js";import"/assets/chunk-4KMJOJCG.js";import"/assets/chunk-BIEPRYAV.js";import"/assets/chunk-FERP4JKF.js";import"/assets/chunk-HDKUFSYT.js";import"/assets/chunk-7PJZ3WZC.js";import"/assets/chunk-GPV5LH7Q.js";import{fj as c}from"/assets/chunk-I7JGL3OJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-PQCH3GQI.js";import"/assets/chunk-L4ITCQB2.js";import"/assets/chunk-HDKUFSYT.js";import"/assets/chunk-FIXNBXUO.js";import{fj as d}from"/assets/chunk-I7JGL3OJ.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-NQNVFD52.js";import"/assets/chunk-G2F6D2QF.js";import"/assets/chunk-GPV5LH7Q.js";import{fj as c}from"/assets/chunk-I7JGL3OJ.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-FPNQKZSE.js";import"/assets/chunk-WHFM6P6V.js";import"/assets/chunk-HDKUFSYT.js";import"/assets/chunk-GPV5LH7Q.js";import{fj as b}from"/assets/chunk-I7JGL3OJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

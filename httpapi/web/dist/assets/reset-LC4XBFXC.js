@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BWAZFTJH.js";import"/assets/chunk-BIEPRYAV.js";import"/assets/chunk-FERP4JKF.js";import"/assets/chunk-HDKUFSYT.js";import"/assets/chunk-7PJZ3WZC.js";import"/assets/chunk-GPV5LH7Q.js";import{fj as b}from"/assets/chunk-I7JGL3OJ.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
