@@ -251,9 +251,9 @@ func (c *client) isLoggedIn() bool {
 	return c.call("GET", "/api/users/profile", "").status == 200
 }
 
-// unauthorizedText is the body of a 401 with a specific text.
-func unauthorizedText(text string) string {
-	return fmt.Sprintf(`{"message":%q,"error":"Unauthorized","statusCode":401}`, text)
+// unauthorizedText is the body of a 401 with a specific reason and text.
+func unauthorizedText(reason, text string) string {
+	return fmt.Sprintf(`{"message":%q,"error":"Unauthorized","statusCode":401,"errorCode":%q}`, text, reason)
 }
 
 const unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`
@@ -297,7 +297,7 @@ func TestLogin(t *testing.T) {
 	web.call("POST", "/api/auth/login", `{"username":`).check("malformed body", 400, "")
 	server.exec(`UPDATE app_user SET banned = true WHERE id = $1`, server.ada)
 	r = web.call("POST", "/api/auth/login", fmt.Sprintf(`{"username":"ada","password":%q}`, password))
-	if r.status != 401 || r.body != unauthorizedText("Account has been banned") {
+	if r.status != 401 || r.body != unauthorizedText("ACCOUNT_BANNED", "Account has been banned") {
 		t.Errorf("login of a banned user: got %d %s, want 401", r.status, r.body)
 	}
 }
@@ -383,7 +383,7 @@ func TestBcryptIsUpgradedAtLogin(t *testing.T) {
 func TestRefresh(t *testing.T) {
 	server := newTestServer(t)
 	web, desktop := server.client(chrome), server.client(electron)
-	web.call("POST", "/api/auth/refresh", `{}`).check("without a token", 401, unauthorizedText("No refresh token provided"))
+	web.call("POST", "/api/auth/refresh", `{}`).check("without a token", 401, unauthorizedText("REFRESH_TOKEN_INVALID", "No refresh token provided"))
 	web.login()
 	first := web.cookies["refresh_token"]
 	r := web.call("POST", "/api/auth/refresh", `{}`)
@@ -398,11 +398,11 @@ func TestRefresh(t *testing.T) {
 	}
 	// Browsers may not send the token in the body.
 	other := server.client(firefox)
-	other.call("POST", "/api/auth/refresh", fmt.Sprintf(`{"refreshToken":%q}`, token)).check("body of a browser", 401, unauthorizedText("No refresh token provided"))
+	other.call("POST", "/api/auth/refresh", fmt.Sprintf(`{"refreshToken":%q}`, token)).check("body of a browser", 401, unauthorizedText("REFRESH_TOKEN_INVALID", "No refresh token provided"))
 	for name, bad := range map[string]string{"malformed token": "garbage", "access token": web.cookies["access_token"], "empty claims": "e30.e30.x"} {
 		c := server.client(chrome)
 		c.cookies["refresh_token"] = bad
-		if r := c.call("POST", "/api/auth/refresh", ``); r.status != 401 || r.body != unauthorizedText("Invalid refresh token") {
+		if r := c.call("POST", "/api/auth/refresh", ``); r.status != 401 || r.body != unauthorizedText("REFRESH_TOKEN_INVALID", "Invalid refresh token") {
 			t.Errorf("%s: got %d %s, want 401 Invalid refresh token", name, r.status, r.body)
 		}
 	}
@@ -411,11 +411,11 @@ func TestRefresh(t *testing.T) {
 		t.Fatal(err)
 	}
 	other.cookies["refresh_token"] = unknown
-	other.call("POST", "/api/auth/refresh", ``).check("without a row", 401, unauthorizedText("Invalid refresh token"))
+	other.call("POST", "/api/auth/refresh", ``).check("without a row", 401, unauthorizedText("REFRESH_TOKEN_INVALID", "Invalid refresh token"))
 	server.exec(`UPDATE app_user SET banned = true WHERE id = $1`, server.ada)
-	web.call("POST", "/api/auth/refresh", ``).check("banned", 401, unauthorizedText("Account has been banned"))
+	web.call("POST", "/api/auth/refresh", ``).check("banned", 401, unauthorizedText("ACCOUNT_BANNED", "Account has been banned"))
 	server.exec(`DELETE FROM app_user WHERE id = $1`, server.ada)
-	web.call("POST", "/api/auth/refresh", ``).check("deleted", 401, unauthorizedText("Could not find user"))
+	web.call("POST", "/api/auth/refresh", ``).check("deleted", 401, unauthorizedText("USER_NOT_FOUND", "Could not find user"))
 }
 
 // TestReuseAfterGraceEndsTheSession uses a refresh token twice. Within the grace period this may be
@@ -433,11 +433,11 @@ func TestReuseAfterGraceEndsTheSession(t *testing.T) {
 	thief.callWithoutSaving("POST", "/api/auth/refresh").check("reuse within the grace period", 200, "")
 	server.advanceClock(2 * time.Second)
 	server.takeEnded()
-	thief.callWithoutSaving("POST", "/api/auth/refresh").check("reuse after the grace period", 401, unauthorizedText("Invalid refresh token"))
+	thief.callWithoutSaving("POST", "/api/auth/refresh").check("reuse after the grace period", 401, unauthorizedText("REFRESH_TOKEN_INVALID", "Invalid refresh token"))
 	if n := server.count(`SELECT count(*) FROM refresh_token`); n != 0 {
 		t.Errorf("%d refresh tokens of the session are left, want none", n)
 	}
-	web.call("GET", "/api/users/profile", "").check("access token of the session", 401, unauthorizedText("Token has been revoked"))
+	web.call("GET", "/api/users/profile", "").check("access token of the session", 401, unauthorizedText("TOKEN_REVOKED", "Token has been revoked"))
 	web.call("POST", "/api/auth/refresh", ``).check("refresh token of the session", 401, "")
 	if ends := server.takeEnded(); len(ends) != 1 || len(ends[0].Only) != 1 || ends[0].Only[0].IsZero() {
 		t.Errorf("the sockets of %+v were closed, want those of one session", ends)
@@ -615,8 +615,8 @@ func TestLogout(t *testing.T) {
 		t.Errorf("the sockets of %+v were closed, want those of one session", ends)
 	}
 	web.cookies = cookies
-	web.call("GET", "/api/users/profile", "").check("access token afterwards", 401, unauthorizedText("Token has been revoked"))
-	web.call("POST", "/api/auth/refresh", "").check("refresh token afterwards", 401, unauthorizedText("Invalid refresh token"))
+	web.call("GET", "/api/users/profile", "").check("access token afterwards", 401, unauthorizedText("TOKEN_REVOKED", "Token has been revoked"))
+	web.call("POST", "/api/auth/refresh", "").check("refresh token afterwards", 401, unauthorizedText("REFRESH_TOKEN_INVALID", "Invalid refresh token"))
 
 	bearer := server.client(firefox)
 	bearer.bearer = bearer.login().fields["accessToken"].(string)
