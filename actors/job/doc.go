@@ -1,7 +1,7 @@
 // Package job has the background jobs that need actors, such as deleting expired messages. A job finds its work in
 // Postgres, and asks the actors to make the changes, so that their state stays current and clients receive events.
 //
-// Package persistence/jobs runs the jobs of Worker.Scheduled on one node of the cluster. It calls a job's function until
+// Package persistence/jobs runs Worker.Tasks on one node of the cluster. It calls a job's function until
 // that reports no more work. It also has the jobs that need only Postgres or the storage of files.
 //
 // # Concurrency

@@ -23,10 +23,10 @@ type Worker struct {
 	expiry expiryProgress
 }
 
-// Scheduled returns the jobs that one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
-func (w *Worker) Scheduled() []jobs.Chore {
+// Tasks returns what one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
+func (w *Worker) Tasks() []jobs.ScheduledTask {
 	files := FileDeletions{DB: w.DB, Cluster: w.Node, Log: w.Log}
-	return []jobs.Chore{
+	return []jobs.ScheduledTask{
 		{Name: "upload.expire", Schedule: everyMinute, Do: w.expireUploads},
 		{Name: "file.gone", Schedule: everyMinute, Do: files.Continue},
 		{Name: "message.expire", Schedule: everyHour, Do: w.expireMessages},

@@ -157,16 +157,16 @@ func (s *server) startPeriodic() {
 	}
 }
 
-// startJobs starts the job runner and the notice service. A chore is a scheduled job that runs on only one of the nodes.
+// startJobs starts the job runner and the notice service. A scheduled task runs on only one of the nodes.
 func (s *server) startJobs(ctx context.Context) (err error) {
 	actorJobs := &job.Worker{DB: s.db, Node: s.node, Log: s.log}
-	chores := append(jobs.Chores(s.db),
-		jobs.Chore{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
+	tasks := append(jobs.DatabaseTasks(s.db),
+		jobs.ScheduledTask{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
 		jobs.MeasureFiles(s.db, s.blobs, filecheck.Measure)) // finds the width and height of images and videos
-	chores = append(chores, actorJobs.Scheduled()...)
-	chores = append(chores, jobs.FileChores(s.db, s.blobs)...)
+	tasks = append(tasks, actorJobs.Tasks()...)
+	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs)...)
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
-		DB: s.db, Chores: chores, Log: s.log,
+		DB: s.db, Tasks: tasks, Log: s.log,
 		Deliver:    s.push.Deliver, // for the jobs that send web pushes
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
 	})

@@ -25,7 +25,7 @@ func TestListenerIsWithinTheLimit(t *testing.T) {
 	if err := Migrate(t.Context(), db); err != nil {
 		t.Fatal(err)
 	}
-	startNode(t, Config{DB: db, Chores: []Chore{{
+	startNode(t, Config{DB: db, Tasks: []ScheduledTask{{
 		Name: "test.idle", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) { return false, nil },
 	}}})
 	for range db.Pool().Config().MaxConns {

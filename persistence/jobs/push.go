@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Pushes have their own queue, so that chores need not wait for slow push services.
+// Pushes have their own queue, so that tasks need not wait for slow push services.
 const (
 	pushQueue    = "push"
 	pushWorkers  = 16               // per node; actors/push lets a single user occupy only a few of these workers
@@ -65,8 +65,8 @@ func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistenc
 	return nil
 }
 
-// sweepPushes returns the step of a chore that deletes the push jobs that ended over ten minutes ago. River would keep
-// them for three days, but only the jobs of chores are needed for that long.
+// sweepPushes returns the step of a task that deletes the push jobs that ended over ten minutes ago. River would keep
+// them for three days, but only the jobs of tasks are needed for that long.
 func sweepPushes(db *persistence.DB) stepFunc {
 	const jobsPerStep = 5000
 	return func(ctx context.Context, _ protocol.Instant) (more bool, err error) {

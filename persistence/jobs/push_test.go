@@ -50,7 +50,7 @@ func TestFailedPushIsNoError(t *testing.T) {
 		job  rivertype.JobRow
 		want string
 	}{
-		{rivertype.JobRow{Kind: "storage.recount", Queue: river.QueueDefault, Attempt: 1, MaxAttempts: choreAttempts}, "ERROR"},
+		{rivertype.JobRow{Kind: "storage.recount", Queue: river.QueueDefault, Attempt: 1, MaxAttempts: taskAttempts}, "ERROR"},
 		{rivertype.JobRow{Kind: pushJob{}.Kind(), Queue: pushQueue, Attempt: 1, MaxAttempts: pushAttempts}, ""},
 		{rivertype.JobRow{Kind: pushJob{}.Kind(), Queue: pushQueue, Attempt: pushAttempts, MaxAttempts: pushAttempts}, "WARN"},
 	} {

@@ -21,19 +21,19 @@ import (
 )
 
 const (
-	choreWorkers   = 2                     // chores that a node runs at the same time
-	choreTimeSlice = 20 * time.Second      // after this, the job of a chore with more to do returns to the queue
-	stepPause      = 50 * time.Millisecond // between two steps of a chore
-	choreAttempts  = 10                    // with river's backoff, all attempts span about four hours
-	keepCompleted  = 72 * time.Hour        // how long river keeps a completed job, and so rejects its duplicates
-	pollInterval   = 15 * time.Second      // in case a notification about a new job is lost
+	taskWorkers   = 2                     // tasks that a node runs at the same time
+	taskTimeSlice = 20 * time.Second      // after this, the job of a task with more to do returns to the queue
+	stepPause     = 50 * time.Millisecond // between two steps of a task
+	taskAttempts  = 10                    // with river's backoff, all attempts span about four hours
+	keepCompleted = 72 * time.Hour        // how long river keeps a completed job, and so rejects its duplicates
+	pollInterval  = 15 * time.Second      // in case a notification about a new job is lost
 )
 
 // Config configures the work of a node. Only DB is required.
 type Config struct {
-	DB     *persistence.DB
-	Chores []Chore
-	Log    *slog.Logger // nil: nothing is logged
+	DB    *persistence.DB
+	Tasks []ScheduledTask
+	Log   *slog.Logger // nil: nothing is logged
 
 	// Thumbnails makes thumbnails of videos. Nil: the server has no thumbnails of videos.
 	Thumbnails *Thumbnails
@@ -45,7 +45,7 @@ type Config struct {
 	Deliver func(ctx context.Context, p persistence.Push) error
 }
 
-// Runner runs jobs on this node. While the node is the leader, it also inserts the jobs of chores that are due.
+// Runner runs jobs on this node. While the node is the leader, it also inserts the jobs of tasks that are due.
 type Runner struct {
 	client     *river.Client[pgx.Tx]
 	thumbnails *Thumbnails
@@ -57,16 +57,16 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	riverCfg := riverConfig(cfg)
 	if cfg.Thumbnails != nil {
 		findMissingThumbnails := thumbnailSweep(cfg.DB)
-		cfg.Chores = append(slices.Clip(cfg.Chores), findMissingThumbnails) // Clip: the caller's array must not change
+		cfg.Tasks = append(slices.Clip(cfg.Tasks), findMissingThumbnails) // Clip: the caller's array must not change
 	}
-	for _, c := range cfg.Chores {
-		schedule, err := parseSchedule(c)
+	for _, task := range cfg.Tasks {
+		schedule, err := parseSchedule(task)
 		if err != nil {
 			return nil, err
 		}
-		river.AddWorkerArgs(riverCfg.Workers, choreJob{chore: c.Name}, &choreWorker{chore: c}) // each chore is a kind of job
-		riverCfg.PeriodicJobs = append(riverCfg.PeriodicJobs, river.NewPeriodicJob(schedule, jobConstructor(c, schedule),
-			&river.PeriodicJobOpts{ID: c.Name, RunOnStart: true})) // in case it was due while no node was running
+		river.AddWorkerArgs(riverCfg.Workers, taskJob{task: task.Name}, &taskWorker{task: task}) // each task is a kind of job
+		riverCfg.PeriodicJobs = append(riverCfg.PeriodicJobs, river.NewPeriodicJob(schedule, jobConstructor(task, schedule),
+			&river.PeriodicJobOpts{ID: task.Name, RunOnStart: true})) // in case it was due while no node was running
 	}
 	if t := cfg.Thumbnails; t != nil {
 		// Register the worker even without ffmpeg: river refuses to insert jobs for which the node has no worker.
@@ -89,7 +89,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	return &Runner{client: client, thumbnails: cfg.Thumbnails}, nil
 }
 
-const choreQueue = "chore"
+const taskQueue = "chore" // stored with each job: do not rename it
 
 func riverConfig(cfg Config) *river.Config {
 	rescueAfter := cmp.Or(cfg.RescueAfter, 6*time.Minute)
@@ -99,10 +99,10 @@ func riverConfig(cfg Config) *river.Config {
 		FetchPollInterval:           pollInterval,
 		JobTimeout:                  rescueAfter * 5 / 6,           // a job must end before another node takes it
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
-		MaxAttempts:                 choreAttempts,
+		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
-			choreQueue:         {MaxWorkers: choreWorkers},
-			river.QueueDefault: {MaxWorkers: choreWorkers}, // for jobs that release 2671042 left in the database
+			taskQueue:          {MaxWorkers: taskWorkers},
+			river.QueueDefault: {MaxWorkers: taskWorkers}, // for jobs that release 2671042 left in the database
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,
@@ -113,42 +113,42 @@ func riverConfig(cfg Config) *river.Config {
 // Stop returns the jobs of this node to the queue, so that other nodes continue them. It waits for them until ctx ends.
 func (r *Runner) Stop(ctx context.Context) error { return r.client.StopAndCancel(ctx) }
 
-// choreJob is the stored form of one run of a chore.
-type choreJob struct {
+// taskJob is the stored form of one run of a task.
+type taskJob struct {
 	Due time.Time `json:"due"`
 
-	chore string // name; stored as the kind of the job
+	task string // name; stored as the kind of the job
 }
 
-func (j choreJob) Kind() string { return j.chore }
+func (j taskJob) Kind() string { return j.task }
 
-// jobConstructor returns a function that makes the job for the latest due time of a chore. River ignores the job if the
+// jobConstructor returns a function that makes the job for the latest due time of a task. River ignores the job if the
 // queue already has it, even if it is completed.
-func jobConstructor(c Chore, s schedule) river.PeriodicJobConstructor {
+func jobConstructor(task ScheduledTask, s schedule) river.PeriodicJobConstructor {
 	return func() (river.JobArgs, *river.InsertOpts) {
 		// Look one second ahead, because river may call this function just before the due time.
 		due := s.lastDue(time.Now().Add(time.Second))
-		return choreJob{Due: due.UTC(), chore: c.Name},
-			&river.InsertOpts{Queue: choreQueue, UniqueOpts: river.UniqueOpts{ByArgs: true}}
+		return taskJob{Due: due.UTC(), task: task.Name},
+			&river.InsertOpts{Queue: taskQueue, UniqueOpts: river.UniqueOpts{ByArgs: true}}
 	}
 }
 
-type choreWorker struct {
-	river.WorkerDefaults[choreJob]
-	chore Chore
+type taskWorker struct {
+	river.WorkerDefaults[taskJob]
+	task ScheduledTask
 }
 
-// Work repeats the step of the chore while there is more to do. After choreTimeSlice it returns the job to the queue.
-func (w *choreWorker) Work(ctx context.Context, _ *river.Job[choreJob]) error {
+// Work repeats the step of the task while there is more to do. After taskTimeSlice it returns the job to the queue.
+func (w *taskWorker) Work(ctx context.Context, _ *river.Job[taskJob]) error {
 	start := time.Now()
 	for {
-		more, err := w.chore.Do(ctx, protocol.InstantOf(time.Now()))
+		more, err := w.task.Do(ctx, protocol.InstantOf(time.Now()))
 		switch {
 		case errors.Is(ctx.Err(), context.Canceled): // the node is stopping
 			return river.JobSnooze(0) // returns the job to the queue without a delay
 		case err != nil || !more:
 			return err
-		case time.Since(start) > choreTimeSlice:
+		case time.Since(start) > taskTimeSlice:
 			return river.JobSnooze(0)
 		}
 		time.Sleep(stepPause)
@@ -211,7 +211,7 @@ func (l errorLogger) HandleError(_ context.Context, job *rivertype.JobRow, err e
 	case persistence.IsUnreachable(err): // a retry will succeed when the database is back
 		level = slog.LevelWarn
 	}
-	l.log.Log(context.Background(), level, "scheduled work failed; it is retried up to its limit", "chore", job.Kind,
+	l.log.Log(context.Background(), level, "scheduled work failed; it is retried up to its limit", "task", job.Kind,
 		"attempt", job.Attempt, "limit", job.MaxAttempts, "error", err)
 	return nil
 }
@@ -220,6 +220,6 @@ func (l errorLogger) HandlePanic(
 	_ context.Context, job *rivertype.JobRow, panicked any, _ string,
 ) *river.ErrorHandlerResult {
 	l.log.Error("scheduled work panicked, which is a defect of this server",
-		"chore", job.Kind, "panic", panicked, "stack", string(debug.Stack()))
+		"task", job.Kind, "panic", panicked, "stack", string(debug.Stack()))
 	return nil
 }

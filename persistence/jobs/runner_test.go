@@ -20,13 +20,13 @@ import (
 
 const testTimeout = 2 * time.Minute
 
-// daily is due in twelve hours, so that chores do not become due again while the tests run.
+// daily is due in twelve hours, so that tasks do not become due again while the tests run.
 var daily = time.Now().Add(12 * time.Hour).Format("4 15 * * *")
 
 // These are set in the process that runs TestNode.
 const (
 	urlVariable      = "ROOKERY_JOBS_NODE"     // URL of the database
-	scheduleVariable = "ROOKERY_JOBS_SCHEDULE" // of the chore
+	scheduleVariable = "ROOKERY_JOBS_SCHEDULE" // of the task
 )
 
 // newDB creates a database with the tables of the server and of the queue.
@@ -84,14 +84,14 @@ func TestMigrateConcurrently(t *testing.T) {
 	}
 }
 
-// Three nodes start at the same time, stop, and start again. Together they run a due chore once. The chore has several steps,
+// Three nodes start at the same time, stop, and start again. Together they run a due task once. The task has several steps,
 // and one of them fails at first.
-func TestChoreRunsOnce(t *testing.T) {
+func TestTaskRunsOnce(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
 	var steps atomic.Int64
 	done := make(chan struct{}, 10)
-	once := Chore{Name: "test.once", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
+	once := ScheduledTask{Name: "test.once", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
 		switch n := steps.Add(1); n {
 		case 2:
 			return false, errors.New("for a test")
@@ -103,18 +103,18 @@ func TestChoreRunsOnce(t *testing.T) {
 		}
 	}}
 	for round := range 2 {
-		// This chore is new in each round. The leader inserts the jobs of all chores together. So when newChore has run, the
+		// This task is new in each round. The leader inserts the jobs of all tasks together. So when newTask has run, the
 		// leader has also tried to insert the job of once.
-		newChoreDone := make(chan struct{}, 10)
-		newChore := Chore{Name: fmt.Sprint("test.round", round), Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
-			newChoreDone <- struct{}{}
+		newTaskDone := make(chan struct{}, 10)
+		newTask := ScheduledTask{Name: fmt.Sprint("test.round", round), Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
+			newTaskDone <- struct{}{}
 			return false, nil
 		}}
 		runners := make(chan *Runner, 3)
 		var nodes sync.WaitGroup
 		for range 3 {
 			nodes.Go(func() {
-				r, err := Start(t.Context(), Config{DB: db, Chores: []Chore{once, newChore}})
+				r, err := Start(t.Context(), Config{DB: db, Tasks: []ScheduledTask{once, newTask}})
 				if err != nil {
 					t.Error(err)
 				}
@@ -122,9 +122,9 @@ func TestChoreRunsOnce(t *testing.T) {
 			})
 		}
 		nodes.Wait()
-		receive(t, "a leader inserts jobs", newChoreDone)
+		receive(t, "a leader inserts jobs", newTaskDone)
 		if round == 0 {
-			receive(t, "the chore is done", done)
+			receive(t, "the task is done", done)
 		}
 		for range 3 {
 			if err := (<-runners).Stop(t.Context()); err != nil {
@@ -141,13 +141,13 @@ func TestChoreRunsOnce(t *testing.T) {
 	}
 }
 
-// When a node stops during a chore, another node continues the chore at once.
+// When a node stops during a task, another node continues the task at once.
 func TestStopReturnsJob(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
 	began, finished := make(chan int, 10), make(chan int, 10)
-	chores := func(node int, block bool) []Chore {
-		return []Chore{{Name: "test.handover", Schedule: daily, Do: func(ctx context.Context, _ protocol.Instant) (bool, error) {
+	tasks := func(node int, block bool) []ScheduledTask {
+		return []ScheduledTask{{Name: "test.handover", Schedule: daily, Do: func(ctx context.Context, _ protocol.Instant) (bool, error) {
 			began <- node
 			if block {
 				<-ctx.Done()
@@ -157,21 +157,21 @@ func TestStopReturnsJob(t *testing.T) {
 			return false, nil
 		}}}
 	}
-	first, err := Start(t.Context(), Config{DB: db, Chores: chores(1, true)})
+	first, err := Start(t.Context(), Config{DB: db, Tasks: tasks(1, true)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	receive(t, "the first node runs the chore", began)
-	startNode(t, Config{DB: db, Chores: chores(2, false)})
+	receive(t, "the first node runs the task", began)
+	startNode(t, Config{DB: db, Tasks: tasks(2, false)})
 	if err := first.Stop(t.Context()); err != nil {
 		t.Error(err)
 	}
-	if n := receive(t, "another node continues the chore", finished); n != 2 {
+	if n := receive(t, "another node continues the task", finished); n != 2 {
 		t.Errorf("node %d finished", n)
 	}
 }
 
-// TestNode is not a test. TestCrashReleasesJob starts it in another process and kills that during a chore.
+// TestNode is not a test. TestCrashReleasesJob starts it in another process and kills that during a task.
 func TestNode(t *testing.T) {
 	url := os.Getenv(urlVariable)
 	if url == "" {
@@ -181,7 +181,7 @@ func TestNode(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = Start(t.Context(), Config{DB: db, Chores: []Chore{{Name: "test.death", Schedule: os.Getenv(scheduleVariable), Do: func(context.Context, protocol.Instant) (bool, error) {
+	_, err = Start(t.Context(), Config{DB: db, Tasks: []ScheduledTask{{Name: "test.death", Schedule: os.Getenv(scheduleVariable), Do: func(context.Context, protocol.Instant) (bool, error) {
 		fmt.Println("working")
 		select {} // until killed
 	}}}})
@@ -191,7 +191,7 @@ func TestNode(t *testing.T) {
 	select {}
 }
 
-// When a node crashes during a chore, another node runs the chore.
+// When a node crashes during a task, another node runs the task.
 func TestCrashReleasesJob(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes long, because river notices the crash of a leader late")
@@ -219,7 +219,7 @@ func TestCrashReleasesJob(t *testing.T) {
 	for lines.Scan() && !strings.HasPrefix(lines.Text(), "working") {
 	}
 	done := make(chan struct{}, 1)
-	startNode(t, Config{DB: db, RescueAfter: time.Second, Chores: []Chore{{Name: "test.death", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
+	startNode(t, Config{DB: db, RescueAfter: time.Second, Tasks: []ScheduledTask{{Name: "test.death", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
 		done <- struct{}{}
 		return false, nil
 	}}}})
@@ -230,14 +230,14 @@ func TestCrashReleasesJob(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = child.Wait() // killed
-	receive(t, "another node runs the chore", done)
+	receive(t, "another node runs the task", done)
 }
 
-// All chores of the server work with the newest schema.
-func TestChores(t *testing.T) {
+// All tasks of the server work with the newest schema.
+func TestTasks(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
-	for _, c := range Chores(db) {
+	for _, c := range DatabaseTasks(db) {
 		if more, err := c.Do(t.Context(), protocol.InstantOf(time.Now())); err != nil || more {
 			t.Errorf("%s in an empty database: more %v, %v", c.Name, more, err)
 		}

@@ -13,13 +13,13 @@ func TestMeasureFiles(t *testing.T) {
 	db := newDB(t)
 	videos := newVideoStore(t, db)
 	readable, unreadable := videos.upload(t, []byte("readable")), videos.upload(t, []byte("unreadable"))
-	chore := MeasureFiles(db, videos.blobs, func(_ *protocol.File, content io.ReadSeeker) (width, height int) {
+	task := MeasureFiles(db, videos.blobs, func(_ *protocol.File, content io.ReadSeeker) (width, height int) {
 		if text, _ := io.ReadAll(content); string(text) == "readable" {
 			return 640, 360
 		}
 		return 0, 0
 	})
-	if more, err := chore.Do(t.Context(), 0); more || err != nil {
+	if more, err := task.Do(t.Context(), 0); more || err != nil {
 		t.Fatal(more, err)
 	}
 	if left, err := db.UnmeasuredFiles(t.Context(), 10); len(left) != 0 || err != nil {

@@ -82,10 +82,10 @@ func (r *Runner) EnqueueThumbnail(ctx context.Context, file protocol.FileID) err
 	return nil
 }
 
-// thumbnailSweep returns a chore that queues the videos with a missing or outdated thumbnail every minute. The queue
+// thumbnailSweep returns a task that queues the videos with a missing or outdated thumbnail every minute. The queue
 // ignores duplicates.
-func thumbnailSweep(db *persistence.DB) Chore {
-	return Chore{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
+func thumbnailSweep(db *persistence.DB) ScheduledTask {
+	return ScheduledTask{"file.thumbnails", "* * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 		missing, err := db.MissingThumbnails(ctx, thumbnailsPerStep)
 		if err != nil {
 			return false, err

@@ -16,27 +16,27 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Chore is work that one node of the cluster does on a schedule.
-type Chore struct {
+// ScheduledTask is work that one node of the cluster does on a schedule.
+type ScheduledTask struct {
 	// Name has the form noun.verb. It is stored with each job, as its kind.
 	Name string
-	// Schedule has the five fields of a crontab line, in the local time of the server. A chore must run at least once a
-	// day. The queue forgets completed jobs after three days, so it could repeat the last job of a rarer chore.
+	// Schedule has the five fields of a crontab line, in the local time of the server. A task must run at least once a
+	// day. The queue forgets completed jobs after three days, so it could repeat the last job of a rarer task.
 	Schedule string
 	// Do does one step of at most a few seconds. The same step may run twice, also on two nodes at the same time.
 	Do stepFunc
 }
 
-// stepFunc does one step of a chore, and reports whether there is more to do.
+// stepFunc does one step of a task, and reports whether there is more to do.
 type stepFunc = func(ctx context.Context, now protocol.Instant) (more bool, err error)
 
-// schedule calculates when a chore is due. It implements river.PeriodicSchedule.
+// schedule calculates when a task is due. It implements river.PeriodicSchedule.
 type schedule struct{ cron.Schedule }
 
-func parseSchedule(c Chore) (schedule, error) {
-	s, err := cron.ParseStandard(c.Schedule)
+func parseSchedule(task ScheduledTask) (schedule, error) {
+	s, err := cron.ParseStandard(task.Schedule)
 	if err != nil {
-		return schedule{}, fmt.Errorf("schedule of %s: %w", c.Name, err)
+		return schedule{}, fmt.Errorf("schedule of %s: %w", task.Name, err)
 	}
 	return schedule{s}, nil
 }
@@ -53,9 +53,9 @@ func (s schedule) lastDue(now time.Time) (last time.Time) {
 // purgeLimit is the largest number of rows that one step of a purge deletes. That takes much less than a second.
 const purgeLimit = 2000
 
-// Chores returns the scheduled work on the database. singleStep and walk adapt methods of db that are not a stepFunc.
-func Chores(db *persistence.DB) []Chore {
-	return []Chore{
+// DatabaseTasks returns the scheduled work on the database. singleStep and walk adapt methods of db that are not a stepFunc.
+func DatabaseTasks(db *persistence.DB) []ScheduledTask {
+	return []ScheduledTask{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
 		{"secret.sweep", "10 * * * *", singleStep(db.SweepSecrets)}, // expired secrets, such as set-up tokens
 		{"lease.sweep", "30 4 * * *", db.SweepLeases},               // ownership records of deleted users, channels and so on
@@ -82,10 +82,10 @@ func Chores(db *persistence.DB) []Chore {
 	}
 }
 
-// FileChores returns the scheduled work on the bytes of files.
-func FileChores(db *persistence.DB, blobs *blob.Store) []Chore {
+// FileTasks returns the scheduled work on the bytes of files.
+func FileTasks(db *persistence.DB, blobs *blob.Store) []ScheduledTask {
 	s := &blob.Sweeper{DB: db, Blobs: blobs}
-	return []Chore{
+	return []ScheduledTask{
 		{"file.sweep", "*/10 * * * *", s.SweepDeleted}, // files that are marked as deleted
 		{"file.orphans", "20 4 * * *", s.SweepOrphans}, // bytes that belong to no row
 		{"import.sweep", "*/10 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) { // the uploads of finished or expired imports
@@ -94,7 +94,7 @@ func FileChores(db *persistence.DB, blobs *blob.Store) []Chore {
 	}
 }
 
-// walk returns a Chore.Do that goes through a table in batches. step processes the rows after the given ID and returns the
+// walk returns a ScheduledTask.Do that goes through a table in batches. step processes the rows after the given ID and returns the
 // last ID it saw, or the zero ID at the end. The position is only in memory, so another node starts from the top.
 func walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
 	var mu sync.Mutex
@@ -114,14 +114,14 @@ func singleStep(do func(context.Context, protocol.Instant) error) stepFunc {
 	return func(ctx context.Context, now protocol.Instant) (bool, error) { return false, do(ctx, now) }
 }
 
-// MeasureFiles returns a chore that measures images and videos whose width and height are not known, such as clips and
+// MeasureFiles returns a task that measures images and videos whose width and height are not known, such as clips and
 // imported files. measure returns zeros if it cannot read the file, which is then not measured again.
 func MeasureFiles(
 	db *persistence.DB, blobs *blob.Store,
 	measure func(f *protocol.File, content io.ReadSeeker) (width, height int),
-) Chore {
+) ScheduledTask {
 	const filesPerStep = 50
-	return Chore{"file.measure", "*/5 * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
+	return ScheduledTask{"file.measure", "*/5 * * * *", func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 		files, err := db.UnmeasuredFiles(ctx, filesPerStep)
 		if err != nil {
 			return false, err

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// When chores were due last and are due next, also when the clocks change.
+// When tasks were due last and are due next, also when the clocks change.
 func TestSchedule(t *testing.T) {
 	t.Parallel()
 	berlin, err := time.LoadLocation("Europe/Berlin")
@@ -28,7 +28,7 @@ func TestSchedule(t *testing.T) {
 		// The clocks go back by an hour on this day. 03:00 means local time.
 		{"0 3 * * *", "2026-10-25 12:00:00", "2026-10-25 03:00:00", "2026-10-26 03:00:00"},
 	} {
-		s, err := parseSchedule(Chore{Schedule: tt.schedule})
+		s, err := parseSchedule(ScheduledTask{Schedule: tt.schedule})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -39,16 +39,16 @@ func TestSchedule(t *testing.T) {
 			t.Errorf("%s at %s: next %v, want %s", tt.schedule, tt.now, got, tt.next)
 		}
 	}
-	if _, err := parseSchedule(Chore{Schedule: "at dawn"}); err == nil {
+	if _, err := parseSchedule(ScheduledTask{Schedule: "at dawn"}); err == nil {
 		t.Error("an invalid schedule was accepted")
 	}
 }
 
-// The queue must keep the job of a chore until the chore is due again.
-func TestChoresAreFrequent(t *testing.T) {
+// The queue must keep the job of a task until the task is due again.
+func TestTasksAreFrequent(t *testing.T) {
 	t.Parallel()
 	names := map[string]bool{}
-	for _, c := range Chores(nil) {
+	for _, c := range DatabaseTasks(nil) {
 		if names[c.Name] {
 			t.Errorf("%s twice", c.Name)
 		}
