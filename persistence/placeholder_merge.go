@@ -11,7 +11,7 @@ import (
 
 // An account that claims a placeholder takes over its traces: its messages, its reactions and so on. There can
 // be millions, so this has three steps. BeginMerge moves the memberships and marks the placeholder. MoveTraces moves the
-// traces in small batches. FinishMerge marks the placeholder for deletion (leave.go).
+// traces in small batches. FinishMerge marks the placeholder for deletion (account_deletion.go).
 
 var (
 	markMerging = query(`UPDATE app_user SET merging_into = $2 WHERE id = $1`)

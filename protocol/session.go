@@ -65,7 +65,7 @@ type RevokedSessions struct {
 	RevokedCount int    `json:"revokedCount"`
 }
 
-// Operations on logins. Those that concern the caller's own logins read and set cookies. Package operation executes
+// Operations on logins. Those that concern the caller's own logins read and set cookies. Package login executes
 // them. A client that calls them over a socket has no cookies, and gets all tokens in the reply.
 var (
 	SessionLogin = Define[Login, Tokens](Operation{

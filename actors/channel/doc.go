@@ -21,6 +21,6 @@
 //   - The community's answers carry a version. If an AccessChanged with a higher version came first, the channel asks again.
 //   - A cached answer that refuses a user expires after ten seconds. A community that was loaded again does not know
 //     which channels have cached such an answer, and cannot notify them when the user joins.
-//   - A clip is a video that a user has cut from their recording (replay) of a call. Package dispatch posts it on the
+//   - A clip is a video that a user has cut from their recording (replay) of a call. Package service posts it on the
 //     user's behalf, so its requests name the user. Clients show the errors, so these say exactly why posting is refused.
 package channel

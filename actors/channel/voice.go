@@ -24,7 +24,7 @@ func registerVoice(k *turn.Kind[State]) {
 		if err := s.checkVoiceChannel(); err != nil {
 			return turn.Outcome{}, err
 		}
-		return s.call.RequestVoiceGrant(t), nil // package dispatch turns this reply into a token for the media server
+		return s.call.RequestVoiceGrant(t), nil // package service turns this reply into a token for the media server
 	})
 	turn.On(k, protocol.VoiceList, (*State).listVoice)
 	turn.On(k, protocol.VoiceJoin, func(s *State, t turn.Turn, _ protocol.JoinVoice) (turn.Outcome, error) {

@@ -218,7 +218,7 @@ func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, e
 	return out, err
 }
 
-// searchCommunity replies with the channels that package dispatch may search for the caller. req.ChannelID selects just one.
+// searchCommunity replies with the channels that package service may search for the caller. req.ChannelID selects just one.
 func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn.Outcome, error) {
 	grant := &protocol.SearchGrant{}
 	for _, c := range s.channels {

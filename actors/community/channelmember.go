@@ -90,7 +90,7 @@ func (s *State) getChannelMember(t turn.Turn, req protocol.GetChannelMember) (tu
 	return s.authorizeChannelMemberRead(t, req.ChannelID, errGetPublic)
 }
 
-// authorizeChannelMemberRead allows package dispatch to read the members of a private channel from Postgres.
+// authorizeChannelMemberRead allows package service to read the members of a private channel from Postgres.
 func (s *State) authorizeChannelMemberRead(t turn.Turn, id protocol.ChannelID, errPublic error) (turn.Outcome, error) {
 	c, err := s.accessibleChannel(t.Caller, id)
 	switch {

@@ -112,12 +112,12 @@ func New() *turn.Kind[State] {
 }
 
 // grant handles operations that need only the permission check by authorize. It replies with an empty value of the type
-// Grant. Package dispatch then does the work on the caller's node, for example it reads a list from Postgres.
+// Grant. Package service then does the work on the caller's node, for example it reads a list from Postgres.
 func grant[Req, Grant any](*State, turn.Turn, Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: new(Grant)}, nil
 }
 
-// grantWithCurrentTime is like grant. If dispatch lists bans or timeouts, it uses the time in the reply to omit expired ones.
+// grantWithCurrentTime is like grant. If package service lists bans or timeouts, it uses the time in the reply to omit expired ones.
 func grantWithCurrentTime[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}}, nil
 }

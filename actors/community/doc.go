@@ -51,7 +51,7 @@
 // # Decisions
 //
 //   - The community does not read lists of members, bans or alias groups. It authorizes the request with a reply such
-//     as protocol.MembersGrant, and package dispatch reads the list from Postgres.
+//     as protocol.MembersGrant, and package service reads the list from Postgres.
 //   - All members are in memory: 100,000 take a few megabytes, because there are few combinations of roles.
 //   - Nobody may grant or revoke actions that they do not have. Otherwise UPDATE_MEMBER could obtain every other action.
 //   - A new activation does not know which channels cached rights and assumes that all did.

@@ -93,7 +93,7 @@ func (s *State) getMember(t turn.Turn, req protocol.GetMember) (turn.Outcome, er
 	return authorizeMemberRead(s, t, req)
 }
 
-// authorizeMemberRead allows package dispatch to read members from Postgres. It handles requests of several types.
+// authorizeMemberRead allows package service to read members from Postgres. It handles requests of several types.
 func authorizeMemberRead[Req any](s *State, _ turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.MembersGrant{CommunityID: s.id}}, nil
 }
@@ -147,7 +147,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	return s.publishMember(t, user, nil /* reply */)
 }
 
-// authorizeClaimLink allows package dispatch to create a link with which a person can claim a placeholder. Postgres
+// authorizeClaimLink allows package service to create a link with which a person can claim a placeholder. Postgres
 // refuses members who are not placeholders.
 func (s *State) authorizeClaimLink(_ turn.Turn, req protocol.MakeMemberClaimLink) (turn.Outcome, error) {
 	if !s.roster.has(req.UserID) {

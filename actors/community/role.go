@@ -76,7 +76,7 @@ func (s *State) replyRoles(user protocol.UserID, resourceType string, resource p
 	return turn.Outcome{Reply: reply}
 }
 
-// authorizeRoleUsers allows package dispatch to read the users with a role from Postgres. For a role of another
+// authorizeRoleUsers allows package service to read the users with a role from Postgres. For a role of another
 // community the id in the reply is zero, and the client gets an empty list.
 func (s *State) authorizeRoleUsers(_ turn.Turn, req protocol.ListRoleUsers) (turn.Outcome, error) {
 	grant := &protocol.RoleUsersGrant{}

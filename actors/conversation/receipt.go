@@ -62,7 +62,7 @@ func (s *State) markNotificationsRead(_ turn.Turn, senders *protocol.SendersHave
 	}, turn.ReplyWith(nil)) // nothing is left to do afterwards
 }
 
-// The following operations only reply with a grant. Package dispatch then reads or changes the receipts in Postgres.
+// The following operations only reply with a grant. Package service then reads or changes the receipts in Postgres.
 
 var noMessage protocol.MessageID // for requests that do not name a message
 

@@ -55,7 +55,7 @@ func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, e
 }
 
 // checkClipTarget replies with an error if a user may not post a clip in this group now. A clip is a video that
-// the user has cut from their recording of a call. Package dispatch posts it on the user's behalf.
+// the user has cut from their recording of a call. Package service posts it on the user's behalf.
 func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.Outcome, error) {
 	t, err := s.asMember(t, m.User)
 	if err != nil {

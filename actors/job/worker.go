@@ -23,7 +23,7 @@ type Worker struct {
 	expiry expiryProgress
 }
 
-// Tasks returns what one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
+// Tasks returns the jobs that one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
 func (w *Worker) Tasks() []jobs.ScheduledTask {
 	files := FileDeletions{DB: w.DB, Cluster: w.Node, Log: w.Log}
 	return []jobs.ScheduledTask{

@@ -5,7 +5,7 @@
 // user's connection to the room. The type Servers finds the server of a room, for three kinds of callers:
 //
 //   - actors of package voiceroom list, remove and mute participants (voiceroom.Media)
-//   - package dispatch signs the tokens with which clients join rooms (dispatch.Voice)
+//   - package service signs the tokens with which clients join rooms (service.Voice)
 //   - the HTTP server forwards the signalling (the messages with which browsers and LiveKit set up a call), and accepts
 //     LiveKit's reports (webhook requests) about participants who join or leave
 //

@@ -21,7 +21,7 @@
 //
 // # What it does not do
 //
-// It does not read segments. Package dispatch finds the node in the recording's row and reads them from it. Clips are
+// It does not read segments. Package service finds the node in the recording's row and reads them from it. Clips are
 // also made without this actor, because a clip can take a minute, and a request to stop must not wait that long.
 //
 // # Decisions

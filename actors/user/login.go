@@ -9,7 +9,7 @@ import (
 )
 
 // changePassword stores a new password and ends all logins. It replies once all nodes refuse the old tokens. It does
-// not close the sockets of the caller's own login: they stay open until package operation has issued new tokens. If they
+// not close the sockets of the caller's own login: they stay open until package login has issued new tokens. If they
 // closed earlier, their clients would reconnect at once with the old tokens.
 func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.Outcome, error) {
 	if s.noAccount {
@@ -20,12 +20,12 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
 		return s.db.ChangePassword(ctx, change)
 	}, func(later turn.Turn, changed bool) (turn.Outcome, error) {
-		if !changed { // the password was changed by another request after package dispatch verified it
+		if !changed { // the password was changed by another request after package service verified it
 			return turn.Outcome{}, protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
 		}
 		otherLogins := protocol.Logins{Except: ownSession}
 		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: "Password has been changed"})
-		out.Reply = &protocol.Tokens{}                   // empty: package operation replaces them by new ones
+		out.Reply = &protocol.Tokens{}                   // empty: package login replaces them by new ones
 		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
 		return out, err
 	})

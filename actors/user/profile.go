@@ -22,7 +22,7 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 		DisplayName: req.DisplayName, Avatar: avatar, Banner: banner,
 		Bio: trimmed(req.Bio), Status: trimmed(req.Status), At: t.Now,
 	}
-	if name := change.DisplayName.Value; name != nil { // package dispatch has already refused an empty name
+	if name := change.DisplayName.Value; name != nil { // package validate has already refused an empty name
 		*name = strings.TrimSpace(*name)
 	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.Profile, error) {

@@ -177,7 +177,7 @@ func TestSweepImports(t *testing.T) {
 	}
 }
 
-// TestSweepLargeImport: one step deletes only some parts of a large export, so that other chores do not wait.
+// TestSweepLargeImport: one step deletes only some parts of a large export, so that other tasks do not wait.
 func TestSweepLargeImport(t *testing.T) {
 	t.Parallel()
 	x := &importTest{T: t, db: pgtest.New(t)}
