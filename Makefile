@@ -8,15 +8,19 @@ GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
 # On macOS the media server needs cgo.
 CGO := $(if $(filter Darwin,$(shell uname)),1,0)
 # As the server is built, so that nothing is compiled twice.
-test check soak: export CGO_ENABLED := $(CGO)
-test check soak: export GOFLAGS := -trimpath
+test check soak race: export CGO_ENABLED := $(CGO)
+test check soak race: export GOFLAGS := -trimpath
 # Property tests check the same cases in each run, so that a commit passes or fails for its own sake. soak draws new ones.
-test check: export RAPID_SEED ?= 1
+test check race: export RAPID_SEED ?= 1
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # These tests take longest, or mostly wait, so they start first, and all others run beside them. The first ones restart
 # nodes and need some processor time, so those with many browsers come later. Their analysis is left to check.
 LONG := ./cmd/rookery/servertest ./httpapi ./persistence ./httpapi/web ./deploy/package ./persistence/embedded ./httpapi/certificate ./persistence/backup ./persistence/writebehind ./persistence/jobs ./cluster ./actors/media/replay ./actors/media/replay/fmp4
+# Packages that share memory between goroutines. The media packages, httpapi, persistence and whole servers do too, but
+# with the race detector they take too long to compile or to run.
+CONCURRENT := ./cluster/... ./persistence/writebehind ./persistence/jobs ./httpapi/ratelimit ./protocol/histogram \
+	$(addprefix ./actors/,connection socket relay turn auth dispatch service job notice push voiceroom activity)
 # The sources of the web client.
 WEB := httpapi/web/client
 
@@ -45,6 +49,10 @@ test: postgres pgbouncer redis node $(WEB)/node_modules ffmpeg versitygw pebble 
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
 		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 45m -p 3 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
+
+.PHONY: race
+race: postgres redis gcc ## run the tests of the packages with concurrency under the race detector
+	go run ./persistence/pgtest/withpostgres env CGO_ENABLED=1 go test -race -vet=off -ldflags '-s -w' -timeout 15m -p 3 $(CONCURRENT)
 
 .PHONY: web
 web: $(WEB)/node_modules ## build the web client into the files that the server includes
@@ -83,13 +91,15 @@ define need
 		echo "installing $(3)"; $(SUDO) apt-get update -qq && $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(3) >/dev/null; }
 endef
 
-.PHONY: postgres pgbouncer redis node chromium
+.PHONY: postgres pgbouncer redis gcc node chromium
 postgres:
 	$(call need,initdb,/usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb,postgresql)
 pgbouncer:
 	$(call need,pgbouncer,/usr/sbin/pgbouncer,pgbouncer)
 redis:
 	$(call need,redis-server,/usr/bin/redis-server,redis-server)
+gcc:
+	$(call need,gcc,/usr/bin/gcc,gcc libc6-dev)
 .PHONY: ffmpeg nspawn versitygw
 ffmpeg: ## for the tests of thumbnails
 	$(call need,ffmpeg,/usr/bin/ffmpeg,ffmpeg)

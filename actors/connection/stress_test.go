@@ -17,7 +17,7 @@ import (
 // change rooms.
 func TestEveryEventOnceAndInOrder(t *testing.T) {
 	sockets, events := 1000, 300
-	if testing.Short() {
+	if testing.Short() || raceEnabled {
 		sockets, events = 100, 100
 	}
 	env := newEnvironment(t, func(s *settings) {
