@@ -48,7 +48,7 @@ func openArgument(ctx context.Context, command *cli.Command) (importSource, erro
 		}
 		if command.Name == "discord" && !options.Public {
 			job.Notes = append(job.Notes, "The export does not say who could read a channel. "+
-				"So only users who wrote or reacted there can read it, and owners. With --public every member can.")
+				"So only users who posted or reacted there can read it, and owners. With --public every member can.")
 		}
 		return job, err
 	}
