@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,12 +40,16 @@ func TestLastAdminStays(t *testing.T) {
 		}
 	}
 	expectRefusals("as the only admin")
-	if err := s.db.BeginAccountDeletion(ctx, s.instance, own); err == nil || !strings.HasSuffix(err.Error(), ": Nest") {
-		t.Errorf("the error for the user is %v, want the name of the community", err)
+	shown, ok := errors.AsType[*protocol.Error](s.db.BeginAccountDeletion(ctx, s.instance, own))
+	if !ok || !strings.HasSuffix(shown.Message, ": Nest") || shown.Details == nil || !slices.Equal(shown.Details.Communities, []string{"Nest"}) {
+		t.Errorf("the error for the user is %#v, want the name of the community in its text and details", shown)
 	}
 	err := s.db.BeginAccountDeletion(ctx, s.instance, persistence.AccountDeletion{User: s.ada, By: eve, At: s.now})
 	if expectStatus(t, "deletion by another user", err, http.StatusConflict); err != nil && strings.Contains(err.Error(), "Nest") {
 		t.Errorf("the error for another user names the community: %v", err)
+	}
+	if shown, ok := errors.AsType[*protocol.Error](err); ok && shown.Details != nil {
+		t.Errorf("the error for another user has the details %v", shown.Details)
 	}
 	s.makeAdmin(s.ghost)
 	expectRefusals("beside a placeholder")
