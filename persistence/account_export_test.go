@@ -22,6 +22,7 @@ func TestExportIsComplete(t *testing.T) {
 	t.Parallel()
 	notExported := map[string]string{
 		"alias_group_member":    "the community's own list of people",
+		"channel_membership":    "the channel's own list of members",
 		"community_ban":         "moderation_log has it",
 		"community_timeout":     "moderation_log has it",
 		"thread_subscriber":     "follows from the messages",
