@@ -42,7 +42,7 @@ type activationsShard struct {
 	mu     sync.Mutex
 	actors map[actorKey]*hostedActor
 	// handedOver marks the actors that another node has taken over. This node must not start them again, even if its view
-	// still names it as their owner. An entry lasts for handedOverTTL or until the topology changes.
+	// still names it as their node. An entry lasts for handedOverTTL or until the topology changes.
 	handedOver map[actorKey]bool
 }
 
@@ -59,7 +59,7 @@ func (a *activations) shard(k actorKey) *activationsShard {
 	return &a.shards[xxhash.Sum64String(k.id)%activationsShards]
 }
 
-// deliver passes a message to an actor, which it starts if necessary. It checks that this node owns the actor, because
+// deliver passes a message to an actor, which it starts if necessary. It checks that this node runs the actor, because
 // the sender's view may be outdated. A message that needs an answer is a *receivedAsk.
 func (a *activations) deliver(key actorKey, message any) status {
 	kind := a.node.kinds[key.kind]
@@ -105,21 +105,21 @@ func (a *activations) findOrCreate(key actorKey, kind *hostedKind) (h *hostedAct
 	return h, true
 }
 
-// start spawns a new activation. If previous owners must stop the actor first, start waits for them in the background.
-// checkedTopo is the topology in which the caller found that this node owns the actor.
+// start spawns a new activation. If previous nodes must stop the actor first, start waits for them in the background.
+// checkedTopo is the topology in which the caller found that this node runs the actor.
 func (a *activations) start(h *hostedActor, checkedTopo *topology) {
 	key := h.key()
 	if current := a.node.topology.Load(); current != checkedTopo && !current.owns(key) {
 		h.release() // the topology may have changed before h existed; then nothing else releases h
 		return
 	}
-	previous := checkedTopo.previousOwners(key)
+	previous := checkedTopo.previousNodes(key)
 	if len(previous) == 0 {
 		a.spawn(h)
 		return
 	}
 	go func() {
-		a.node.releaseAtPreviousOwners(key, previous)
+		a.node.releaseAtPreviousNodes(key, previous)
 		a.spawn(h)
 	}()
 }
@@ -175,12 +175,12 @@ func (a *activations) sendToAll(kind string, msg any) {
 	}
 }
 
-// releaseNotOwned runs when the topology changes. It releases the actors that this node no longer owns.
+// releaseNotOwned runs when the topology changes. It releases the actors that this node no longer runs.
 func (a *activations) releaseNotOwned(topo *topology) {
 	for i := range a.shards {
 		s := &a.shards[i]
 		s.mu.Lock()
-		clear(s.handedOver) // topo has the new owners
+		clear(s.handedOver) // topo has the new nodes
 		s.mu.Unlock()
 	}
 	for _, h := range a.matching(func(h *hostedActor) bool { return !topo.owns(h.key()) }) {
@@ -188,7 +188,7 @@ func (a *activations) releaseNotOwned(topo *topology) {
 	}
 }
 
-// handOver releases an actor because another node owns it now. It returns the released activation, or nil if the actor
+// handOver releases an actor because another node runs it now. It returns the released activation, or nil if the actor
 // was not running here. The actor cannot start here again until handedOverTTL has passed or the topology changes.
 func (a *activations) handOver(key actorKey) *hostedActor {
 	shard := a.shard(key)

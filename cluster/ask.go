@@ -14,7 +14,7 @@ import (
 // Ask sends msg to the virtual actor and returns its reply. It waits until the deadline of ctx, or for five seconds if
 // ctx has none.
 //
-// Ask sends msg again if the owner leaves the cluster, or if msg or the reply may have been lost. So msg must be
+// Ask sends msg again if the node leaves the cluster, or if msg or the reply may have been lost. So msg must be
 // idempotent or carry an id by which the actor recognizes it.
 //
 // The error is a *protocol.Error: the actor's own; protocol.ErrDeadline if no reply came in time although the actor may

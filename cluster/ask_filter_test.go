@@ -36,8 +36,8 @@ func TestRepeatedAsk(t *testing.T) {
 	})
 }
 
-// An ask waits for a new owner while the only node with the kind is draining. Without such a node it fails at once.
-func TestAskWithoutOwner(t *testing.T) {
+// An ask waits for a new node while the only node with the kind is draining. Without such a node it fails at once.
+func TestAskWithoutNode(t *testing.T) {
 	n := newNode(Config{Log: slog.New(slog.DiscardHandler)})
 	defer n.close()
 	draining := Member{ID: "other", Draining: true, kinds: []string{"draining"}}

@@ -61,10 +61,10 @@ const (
 	defaultResendDelay = time.Second     // until an unanswered ask is sent to the other node again
 	releaseTimeout     = 2 * time.Second // for an activation to save its state and stop
 
-	// Before a node starts an actor, it asks the actor's previous owners to stop it.
-	previousOwnerWindow  = 15 * time.Second        // how long a member counts as a previous owner
-	previousOwnerTimeout = 1500 * time.Millisecond // how long the node waits for their answers
-	handedOverTTL        = time.Second             // how long they refuse to start the actor again
+	// Before a node starts an actor, it asks the actor's previous nodes to stop it.
+	previousNodeWindow  = 15 * time.Second        // how long a member counts as a previous node
+	previousNodeTimeout = 1500 * time.Millisecond // how long the node waits for their answers
+	handedOverTTL       = time.Second             // how long they refuse to start the actor again
 
 	defaultDeliveryCheckTimeout = 500 * time.Millisecond // for other nodes to compare our count of sent messages with theirs
 

@@ -29,9 +29,9 @@ type text struct {
 
 func init() { registerType("word", reflect.TypeFor[text]()) }
 
-// When an actor moves, a third node must receive the messages from the previous owner before those from
-// the new one, even if the connection of the previous owner is slow.
-func TestMessagesOfPreviousOwnerArriveFirst(t *testing.T) {
+// When an actor moves, a third node must receive the messages from the previous node before those from
+// the new one, even if the connection of the previous node is slow.
+func TestMessagesOfPreviousNodeArriveFirst(t *testing.T) {
 	SkipWithRaceDetector(t)
 	nodes := make([]*Node, 3)
 	var join []string
@@ -49,16 +49,16 @@ func TestMessagesOfPreviousOwnerArriveFirst(t *testing.T) {
 			}
 		})
 	}
-	previousOwner, newOwner, receiver := nodes[0], nodes[1], nodes[2]
+	previousNode, newNode, receiver := nodes[0], nodes[1], nodes[2]
 	knows := func(n, other *Node) bool { return n.topology.Load().view.find(other.ID()) != nil }
 	deadline := time.Now().Add(time.Minute)
-	for !knows(previousOwner, receiver) || !knows(newOwner, previousOwner) || !knows(newOwner, receiver) {
+	for !knows(previousNode, receiver) || !knows(newNode, previousNode) || !knows(newNode, receiver) {
 		if time.Now().After(deadline) {
 			t.Fatal("the nodes do not know each other after a minute")
 		}
 		time.Sleep(time.Millisecond)
 	}
-	previousOwner.compareTimeout = time.Minute
+	previousNode.compareTimeout = time.Minute
 	received := make(chan string, 3)
 	if _, err := receiver.Spawn("receiver", actor.PropsFromFunc(func(ctx actor.Context) {
 		if m, ok := ctx.Message().(text); ok {
@@ -69,15 +69,15 @@ func TestMessagesOfPreviousOwnerArriveFirst(t *testing.T) {
 	}
 
 	blocker := make(connectionBlocker)
-	previousOwner.system.Root.Send(previousOwner.topology.Load().view.find(receiver.ID()).endpoint, blocker)
-	previousOwner.SendToNode(receiver.ID(), "receiver", text{"from the previous owner"})
+	previousNode.system.Root.Send(previousNode.topology.Load().view.find(receiver.ID()).endpoint, blocker)
+	previousNode.SendToNode(receiver.ID(), "receiver", text{"from the previous owner"})
 	time.AfterFunc(50*time.Millisecond, func() { close(blocker) })
-	// newOwner takes over an actor.
-	m := newOwner.topology.Load().view.find(previousOwner.ID())
-	if out := newOwner.requestSignal(t.Context(), m, &wirepb.Envelope{Type: signalRelease, Kind: "any", Id: "one", Node: m.idHash}); out.status != statusDone {
+	// newNode takes over an actor.
+	m := newNode.topology.Load().view.find(previousNode.ID())
+	if out := newNode.requestSignal(t.Context(), m, &wirepb.Envelope{Type: signalRelease, Kind: "any", Id: "one", Node: m.idHash}); out.status != statusDone {
 		t.Fatalf("%+v", out)
 	}
-	newOwner.SendToNode(receiver.ID(), "receiver", text{"from the new owner"})
+	newNode.SendToNode(receiver.ID(), "receiver", text{"from the new owner"})
 	if first, second := <-received, <-received; first != "from the previous owner" || second != "from the new owner" {
 		t.Errorf("received %q before %q", first, second)
 	}

@@ -39,7 +39,7 @@ func (a *deferringActor) Receive(ctx actor.Context) {
 }
 
 // When an actor moves, its open requests are answered by the actor itself or by its next activation. It
-// does not matter whether the asking node is the first owner.
+// does not matter whether the asking node is the first node.
 func TestOpenRequestsOfMovingActor(t *testing.T) {
 	cluster.SkipWithRaceDetector(t)
 	received := make(chan string, 4)
@@ -61,7 +61,7 @@ func TestOpenRequestsOfMovingActor(t *testing.T) {
 	awaitMembers(t, a, b)
 	id := ""
 	for i := 0; id == ""; i++ {
-		if _, ownedByB := b.Owner("deferring", fmt.Sprint(i)); ownedByB {
+		if _, ownedByB := b.Locate("deferring", fmt.Sprint(i)); ownedByB {
 			id = fmt.Sprint(i)
 		}
 	}

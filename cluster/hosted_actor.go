@@ -82,7 +82,7 @@ func (h *hostedActor) enqueue(message any) status {
 	case h.state == stateStopped:
 		return statusLost // the caller may start a new activation
 	case h.state == stateReleasing:
-		return statusNotHere // the next owner must get it
+		return statusNotHere // the next node must get it
 	case isAsk && len(h.unanswered) >= maxUnansweredAsks:
 		return statusFull
 	case !isAsk && len(h.backlog) >= maxBacklog: // asks have the limit above

@@ -83,7 +83,7 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 	switch env.Type {
 	case signalHello: // the sender tests the connection
 		n.sendAnswer(sender, askResult{status: statusDone})
-	case signalRelease: // the sender owns the actor now
+	case signalRelease: // the sender runs the actor now
 		released := n.activations.handOver(actorKey{env.Kind, env.Id}) // nil: the actor is not running here
 		go func() {
 			if released != nil {

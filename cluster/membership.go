@@ -136,7 +136,7 @@ func (g *membership) publishSelf() {
 	g.updateView()
 }
 
-// setDraining announces that this node owns no actors any more.
+// setDraining announces that this node runs no actors any more.
 func (g *membership) setDraining() {
 	g.mu.Lock()
 	g.draining = true

@@ -95,7 +95,7 @@ func newNode(cfg Config) *Node {
 	n.askFilter = &askFilter{answeredAt: map[askID]time.Time{}}
 	n.namedActors.actors = map[string]*hostedActor{}
 	n.peerQueues = &peerQueues{maxMessages: maxQueuedMessages, maxBytes: maxQueuedBytes, dropped: &n.counters.dropped}
-	mustJoin := cfg.Listen != "" // a node with a Listen address owns no actors until it has joined
+	mustJoin := cfg.Listen != "" // a node with a Listen address runs no actors until it has joined
 	self := Member{ID: n.system.ID, Name: cfg.Name, Draining: mustJoin, kinds: n.kindNames}
 	n.topology.Store(&topology{view: newView(self.ID, []Member{self})})
 	n.system.ProcessRegistry.Add(&inboundEndpoint{n}, endpointName)
@@ -184,20 +184,20 @@ func (n *Node) System() *actor.ActorSystem { return n.system }
 // View returns the present members.
 func (n *Node) View() View { return *n.topology.Load().view }
 
-// Owner returns the id of the node that runs the virtual actor, and whether that is this node. The id is empty if no
+// Locate returns the id of the node that runs the virtual actor, and whether that is this node. The id is empty if no
 // member accepts actors of the kind.
-func (n *Node) Owner(kind, id string) (nodeID string, isSelf bool) {
-	owner := n.topology.Load().view.owner(actorKey{kind, id})
-	if owner == nil {
+func (n *Node) Locate(kind, id string) (nodeID string, isSelf bool) {
+	member := n.topology.Load().view.nodeFor(actorKey{kind, id})
+	if member == nil {
 		return "", false
 	}
-	return owner.ID, owner.isSelf
+	return member.ID, member.isSelf
 }
 
-// FormerOwner returns the node from which the virtual actor has moved to this node. That node may have failed since.
+// FormerNode returns the node from which the virtual actor has moved to this node. That node may have failed since.
 // The result is nil if the actor has not moved within the last 15 seconds.
-func (n *Node) FormerOwner(kind, id string) *Member {
-	return n.topology.Load().lastOtherOwner(actorKey{kind, id})
+func (n *Node) FormerNode(kind, id string) *Member {
+	return n.topology.Load().lastOtherNode(actorKey{kind, id})
 }
 
 // HandOver moves all virtual actors to other nodes. The node remains a member without virtual actors, and can still ask

@@ -135,8 +135,8 @@ func TestThreeNodes(t *testing.T) {
 				t.Fatalf("%s runs on %s and %s", id, node, reported)
 			}
 			node = reported
-			if owner, self := n.Owner("counter", id); owner != node || self != (node == n.ID()) {
-				t.Fatalf("%s says that %s owns %s, which runs on %s", n.ID(), owner, id, node)
+			if lease, self := n.Locate("counter", id); lease != node || self != (node == n.ID()) {
+				t.Fatalf("%s says that %s owns %s, which runs on %s", n.ID(), lease, id, node)
 			}
 		}
 		actorsOn[node]++

@@ -21,7 +21,7 @@ func endpointOf(address string) *actor.PID { return actor.NewPID(address, endpoi
 const (
 	// Requests:
 	signalHello     = "!hello"   // tests whether remoting works
-	signalRelease   = "!release" // the sender now owns the actor named in the envelope; answered when that actor has stopped
+	signalRelease   = "!release" // the sender now runs the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
 
 	// Answer to an ask:

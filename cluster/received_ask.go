@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
-// ErrMoving is the reply of an activation that is about to stop. The asking node then sends the ask to the next owner.
+// ErrMoving is the reply of an activation that is about to stop. The asking node then sends the ask to the next node.
 var ErrMoving = errors.New("cluster: the actor is moving")
 
 // askResult is the result of one try of an ask. Only one of reply, err and encodedReply is set.
@@ -95,7 +95,7 @@ func Reply(ctx actor.Context, value any) { Replier(ctx)(value, nil) }
 // the first answer counts. If the current message needs no answer, the function does nothing.
 //
 // The asking side gets a *protocol.Error unchanged, and protocol.ErrInternal for any other error, which is logged here.
-// With ErrMoving, the message is sent to the next owner.
+// With ErrMoving, the message is sent to the next node.
 func Replier(ctx actor.Context) func(value any, err error) {
 	if h := hostedActorOf(ctx); h != nil && h.currentAsk != nil {
 		return h.currentAsk.reply

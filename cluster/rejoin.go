@@ -87,7 +87,7 @@ func (g *membership) rejoin(ctx context.Context) {
 	for _, m := range g.delegate.aliveMembers() {
 		seeds = append(seeds, m.Address())
 	}
-	g.id, g.joining = shortuuid.New(), true // a joining node owns no actors
+	g.id, g.joining = shortuuid.New(), true // a joining node runs no actors
 	g.mu.Unlock()
 	g.updateView()
 	n.activations.killAll()

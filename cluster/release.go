@@ -14,7 +14,7 @@ type Release struct {
 	// Idle means that the activation had no message for Kind.IdleAfter. It may ignore the Release and continue.
 	//
 	// Without Idle, the node kills the activation after two seconds. Until then, the activation may answer the asks that
-	// it has received. Unanswered asks go to the next owner.
+	// it has received. Unanswered asks go to the next node.
 	Idle bool
 }
 
@@ -96,16 +96,16 @@ func (h *hostedActor) isIdle(now time.Time) bool {
 // An actor moves in three steps, so that other actors receive the messages of the old activation before those of the
 // new one:
 //
-//  1. The new owner sends a release signal to the previous owners and holds back messages to the actor.
-//  2. The previous owner stops its activation, waits until all other nodes have received what the activation sent
+//  1. The new node sends a release signal to the previous nodes and holds back messages to the actor.
+//  2. The previous node stops its activation, waits until all other nodes have received what the activation sent
 //     (flush), and answers.
-//  3. The new owner starts the actor.
+//  3. The new node starts the actor.
 //
 // Each step has a timeout, after which the actor starts anyway. Then it may run on two nodes for a moment.
 
-// releaseAtPreviousOwners asks the members to stop the actor and waits for that, for at most previousOwnerTimeout.
-func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
-	ctx, cancel := context.WithTimeout(n.ctx, previousOwnerTimeout)
+// releaseAtPreviousNodes asks the members to stop the actor and waits for that, for at most previousNodeTimeout.
+func (n *Node) releaseAtPreviousNodes(key actorKey, previous []*Member) {
+	ctx, cancel := context.WithTimeout(n.ctx, previousNodeTimeout)
 	defer cancel()
 	var wg sync.WaitGroup
 	for _, m := range previous {
@@ -113,7 +113,7 @@ func (n *Node) releaseAtPreviousOwners(key actorKey, previous []*Member) {
 			result := n.requestSignal(ctx, m, &wirepb.Envelope{Type: signalRelease, Kind: key.kind, Id: key.id})
 			timedOut := result.status != statusDone && ctx.Err() != nil // after any other failure, the member has probably left
 			if timedOut && n.ctx.Err() == nil {
-				n.log.Warn("the previous owner did not confirm in time that it stopped an actor, "+
+				n.log.Warn("the previous node did not confirm in time that it stopped an actor, "+
 					"which may now run on both nodes for a moment", "actor", key.String(), "node", m.ID)
 			}
 		})

@@ -8,7 +8,7 @@ import (
 // Send sends msg to the virtual actor, which starts if it does not run. The message may get lost.
 func (n *Node) Send(kind, id string, msg any) {
 	key := actorKey{kind, id}
-	n.sendToMember(n.topology.Load().view.owner(key), key, &outgoingMessage{value: msg})
+	n.sendToMember(n.topology.Load().view.nodeFor(key), key, &outgoingMessage{value: msg})
 }
 
 // SendToNode sends msg to the named actor of one node. The message may get lost; see OnLoss.

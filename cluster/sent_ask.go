@@ -66,12 +66,12 @@ func (a *sentAsk) findReceiver() (receiver *Member, resultIfNil askResult) {
 	if isNamed := a.key.kind == ""; isNamed {
 		return view.find(a.nodeID), askResult{err: protocol.ErrUnavailable}
 	}
-	owner := view.owner(a.key)
-	if owner == nil && !slices.ContainsFunc(view.Members, func(m Member) bool { return slices.Contains(m.kinds, a.key.kind) }) {
+	member := view.nodeFor(a.key)
+	if member == nil && !slices.ContainsFunc(view.Members, func(m Member) bool { return slices.Contains(m.kinds, a.key.kind) }) {
 		a.node.log.Error("no node has this kind of actor; check Config.Kinds", "kind", a.key.kind)
 		return nil, askResult{status: statusUnknownKind}
 	}
-	return owner, askResult{status: statusNotHere} // owner is nil while every node with this kind is draining
+	return member, askResult{status: statusNotHere} // member is nil while every node with this kind is draining
 }
 
 // sendToOtherNode sends the message, and repeats it at growing intervals until the node answers, because the connection

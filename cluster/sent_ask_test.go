@@ -58,7 +58,7 @@ func TestAskAsync(t *testing.T) {
 	for _, n := range startListeners(t, 2) {
 		id := "of " + n.ID()
 		for _, wantLocal := range []bool{true, false} {
-			for _, isLocal := n.Owner("listener", id); isLocal != wantLocal; _, isLocal = n.Owner("listener", id) {
+			for _, isLocal := n.Locate("listener", id); isLocal != wantLocal; _, isLocal = n.Locate("listener", id) {
 				id += "+"
 			}
 			const asks = 500

@@ -86,7 +86,7 @@ func TestSingleNode(t *testing.T) {
 	if len(v.Members) != 1 || v.Members[0].ID != n.ID() || n.ID() != n.System().ID {
 		t.Fatal(v)
 	}
-	if id, isSelf := n.Owner("counter", "x"); id != n.ID() || !isSelf {
+	if id, isSelf := n.Locate("counter", "x"); id != n.ID() || !isSelf {
 		t.Fatal(id, isSelf)
 	}
 	if s := n.Stats(); s.Activations["counter"] != 1 || s.Asks < 3 {

@@ -20,11 +20,11 @@ type Member struct {
 	Name     string // Config.Name
 	Host     string // host for remoting; empty for a single node
 	Port     int    // port for remoting
-	Draining bool   // owns no actors, because it is about to leave or has not joined completely
+	Draining bool   // runs no actors, because it is about to leave or has not joined completely
 
 	isSelf   bool          // the member is this node
 	kinds    []string      // kinds of actors that the node can run
-	idHash   uint64        // hash of ID; used to choose owners and to address envelopes
+	idHash   uint64        // hash of ID; used to choose nodes and to address envelopes
 	endpoint *actor.PID    // the node's inbound endpoint
 	sent     *sentMessages // counts messages to the node's named actors; set by setView
 }
@@ -94,15 +94,15 @@ func (v *View) equal(other *View) bool {
 	})
 }
 
-// owner returns the member that runs the virtual actor, or nil if no member accepts its kind.
-func (v *View) owner(key actorKey) *Member { return v.ownerWithout("" /* exclude nobody */, key) }
+// nodeFor returns the member that runs the virtual actor, or nil if no member accepts its kind.
+func (v *View) nodeFor(key actorKey) *Member { return v.nodeWithout("" /* exclude nobody */, key) }
 
-// ownerWithout returns the member that would own the virtual actor if the member excludedID did not exist. It returns
+// nodeWithout returns the member that would run the virtual actor if the member excludedID did not exist. It returns
 // nil if no other member accepts the actor's kind.
 //
 // It uses rendezvous hashing (Thaler and Ravishankar, 1996): each member gets a weight for the actor, and the highest
 // weight wins. So few actors move: those that a new member gets, or those that a leaving member had.
-func (v *View) ownerWithout(excludedID string, key actorKey) *Member {
+func (v *View) nodeWithout(excludedID string, key actorKey) *Member {
 	hash := hashActor(key)
 	var best *Member
 	var highest uint64
@@ -167,49 +167,49 @@ type formerView struct {
 	replacedAt time.Time
 }
 
-const maxFormerViews = 8 // bounds the work of previousOwners
+const maxFormerViews = 8 // bounds the work of previousNodes
 
 func (t *topology) owns(key actorKey) bool {
-	owner := t.view.owner(key)
-	return owner != nil && owner.isSelf
+	member := t.view.nodeFor(key)
+	return member != nil && member.isSelf
 }
 
 func (t *topology) self() *Member { return t.view.find(t.view.self) }
 
-// previousOwners returns the other members that may still run the actor, because they owned it in the last few seconds.
-func (t *topology) previousOwners(key actorKey) (owners []*Member) {
+// previousNodes returns the other members that may still run the actor, because they owned it in the last few seconds.
+func (t *topology) previousNodes(key actorKey) (members []*Member) {
 	add := func(previous *Member) {
 		if previous == nil || previous.ID == t.view.self {
 			return
 		}
-		if m := t.view.find(previous.ID); m != nil && !slices.Contains(owners, m) { // m is nil if it has left
-			owners = append(owners, m)
+		if m := t.view.find(previous.ID); m != nil && !slices.Contains(members, m) { // m is nil if it has left
+			members = append(members, m)
 		}
 	}
 	now := time.Now()
 	for _, f := range t.former {
-		if now.Sub(f.replacedAt) < previousOwnerWindow {
-			add(f.view.owner(key))
+		if now.Sub(f.replacedAt) < previousNodeWindow {
+			add(f.view.nodeFor(key))
 		}
 	}
-	// A node that has just joined may have no former views of the cluster. The previous owner is the member that would own
+	// A node that has just joined may have no former views of the cluster. The previous node is the member that would own
 	// the actor without this node.
-	if !t.joinedAt.IsZero() && now.Sub(t.joinedAt) < previousOwnerWindow {
-		add(t.view.ownerWithout(t.view.self, key))
+	if !t.joinedAt.IsZero() && now.Sub(t.joinedAt) < previousNodeWindow {
+		add(t.view.nodeWithout(t.view.self, key))
 	}
-	return owners
+	return members
 }
 
-// lastOtherOwner returns the last other node that owned the actor within the past previousOwnerWindow, or nil if it knows
-// none. Unlike previousOwners, it also returns a node that is no longer a member.
-func (t *topology) lastOtherOwner(key actorKey) *Member {
+// lastOtherNode returns the last other node that owned the actor within the past previousNodeWindow, or nil if it knows
+// none. Unlike previousNodes, it also returns a node that is no longer a member.
+func (t *topology) lastOtherNode(key actorKey) *Member {
 	now := time.Now()
 	for _, f := range slices.Backward(t.former) {
-		if now.Sub(f.replacedAt) >= previousOwnerWindow {
+		if now.Sub(f.replacedAt) >= previousNodeWindow {
 			return nil
 		}
-		if owner := f.view.owner(key); owner != nil && owner.ID != t.view.self {
-			return owner
+		if member := f.view.nodeFor(key); member != nil && member.ID != t.view.self {
+			return member
 		}
 	}
 	return nil

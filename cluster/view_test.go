@@ -16,7 +16,7 @@ func members(ids ...string) []Member {
 	return list
 }
 
-// Every member owns an equal share of the actors, within three per cent, for any form of the ids.
+// Every member runs an equal share of the actors, within three per cent, for any form of the ids.
 func TestPlacementIsEven(t *testing.T) {
 	random := []string{shortuuid.New(), shortuuid.New(), shortuuid.New(), shortuuid.New(), shortuuid.New()}
 	for name, ids := range map[string][]string{
@@ -30,7 +30,7 @@ func TestPlacementIsEven(t *testing.T) {
 				v := newView(ids[0], members(ids...))
 				share := map[string]int{}
 				for i := range n {
-					share[v.owner(actorKey{"k", fmt.Sprintf(form, i)}).ID]++
+					share[v.nodeFor(actorKey{"k", fmt.Sprintf(form, i)}).ID]++
 				}
 				want := float64(n) / float64(len(ids))
 				for id, got := range share {
@@ -49,35 +49,35 @@ func TestPlacementMovesLittle(t *testing.T) {
 	after := newView("a", members("a", "b", "c", "d"))
 	for i := range 10_000 {
 		id := fmt.Sprint(i)
-		was, is := before.owner(actorKey{"k", id}).ID, after.owner(actorKey{"k", id}).ID
+		was, is := before.nodeFor(actorKey{"k", id}).ID, after.nodeFor(actorKey{"k", id}).ID
 		if was != is && is != "d" {
 			t.Fatalf("%s moved from %s to %s", id, was, is)
 		}
 	}
 }
 
-func TestOwnerAcceptsKind(t *testing.T) {
+func TestNodeAcceptsKind(t *testing.T) {
 	list := members("a", "b", "c")
 	list[0].Draining = true
 	list[1].kinds = []string{"other"}
 	v := newView("a", list)
 	for i := range 100 {
-		if m := v.owner(actorKey{"k", fmt.Sprint(i)}); m.ID != "c" {
+		if m := v.nodeFor(actorKey{"k", fmt.Sprint(i)}); m.ID != "c" {
 			t.Fatal(m.ID)
 		}
 	}
-	if m := v.ownerWithout("c", actorKey{"k", "1"}); m != nil {
+	if m := v.nodeWithout("c", actorKey{"k", "1"}); m != nil {
 		t.Fatal(m.ID)
 	}
-	if m := v.owner(actorKey{"no-such-kind", "1"}); m != nil {
+	if m := v.nodeFor(actorKey{"no-such-kind", "1"}); m != nil {
 		t.Fatal(m.ID)
 	}
 }
 
-func TestPreviousOwners(t *testing.T) {
+func TestPreviousNodes(t *testing.T) {
 	now := time.Now()
 	first := &topology{view: newView("a", members("a"))}
-	if got := first.previousOwners(actorKey{"k", "1"}); got != nil {
+	if got := first.previousNodes(actorKey{"k", "1"}); got != nil {
 		t.Fatal("a node that is alone has no previous owners to ask", got)
 	}
 	// Node c joins a and b. Its actors may still run on the node that owned them before.
@@ -85,39 +85,39 @@ func TestPreviousOwners(t *testing.T) {
 	old := newView("c", members("a", "b"))
 	for i := range 100 {
 		k := actorKey{"k", fmt.Sprint(i)}
-		got := topo.previousOwners(k)
-		if len(got) != 1 || got[0].ID != old.owner(k).ID {
+		got := topo.previousNodes(k)
+		if len(got) != 1 || got[0].ID != old.nodeFor(k).ID {
 			t.Fatalf("%v: %v", k, got)
 		}
 	}
-	// A previous owner is not asked after previousOwnerWindow, or if it has left.
-	topo.former[0].replacedAt = now.Add(-2 * previousOwnerWindow)
-	if got := topo.previousOwners(actorKey{"k", "1"}); len(got) != 0 {
+	// A previous node is not asked after previousNodeWindow, or if it has left.
+	topo.former[0].replacedAt = now.Add(-2 * previousNodeWindow)
+	if got := topo.previousNodes(actorKey{"k", "1"}); len(got) != 0 {
 		t.Fatal(got)
 	}
 	topo = topo.next(newView("c", members("c")), now)
-	if got := topo.previousOwners(actorKey{"k", "1"}); len(got) != 0 {
+	if got := topo.previousNodes(actorKey{"k", "1"}); len(got) != 0 {
 		t.Fatal(got)
 	}
 }
 
-func BenchmarkOwner(b *testing.B) {
+func BenchmarkNode(b *testing.B) {
 	v := newView("a", members("a", "b", "c", "d", "e", "f", "g", "h"))
 	for b.Loop() {
-		v.owner(actorKey{"k", "0190c42e-1111-7000-8000-000000000001"})
+		v.nodeFor(actorKey{"k", "0190c42e-1111-7000-8000-000000000001"})
 	}
 }
 
-// TestFormerOwner: the actors of a node that failed are reported as moved for some time, and no others.
-func TestFormerOwner(t *testing.T) {
+// TestFormerNode: the actors of a node that failed are reported as moved for some time, and no others.
+func TestFormerNode(t *testing.T) {
 	start := time.Now()
 	all := newView("a", members("a", "b"))
 	topo := (&topology{view: all}).next(newView("a", members("a")), start)
 	moved := 0
 	for i := range 100 {
 		key := actorKey{"k", fmt.Sprint(i)}
-		want := all.owner(key)
-		got := topo.lastOtherOwner(key)
+		want := all.nodeFor(key)
+		got := topo.lastOtherNode(key)
 		if want.ID == "b" {
 			moved++
 			if got == nil || got.ID != "b" {
@@ -130,9 +130,9 @@ func TestFormerOwner(t *testing.T) {
 	if moved == 0 || moved == 100 {
 		t.Errorf("%d of 100 actors moved", moved)
 	}
-	topo.former[0].replacedAt = start.Add(-previousOwnerWindow)
+	topo.former[0].replacedAt = start.Add(-previousNodeWindow)
 	for i := range 100 {
-		if got := topo.lastOtherOwner(actorKey{"k", fmt.Sprint(i)}); got != nil {
+		if got := topo.lastOtherNode(actorKey{"k", fmt.Sprint(i)}); got != nil {
 			t.Fatalf("a move is reported after the window: %v", got)
 		}
 	}

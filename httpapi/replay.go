@@ -64,7 +64,7 @@ func (s *Server) servePlaylist(x *exchange) error {
 	if err != nil {
 		return err
 	}
-	question := &protocol.AskReplayList{Session: recording.Session, Prefix: segmentPrefix}
+	question := &protocol.AskReplayList{Recording: recording.Recording, Prefix: segmentPrefix}
 	playlist, err := askRecorder[protocol.ReplayList](x, recording.Node, question)
 	switch {
 	case err != nil:
@@ -93,7 +93,7 @@ func (s *Server) serveSegment(x *exchange) error {
 		return err
 	}
 	segment := &recordingFile{read: func(offset int64) (*protocol.ReplayPart, error) {
-		question := &protocol.ReadRecording{Session: recording.Session, Name: name, Offset: offset}
+		question := &protocol.ReadRecording{Recording: recording.Recording, Name: name, Offset: offset}
 		return askRecorder[protocol.ReplayPart](x, recording.Node, question)
 	}}
 	first, err := segment.load(0) // the answer also contains the size of the segment
@@ -132,7 +132,7 @@ func (s *Server) downloadReplay(x *exchange) error {
 	}()
 	lastMinutes := protocol.ReplayRange{Last: recording.Last} // Last is a duration, such as 5 minutes
 	opened, err := askRecorder[protocol.OpenedReplay](x, recording.Node, &protocol.OpenReplay{
-		ID: videoID, Session: recording.Session, User: x.Caller.UserID, Range: lastMinutes,
+		ID: videoID, Recording: recording.Recording, User: x.Caller.UserID, Range: lastMinutes,
 	})
 	switch {
 	case protocol.HasCode(err, protocol.CodeNotFound):

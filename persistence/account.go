@@ -115,9 +115,9 @@ type AccountBan struct {
 
 // SetAccountBan bans an account and ends all its logins, or ends its ban. It returns the account as administrators see
 // it. It returns Forbidden for the administrator's own account, and for the ban of an instance owner.
-func (db *DB) SetAccountBan(ctx context.Context, owner Owner, ban AccountBan) (protocol.AdminUser, error) {
+func (db *DB) SetAccountBan(ctx context.Context, lease Lease, ban AccountBan) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
-	err := db.fencedTx(ctx, owner, "ban account", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "ban account", func(tx pgx.Tx) error {
 		var role string
 		err := tx.QueryRow(ctx, lockAccount, ban.User).Scan(&role)
 		switch {
@@ -190,9 +190,9 @@ func (db *DB) AdminUsers(ctx context.Context, f AccountFilter, limit int) (proto
 
 // SetUserRole makes the user id an instance owner or an ordinary user. The user caller must be an instance owner,
 // unless the role stays the same (a repeated request). At least one instance owner who is not banned must remain.
-func (db *DB) SetUserRole(ctx context.Context, owner Owner, caller, id protocol.UserID, role string) (protocol.AdminUser, error) {
+func (db *DB) SetUserRole(ctx context.Context, lease Lease, caller, id protocol.UserID, role string) (protocol.AdminUser, error) {
 	var u protocol.AdminUser
-	err := db.fencedTx(ctx, owner, "set role of user", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "set role of user", func(tx pgx.Tx) error {
 		if err := checkRoleChange(ctx, tx, caller, id, role); err != nil {
 			return err
 		}

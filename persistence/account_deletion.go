@@ -128,19 +128,19 @@ var (
 // BeginAccountDeletion begins the deletion of an account without its messages. It ends all logins and refuses new ones.
 // It returns Forbidden for the last instance owner, or if somebody else wants to delete an instance owner. It returns
 // Conflict for the last admin of a community.
-func (db *DB) BeginAccountDeletion(ctx context.Context, owner Owner, d AccountDeletion) error {
-	return db.beginDeletion(ctx, owner, d, markLeaving, errBeingErased)
+func (db *DB) BeginAccountDeletion(ctx context.Context, lease Lease, d AccountDeletion) error {
+	return db.beginDeletion(ctx, lease, d, markLeaving, errBeingErased)
 }
 
 // BeginAccountErasure begins the deletion of an account with its messages. Otherwise it is like BeginAccountDeletion.
-func (db *DB) BeginAccountErasure(ctx context.Context, owner Owner, d AccountDeletion) error {
-	return db.beginDeletion(ctx, owner, d, markErasing, errBeingDeleted)
+func (db *DB) BeginAccountErasure(ctx context.Context, lease Lease, d AccountDeletion) error {
+	return db.beginDeletion(ctx, lease, d, markErasing, errBeingDeleted)
 }
 
 // beginDeletion runs markSQL and ends all sessions. It returns errOtherKind if the other kind of deletion has begun.
-func (db *DB) beginDeletion(ctx context.Context, owner Owner, d AccountDeletion, markSQL string,
+func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion, markSQL string,
 	errOtherKind error) error {
-	return db.fencedTx(ctx, owner, "begin to delete account", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "begin to delete account", func(tx pgx.Tx) error {
 		if err := checkDeletable(ctx, tx, d); err != nil {
 			return err
 		}
@@ -242,10 +242,10 @@ func (db *DB) RecordPublishedAccountDeletion(ctx context.Context, user protocol.
 
 // DeleteUserRow deletes a leaving user, and marks the user's files and empty groups as deleted. A repeated call succeeds.
 // The caller must publish the deletion to the returned communities and groups, then call RecordPublishedAccountDeletion.
-func (db *DB) DeleteUserRow(ctx context.Context, owner Owner, user protocol.UserID,
+func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.UserID,
 	at protocol.Instant) (FormerMemberships, error) {
 	var former FormerMemberships
-	err := db.fencedTx(ctx, owner, "delete user", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "delete user", func(tx pgx.Tx) error {
 		if _, err := tx.Exec(ctx, lockLeaving, user); err != nil {
 			return err
 		}

@@ -91,10 +91,10 @@ func checkAliasName(ctx context.Context, tx pgx.Tx, community protocol.Community
 //
 // errMembers is the result of the caller's check of the members. CreateAlias returns it only if the name is free,
 // because clients expect that order of errors.
-func (db *DB) CreateAlias(ctx context.Context, owner Owner, g protocol.AliasGroup, members []protocol.UserID,
+func (db *DB) CreateAlias(ctx context.Context, lease Lease, g protocol.AliasGroup, members []protocol.UserID,
 	errMembers error) (*protocol.AliasGroup, error) {
 	stored := &protocol.AliasGroup{}
-	err := db.fencedTx(ctx, owner, "create alias group", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "create alias group", func(tx pgx.Tx) error {
 		existing, err := tx.Exec(ctx, lockAlias, g.ID, g.CommunityID)
 		if err != nil {
 			return err
@@ -125,9 +125,9 @@ func checkNewAlias(ctx context.Context, tx pgx.Tx, g protocol.AliasGroup, errMem
 }
 
 // changeAlias locks an alias group of the community and runs change in the same transaction, or returns NotFound.
-func (db *DB) changeAlias(ctx context.Context, owner Owner, community protocol.CommunityID, id protocol.AliasGroupID,
+func (db *DB) changeAlias(ctx context.Context, lease Lease, community protocol.CommunityID, id protocol.AliasGroupID,
 	change func(pgx.Tx) error) error {
-	return db.fencedTx(ctx, owner, "change alias group", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "change alias group", func(tx pgx.Tx) error {
 		if err := execExpectingChange(ctx, tx, errNoAlias, lockAlias, id, community); err != nil {
 			return err
 		}
@@ -136,10 +136,10 @@ func (db *DB) changeAlias(ctx context.Context, owner Owner, community protocol.C
 }
 
 // RenameAlias gives an alias group another name, and returns the group. It returns a conflict if the name is taken.
-func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.CommunityID, id protocol.AliasGroupID,
+func (db *DB) RenameAlias(ctx context.Context, lease Lease, community protocol.CommunityID, id protocol.AliasGroupID,
 	name string) (*protocol.AliasGroup, error) {
 	g := &protocol.AliasGroup{}
-	err := db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
+	err := db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		if err := checkAliasName(ctx, tx, community, name, id); err != nil {
 			return err
 		}
@@ -156,17 +156,17 @@ func (db *DB) RenameAlias(ctx context.Context, owner Owner, community protocol.C
 // First it removes the group's mentions from messages, in many short transactions. During one long transaction, nobody
 // could edit these messages or mention the group. Then it deletes the group. Triggers in the database remove the
 // mentions that were added in the meantime.
-func (db *DB) DeleteAlias(ctx context.Context, owner Owner, community protocol.CommunityID,
+func (db *DB) DeleteAlias(ctx context.Context, lease Lease, community protocol.CommunityID,
 	id protocol.AliasGroupID) error {
 	onlyCheck := func(pgx.Tx) error { return nil }
-	if err := db.changeAlias(ctx, owner, community, id, onlyCheck); err != nil {
+	if err := db.changeAlias(ctx, lease, community, id, onlyCheck); err != nil {
 		return err // the lease is lost, or there is no such group
 	}
 	const noTimeLimit time.Duration = math.MaxInt64
 	if _, err := db.changeInBatches(ctx, noTimeLimit, []string{removeAliasMentions}, id, rowsPerBatch); err != nil {
 		return TranslateError(err, "remove mentions of alias group")
 	}
-	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
+	return db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
 		b.Queue(disableTableScans)
 		b.Queue(deleteAlias, id)
@@ -181,9 +181,9 @@ type AliasChange struct {
 
 // AddAliasMember adds a user to an alias group. errMember is the result of the caller's check of the user.
 // AddAliasMember returns it only if the group exists, because clients expect that order of errors.
-func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protocol.CommunityID,
+func (db *DB) AddAliasMember(ctx context.Context, lease Lease, community protocol.CommunityID,
 	id protocol.AliasGroupID, user protocol.UserID, errMember error) error {
-	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
+	return db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		if errMember != nil {
 			return errMember
 		}
@@ -198,20 +198,20 @@ func (db *DB) AddAliasMember(ctx context.Context, owner Owner, community protoco
 }
 
 // RemoveAliasMember removes a user from an alias group. It returns NotFound if the user is not a member.
-func (db *DB) RemoveAliasMember(ctx context.Context, owner Owner, community protocol.CommunityID,
+func (db *DB) RemoveAliasMember(ctx context.Context, lease Lease, community protocol.CommunityID,
 	id protocol.AliasGroupID, user protocol.UserID) error {
 	errNoMember := protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this group")
-	return db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
+	return db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		return execExpectingChange(ctx, tx, errNoMember, deleteAliasMember, id, user)
 	})
 }
 
 // SetAliasMembers makes users the only members of an alias group. The caller must limit their number.
 // errMembers is the result of the caller's check of the users. It is returned only if the group exists.
-func (db *DB) SetAliasMembers(ctx context.Context, owner Owner, community protocol.CommunityID,
+func (db *DB) SetAliasMembers(ctx context.Context, lease Lease, community protocol.CommunityID,
 	id protocol.AliasGroupID, users []protocol.UserID, errMembers error) (AliasChange, error) {
 	var c AliasChange
-	err := db.changeAlias(ctx, owner, community, id, func(tx pgx.Tx) error {
+	err := db.changeAlias(ctx, lease, community, id, func(tx pgx.Tx) error {
 		if errMembers != nil {
 			return errMembers
 		}

@@ -16,14 +16,14 @@ func TestCreateAliasAgain(t *testing.T) {
 	db := pgtest.New(t)
 	ada, nest := addUser(t, db, "ada"), protocol.CommunityID{1}
 	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'nest')`, nest)
-	owner := pgtest.TakeLease(t, db, "community", nest.String())
+	lease := pgtest.TakeLease(t, db, "community", nest.String())
 	g := protocol.AliasGroup{ID: protocol.AliasGroupID{2}, Name: "birds", CommunityID: nest, CreatedAt: 1000}
-	first, err := db.CreateAlias(t.Context(), owner, g, []protocol.UserID{ada}, nil)
+	first, err := db.CreateAlias(t.Context(), lease, g, []protocol.UserID{ada}, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	g.CreatedAt = 2000 // by the clock of the second try
-	again, err := db.CreateAlias(t.Context(), owner, g, []protocol.UserID{ada}, nil)
+	again, err := db.CreateAlias(t.Context(), lease, g, []protocol.UserID{ada}, nil)
 	if err != nil || !reflect.DeepEqual(again, first) || again.MemberCount != 1 {
 		t.Errorf("again = %+v, %v, want %+v", again, err, first)
 	}
@@ -52,9 +52,9 @@ func TestDeleteAliasOfManyMessages(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
-	owner := pgtest.TakeLease(t, m.db, "community", nest.String())
+	lease := pgtest.TakeLease(t, m.db, "community", nest.String())
 	done := make(chan error, 1)
-	go func() { done <- m.db.DeleteAlias(ctx, owner, nest, group) }()
+	go func() { done <- m.db.DeleteAlias(ctx, lease, nest, group) }()
 	pgtest.AwaitBlocked(t, m.db, tx.Conn())
 	if n := m.count(`SELECT count(*) FROM message WHERE spans::text LIKE '%"aliasId":"%'`); n != 1 {
 		t.Errorf("%d messages mention the group while one of them is locked, want 1", n)

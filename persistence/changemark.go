@@ -2,21 +2,21 @@ package persistence
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// ChangeMark lets the next owner of a conversation continue the numbering of changes. Each change of a message, such as
+// ChangeMark lets the next activation of a conversation continue the numbering of changes. Each change of a message, such as
 // an edit, gets a number, its rev. A client that reconnects asks for the changes after the last rev that it received.
-// An owner stores a mark when it shuts down. An owner that crashes stores none, so the next owner restarts at rev 1.
+// An activation stores a mark when it shuts down. An activation that crashes stores none, so the next activation restarts at rev 1.
 //
-// A crashed owner may also have published messages that it never stored. The next owner reuses their seqs, so a client
-// with such a message must reload the conversation. Example: the owners with the epochs 2 and 4 crashed, and owner 5 found
+// A crashed activation may also have published messages that it never stored. The next activation reuses their seqs, so a client
+// with such a message must reload the conversation. Example: the activations with the epochs 2 and 4 crashed, and activation 5 found
 // 11 stored messages. The mark says what the last crash lost, but not what earlier ones lost. If a client's last message is
-//   - from owner 5 (FirstRevEpoch) or later, the client does not reload, because no owner has crashed since;
-//   - from owner 3 (ConfirmedEpoch) or 4, it reloads only if the seq is above 11 (SeqAtStart);
-//   - from owner 1 or 2, it always reloads, because the first crash may have lost that message.
+//   - from activation 5 (FirstRevEpoch) or later, the client does not reload, because no activation has crashed since;
+//   - from activation 3 (ConfirmedEpoch) or 4, it reloads only if the seq is above 11 (SeqAtStart);
+//   - from activation 1 or 2, it always reloads, because the first crash may have lost that message.
 type ChangeMark struct {
-	Epoch          int64 // of the owner that stored the mark
+	Epoch          int64 // of the activation that stored the mark
 	Rev            int64 // number of the last change
 	FirstRevEpoch  int64 // the epoch that began with rev 1: the first one, or the one after the last crash
-	SeqAtStart     int64 // seq of the newest stored message when the owner with FirstRevEpoch started
+	SeqAtStart     int64 // seq of the newest stored message when the activation with FirstRevEpoch started
 	ConfirmedEpoch int64 // messages of this epoch and later ones can have been lost only in the last crash
 }
 

@@ -55,16 +55,16 @@ func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 }
 
 // CreateChannel stores a channel and makes its creator a member. It returns a conflict if the name is taken.
-func (db *DB) CreateChannel(ctx context.Context, owner Owner, c protocol.Channel, creator protocol.UserID) error {
+func (db *DB) CreateChannel(ctx context.Context, lease Lease, c protocol.Channel, creator protocol.UserID) error {
 	b := &pgx.Batch{}
 	queueChannel(b, c, creator)
-	return db.fencedBatch(ctx, owner, "create channel", b)
+	return db.fencedBatch(ctx, lease, "create channel", b)
 }
 
 // UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. editor is the user who
 // changes the settings, or zero for an instance owner outside the community. If the channel becomes private,
 // UpdateChannel makes a non-zero editor a member of the channel, and returns all its members.
-func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated protocol.Channel,
+func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated protocol.Channel,
 	editor protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
@@ -75,22 +75,22 @@ func (db *DB) UpdateChannel(ctx context.Context, owner Owner, old, updated proto
 		}
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)
 	}
-	err = db.fencedBatch(ctx, owner, "update channel", b)
+	err = db.fencedBatch(ctx, lease, "update channel", b)
 	return members, err
 }
 
 // MoveChannels stores the positions of the channels.
-func (db *DB) MoveChannels(ctx context.Context, owner Owner, moved []protocol.Channel) error {
+func (db *DB) MoveChannels(ctx context.Context, lease Lease, moved []protocol.Channel) error {
 	ids, positions := make([]protocol.ChannelID, len(moved)), make([]int, len(moved))
 	for i, c := range moved {
 		ids[i], positions[i] = c.ID, c.Position
 	}
-	return db.fencedExec(ctx, owner, "move channels", moveChannels, ids, positions)
+	return db.fencedExec(ctx, lease, "move channels", moveChannels, ids, positions)
 }
 
 // DeleteChannel marks a channel as deleted. PurgeDeleted deletes its rows later.
-func (db *DB) DeleteChannel(ctx context.Context, owner Owner, id protocol.ChannelID, now protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "delete channel", markChannelDeleted, id, now)
+func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, now protocol.Instant) error {
+	return db.fencedExec(ctx, lease, "delete channel", markChannelDeleted, id, now)
 }
 
 // DeletedChannels lists the most recently deleted channels of a community, at most protocol.MaxChannels. After a
@@ -160,12 +160,12 @@ func (db *DB) UserExists(ctx context.Context, id protocol.UserID) (bool, error) 
 }
 
 // AddChannelMember makes a user a member of a channel. It returns NotFound if the user does not exist.
-func (db *DB) AddChannelMember(ctx context.Context, owner Owner, m protocol.ChannelMembership) error {
-	return db.fencedExec(ctx, owner, "add channel member", ensureChannelMembership, m.ID, m.JoinedAt, m.UserID, m.ChannelID, m.AddedBy)
+func (db *DB) AddChannelMember(ctx context.Context, lease Lease, m protocol.ChannelMembership) error {
+	return db.fencedExec(ctx, lease, "add channel member", ensureChannelMembership, m.ID, m.JoinedAt, m.UserID, m.ChannelID, m.AddedBy)
 }
 
 // RemoveChannelMember ends the membership of a user in a channel.
-func (db *DB) RemoveChannelMember(ctx context.Context, owner Owner, channel protocol.ChannelID,
+func (db *DB) RemoveChannelMember(ctx context.Context, lease Lease, channel protocol.ChannelID,
 	user protocol.UserID) error {
-	return db.fencedExec(ctx, owner, "remove channel member", deleteChannelMember, channel, user)
+	return db.fencedExec(ctx, lease, "remove channel member", deleteChannelMember, channel, user)
 }

@@ -118,9 +118,9 @@ type NewCommunity struct {
 
 // CreateCommunity stores a community in one transaction. It returns a conflict if the name is taken, and NotFound if
 // the founder has not uploaded the avatar or the banner. The same uploaded file may serve as both pictures.
-func (db *DB) CreateCommunity(ctx context.Context, owner Owner, c NewCommunity) error {
+func (db *DB) CreateCommunity(ctx context.Context, lease Lease, c NewCommunity) error {
 	anyPurpose, noCommunity := "", protocol.CommunityID{}
-	return db.fencedTx(ctx, owner, "create community", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "create community", func(tx pgx.Tx) error {
 		for _, picture := range []*protocol.FileID{c.Community.Avatar, c.Community.Banner} {
 			if err := checkAvatarOrBanner(ctx, tx, picture, c.Founder, anyPurpose, noCommunity); err != nil {
 				return err
@@ -147,10 +147,10 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 
 // UpdateCommunity stores the new state of a community. A new avatar or banner must have been uploaded as such by user.
 // Old pictures that nothing shows any more are marked as deleted. It returns a conflict if the name is taken.
-func (db *DB) UpdateCommunity(ctx context.Context, owner Owner, old, updated protocol.Community, user protocol.UserID,
+func (db *DB) UpdateCommunity(ctx context.Context, lease Lease, old, updated protocol.Community, user protocol.UserID,
 	now protocol.Instant) error {
 	avatarChanged, bannerChanged := !sameFile(old.Avatar, updated.Avatar), !sameFile(old.Banner, updated.Banner)
-	return db.fencedTx(ctx, owner, "update community", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "update community", func(tx pgx.Tx) error {
 		if avatarChanged {
 			if err := checkAvatarOrBanner(ctx, tx, updated.Avatar, user, protocol.FileCommunityAvatar, updated.ID); err != nil {
 				return err
@@ -190,7 +190,7 @@ func checkAvatarOrBanner(ctx context.Context, tx pgx.Tx, file *protocol.FileID, 
 
 // DeleteCommunity marks a community with its channels and pictures as deleted. It returns the alias groups of the
 // community, because the members' sockets are still subscribed to their topics.
-func (db *DB) DeleteCommunity(ctx context.Context, owner Owner, c protocol.Community,
+func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, c protocol.Community,
 	now protocol.Instant) (aliases []protocol.AliasGroupID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(markCommunityDeleted, c.ID, now)
@@ -198,7 +198,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, owner Owner, c protocol.Commu
 	b.Queue(removeFromInvites, c.ID) // invites to the instance no longer add users to this community
 	b.Queue(markUnusedImagesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, c.ID)
-	err = db.fencedBatch(ctx, owner, "delete community", b)
+	err = db.fencedBatch(ctx, lease, "delete community", b)
 	return aliases, err
 }
 

@@ -76,20 +76,20 @@ var endSession = query(`
 	SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity
 	WHERE pid = $1 AND application_name = $2 AND pid <> pg_backend_pid()`)
 
-// ServerSession identifies the Postgres session that serves a connection, even behind a pooler such as PgBouncer.
-type ServerSession struct {
+// Backend identifies the Postgres session that serves a connection, even behind a pooler such as PgBouncer.
+type Backend struct {
 	process int32  // ID of the server process, as in pg_stat_activity.pid
 	name    string // application_name, which is different for each connection
 }
 
-// ServerSessionOf returns the session of a connection of DB.Pool.
-func ServerSessionOf(c *pgx.Conn) ServerSession {
-	return ServerSession{process: serverProcessOf(c), name: c.Config().RuntimeParams["application_name"]}
+// BackendOf returns the session of a connection of DB.Pool.
+func BackendOf(c *pgx.Conn) Backend {
+	return Backend{process: serverProcessOf(c), name: c.Config().RuntimeParams["application_name"]}
 }
 
-// EndServerSession ends the session s, whose connection is lost. It uses another connection, c. When it returns nil,
+// TerminateBackend ends the session s, whose connection is lost. It uses another connection, c. When it returns nil,
 // the last transaction of s is either committed or rolled back.
-func EndServerSession(ctx context.Context, c *pgx.Conn, s ServerSession) error {
+func TerminateBackend(ctx context.Context, c *pgx.Conn, s Backend) error {
 	var ended bool
 	err := c.QueryRow(ctx, endSession, s.process, s.name).Scan(&ended)
 	if errors.Is(err, pgx.ErrNoRows) { // the session had already ended

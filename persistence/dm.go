@@ -199,16 +199,16 @@ func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users
 }
 
 // ReturnToGroup makes users who have left a one-to-one conversation members again. Call OpenGroup first: it checks for blocks.
-func (db *DB) ReturnToGroup(ctx context.Context, owner Owner, id protocol.GroupID, users []protocol.UserID,
+func (db *DB) ReturnToGroup(ctx context.Context, lease Lease, id protocol.GroupID, users []protocol.UserID,
 	at protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "return to direct message group", insertGroupMembers, id, users, at, newMembershipIDs(users))
+	return db.fencedExec(ctx, lease, "return to direct message group", insertGroupMembers, id, users, at, newMembershipIDs(users))
 }
 
 // AddToGroup adds users to a group at the request of adder, who is a member. It returns the errors of
 // lockNewMembers. users must not contain duplicates.
-func (db *DB) AddToGroup(ctx context.Context, owner Owner, id protocol.GroupID, adder protocol.UserID,
+func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, adder protocol.UserID,
 	users []protocol.UserID, at protocol.Instant) error {
-	return db.fencedTx(ctx, owner, "add to direct message group", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "add to direct message group", func(tx pgx.Tx) error {
 		if err := lockNewMembers(ctx, tx, adder, users); err != nil {
 			return err
 		}
@@ -219,9 +219,9 @@ func (db *DB) AddToGroup(ctx context.Context, owner Owner, id protocol.GroupID, 
 
 // UpdateGroup stores the new name and picture of a group. A new picture must be user's upload of a group avatar.
 // The old picture is marked as deleted, unless this group or anything else still shows it.
-func (db *DB) UpdateGroup(ctx context.Context, owner Owner, id protocol.GroupID, old, updated Group,
+func (db *DB) UpdateGroup(ctx context.Context, lease Lease, id protocol.GroupID, old, updated Group,
 	user protocol.UserID, now protocol.Instant) error {
-	return db.fencedTx(ctx, owner, "update direct message group", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "update direct message group", func(tx pgx.Tx) error {
 		if !sameFile(old.Avatar, updated.Avatar) {
 			noCommunity := protocol.CommunityID{}
 			if err := checkAvatarOrBanner(ctx, tx, updated.Avatar, user, protocol.FileGroupAvatar, noCommunity); err != nil {
@@ -236,12 +236,12 @@ func (db *DB) UpdateGroup(ctx context.Context, owner Owner, id protocol.GroupID,
 }
 
 // LeaveGroup ends a membership, and marks the group as deleted if it has no other members.
-func (db *DB) LeaveGroup(ctx context.Context, owner Owner, id protocol.GroupID, user protocol.UserID,
+func (db *DB) LeaveGroup(ctx context.Context, lease Lease, id protocol.GroupID, user protocol.UserID,
 	at protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteGroupMember, id, user)
 	b.Queue(markEmptyGroupsDeleted, []protocol.GroupID{id}, at)
-	return db.fencedBatch(ctx, owner, "leave direct message group", b)
+	return db.fencedBatch(ctx, lease, "leave direct message group", b)
 }
 
 // DirectGroup reads a group as its members see it. It returns NotFound if there is no such group.

@@ -125,8 +125,8 @@ func TestPicturesOfCommunities(t *testing.T) {
 		upload(t, db, ada, protocol.FileCommunityAvatar, at)
 	nest := newCommunity("Nest", ada, at)
 	nest.Community.Avatar, nest.Community.Banner = &avatar, &banner
-	owner := pgtest.TakeLease(t, db, "community", nest.Community.ID.String())
-	if err := db.CreateCommunity(t.Context(), owner, nest); err != nil {
+	lease := pgtest.TakeLease(t, db, "community", nest.Community.ID.String())
+	if err := db.CreateCommunity(t.Context(), lease, nest); err != nil {
 		t.Fatal(err)
 	}
 	twin := newCommunity("Twin", ada, at) // has the same picture
@@ -159,13 +159,13 @@ func TestPicturesOfCommunities(t *testing.T) {
 	run(t, db, `DELETE FROM file WHERE id = $1`, avatar)
 	renamed := nest.Community
 	renamed.Name = "Eyrie"
-	if err := db.UpdateCommunity(t.Context(), owner, nest.Community, renamed, bob, at); err != nil {
+	if err := db.UpdateCommunity(t.Context(), lease, nest.Community, renamed, bob, at); err != nil {
 		t.Errorf("change a community whose picture is lost: %v", err)
 	}
 	another := upload(t, db, bob, protocol.FileCommunityBanner, at)
 	changed := renamed
 	changed.Avatar, changed.Banner = nil, &another
-	if err := db.UpdateCommunity(t.Context(), owner, renamed, changed, bob, at); err != nil {
+	if err := db.UpdateCommunity(t.Context(), lease, renamed, changed, bob, at); err != nil {
 		t.Fatal(err)
 	}
 	rows, err := db.Community(t.Context(), renamed.ID, at)

@@ -138,11 +138,11 @@ type FriendChange struct {
 
 // ChangeFriendship accepts or deletes a friendship and returns it. It locks the friendship and does not check the lease:
 // owner only identifies the command. A repeated acceptance succeeds, and a repeated deletion returns ErrAlreadyDone.
-func (db *DB) ChangeFriendship(ctx context.Context, owner Owner, id protocol.FriendshipID,
+func (db *DB) ChangeFriendship(ctx context.Context, lease Lease, id protocol.FriendshipID,
 	c FriendChange) (protocol.Friendship, error) {
 	var changed protocol.Friendship
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		if err := storeCommand(ctx, tx, owner); err != nil { // ErrAlreadyDone for a repeated command
+		if err := storeCommand(ctx, tx, lease); err != nil { // ErrAlreadyDone for a repeated command
 			return err
 		}
 		f, err := firstRowOrNil(ctx, tx, scanStruct[protocol.Friendship], lockFriendshipByID, id)

@@ -17,8 +17,8 @@ const (
 	checkInterval = time.Second
 	checkTimeout  = 3 * time.Second
 
-	// newSessionInterval is how often CheckFencedWrite tries a new connection, which costs Postgres a process.
-	newSessionInterval = 10 * time.Second
+	// newConnectionInterval is how often CheckFencedWrite tries a new connection, which costs Postgres a process.
+	newConnectionInterval = 10 * time.Second
 )
 
 var (
@@ -36,8 +36,8 @@ var (
 
 // healthChecks has the last results of the checks that write.
 type healthChecks struct {
-	space, fencedWrite recentResult
-	newSessionWorkedAt time.Time // guarded by fencedWrite.mu
+	space, fencedWrite    recentResult
+	newConnectionWorkedAt time.Time // guarded by fencedWrite.mu
 }
 
 // recentResult keeps the result of a check for checkInterval.
@@ -98,12 +98,12 @@ func (db *DB) CheckFencedWrite(ctx context.Context) error {
 		if err := db.pool.SendBatch(ctx, trialWrite()).Close(); err != nil {
 			return err
 		}
-		if time.Since(db.health.newSessionWorkedAt) < newSessionInterval {
+		if time.Since(db.health.newConnectionWorkedAt) < newConnectionInterval {
 			return nil
 		}
-		err := db.writeInNewSession(ctx)
+		err := db.writeOnNewConnection(ctx)
 		if err == nil {
-			db.health.newSessionWorkedAt = time.Now()
+			db.health.newConnectionWorkedAt = time.Now()
 		}
 		return err
 	})
@@ -115,17 +115,17 @@ func (db *DB) CheckFencedWrite(ctx context.Context) error {
 
 // trialWrite returns a transaction that takes the lease of an actor that does not exist, checks it, and deletes it.
 func trialWrite() *pgx.Batch {
-	owner := Owner{Kind: "check", ID: randomHex(16), Epoch: 1}
+	lease := Lease{Kind: "check", ID: randomHex(16), Epoch: 1}
 	b := &pgx.Batch{}
-	b.Queue(takeLease, owner.Kind, owner.ID, "" /* node */)
-	CheckLeases(b, []Owner{owner})
-	b.Queue(deleteLease, owner.Kind, owner.ID)
+	b.Queue(takeLease, lease.Kind, lease.ID, "" /* node */)
+	CheckLeases(b, []Lease{lease})
+	b.Queue(deleteLease, lease.Kind, lease.ID)
 	return b
 }
 
-// writeInNewSession runs trialWrite on a new connection. After an update of its files, a Postgres that was not restarted
+// writeOnNewConnection runs trialWrite on a new connection. After an update of its files, a Postgres that was not restarted
 // fails only in sessions that have not loaded plpgsql yet. It is no error if Postgres or a pooler has no free connection.
-func (db *DB) writeInNewSession(ctx context.Context) error {
+func (db *DB) writeOnNewConnection(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, checkTimeout/2)
 	defer cancel()
 	conn, err := pgx.ConnectConfig(ctx, db.pool.Config().ConnConfig)

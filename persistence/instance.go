@@ -31,9 +31,9 @@ var (
 )
 
 // UpdateInstance changes those settings of the instance that are given in c.
-func (db *DB) UpdateInstance(ctx context.Context, owner Owner, c protocol.UpdateInstanceSettings,
+func (db *DB) UpdateInstance(ctx context.Context, lease Lease, c protocol.UpdateInstanceSettings,
 	at protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "update instance settings", updateInstance, at, c.Name,
+	return db.fencedExec(ctx, lease, "update instance settings", updateInstance, at, c.Name,
 		c.Description.Given, c.Description.Value, c.RegistrationMode, c.DefaultStorageQuotaBytes, c.MaxFileSizeBytes,
 		c.MessageRetentionDays.Given, c.MessageRetentionDays.Value, c.LogRetentionDays.Given, c.LogRetentionDays.Value,
 		c.FileRetentionDays.Given, c.FileRetentionDays.Value)
@@ -108,9 +108,9 @@ type InstanceRows struct {
 
 // LoadOrCreateInstance reads everything that the actor of the instance needs. If the settings or some of the given
 // roles do not exist yet, it inserts them first.
-func (db *DB) LoadOrCreateInstance(ctx context.Context, owner Owner, roles []protocol.Role) (InstanceRows, error) {
+func (db *DB) LoadOrCreateInstance(ctx context.Context, lease Lease, roles []protocol.Role) (InstanceRows, error) {
 	var r InstanceRows
-	err := db.fencedTx(ctx, owner, "read instance", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "read instance", func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
 		b.Queue(EnsureSettings, protocol.NewRandomID[protocol.AnyID]())
 		for _, role := range roles {
@@ -123,8 +123,8 @@ func (db *DB) LoadOrCreateInstance(ctx context.Context, owner Owner, roles []pro
 }
 
 // PutSetupToken stores the token that the set-up requires. It replaces an older token.
-func (db *DB) PutSetupToken(ctx context.Context, owner Owner, token string, until protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "store set-up token", putSetupToken, token, until)
+func (db *DB) PutSetupToken(ctx context.Context, lease Lease, token string, until protocol.Instant) error {
+	return db.fencedExec(ctx, lease, "store set-up token", putSetupToken, token, until)
 }
 
 // NewInstance is everything that the set-up of a new instance stores.
@@ -147,8 +147,8 @@ type NewInstance struct {
 
 // SetUpInstance creates the first owner of the instance, the first community and an invite, in one transaction. It also
 // deletes the set-up token, so only one of several calls succeeds.
-func (db *DB) SetUpInstance(ctx context.Context, owner Owner, n NewInstance) error {
-	return db.fencedTx(ctx, owner, "set up instance", func(tx pgx.Tx) error {
+func (db *DB) SetUpInstance(ctx context.Context, lease Lease, n NewInstance) error {
+	return db.fencedTx(ctx, lease, "set up instance", func(tx pgx.Tx) error {
 		var quota int64 // the default storage quota in bytes; lockInstance locks the settings and returns it
 		if err := tx.QueryRow(ctx, lockInstance).Scan(nil /* registration mode */, &quota); err != nil {
 			return err

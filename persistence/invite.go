@@ -163,10 +163,10 @@ func scanInvitedTo(row pgx.CollectableRow) (protocol.InviteCommunity, error) {
 // CreateInvite stores an invite. Unless the creator is an instance owner, the creator must be a member of every
 // community into which the invite leads. The membership is checked again whenever the invite is used. A repeated call
 // with the same ID returns the invite that the first one has stored.
-func (db *DB) CreateInvite(ctx context.Context, owner Owner, i protocol.Invite,
+func (db *DB) CreateInvite(ctx context.Context, lease Lease, i protocol.Invite,
 	byInstanceOwner bool) (protocol.Invite, error) {
 	existingCode := "" // stays empty unless an earlier call has stored the invite
-	err := db.fencedTx(ctx, owner, "create invite", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "create invite", func(tx pgx.Tx) error {
 		err := tx.QueryRow(ctx, selectInviteCode, i.ID).Scan(&existingCode)
 		if isNew := errors.Is(err, pgx.ErrNoRows); !isNew {
 			return err // nil if the query has found the invite
@@ -262,9 +262,9 @@ func (db *DB) InvitePublic(ctx context.Context, code string) (protocol.Invite, e
 
 // DeleteInvite deletes an invite. It returns Forbidden if user is not an instance owner and has not created the invite.
 // hasInvites reports whether the instance still has an invite that is not disabled.
-func (db *DB) DeleteInvite(ctx context.Context, owner Owner, code string, user protocol.UserID,
+func (db *DB) DeleteInvite(ctx context.Context, lease Lease, code string, user protocol.UserID,
 	isInstanceOwner bool) (hasInvites bool, err error) {
-	err = db.fencedTx(ctx, owner, "delete invite", func(tx pgx.Tx) error {
+	err = db.fencedTx(ctx, lease, "delete invite", func(tx pgx.Tx) error {
 		if err := deleteInviteFor(ctx, tx, code, user, isInstanceOwner); err != nil {
 			return err
 		}
@@ -286,9 +286,9 @@ func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.
 }
 
 // DeleteCommunityInvite deletes an invite that leads into a community and that user has created.
-func (db *DB) DeleteCommunityInvite(ctx context.Context, owner Owner, community protocol.CommunityID, code string,
+func (db *DB) DeleteCommunityInvite(ctx context.Context, lease Lease, community protocol.CommunityID, code string,
 	user protocol.UserID) error {
-	return db.fencedTx(ctx, owner, "delete invite", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "delete invite", func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, errInviteNotFound, selectLeadsElsewhere, code, community); err != nil {
 			return err
 		}

@@ -14,8 +14,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Owner is an activation of an actor. It may write while its epoch is the newest one of the actor's lease.
-type Owner struct {
+// Lease is the right of one activation to write. It holds while its epoch is the newest one of the actor.
+type Lease struct {
 	Kind, ID string // of the actor
 	Epoch    int64  // from DB.TakeLease
 
@@ -28,7 +28,7 @@ type Owner struct {
 	Command int64
 }
 
-func (o Owner) String() string { return fmt.Sprintf("%s %s epoch %d", o.Kind, o.ID, o.Epoch) }
+func (l Lease) String() string { return fmt.Sprintf("%s %s epoch %d", l.Kind, l.ID, l.Epoch) }
 
 // ErrFenced refuses a write because another activation has taken the lease. The activation that receives the error must
 // stop. Its callers may send the request again, to the new activation.
@@ -42,30 +42,30 @@ var ErrCommitUnknown = errors.New("the connection broke during the commit: the c
 const codeLeaseLost = "RKF01"
 
 // checkLeases is the statement of CheckLeases. It also makes Postgres end the transaction after five idle seconds, so
-// that a frozen or disconnected node cannot block the next owners. A working node needs only milliseconds.
+// that a frozen or disconnected node cannot block the next activations. A working node needs only milliseconds.
 var checkLeases = query(`
 	SELECT actor_lease_check($1::text[], $2::text[], $3::bigint[]), set_config('idle_in_transaction_session_timeout', '5s', true)`)
 
-// CheckLeases adds a statement to a batch that fails unless every owner holds its lease. It also locks the leases until
+// CheckLeases adds a statement to a batch that fails unless every activation holds its lease. It also locks the leases until
 // the transaction ends, so that DB.TakeLease waits for it.
-func CheckLeases(b *pgx.Batch, owners []Owner) { b.Queue(checkLeases, leaseArgs(owners)...) }
+func CheckLeases(b *pgx.Batch, leases []Lease) { b.Queue(checkLeases, leaseArgs(leases)...) }
 
-func leaseArgs(owners []Owner) []any {
-	kinds, ids, epochs := make([]string, len(owners)), make([]string, len(owners)), make([]int64, len(owners))
-	for i, o := range owners {
-		kinds[i], ids[i], epochs[i] = o.Kind, o.ID, o.Epoch
+func leaseArgs(leases []Lease) []any {
+	kinds, ids, epochs := make([]string, len(leases)), make([]string, len(leases)), make([]int64, len(leases))
+	for i, l := range leases {
+		kinds[i], ids[i], epochs[i] = l.Kind, l.ID, l.Epoch
 	}
 	return []any{kinds, ids, epochs}
 }
 
-// LostLeases returns the indexes of the owners for which CheckLeases failed, or nil if err has another cause.
+// LostLeases returns the indexes of the activations for which CheckLeases failed, or nil if err has another cause.
 func LostLeases(err error) []int {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
 	if !ok || pe.Code != codeLeaseLost {
 		return nil
 	}
 	var lost []int
-	for position := range strings.SplitSeq(pe.Detail, ",") { // such as "1,3" for the first and the third owner
+	for position := range strings.SplitSeq(pe.Detail, ",") { // such as "1,3" for the first and the third activation
 		if n, err := strconv.Atoi(position); err == nil {
 			lost = append(lost, n-1) // Postgres counts from 1
 		}
@@ -73,17 +73,17 @@ func LostLeases(err error) []int {
 	return lost
 }
 
-// Fenced runs f in a transaction that commits only if owner holds its lease. It returns ErrFenced or ErrAlreadyDone
+// Fenced runs f in a transaction that commits only if the lease still holds. It returns ErrFenced or ErrAlreadyDone
 // without calling f, and ErrCommitUnknown if the answer to COMMIT is lost.
-func (db *DB) Fenced(ctx context.Context, owner Owner, f func(pgx.Tx) error) error {
+func (db *DB) Fenced(ctx context.Context, lease Lease, f func(pgx.Tx) error) error {
 	commitSent := false
 	err := pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error {
-		err := runFenced(ctx, tx, owner, f)
+		err := runFenced(ctx, tx, lease, f)
 		commitSent = err == nil
 		return err
 	})
 	if err != nil && commitSent && !isCommitRefused(err) {
-		return fmt.Errorf("commit for %s: %w: %w", owner, ErrCommitUnknown, err)
+		return fmt.Errorf("commit for %s: %w: %w", lease, ErrCommitUnknown, err)
 	}
 	if err == nil {
 		db.wakeNotificationWorkers() // f may have withdrawn notifications, and the workers update the users' devices
@@ -91,23 +91,23 @@ func (db *DB) Fenced(ctx context.Context, owner Owner, f func(pgx.Tx) error) err
 	return err
 }
 
-// runFenced checks the lease of owner, stores the numbers of its command and change, and runs f. The caller commits.
-func runFenced(ctx context.Context, tx pgx.Tx, owner Owner, f func(pgx.Tx) error) error {
-	_, err := tx.Exec(ctx, checkLeases, leaseArgs([]Owner{owner})...)
+// runFenced checks the lease, stores the numbers of its command and change, and runs f. The caller commits.
+func runFenced(ctx context.Context, tx pgx.Tx, lease Lease, f func(pgx.Tx) error) error {
+	_, err := tx.Exec(ctx, checkLeases, leaseArgs([]Lease{lease})...)
 	if len(LostLeases(err)) > 0 {
-		return fmt.Errorf("write for %s: %w", owner, ErrFenced)
+		return fmt.Errorf("write for %s: %w", lease, ErrFenced)
 	}
 	if err != nil {
-		return fmt.Errorf("check lease of %s: %w", owner, err)
+		return fmt.Errorf("check lease of %s: %w", lease, err)
 	}
-	if err := storeCommand(ctx, tx, owner); err != nil {
+	if err := storeCommand(ctx, tx, lease); err != nil {
 		return err
 	}
 	if err := f(tx); err != nil {
 		return err
 	}
-	if owner.Change != 0 {
-		_, err = tx.Exec(ctx, insertUnacknowledged, owner.Kind, owner.ID, owner.Change)
+	if lease.Change != 0 {
+		_, err = tx.Exec(ctx, insertUnacknowledged, lease.Kind, lease.ID, lease.Change)
 	}
 	return err
 }
@@ -145,44 +145,44 @@ var (
 	sweepDoneCommands = query(`DELETE FROM done_command WHERE done_at < $1::timestamptz - ` + commandRetention)
 )
 
-// storeCommand stores the number of the owner's command, if it has one. It returns ErrAlreadyDone as DB.Fenced does.
-func storeCommand(ctx context.Context, tx pgx.Tx, owner Owner) error {
-	if owner.Command == 0 {
+// storeCommand stores the number of the activation's command, if it has one. It returns ErrAlreadyDone as DB.Fenced does.
+func storeCommand(ctx context.Context, tx pgx.Tx, lease Lease) error {
+	if lease.Command == 0 {
 		return nil
 	}
-	return refuseIf(ctx, tx, ErrAlreadyDone, insertDoneCommand, owner.Kind, owner.ID, owner.Command, owner.Epoch)
+	return refuseIf(ctx, tx, ErrAlreadyDone, insertDoneCommand, lease.Kind, lease.ID, lease.Command, lease.Epoch)
 }
 
-// CommandDone reports whether an earlier activation has stored the effect of the owner's command. If so, the command has
+// CommandDone reports whether an earlier activation has stored the effect of the activation's command. If so, the command has
 // succeeded even if its repetition fails. For example, repeating the deletion of a channel fails with NotFound.
-func (db *DB) CommandDone(ctx context.Context, owner Owner) (bool, error) {
-	return readValueOrZero[bool](ctx, db, "look up command of "+owner.String(),
-		selectDoneCommand, owner.Kind, owner.ID, owner.Command, owner.Epoch)
+func (db *DB) CommandDone(ctx context.Context, lease Lease) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "look up command of "+lease.String(),
+		selectDoneCommand, lease.Kind, lease.ID, lease.Command, lease.Epoch)
 }
 
 // fencedTx is Fenced with errors for clients, see TranslateError.
-func (db *DB) fencedTx(ctx context.Context, owner Owner, operation string, f func(pgx.Tx) error) error {
-	return TranslateError(db.Fenced(ctx, owner, f), operation)
+func (db *DB) fencedTx(ctx context.Context, lease Lease, operation string, f func(pgx.Tx) error) error {
+	return TranslateError(db.Fenced(ctx, lease, f), operation)
 }
 
-func (db *DB) fencedBatch(ctx context.Context, owner Owner, operation string, b *pgx.Batch) error {
-	return db.fencedTx(ctx, owner, operation, func(tx pgx.Tx) error { return tx.SendBatch(ctx, b).Close() })
+func (db *DB) fencedBatch(ctx context.Context, lease Lease, operation string, b *pgx.Batch) error {
+	return db.fencedTx(ctx, lease, operation, func(tx pgx.Tx) error { return tx.SendBatch(ctx, b).Close() })
 }
 
-func (db *DB) fencedExec(ctx context.Context, owner Owner, operation, sql string, args ...any) error {
+func (db *DB) fencedExec(ctx context.Context, lease Lease, operation, sql string, args ...any) error {
 	b := &pgx.Batch{}
 	b.Queue(sql, args...)
-	return db.fencedBatch(ctx, owner, operation, b)
+	return db.fencedBatch(ctx, lease, operation, b)
 }
 
-// takeLease waits until no transaction locks the lease. Transactions that write as the owner lock it.
+// takeLease waits until no transaction locks the lease. Transactions that write as the activation lock it.
 var takeLease = query(`
 	INSERT INTO actor_lease AS l (kind, id, epoch, node) VALUES ($1, $2, 1, $3)
 	ON CONFLICT (kind, id) DO UPDATE SET epoch = l.epoch + 1, node = excluded.node, taken_at = now()
 	RETURNING epoch`)
 
-// TakeLease makes the caller the owner of an actor and returns its epoch. From then on all writes under lower epochs
-// are refused. TakeLease returns after every transaction of the old owner has ended, so the caller loads complete data.
+// TakeLease gives the caller the lease of an actor and returns its epoch. From then on all writes under lower epochs
+// are refused. TakeLease returns after every transaction of the old activation has ended, so the caller loads complete data.
 // node is the name of the caller's node, only for people who read the table.
 func (db *DB) TakeLease(ctx context.Context, kind, id, node string) (epoch int64, err error) {
 	err = db.pool.QueryRow(ctx, takeLease, kind, id, node).Scan(&epoch)
@@ -245,11 +245,11 @@ type acknowledgedRow struct {
 
 func (*acknowledgedRow) Statement() *Statement { return deleteAcknowledged }
 
-// AcknowledgedRows returns rows for a writebehind.Writer. They record changes of an owner as acknowledged.
-func AcknowledgedRows(owner Owner, changes []int64) []Row {
+// AcknowledgedRows returns rows for a writebehind.Writer. They record changes of an activation as acknowledged.
+func AcknowledgedRows(lease Lease, changes []int64) []Row {
 	rows := make([]Row, len(changes))
 	for i, c := range changes {
-		rows[i] = &acknowledgedRow{owner.Kind, owner.ID, c}
+		rows[i] = &acknowledgedRow{lease.Kind, lease.ID, c}
 	}
 	return rows
 }

@@ -56,17 +56,17 @@ func TestFenced(t *testing.T) {
 	current := pgtest.TakeLease(t, db, "channel", "a")
 	for _, tt := range []struct {
 		name  string
-		owner persistence.Owner
+		lease persistence.Lease
 		want  error
 	}{
 		{"current owner", current, nil},
 		{"old owner", old, persistence.ErrFenced},
-		{"epoch that does not exist yet", persistence.Owner{Kind: "channel", ID: "a", Epoch: current.Epoch + 1}, persistence.ErrFenced},
-		{"actor without a lease", persistence.Owner{Kind: "channel", ID: "b", Epoch: 1}, persistence.ErrFenced},
-		{"zero owner", persistence.Owner{}, persistence.ErrFenced},
+		{"epoch that does not exist yet", persistence.Lease{Kind: "channel", ID: "a", Epoch: current.Epoch + 1}, persistence.ErrFenced},
+		{"actor without a lease", persistence.Lease{Kind: "channel", ID: "b", Epoch: 1}, persistence.ErrFenced},
+		{"zero owner", persistence.Lease{}, persistence.ErrFenced},
 	} {
 		called := false
-		err := db.Fenced(t.Context(), tt.owner, func(pgx.Tx) error { called = true; return nil })
+		err := db.Fenced(t.Context(), tt.lease, func(pgx.Tx) error { called = true; return nil })
 		if !errors.Is(err, tt.want) || called != (tt.want == nil) {
 			t.Errorf("%s: error %v, function called: %v; want %v", tt.name, err, called, tt.want)
 		}
@@ -82,9 +82,9 @@ func TestFencedLostAnswerToCommit(t *testing.T) {
 	proxy := pgtest.NewProxy(t, url)
 	db := openURL(t, proxy.URL())
 	run(t, direct, `CREATE TABLE entry (n int PRIMARY KEY, text text, UNIQUE (text) DEFERRABLE INITIALLY DEFERRED)`)
-	owner := pgtest.TakeLease(t, direct, "community", "a")
+	lease := pgtest.TakeLease(t, direct, "community", "a")
 	insert := func(n int, text string, beforeCommit func()) error {
-		return db.Fenced(t.Context(), owner, func(tx pgx.Tx) error {
+		return db.Fenced(t.Context(), lease, func(tx pgx.Tx) error {
 			_, err := tx.Exec(t.Context(), `INSERT INTO entry (n, text) VALUES ($1, $2)`, n, text)
 			beforeCommit()
 			return err
@@ -114,7 +114,7 @@ func TestFencedLostAnswerToCommit(t *testing.T) {
 func TestTakeLeaseWaitsForWriter(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	owner := pgtest.TakeLease(t, db, "channel", "a")
+	lease := pgtest.TakeLease(t, db, "channel", "a")
 	blocker, err := db.Pool().Begin(t.Context()) // keeps the writer busy
 	if err != nil {
 		t.Fatal(err)
@@ -125,7 +125,7 @@ func TestTakeLeaseWaitsForWriter(t *testing.T) {
 	writing := make(chan pgx.Tx)
 	written := make(chan error, 1)
 	go func() {
-		written <- db.Fenced(t.Context(), owner, func(tx pgx.Tx) error {
+		written <- db.Fenced(t.Context(), lease, func(tx pgx.Tx) error {
 			writing <- tx
 			_, err := tx.Exec(t.Context(), `SELECT pg_advisory_xact_lock(1)`)
 			return err
@@ -153,8 +153,8 @@ func TestTakeLeaseWaitsForWriter(t *testing.T) {
 	if err := <-written; err != nil {
 		t.Errorf("the transaction of the old owner failed: %v", err)
 	}
-	if epoch := <-taken; epoch != owner.Epoch+1 {
-		t.Errorf("epoch %d, want %d", epoch, owner.Epoch+1)
+	if epoch := <-taken; epoch != lease.Epoch+1 {
+		t.Errorf("epoch %d, want %d", epoch, lease.Epoch+1)
 	}
 }
 
@@ -162,13 +162,13 @@ func TestTakeLeaseWaitsForWriter(t *testing.T) {
 func TestTakeLeaseFromUnresponsiveWriter(t *testing.T) {
 	t.Parallel()
 	db := pgtest.New(t)
-	owner := pgtest.TakeLease(t, db, "channel", "a")
-	err := db.Fenced(t.Context(), owner, func(tx pgx.Tx) error {
+	lease := pgtest.TakeLease(t, db, "channel", "a")
+	err := db.Fenced(t.Context(), lease, func(tx pgx.Tx) error {
 		if _, err := tx.Exec(t.Context(), `INSERT INTO instance_secret (name, value) VALUES ('late', '')`); err != nil {
 			return err
 		}
-		if epoch := pgtest.TakeLease(t, db, "channel", "a").Epoch; epoch != owner.Epoch+1 {
-			t.Errorf("epoch %d, want %d", epoch, owner.Epoch+1)
+		if epoch := pgtest.TakeLease(t, db, "channel", "a").Epoch; epoch != lease.Epoch+1 {
+			t.Errorf("epoch %d, want %d", epoch, lease.Epoch+1)
 		}
 		return nil
 	})

@@ -122,9 +122,9 @@ type NewMember struct {
 
 // AddMember stores a membership and reports whether the member is an owner of the instance. It returns NotFound if the
 // user does not exist, Conflict if it is a placeholder, and Forbidden if the user is banned from the community.
-func (db *DB) AddMember(ctx context.Context, owner Owner, n NewMember) (isInstanceOwner bool, err error) {
+func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (isInstanceOwner bool, err error) {
 	m := n.Membership
-	err = db.fencedTx(ctx, owner, "add member", func(tx pgx.Tx) error {
+	err = db.fencedTx(ctx, lease, "add member", func(tx pgx.Tx) error {
 		var placeholder, banned bool
 		err := tx.QueryRow(ctx, lockNewMember, m.UserID, m.CommunityID, m.JoinedAt).Scan(&placeholder, &isInstanceOwner, &banned)
 		switch {
@@ -164,11 +164,11 @@ func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.Us
 }
 
 // RemoveMember ends a membership. If errIfOwner is not nil, it refuses to remove an instance owner and returns that error.
-func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
+func (db *DB) RemoveMember(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
 	queueRemoval(b, community, user, &lost)
-	err := db.fencedTx(ctx, owner, "remove member", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "remove member", func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, errIfOwner, selectIsInstanceOwner, user); err != nil {
 			return err
 		}
@@ -178,11 +178,11 @@ func (db *DB) RemoveMember(ctx context.Context, owner Owner, community protocol.
 }
 
 // LeaveCommunity is RemoveMember for a user's own decision. It returns errIfLastAdmin for the last Community Admin.
-func (db *DB) LeaveCommunity(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, errIfLastAdmin error) (LostAccess, error) {
+func (db *DB) LeaveCommunity(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfLastAdmin error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
 	queueRemoval(b, community, user, &lost)
-	err := db.fencedTx(ctx, owner, "leave community", func(tx pgx.Tx) error {
+	err := db.fencedTx(ctx, lease, "leave community", func(tx pgx.Tx) error {
 		if err := refuseLastAdmin(ctx, tx, errIfLastAdmin, user, community); err != nil {
 			return err
 		}

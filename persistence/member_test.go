@@ -107,12 +107,12 @@ func TestCommunityPages(t *testing.T) {
 	var names []string
 	for i := range 7 {
 		n := newCommunity(fmt.Sprintf("Nest %d", i), ada, at+protocol.Instant(i/2))
-		owner := pgtest.TakeLease(t, db, "community", n.Community.ID.String())
-		if err := db.CreateCommunity(ctx, owner, n); err != nil {
+		lease := pgtest.TakeLease(t, db, "community", n.Community.ID.String())
+		if err := db.CreateCommunity(ctx, lease, n); err != nil {
 			t.Fatal(err)
 		}
 		if i == 3 {
-			if _, err := db.DeleteCommunity(ctx, owner, n.Community, at); err != nil {
+			if _, err := db.DeleteCommunity(ctx, lease, n.Community, at); err != nil {
 				t.Fatal(err)
 			}
 			continue

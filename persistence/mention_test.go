@@ -224,7 +224,7 @@ func TestMentionOfDeletedUser(t *testing.T) {
 	msg := m.message(1, "hello", "bob")
 	msg.Spans[1].UserID = &bob
 	stored := make(chan error, 1)
-	write := writebehind.Write{Owner: m.owner, Rows: []persistence.Row{&persistence.MessageRow{Message: msg}}, Done: func(err error) { stored <- err }}
+	write := writebehind.Write{Lease: m.lease, Rows: []persistence.Row{&persistence.MessageRow{Message: msg}}, Done: func(err error) { stored <- err }}
 	if err := m.writer.Enqueue(write); err != nil {
 		t.Fatal(err)
 	}

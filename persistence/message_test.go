@@ -21,7 +21,7 @@ type messages struct {
 	t       *testing.T
 	db      *persistence.DB
 	writer  *writebehind.Writer
-	owner   persistence.Owner
+	lease   persistence.Lease
 	user    protocol.UserID
 	channel protocol.ChannelID
 }
@@ -40,7 +40,7 @@ func newMessages(t *testing.T) *messages {
 	m.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'u', 'x')`, m.user)
 	m.exec(`INSERT INTO community (id, name) VALUES ($1, 'c')`, protocol.CommunityID{1})
 	m.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, 'c', $2)`, m.channel, protocol.CommunityID{1})
-	m.owner = pgtest.TakeLease(t, m.db, "channel", m.channel.String())
+	m.lease = pgtest.TakeLease(t, m.db, "channel", m.channel.String())
 	return m
 }
 
@@ -54,12 +54,12 @@ func (m *messages) store(rows ...persistence.Row) []error {
 	m.t.Helper()
 	errs := make([]error, len(rows))
 	for i, r := range rows {
-		write := writebehind.Write{Owner: m.owner, Rows: []persistence.Row{r}, Done: func(err error) { errs[i] = err }}
+		write := writebehind.Write{Lease: m.lease, Rows: []persistence.Row{r}, Done: func(err error) { errs[i] = err }}
 		if err := m.writer.Enqueue(write); err != nil {
 			m.t.Fatal(err)
 		}
 	}
-	if err := m.writer.Flush(m.t.Context(), m.owner); err != nil {
+	if err := m.writer.Flush(m.t.Context(), m.lease); err != nil {
 		m.t.Fatal(err)
 	}
 	return errs

@@ -48,10 +48,10 @@ type ModerationAct struct {
 }
 
 // moderate runs the statements of b and writes act to the moderation log, in one transaction.
-func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *pgx.Batch) error {
+func (db *DB) moderate(ctx context.Context, lease Lease, act ModerationAct, b *pgx.Batch) error {
 	b.Queue(insertModerationEntry, protocol.NewID[protocol.AnyID]() /* sorted by time */, act.Community, act.Moderator, act.Target,
 		act.Action, act.Reason, act.Metadata, act.At)
-	return db.fencedTx(ctx, owner, "moderate "+act.Action, func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "moderate "+act.Action, func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
 			return err
 		}
@@ -60,33 +60,33 @@ func (db *DB) moderate(ctx context.Context, owner Owner, act ModerationAct, b *p
 }
 
 // BanMember stores a ban until a time (0: for ever) and ends the membership. lost lists the user's former alias groups.
-func (db *DB) BanMember(ctx context.Context, owner Owner, act ModerationAct, until protocol.Instant) (lost LostAccess, err error) {
+func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, until protocol.Instant) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
 	b.Queue(putBan, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
 	queueRemoval(b, act.Community, act.Target, &lost)
-	err = db.moderate(ctx, owner, act, b)
+	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }
 
 // KickMember ends a membership. The user may join the community again.
-func (db *DB) KickMember(ctx context.Context, owner Owner, act ModerationAct) (lost LostAccess, err error) {
+func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
 	queueRemoval(b, act.Community, act.Target, &lost)
-	err = db.moderate(ctx, owner, act, b)
+	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }
 
 // UnbanMember ends a ban, even an expired one. The user does not become a member again.
-func (db *DB) UnbanMember(ctx context.Context, owner Owner, act ModerationAct) error {
-	return db.endBanOrTimeout(ctx, owner, act, endBan)
+func (db *DB) UnbanMember(ctx context.Context, lease Lease, act ModerationAct) error {
+	return db.endBanOrTimeout(ctx, lease, act, endBan)
 }
 
 // RemoveTimeout ends a timeout. It also succeeds for an expired one, whose row still exists.
-func (db *DB) RemoveTimeout(ctx context.Context, owner Owner, act ModerationAct) error {
-	return db.endBanOrTimeout(ctx, owner, act, deleteTimeout)
+func (db *DB) RemoveTimeout(ctx context.Context, lease Lease, act ModerationAct) error {
+	return db.endBanOrTimeout(ctx, lease, act, deleteTimeout)
 }
 
-func (db *DB) endBanOrTimeout(ctx context.Context, owner Owner, act ModerationAct, statement string) error {
+func (db *DB) endBanOrTimeout(ctx context.Context, lease Lease, act ModerationAct, statement string) error {
 	b := &pgx.Batch{}
 	b.Queue(statement, act.Community, act.Target).Exec(func(done pgconn.CommandTag) error {
 		if done.RowsAffected() == 0 {
@@ -94,14 +94,14 @@ func (db *DB) endBanOrTimeout(ctx context.Context, owner Owner, act ModerationAc
 		}
 		return nil
 	})
-	return db.moderate(ctx, owner, act, b)
+	return db.moderate(ctx, lease, act, b)
 }
 
 // TimeoutMember prevents a member from writing until a time. It replaces an earlier timeout.
-func (db *DB) TimeoutMember(ctx context.Context, owner Owner, act ModerationAct, until protocol.Instant) error {
+func (db *DB) TimeoutMember(ctx context.Context, lease Lease, act ModerationAct, until protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(putTimeout, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
-	return db.moderate(ctx, owner, act, b)
+	return db.moderate(ctx, lease, act, b)
 }
 
 // IsInstanceOwner reports whether a user is an owner of the instance.

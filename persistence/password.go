@@ -141,9 +141,9 @@ func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Insta
 
 // ResetPassword uses a reset link: it sets the password of the link's account, and ends all sessions of this account.
 // It returns the user, or errBadReset if the link is invalid. Leave c.User and c.OldHash zero.
-func (db *DB) ResetPassword(ctx context.Context, owner Owner, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
+func (db *DB) ResetPassword(ctx context.Context, lease Lease, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
 	event := linkEvent{Type: protocol.ResetLinkUsed, Network: c.Network, At: c.At}
-	err = db.fencedTx(ctx, owner, "reset password", func(tx pgx.Tx) error {
+	err = db.fencedTx(ctx, lease, "reset password", func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {
 			return replaceNoRows(err, errBadReset)
 		}

@@ -155,10 +155,10 @@ type BegunMerge struct {
 // BeginMerge lets an account claim a placeholder with the token of a claim link, and moves the memberships. It is safe to
 // retry. owner is the actor of the instance.
 func (db *DB) BeginMerge(
-	ctx context.Context, owner Owner, token string, account protocol.UserID, now protocol.Instant,
+	ctx context.Context, lease Lease, token string, account protocol.UserID, now protocol.Instant,
 ) (begun BegunMerge, err error) {
 	var used *linkEvent // nil for a retry
-	err = db.fencedTx(ctx, owner, "claim placeholder", func(tx pgx.Tx) error {
+	err = db.fencedTx(ctx, lease, "claim placeholder", func(tx pgx.Tx) error {
 		claim, err := findClaim(ctx, tx, token, now) // nil if the link is not valid
 		if err != nil {
 			return err
@@ -223,6 +223,6 @@ func (db *DB) MoveTraces(ctx context.Context, m Merge, limit time.Duration) (mor
 }
 
 // FinishMerge marks the placeholder for deletion. Call it after MoveTraces has moved everything.
-func (db *DB) FinishMerge(ctx context.Context, owner Owner, m Merge, now protocol.Instant) error {
-	return db.fencedExec(ctx, owner, "finish merge of placeholder", finishMerge, m.Placeholder, now)
+func (db *DB) FinishMerge(ctx context.Context, lease Lease, m Merge, now protocol.Instant) error {
+	return db.fencedExec(ctx, lease, "finish merge of placeholder", finishMerge, m.Placeholder, now)
 }

@@ -18,7 +18,7 @@ const day = 24 * time.Hour
 type claimScene struct {
 	t          *testing.T
 	db         *persistence.DB
-	instance   persistence.Owner
+	instance   persistence.Lease
 	ada, ghost protocol.UserID
 	community  persistence.NewCommunity
 	now        protocol.Instant

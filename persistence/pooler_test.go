@@ -26,7 +26,7 @@ func TestTakeLeaseThroughPooler(t *testing.T) {
 	url := pgtest.URL(t)
 	direct := openURL(t, url)
 	pooled := openURL(t, bouncertest.New(t, url, "session").URL())
-	owner := pgtest.TakeLease(t, direct, "channel", "a")
+	lease := pgtest.TakeLease(t, direct, "channel", "a")
 	tx, err := direct.Pool().Begin(t.Context())
 	if err != nil {
 		t.Fatal(err)
@@ -35,8 +35,8 @@ func TestTakeLeaseThroughPooler(t *testing.T) {
 	if _, err := tx.Exec(t.Context(), `SELECT FROM actor_lease WHERE kind = 'channel' AND id = 'a' FOR SHARE`); err != nil {
 		t.Fatal(err)
 	}
-	if epoch := pgtest.TakeLease(t, pooled, "channel", "a").Epoch; epoch != owner.Epoch+1 {
-		t.Errorf("epoch %d, want %d", epoch, owner.Epoch+1)
+	if epoch := pgtest.TakeLease(t, pooled, "channel", "a").Epoch; epoch != lease.Epoch+1 {
+		t.Errorf("epoch %d, want %d", epoch, lease.Epoch+1)
 	}
 }
 

@@ -71,12 +71,12 @@ func roleArgs(community protocol.CommunityID, r protocol.Role) []any {
 }
 
 // CreateRole stores a role of a community.
-func (db *DB) CreateRole(ctx context.Context, owner Owner, community protocol.CommunityID, r protocol.Role) error {
-	return db.fencedExec(ctx, owner, "create role", insertRole, roleArgs(community, r)...)
+func (db *DB) CreateRole(ctx context.Context, lease Lease, community protocol.CommunityID, r protocol.Role) error {
+	return db.fencedExec(ctx, lease, "create role", insertRole, roleArgs(community, r)...)
 }
 
 // UpdateRoles stores changed and new roles of a community in one transaction.
-func (db *DB) UpdateRoles(ctx context.Context, owner Owner, community protocol.CommunityID, changed, added []protocol.Role) error {
+func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.CommunityID, changed, added []protocol.Role) error {
 	b := &pgx.Batch{}
 	for _, r := range changed {
 		b.Queue(updateRole, r.ID, r.Name, r.Actions, r.IsDefault, r.Kind)
@@ -84,24 +84,24 @@ func (db *DB) UpdateRoles(ctx context.Context, owner Owner, community protocol.C
 	for _, r := range added {
 		b.Queue(insertRole, roleArgs(community, r)...)
 	}
-	return db.fencedBatch(ctx, owner, "update roles", b)
+	return db.fencedBatch(ctx, lease, "update roles", b)
 }
 
 // DeleteRole deletes a role. The foreign key deletes its assignments.
-func (db *DB) DeleteRole(ctx context.Context, owner Owner, id protocol.RoleID) error {
-	return db.fencedExec(ctx, owner, "delete role", deleteRole, id)
+func (db *DB) DeleteRole(ctx context.Context, lease Lease, id protocol.RoleID) error {
+	return db.fencedExec(ctx, lease, "delete role", deleteRole, id)
 }
 
 // AssignRole gives a member a role of the community.
-func (db *DB) AssignRole(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID) error {
-	return db.fencedExec(ctx, owner, "assign role", insertAssignment, protocol.NewRandomID[protocol.AnyID](), user, community, role)
+func (db *DB) AssignRole(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID) error {
+	return db.fencedExec(ctx, lease, "assign role", insertAssignment, protocol.NewRandomID[protocol.AnyID](), user, community, role)
 }
 
 // UnassignRole takes a role of the community from a member.
 // If errIfLastAdmin is not nil, it returns that error for the last Community Admin.
-func (db *DB) UnassignRole(ctx context.Context, owner Owner, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID,
+func (db *DB) UnassignRole(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, role protocol.RoleID,
 	errIfLastAdmin error) error {
-	return db.fencedTx(ctx, owner, "unassign role", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "unassign role", func(tx pgx.Tx) error {
 		if err := refuseLastAdmin(ctx, tx, errIfLastAdmin, user, community); err != nil {
 			return err
 		}
@@ -204,9 +204,9 @@ func (db *DB) InstanceRights(ctx context.Context, user protocol.UserID) (Instanc
 // changeInstanceRole locks a role of the instance and calls change in the same transaction. It reads the caller's rights only
 // after it has the lock, because another request may have revoked them during the wait. A banned caller has no rights. It
 // returns errMissing if no role has this ID, and errInCommunity if the role belongs to a community.
-func (db *DB) changeInstanceRole(ctx context.Context, owner Owner, caller protocol.UserID, id protocol.RoleID,
+func (db *DB) changeInstanceRole(ctx context.Context, lease Lease, caller protocol.UserID, id protocol.RoleID,
 	errMissing, errInCommunity *protocol.Error, change func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error) error {
-	return db.fencedTx(ctx, owner, "change instance role", func(tx pgx.Tx) error {
+	return db.fencedTx(ctx, lease, "change instance role", func(tx pgx.Tx) error {
 		var r protocol.Role
 		var community protocol.CommunityID
 		if err := tx.QueryRow(ctx, lockRole, id).Scan(fieldPointers(&r, &community)...); err != nil {
@@ -235,8 +235,8 @@ func refuseTakenRoleName(ctx context.Context, tx pgx.Tx, r protocol.Role) error 
 }
 
 // CreateInstanceRole stores a new role of the instance. It returns a Conflict if another role has the same name.
-func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Role) error {
-	return db.fencedTx(ctx, owner, "create instance role", func(tx pgx.Tx) error {
+func (db *DB) CreateInstanceRole(ctx context.Context, lease Lease, r protocol.Role) error {
+	return db.fencedTx(ctx, lease, "create instance role", func(tx pgx.Tx) error {
 		if err := refuseTakenRoleName(ctx, tx, r); err != nil {
 			return err
 		}
@@ -249,10 +249,10 @@ func (db *DB) CreateInstanceRole(ctx context.Context, owner Owner, r protocol.Ro
 // modifies the role, or returns an error to refuse. UpdateInstanceRole returns the new role and the users who have it,
 // so that their cached rights can be invalidated. The list of users is cut off after maxHolders.
 func (db *DB) UpdateInstanceRole(
-	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, maxHolders int,
+	ctx context.Context, lease Lease, caller protocol.Caller, id protocol.RoleID, maxHolders int,
 	change func(InstanceRights, *protocol.Role) error,
 ) (updated protocol.Role, holders []protocol.UserID, err error) {
-	err = db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+	err = db.changeInstanceRole(ctx, lease, caller.UserID, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		if err := change(rights, &r); err != nil {
 			return err
 		}
@@ -271,9 +271,9 @@ func (db *DB) UpdateInstanceRole(
 
 // DeleteInstanceRole deletes a role of the instance. It calls check with the stored role, and deletes nothing if check
 // returns an error or if users have the role.
-func (db *DB) DeleteInstanceRole(ctx context.Context, owner Owner, id protocol.RoleID, check func(protocol.Role) error) error {
+func (db *DB) DeleteInstanceRole(ctx context.Context, lease Lease, id protocol.RoleID, check func(protocol.Role) error) error {
 	nobody := protocol.UserID{} // as the caller, because check does not look at the caller's rights
-	return db.changeInstanceRole(ctx, owner, nobody, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
+	return db.changeInstanceRole(ctx, lease, nobody, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
 		if err := check(r); err != nil {
 			return err
 		}
@@ -294,10 +294,10 @@ type RoleAssignmentCheck func(rights InstanceRights, r protocol.Role) error
 
 // AssignInstanceRole gives a user a role of the instance, unless check returns an error for the rights of the caller.
 func (db *DB) AssignInstanceRole(
-	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
+	ctx context.Context, lease Lease, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
 ) error {
 	errNoRole := protocol.NotFound(protocol.ReasonRoleNotFound, "Role not found")
-	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNoRole, errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+	return db.changeInstanceRole(ctx, lease, caller.UserID, id, errNoRole, errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		if err := check(rights, r); err != nil {
 			return err
 		}
@@ -311,10 +311,10 @@ func (db *DB) AssignInstanceRole(
 
 // UnassignInstanceRole removes an instance role from a user, unless check refuses that for the rights of the caller.
 func (db *DB) UnassignInstanceRole(
-	ctx context.Context, owner Owner, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
+	ctx context.Context, lease Lease, caller protocol.Caller, id protocol.RoleID, user protocol.UserID, check RoleAssignmentCheck,
 ) error {
 	errNotAssigned := protocol.NotFound(protocol.ReasonRoleNotAssigned, "User role assignment not found")
-	return db.changeInstanceRole(ctx, owner, caller.UserID, id, errNotAssigned, errNotAssigned, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+	return db.changeInstanceRole(ctx, lease, caller.UserID, id, errNotAssigned, errNotAssigned, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
 		// Delete before the check, so that errNotAssigned takes priority. If the check fails, the deletion is rolled back.
 		if err := execExpectingChange(ctx, tx, errNotAssigned, deleteInstanceAssignment, user, id); err != nil {
 			return err

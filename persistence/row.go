@@ -42,15 +42,15 @@ func SizeOf(r Row) int {
 //   - It must be safe to run again, because the answer to its COMMIT may be lost. So an INSERT ends with
 //     ON CONFLICT (id) DO NOTHING, and an UPDATE sets values instead of adding to them. The INSERT must name
 //     the column, (id): otherwise it would hide violations of other unique keys.
-//   - Rows of one owner are stored in the order of Enqueue. Rows of different owners must not depend on each other.
+//   - Rows of one actor are stored in the order of Enqueue. Rows of different actors must not depend on each other.
 type Statement struct {
 	Name string // for errors and logs
 	SQL  string
 	// Args returns the arguments of one execution; rows is never empty. newStatement sets it to Columns by default.
 	Args func(rows []Row) []any
-	// Stage lets the writer sort the inserts of one owner, lowest stage first, so that they need fewer executions. Messages
+	// Stage lets the writer sort the inserts of one actor, lowest stage first, so that they need fewer executions. Messages
 	// have stage 1 and reactions 3, so "message, reaction, message, reaction" becomes two messages and then two reactions.
-	// 0: the rows are not sorted. They keep their position among all rows of their owner.
+	// 0: the rows are not sorted. They keep their position among all rows of their actor.
 	Stage int
 }
 

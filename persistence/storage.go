@@ -107,27 +107,27 @@ func (db *DB) InstanceStorage(ctx context.Context) (s protocol.InstanceStorage, 
 }
 
 // SetUserQuota sets how many bytes a user may store. It returns NotFound if there is no such user.
-func (db *DB) SetUserQuota(ctx context.Context, owner Owner, user protocol.UserID, bytes int64) (protocol.UserStorage, error) {
+func (db *DB) SetUserQuota(ctx context.Context, lease Lease, user protocol.UserID, bytes int64) (protocol.UserStorage, error) {
 	b := &pgx.Batch{}
 	b.Queue(setUserQuota, user, bytes)
-	return db.changeStorage(ctx, owner, "set quota of user", b, user)
+	return db.changeStorage(ctx, lease, "set quota of user", b, user)
 }
 
 // RecountUserStorage adds up the files of a user again, corrects the stored sum, and returns how much the user stores.
-func (db *DB) RecountUserStorage(ctx context.Context, owner Owner, user protocol.UserID) (protocol.UserStorage, error) {
+func (db *DB) RecountUserStorage(ctx context.Context, lease Lease, user protocol.UserID) (protocol.UserStorage, error) {
 	b := &pgx.Batch{}
 	b.Queue(lockAccount, user)
 	b.Queue(recountStorage, []protocol.UserID{user})
-	return db.changeStorage(ctx, owner, "recount storage of user", b, user)
+	return db.changeStorage(ctx, lease, "recount storage of user", b, user)
 }
 
 // changeStorage runs the statements of b in a Fenced transaction, and returns how much the user stores after them.
 func (db *DB) changeStorage(
-	ctx context.Context, owner Owner, operation string, b *pgx.Batch, user protocol.UserID,
+	ctx context.Context, lease Lease, operation string, b *pgx.Batch, user protocol.UserID,
 ) (protocol.UserStorage, error) {
 	var s *protocol.UserStorage
 	queueRowOrNil(b, &s, scanUserStorage, selectUserStorage, user)
-	if err := db.fencedBatch(ctx, owner, operation, b); err != nil {
+	if err := db.fencedBatch(ctx, lease, operation, b); err != nil {
 		return protocol.UserStorage{}, err
 	}
 	if s == nil {

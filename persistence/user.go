@@ -135,9 +135,9 @@ type Registered struct {
 // of a claim link, the placeholder becomes the new user. A repeated call with the same ID returns the same result.
 //
 // It checks the invite first, so only people who may register learn which names and e-mail addresses are taken.
-func (db *DB) RegisterUser(ctx context.Context, owner Owner, n NewUser) (r Registered, err error) {
+func (db *DB) RegisterUser(ctx context.Context, lease Lease, n NewUser) (r Registered, err error) {
 	var claimed *linkEvent
-	err = db.fencedTx(ctx, owner, "register user", func(tx pgx.Tx) error {
+	err = db.fencedTx(ctx, lease, "register user", func(tx pgx.Tx) error {
 		var mode string
 		var quota int64
 		if err := tx.QueryRow(ctx, lockInstance).Scan(&mode, &quota); err != nil {

@@ -13,10 +13,10 @@ type (
 	// OpenReplay asks the recorder to open a part of a recording as a video file, which the sender then reads with
 	// ReadReplay. A retry with the same ID gets the same file. The answer is *OpenedReplay.
 	OpenReplay struct {
-		ID      AnyID       `json:"i"` // identifies the video file; chosen by the sender
-		Session AnyID       `json:"s"` // identifies the recording, not a login
-		User    UserID      `json:"u"`
-		Range   ReplayRange `json:"r"`
+		ID        AnyID       `json:"i"` // identifies the video file; chosen by the sender
+		Recording AnyID       `json:"s"`
+		User      UserID      `json:"u"`
+		Range     ReplayRange `json:"r"`
 	}
 	// OpenedReplay describes the file. It stays open until CloseReplay, or until nobody has read it for a minute.
 	OpenedReplay struct {
@@ -35,11 +35,11 @@ type (
 	// with the same ID never creates a second clip. While the first request is running, a retry gets the same answer.
 	// Once the clip is stored, a retry fails.
 	MakeClip struct {
-		ID      AnyID       `json:"i"` // identifies the new clip
-		Session AnyID       `json:"s"` // identifies the recording, not a login
-		User    UserID      `json:"u"`
-		Channel ChannelID   `json:"c"` // the channel whose call was recorded
-		Range   ReplayRange `json:"r"`
+		ID        AnyID       `json:"i"` // identifies the new clip
+		Recording AnyID       `json:"s"`
+		User      UserID      `json:"u"`
+		Channel   ChannelID   `json:"c"` // the channel whose call was recorded
+		Range     ReplayRange `json:"r"`
 	}
 	// MadeClip describes a clip that is stored, together with its file.
 	MadeClip struct {

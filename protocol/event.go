@@ -56,7 +56,7 @@ type Event struct {
 	AuthorSocket ConnID    `json:"a"`
 	Without      Topic     `json:"w"`          // the sockets of this topic do not get the event; zero: none
 	Stream       Topic     `json:"s"`          // the conversation that the event belongs to; zero: none
-	Epoch        int64     `json:"e"`          // of the conversation's owner
+	Epoch        int64     `json:"e"`          // of the conversation's activation
 	Seq          int64     `json:"q"`          // of a new message or thread reply; 0: the event has none
 	Rev          int64     `json:"v"`          // counts the changes to the conversation's messages, such as edits
 	Message      MessageID `json:"m,omitzero"` // id of a new message

@@ -1,10 +1,10 @@
 package protocol
 
-// OwnerReplaced is the name of an event that a conversation's new owner sends to the relays after the previous owner
-// has failed. Clients never see it. Its Seq is that of the last stored message. The previous owner may have published
-// later messages without storing them. The relays instruct clients to delete those messages, because the new owner will
+// ActivationReplaced is the name of an event that a conversation's new activation sends to the relays after the previous activation
+// has failed. Clients never see it. Its Seq is that of the last stored message. The previous activation may have published
+// later messages without storing them. The relays instruct clients to delete those messages, because the new activation will
 // reuse their seqs.
-const OwnerReplaced = "succeeded" // as in "the old owner was succeeded by a new one"
+const ActivationReplaced = "succeeded" // as in "the old activation was succeeded by a new one"
 
 // Fanout carries one event to the relay of a node.
 type Fanout struct {

@@ -11,7 +11,7 @@ type PageGrant struct {
 	CursorID MessageID       `json:"after"`  // if set, the position of this message is used instead of Cursor
 }
 
-// MessageNotInMemory is the owner's answer if it does not have the requested message in memory. The edge then reads the
+// MessageNotInMemory is the actor's answer if it does not have the requested message in memory. The edge then reads the
 // message from Postgres, and must check that it belongs to the given place.
 type MessageNotInMemory struct {
 	ID MessageID `json:"i"`

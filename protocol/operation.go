@@ -107,7 +107,7 @@ type EventGroup uint8
 // Event groups.
 const (
 	MessageEvents EventGroup = iota
-	RoomEvents
+	TopicEvents
 	PresenceEvents
 	ThreadEvents
 	ReceiptEvents
@@ -248,7 +248,7 @@ func Define[Req, Rep any](o Operation) *Op[Req, Rep] {
 	return op
 }
 
-// DefineGranted is Define for an operation whose owner replies with a Grant. Clients get a ClientReply from the edge.
+// DefineGranted is Define for an operation whose actor replies with a Grant. Clients get a ClientReply from the edge.
 func DefineGranted[Req, Grant, ClientReply any](o Operation) *Op[Req, Grant] {
 	o.ClientReply = reflect.TypeFor[ClientReply]()
 	return Define[Req, Grant](o)

@@ -1,12 +1,12 @@
 package protocol
 
-// ReadGrant means that the caller may read the conversation. The owner sends it only after Postgres has stored all
+// ReadGrant means that the caller may read the conversation. The actor sends it only after Postgres has stored all
 // messages that were sent before the request. The edge then reads the result from Postgres, or asks the caller's user
 // actor to move the caller's read position.
 type ReadGrant struct {
 	In Place `json:"i"`
 
-	// Seq and SentAt belong to the message that the request names. Seq is 0 if the owner does not have that message in
+	// Seq and SentAt belong to the message that the request names. Seq is 0 if the actor does not have that message in
 	// memory. The edge then reads both from Postgres.
 	Seq    int64   `json:"s"`
 	SentAt Instant `json:"t"`

@@ -7,8 +7,8 @@ const ReplayChunk = 256 << 10
 
 // ReplayLocation says where the edge can read the caller's recording.
 type ReplayLocation struct {
-	Session AnyID  `json:"s"` // id of the recording
-	Node    string `json:"n"` // the node whose recorder has the recording
+	Recording AnyID  `json:"s"`
+	Node      string `json:"n"` // the node whose recorder has the recording
 	// Last is set only for a download. For example, 5 minutes selects the last 5 minutes of the recording.
 	Last time.Duration `json:"l,omitempty"`
 }
@@ -25,7 +25,7 @@ type (
 	}
 	// RecorderReport notifies a replay actor that a recording has its first segment, or that it has ended.
 	RecorderReport struct {
-		Session         AnyID  `json:"s"`
+		Recording       AnyID  `json:"s"`
 		HasFirstSegment bool   `json:"r"` // true reports the first complete segment; false reports the end
 		Error           string `json:"e"` // why the recording failed; empty: it was stopped
 	}
@@ -35,11 +35,11 @@ type (
 	}
 	// StartRecording asks a recorder to start a recording. The answer is *StartedRecording.
 	StartRecording struct {
-		Session AnyID     `json:"s"`
-		User    UserID    `json:"u"`
-		Channel ChannelID `json:"c"`
-		Video   string    `json:"v"` // id of the track
-		Audio   string    `json:"a"` // id of the track; empty: no sound
+		Recording AnyID     `json:"s"`
+		User      UserID    `json:"u"`
+		Channel   ChannelID `json:"c"`
+		Video     string    `json:"v"` // id of the track
+		Audio     string    `json:"a"` // id of the track; empty: no sound
 	}
 	// StartedRecording answers StartRecording.
 	StartedRecording struct {
@@ -48,18 +48,18 @@ type (
 	// ExpireReplay asks a replay actor to end a recording that has run for too long, or that no recorder is
 	// writing any more.
 	ExpireReplay struct {
-		Session AnyID  `json:"s"`
-		Reason  string `json:"r"` // why the recording failed; empty: it did not fail
+		Recording AnyID  `json:"s"`
+		Reason    string `json:"r"` // why the recording failed; empty: it did not fail
 	}
 	// StopRecording asks a recorder to end a recording and to delete its files.
 	StopRecording struct {
-		Session       AnyID  `json:"s"`
+		Recording     AnyID  `json:"s"`
 		EgressID      string `json:"e"` // id of the recording in LiveKit Egress; empty: Egress is not used
 		OnlyIfRunning bool   `json:"r"` // fail with NotFound if the recording does not run any more
 	}
 	// AskRecording asks a recorder for the state of a recording. The answer is *Recording, or a NotFound.
 	AskRecording struct {
-		Session AnyID `json:"s"`
+		Recording AnyID `json:"s"`
 		// ForViewer means that the answer is shown to the user. The recorder then keeps the existing segments 50% longer
 		// than usual, so that the user has time to choose a part for a clip.
 		ForViewer bool `json:"h"`
@@ -74,8 +74,8 @@ type (
 	}
 	// AskReplayList asks a recorder for the playlist of a recording. The answer is *ReplayList.
 	AskReplayList struct {
-		Session AnyID  `json:"s"`
-		Prefix  string `json:"p"` // each URL in the playlist is this prefix and a file name
+		Recording AnyID  `json:"s"`
+		Prefix    string `json:"p"` // each URL in the playlist is this prefix and a file name
 	}
 	// ReplayList answers AskReplayList.
 	ReplayList struct {
@@ -83,9 +83,9 @@ type (
 	}
 	// ReadRecording reads at most ReplayChunk bytes of a file of a recording. The answer is *ReplayPart.
 	ReadRecording struct {
-		Session AnyID  `json:"s"`
-		Name    string `json:"n"`
-		Offset  int64  `json:"o"`
+		Recording AnyID  `json:"s"`
+		Name      string `json:"n"`
+		Offset    int64  `json:"o"`
 	}
 	// ReplayPart is a part of a file.
 	ReplayPart struct {

@@ -13,7 +13,7 @@ var (
 	EventGap = DefineEvent[Gap]("gap")
 )
 
-// In this file, a session is the state of a websocket connection on a node, not a login. If the connection breaks,
+// A socket session is the state of a websocket connection on a node. If the connection breaks,
 // the node keeps the session and collects events for it. The client can connect to any node, which takes the session
 // over and sends the missed events. If the old node has failed, the new one gets them from the conversations (AskMissed).
 

@@ -13,36 +13,36 @@ type SerialMark struct {
 	N     uint64 `json:"n"` // see Serial
 }
 
-// SessionKey is the secret that lets a client continue its session with another socket.
-type SessionKey [16]byte
+// ResumeKey is the secret that lets a client continue its session with another socket.
+type ResumeKey [16]byte
 
-// TakeSession asks a node to give up a session, because its client has reconnected. The new socket
-// can be on any node. The answer is *SessionTaken.
-type TakeSession struct {
-	Node      string     `json:"a"` // the node with the new socket
-	Key       SessionKey `json:"k"`
-	User      UserID     `json:"u"` // of the new socket; must be the session's user
-	Login     SessionID  `json:"s"` // of the new socket; must be the session's login
-	Native    bool       `json:"v"` // native websocket protocol, and not Socket.IO
-	Offset    string     `json:"o"` // Socket.IO: offset of the last event that the client has received; empty: none
-	LastEvent int64      `json:"n"` // native protocol: number of the last event that the client has received
-	RequestID AnyID      `json:"t"` // random; identifies the request if it arrives twice
+// TakeSocketSession asks a node to give up a session, because its client has reconnected. The new socket
+// can be on any node. The answer is *SocketSessionTaken.
+type TakeSocketSession struct {
+	Node      string    `json:"a"` // the node with the new socket
+	Key       ResumeKey `json:"k"`
+	User      UserID    `json:"u"` // of the new socket; must be the session's user
+	Login     SessionID `json:"s"` // of the new socket; must be the session's login
+	Native    bool      `json:"v"` // native websocket protocol, and not Socket.IO
+	Offset    string    `json:"o"` // Socket.IO: offset of the last event that the client has received; empty: none
+	LastEvent int64     `json:"n"` // native protocol: number of the last event that the client has received
+	RequestID AnyID     `json:"t"` // random; identifies the request if it arrives twice
 }
 
-// SessionFate is the result of TakeSession.
-type SessionFate uint8
+// ResumeResult is the result of TakeSocketSession.
+type ResumeResult uint8
 
-// Results of TakeSession. With every result but SessionUnknown, the node has released the session.
+// Results of TakeSocketSession. With every result but ResumeUnknown, the node has released the session.
 const (
-	SessionUnknown  SessionFate = iota // the node does not have the session, or it belongs to another user or login
-	SessionResumed                     // Events contains what the client has missed
-	SessionOverflow                    // the client has missed too many events
-	SessionExpired                     // the client has reconnected too late
+	ResumeUnknown   ResumeResult = iota // the node does not have the session, or it belongs to another user or login
+	ResumeSucceeded                     // Events contains what the client has missed
+	ResumeOverflow                      // the client has missed too many events
+	ResumeExpired                       // the client has reconnected too late
 )
 
-// SessionTaken answers TakeSession. It contains the missed events and what the new node needs to continue the session.
-type SessionTaken struct {
-	Fate        SessionFate   `json:"f"`
+// SocketSessionTaken answers TakeSocketSession. It contains the missed events and what the new node needs to continue the session.
+type SocketSessionTaken struct {
+	Fate        ResumeResult  `json:"f"`
 	SocketID    string        `json:"i"` // Socket.IO id of the old socket, which the new socket keeps
 	StartOffset string        `json:"o"` // Socket.IO: offset of the event before the first of Events
 	Events      []MissedEvent `json:"e"`
@@ -55,13 +55,13 @@ type SessionTaken struct {
 	Marks []SerialMark `json:"m"`
 	// Seqs has the message up to which the session has all messages. Only a session that was rebuilt with AskMissed has Seqs.
 	Seqs map[string]SeqMark `json:"w"`
-	// Newest has the newest message; the session may lack earlier ones. If a stream's owner fails, the new node uses
+	// Newest has the newest message; the session may lack earlier ones. If a stream's activation fails, the new node uses
 	// Newest to find out which messages to send again.
 	Newest map[string]SeqMark `json:"b"`
 	// Revs is like Seqs, but for changes of messages.
 	Revs map[string]RevMark `json:"v"`
 
-	// RequestIDs has the TakeSession.RequestID of the latest requests that took the session, including this request.
+	// RequestIDs has the TakeSocketSession.RequestID of the latest requests that took the session, including this request.
 	// If a late copy of one of them arrives, the new node refuses it.
 	RequestIDs []AnyID `json:"t"`
 	// Unshown has the message counts of the channels that the client does not show (see Focus).
@@ -76,8 +76,8 @@ type OutOfFocusCount struct {
 	Mentions int   `json:"m"`
 }
 
-// SeqMark is the last message of a stream that a session has received. It contains the epoch, because a new owner uses
-// a seq again if the previous owner has failed before it stored the message.
+// SeqMark is the last message of a stream that a session has received. It contains the epoch, because a new activation uses
+// a seq again if the previous activation has failed before it stored the message.
 type SeqMark struct {
 	Epoch int64 `json:"e"`
 	Seq   int64 `json:"q"`

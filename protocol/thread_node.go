@@ -1,6 +1,6 @@
 package protocol
 
-// ThreadGrant means that the caller may read a thread. The edge then reads the thread from Postgres. So the owner
+// ThreadGrant means that the caller may read a thread. The edge then reads the thread from Postgres. So the actor
 // delays the grant until Postgres has stored the replies that were sent before the request.
 type ThreadGrant struct {
 	In          Place     `json:"p"`

@@ -38,7 +38,7 @@ func (a *Authenticator) IssueAccess(
 ) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
 		Username: username, Role: role, Session: session.String(),
-		RegisteredClaims: a.newClaims(user, randomID(), protocol.AccessTokenLifetime),
+		RegisteredClaims: a.newClaims(user, protocol.NewRandomID[protocol.AnyID](), protocol.AccessTokenLifetime),
 	})
 }
 
@@ -49,20 +49,17 @@ const operatorLifetime = 15 * time.Minute
 // a normal token, it may reset that owner's password. It belongs to no login, so its session id is made up.
 func (a *Authenticator) IssueOperator(owner protocol.UserID, username string) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
-		Username: username, Role: protocol.RoleOwner, Session: randomID().String(), Operator: true,
-		RegisteredClaims: a.newClaims(owner, randomID(), operatorLifetime),
+		Username: username, Role: protocol.RoleOwner, Session: protocol.NewRandomID[protocol.AnyID]().String(), Operator: true,
+		RegisteredClaims: a.newClaims(owner, protocol.NewRandomID[protocol.AnyID](), operatorLifetime),
 	})
 }
 
 // IssueRefresh returns a new refresh token and its random id.
 func (a *Authenticator) IssueRefresh(user protocol.UserID) (token string, id protocol.AnyID, err error) {
-	id = randomID()
+	id = protocol.NewRandomID[protocol.AnyID]()
 	token, err = sign(a.cfg.RefreshSecret, a.newClaims(user, id, protocol.RefreshLifetime))
 	return token, id, err
 }
-
-// randomID returns a random UUID. The type parameter has no meaning.
-func randomID() protocol.AnyID { return protocol.NewRandomID[protocol.AnyID]() }
 
 // newClaims returns the claims that access and refresh tokens have in common. id identifies the token.
 func (a *Authenticator) newClaims(user protocol.UserID, id protocol.AnyID, lifetime time.Duration) jwt.RegisteredClaims {

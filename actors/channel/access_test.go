@@ -126,8 +126,8 @@ func TestMissingChannel(t *testing.T) {
 		if v := s.authorize(turn.Turn{Caller: by(alice)}, op); v.Allowed || v.Ask != nil {
 			t.Errorf("%s: %+v", name, v)
 		}
-		owner := turn.Turn{Caller: protocol.Caller{UserID: alice, Owner: true}}
-		if !s.authorize(owner, op).Allowed {
+		lease := turn.Turn{Caller: protocol.Caller{UserID: alice, Owner: true}}
+		if !s.authorize(lease, op).Allowed {
 			t.Errorf("%s: an owner of the instance gets \"forbidden\" instead of \"not found\"", name)
 		}
 		if err := s.CheckExists(); !errors.Is(err, errNoChannel) {

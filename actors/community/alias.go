@@ -33,7 +33,7 @@ func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome
 	errMembers := s.nonMembersError(members)
 	g := protocol.AliasGroup{ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now}
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
-		return s.db.CreateAlias(ctx, t.Owner, g, members, errMembers)
+		return s.db.CreateAlias(ctx, t.Lease, g, members, errMembers)
 	}, func(_ turn.Turn, stored *protocol.AliasGroup) (turn.Outcome, error) {
 		out := s.aliasChangeOutcome(g.ID, persistence.AliasChange{Joined: members})
 		out.Reply = stored
@@ -43,15 +43,15 @@ func (s *State) createAlias(t turn.Turn, req protocol.CreateAlias) (turn.Outcome
 
 // aliasChangeOutcome returns an Outcome that moves the sockets of the users who joined or left an alias group.
 func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.AliasChange) turn.Outcome {
-	room := []protocol.Topic{protocol.AliasTopic(group)}
+	topics := []protocol.Topic{protocol.AliasTopic(group)}
 	var out turn.Outcome
 	for _, u := range c.Joined {
-		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: room})
+		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: topics})
 	}
 	for _, u := range c.Left {
-		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Leave: room})
+		out.MoveSockets = append(out.MoveSockets, protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Leave: topics})
 	}
-	// A socket that is just connecting may have read its rooms before this change. The message makes it read them
+	// A socket that is just connecting may have read its topics before this change. The message makes it read them
 	// again. Offline users get no message, because it would load their actors.
 	for _, u := range slices.Concat(c.Joined, c.Left) {
 		if _, online := s.online[u]; online {
@@ -63,15 +63,15 @@ func (s *State) aliasChangeOutcome(group protocol.AliasGroupID, c persistence.Al
 
 func (s *State) renameAlias(t turn.Turn, req protocol.RenameAlias) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.AliasGroup, error) {
-		return s.db.RenameAlias(ctx, t.Owner, s.id, req.GroupID, req.Name)
+		return s.db.RenameAlias(ctx, t.Lease, s.id, req.GroupID, req.Name)
 	}, func(_ turn.Turn, g *protocol.AliasGroup) (turn.Outcome, error) { return turn.Outcome{Reply: g}, nil })
 }
 
-// deleteAlias deletes an alias group and empties its room. It notifies all conversations in memory, because any of them
+// deleteAlias deletes an alias group and empties its topic. It notifies all conversations in memory, because any of them
 // may have a mention of the group. A turn.Message without an ID goes to every actor of its Kind.
 func (s *State) deleteAlias(t turn.Turn, req protocol.DeleteAlias) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteAlias(ctx, t.Owner, s.id, req.GroupID)
+		return s.db.DeleteAlias(ctx, t.Lease, s.id, req.GroupID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		deleted := &protocol.AliasDeleted{Group: req.GroupID}
 		return turn.Outcome{
@@ -88,7 +88,7 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 		errMember = errNotInCommunity
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AddAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID, errMember)
+		return s.db.AddAliasMember(ctx, t.Lease, s.id, req.GroupID, req.UserID, errMember)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Joined: []protocol.UserID{req.UserID}}), nil
 	})
@@ -96,7 +96,7 @@ func (s *State) addAliasMember(t turn.Turn, req protocol.AddAliasMember) (turn.O
 
 func (s *State) removeAliasMember(t turn.Turn, req protocol.RemoveAliasMember) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.RemoveAliasMember(ctx, t.Owner, s.id, req.GroupID, req.UserID)
+		return s.db.RemoveAliasMember(ctx, t.Lease, s.id, req.GroupID, req.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, persistence.AliasChange{Left: []protocol.UserID{req.UserID}}), nil
 	})
@@ -106,7 +106,7 @@ func (s *State) setAliasMembers(t turn.Turn, req protocol.SetAliasMembers) (turn
 	members := rules.Distinct(req.MemberIDs)
 	errMembers := s.nonMembersError(members)
 	return turn.AwaitResult(func(ctx context.Context) (persistence.AliasChange, error) {
-		return s.db.SetAliasMembers(ctx, t.Owner, s.id, req.GroupID, members, errMembers)
+		return s.db.SetAliasMembers(ctx, t.Lease, s.id, req.GroupID, members, errMembers)
 	}, func(_ turn.Turn, c persistence.AliasChange) (turn.Outcome, error) {
 		return s.aliasChangeOutcome(req.GroupID, c), nil
 	})

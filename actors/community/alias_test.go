@@ -23,14 +23,14 @@ func userIDs(callers []protocol.Caller) []protocol.UserID {
 	return ids
 }
 
-// moves returns the topics of the users whose sockets join and leave the room of a group.
+// moves returns the topics of the users whose sockets join and leave the topic of a group.
 func moves(g protocol.AliasGroupID, r result) (joined, left []protocol.Topic) {
-	topic := []protocol.Topic{protocol.AliasTopic(g)}
+	topics := []protocol.Topic{protocol.AliasTopic(g)}
 	for _, m := range r.moveSockets {
-		if slices.Equal(m.Join, topic) {
+		if slices.Equal(m.Join, topics) {
 			joined = append(joined, m.SocketsOf)
 		}
-		if slices.Equal(m.Leave, topic) {
+		if slices.Equal(m.Leave, topics) {
 			left = append(left, m.SocketsOf)
 		}
 	}

@@ -40,7 +40,7 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateChannel(ctx, t.Owner, c, t.Caller.UserID)
+		return s.db.CreateChannel(ctx, t.Lease, c, t.Caller.UserID)
 	}, func(turn.Turn) (turn.Outcome, error) { return s.channelCreated(c, t.Caller.UserID), nil })
 }
 
@@ -65,7 +65,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	out := turn.Outcome{Reply: &c}
 	switch {
 	case !c.IsPrivate:
-		out.MoveSockets = s.addReadersToPublicRooms(c.ID)
+		out.MoveSockets = s.addReadersToPublicTopics(c.ID)
 	case s.canRead(c, creator): // false, for example, for an instance owner who is not a member
 		out = s.joinPrivateChannel(creator, c, &c)
 	}
@@ -73,7 +73,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	return out
 }
 
-// joinPrivateChannel asks the user's actor to add the user's sockets to the channel's room and to send them the event
+// joinPrivateChannel asks the user's actor to add the user's sockets to the channel's topic and to send them the event
 // channelCreated. When that actor has answered, the caller gets reply.
 func (s *State) joinPrivateChannel(user protocol.UserID, c protocol.Channel, reply any) turn.Outcome {
 	m := &protocol.ChannelOpened{Community: s.id, Channel: c, Announce: true}
@@ -159,7 +159,7 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 		firstMember = t.Caller.UserID
 	}
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
-		return s.db.UpdateChannel(ctx, t.Owner, old, updated, firstMember, t.Now)
+		return s.db.UpdateChannel(ctx, t.Lease, old, updated, firstMember, t.Now)
 	}, func(t turn.Turn, members []protocol.UserID) (turn.Outcome, error) {
 		return s.channelUpdated(t, old, updated, members)
 	})
@@ -201,20 +201,20 @@ func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Out
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteChannel(ctx, t.Owner, c.ID, t.Now)
+		return s.db.DeleteChannel(ctx, t.Lease, c.ID, t.Now)
 	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
 }
 
 // channelDeleted updates the state after the deletion of a channel was stored. It publishes the deletion to the members
-// who saw the channel, removes all sockets from its room, and replies when the channel's actor has acknowledged it.
+// who saw the channel, removes all sockets from its topic, and replies when the channel's actor has acknowledged it.
 func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
 	// The event goes to the members of the channel, so it must be made before the state drops them.
 	e := s.toViewersOf(c, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
 	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
 	delete(s.privateMembers, c.ID)
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
-	emptyTheRoom := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
-	out.RemoveSockets = []protocol.RemoveSockets{emptyTheRoom}
+	emptyTheTopic := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
+	out.RemoveSockets = []protocol.RemoveSockets{emptyTheTopic}
 	return out, err
 }
 
@@ -252,7 +252,7 @@ func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	}
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
 		next := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
-		err := s.db.MoveChannels(ctx, t.Owner, moved)
+		err := s.db.MoveChannels(ctx, t.Lease, moved)
 		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move, so only reply
 			next, err = func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
 		}

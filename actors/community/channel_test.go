@@ -22,8 +22,8 @@ func TestCreateChannel(t *testing.T) {
 	if c.ID != id || c.Position != 1 || c.SlowmodeSeconds != 12 || c.IsPrivate || c.CommunityID != w.s.id {
 		t.Errorf("reply = %+v", c)
 	}
-	room := r.moveSockets[0]
-	if room.SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(room.Join, []protocol.Topic{protocol.ChannelTopic(id)}) {
+	topic := r.moveSockets[0]
+	if topic.SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(topic.Join, []protocol.Topic{protocol.ChannelTopic(id)}) {
 		t.Errorf("rooms = %+v", r.moveSockets)
 	}
 	e := r.events[0]
@@ -92,8 +92,8 @@ func TestCreatePrivateChannel(t *testing.T) {
 	}
 
 	t.Run("by an instance owner without membership", func(t *testing.T) {
-		owner := w.newInstanceOwner("olga")
-		r := w.run(w.s.createChannel(w.turn(owner), protocol.CreateChannel{
+		lease := w.newInstanceOwner("olga")
+		r := w.run(w.s.createChannel(w.turn(lease), protocol.CreateChannel{
 			ID: newChannelID(), Name: "owners", CommunityID: w.s.id, Type: protocol.ChannelText, IsPrivate: true,
 		}))
 		if r.err != nil || len(r.asks) != 0 {
@@ -114,7 +114,7 @@ func TestSeeChannels(t *testing.T) {
 	member, inside, outsider := w.newMember(admin, "mia"), w.newMember(admin, "ina"), w.newUser("otto")
 	w.exec(`INSERT INTO channel_membership (id, user_id, channel_id) VALUES (gen_random_uuid(), $1, $2)`, inside.UserID, secret.ID)
 	w.reloadMember(inside)
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 
 	for _, row := range []struct {
 		name   string
@@ -125,7 +125,7 @@ func TestSeeChannels(t *testing.T) {
 		{"admin", admin, []string{"general", "news", "secret", "voice"}, true},
 		{"inside", inside, []string{"general", "news", "secret", "voice"}, true},
 		{"member", member, []string{"general", "news", "voice"}, false},
-		{"owner", owner, []string{"general", "news", "secret", "voice"}, true},
+		{"owner", lease, []string{"general", "news", "secret", "voice"}, true},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			r := w.run(w.s.listChannels(w.turn(row.target), protocol.ListChannels{}))
@@ -150,7 +150,7 @@ func TestSeeChannels(t *testing.T) {
 		})
 	}
 	unknown := protocol.GetChannel{ID: newChannelID()}
-	wantError(t, w.run(w.s.getChannel(w.turn(owner), unknown)).err, errNoChannel)
+	wantError(t, w.run(w.s.getChannel(w.turn(lease), unknown)).err, errNoChannel)
 	wantError(t, w.run(w.s.getChannel(w.turn(admin), unknown)).err, protocol.ErrForbidden)
 	wantError(t, w.run(w.s.getChannel(w.turn(outsider), protocol.GetChannel{ID: secret.ID})).err, protocol.ErrForbidden)
 }
@@ -205,8 +205,8 @@ func TestUpdateChannel(t *testing.T) {
 	wantError(t, w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("general")}).err, errChannelNameTaken)
 
 	unknown := protocol.UpdateChannel{ID: newChannelID(), Name: ptr("x")}
-	owner := w.newInstanceOwner("olga")
-	wantError(t, w.update(owner, unknown).err, errNoChannel)
+	lease := w.newInstanceOwner("olga")
+	wantError(t, w.update(lease, unknown).err, errNoChannel)
 	wantError(t, w.update(admin, unknown).err, protocol.ErrForbidden)
 
 	t.Run("slow mode reaches the channel before the reply", func(t *testing.T) {
@@ -227,22 +227,22 @@ func TestMakePrivate(t *testing.T) {
 	news := w.newChannel(admin, "news", protocol.ChannelText, public)
 	mia, mod := w.newMember(admin, "mia"), w.newMember(admin, "mod")
 	w.promote(mod, "Moderator")
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 
 	r := w.update(mod, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(true)})
 	if r.err != nil || !slices.Equal(r.trace, []string{"channelDeleted", "channelUpdated", "AccessChanged"}) {
 		t.Fatalf("order = %v, %v", r.trace, r.err)
 	}
-	room := protocol.ChannelTopic(news.ID)
+	topic := protocol.ChannelTopic(news.ID)
 	stay := r.moveSockets[0].Except
-	if !slices.Equal(r.moveSockets[0].Leave, []protocol.Topic{room}) || len(stay) != 2 ||
+	if !slices.Equal(r.moveSockets[0].Leave, []protocol.Topic{topic}) || len(stay) != 2 ||
 		!slices.Contains(stay, admin.UserID) || !slices.Contains(stay, mod.UserID) {
 		t.Errorf("moved %+v, want only the sockets of the creator and the moderator to stay", r.moveSockets)
 	}
-	if deleted := r.events[0]; deleted.Without != room || deleted.Topics[0] != protocol.CommunityTopic(w.s.id) {
+	if deleted := r.events[0]; deleted.Without != topic || deleted.Topics[0] != protocol.CommunityTopic(w.s.id) {
 		t.Errorf("event = %+v", deleted)
 	}
-	if sent := r.events[1].Topics; !slices.Equal(sent, []protocol.Topic{room}) {
+	if sent := r.events[1].Topics; !slices.Equal(sent, []protocol.Topic{topic}) {
 		t.Errorf("topics = %v", sent)
 	}
 	if a := w.askAccess(news.ID, mia); !a.Actions.IsEmpty() {
@@ -257,7 +257,7 @@ func TestMakePrivate(t *testing.T) {
 		boss := w.newMember(admin, "boss")
 		w.promote(boss, "Moderator")
 		r := w.update(admin, protocol.UpdateChannel{ID: news.ID, Name: ptr("secrets")})
-		if want := []protocol.Topic{room, protocol.UserTopic(boss.UserID)}; !slices.Equal(r.events[0].Topics, want) {
+		if want := []protocol.Topic{topic, protocol.UserTopic(boss.UserID)}; !slices.Equal(r.events[0].Topics, want) {
 			t.Errorf("topics = %v, want %v", r.events[0].Topics, want)
 		}
 	})
@@ -266,7 +266,7 @@ func TestMakePrivate(t *testing.T) {
 		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "channelUpdated"}) {
 			t.Fatalf("order = %v, %v", r.trace, r.err)
 		}
-		if r.moveSockets[0].SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{room}) {
+		if r.moveSockets[0].SocketsOf != protocol.CommunityTopic(w.s.id) || !slices.Equal(r.moveSockets[0].Join, []protocol.Topic{topic}) {
 			t.Errorf("rooms = %+v", r.moveSockets)
 		}
 		if a := w.askAccess(news.ID, mia); a.Actions.IsEmpty() {
@@ -274,10 +274,10 @@ func TestMakePrivate(t *testing.T) {
 		}
 	})
 	t.Run("by an instance owner without membership", func(t *testing.T) {
-		if r := w.update(owner, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(true)}); r.err != nil || len(r.moveSockets[0].Except) != 2 {
+		if r := w.update(lease, protocol.UpdateChannel{ID: news.ID, IsPrivate: ptr(true)}); r.err != nil || len(r.moveSockets[0].Except) != 2 {
 			t.Errorf("result = %+v", r)
 		}
-		if w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, owner.UserID) != 0 {
+		if w.count(`SELECT count(*) FROM channel_membership WHERE user_id = $1`, lease.UserID) != 0 {
 			t.Error("an instance owner became a member of the channel")
 		}
 	})
@@ -335,14 +335,14 @@ func TestMentionable(t *testing.T) {
 	w.newChannel(admin, "voice", protocol.ChannelVoice, public)
 	w.newChannel(admin, "alpha", protocol.ChannelText, public)
 	w.newChannel(admin, "secret", protocol.ChannelText, private)
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 	for _, c := range []struct {
 		target protocol.Caller
 		want   []string
 	}{
 		{admin, []string{"alpha", "general", "secret", "voice"}},
 		{w.newMember(admin, "mia"), []string{"alpha", "general", "voice"}},
-		{owner, []string{"alpha", "general", "voice"}},
+		{lease, []string{"alpha", "general", "voice"}},
 	} {
 		r := w.run(w.s.listMentionable(w.turn(c.target), protocol.ListMentionable{}))
 		var names []string

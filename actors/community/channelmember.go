@@ -39,7 +39,7 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	id := protocol.NewRandomID[protocol.AnyID]()
 	m := protocol.ChannelMembership{ID: id, UserID: req.UserID, ChannelID: c.ID, JoinedAt: t.Now, AddedBy: &t.Caller.UserID}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AddChannelMember(ctx, t.Owner, m)
+		return s.db.AddChannelMember(ctx, t.Lease, m)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.recordPrivateMember(c.ID, m.UserID)
 		// Ask the channel to drop the user's cached rights. If that fails, it refuses the user for a few more seconds.
@@ -48,7 +48,7 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 	})
 }
 
-// channelMemberAdded sends channelCreated to a new member. The member's sockets join the room only if the member may read.
+// channelMemberAdded sends channelCreated to a new member. The member's sockets join the topic only if the member may read.
 func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 	c, exists := s.channelByID(m.ChannelID)
 	switch {
@@ -123,7 +123,7 @@ func (s *State) leaveChannel(t turn.Turn, req protocol.LeaveChannel) (turn.Outco
 	return s.endChannelMembership(t, user, c)
 }
 
-// endChannelMembership removes a user from a private channel. The user's sockets leave the room at once, and get the
+// endChannelMembership removes a user from a private channel. The user's sockets leave the topic at once, and get the
 // event channelDeleted after the channel has dropped the user's cached rights.
 func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protocol.Channel) (turn.Outcome, error) {
 	switch {
@@ -133,13 +133,13 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 		return turn.Outcome{}, errNoChannelMember
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.RemoveChannelMember(ctx, t.Owner, c.ID, user)
+		return s.db.RemoveChannelMember(ctx, t.Lease, c.ID, user)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.privateMembers[c.ID], user)
 		afterInvalidating := func(_ turn.Turn, err error) (turn.Outcome, error) { return s.channelMemberRemoved(c.ID, user, err) }
 		out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, afterInvalidating)
-		room := []protocol.Topic{protocol.ChannelTopic(c.ID)}
-		out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: room}}
+		topics := []protocol.Topic{protocol.ChannelTopic(c.ID)}
+		out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: topics}}
 		return out, err
 	})
 }
@@ -158,7 +158,7 @@ func (s *State) channelEvent(event protocol.EventType[protocol.ChannelChanged], 
 }
 
 // toViewersOf addresses an event to all members of the community. For a private channel, the event goes only to its
-// room and to its observers. An observer sees the channel in their list, but their sockets are not in its room.
+// topic and to its observers. An observer sees the channel in their list, but their sockets are not in its topic.
 func (s *State) toViewersOf(c protocol.Channel, e protocol.Event) protocol.Event {
 	e = s.toMembers(e)
 	if c.IsPrivate {
@@ -189,8 +189,8 @@ func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 
 // channelMadePrivate records the members of a channel that has just become private. Everybody else gets channelDeleted.
 func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []protocol.UserID) (turn.Outcome, error) {
-	room := protocol.ChannelTopic(c.ID)
-	var remaining []protocol.UserID // whose sockets stay in the room
+	topic := protocol.ChannelTopic(c.ID)
+	var remaining []protocol.UserID // whose sockets stay in the topic
 	for _, u := range members {
 		s.recordPrivateMember(c.ID, u)
 		if s.roster.has(u) {
@@ -198,25 +198,25 @@ func (s *State) channelMadePrivate(t turn.Turn, c protocol.Channel, members []pr
 		}
 	}
 	deleted := s.toMembers(protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
-	deleted.Without = room // the sockets that remain in the room do not get this event
+	deleted.Without = topic // the sockets that remain in the topic do not get this event
 	// Observers get both events: channelDeleted removes the channel from their list, and channelUpdated adds it again.
 	events := []protocol.Event{deleted, s.channelEvent(protocol.EventChannelUpdated, c)}
 	afterInvalidating := replyIfAcknowledged(turn.Outcome{Reply: &c}) // only the reply waits for the channel, not the events
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, afterInvalidating, events...)
 	out.MoveSockets = []protocol.MoveSockets{{ // sent before the events
-		SocketsOf: protocol.CommunityTopic(s.id), Leave: []protocol.Topic{room}, Except: remaining,
+		SocketsOf: protocol.CommunityTopic(s.id), Leave: []protocol.Topic{topic}, Except: remaining,
 	}}
 	return out, err
 }
 
-// channelMadePublic updates the state after a private channel became public. All members who may read join its room.
+// channelMadePublic updates the state after a private channel became public. All members who may read join its topic.
 // Before it publishes the change, it waits up to 15 s for the channel's actor to drop the cached rights. If that actor
 // does not answer in time, it may refuse the new users for a few more seconds.
 func (s *State) channelMadePublic(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
 	delete(s.privateMembers, c.ID)
 	publish := func(turn.Turn, error) (turn.Outcome, error) { return s.publishChannelMadePublic(c), nil }
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, publish)
-	out.MoveSockets = s.addReadersToPublicRooms(c.ID)
+	out.MoveSockets = s.addReadersToPublicTopics(c.ID)
 	return out, err
 }
 

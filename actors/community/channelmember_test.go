@@ -13,7 +13,7 @@ func TestChannelMembers(t *testing.T) {
 	general, secret := w.s.channels[0], w.newChannel(admin, "secret", protocol.ChannelText, private)
 	mia, mod, eve := w.newMember(admin, "mia"), w.newMember(admin, "mod"), w.newUser("eve")
 	w.promote(mod, "Moderator")
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 	unknownUser := protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 	unknown := newChannelID()
 	add := func(by protocol.Caller, c protocol.ChannelID, target protocol.Caller) result {
@@ -32,7 +32,7 @@ func TestChannelMembers(t *testing.T) {
 		channel    protocol.ChannelID
 		want       *protocol.Error
 	}{
-		{"unknown channel, owner", owner, mia, unknown, errNoChannel},
+		{"unknown channel, owner", lease, mia, unknown, errNoChannel},
 		{"unknown channel", admin, mia, unknown, protocol.ErrForbidden},
 		{"caller is not in the channel", mod, mia, secret.ID, protocol.ErrForbidden},
 		{"public", admin, mia, general.ID, errAddToPublic},
@@ -63,7 +63,7 @@ func TestChannelMembers(t *testing.T) {
 	t.Run("removed", func(t *testing.T) {
 		wantError(t, remove(admin, general.ID, mia).err, errRemoveFromPublic)
 		wantError(t, remove(admin, secret.ID, mod).err, errNoChannelMember)
-		wantError(t, remove(owner, unknown, mia).err, errNoChannel)
+		wantError(t, remove(lease, unknown, mia).err, errNoChannel)
 		r := remove(admin, secret.ID, mia)
 		if r.err != nil || !slices.Equal(r.trace, []string{"AccessChanged", "ChannelClosed"}) {
 			t.Fatalf("result = %+v", r)

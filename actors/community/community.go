@@ -21,7 +21,7 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
 	if exists := !s.notFound; exists {
 		if isRetry := s.roster.has(t.Caller.UserID); isRetry { // the first attempt has made the caller a member
-			return s.joinRoomsThenReply(t.Caller.UserID, new(s.row)), nil
+			return s.joinTopicsThenReply(t.Caller.UserID, new(s.row)), nil
 		}
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
@@ -30,14 +30,14 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateCommunity(ctx, t.Owner, rows)
+		return s.db.CreateCommunity(ctx, t.Lease, rows)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}
 		s.setRows(persistence.CommunityRows{
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
 		})
 		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
-		return s.joinRoomsThenReply(rows.Founder, new(s.row)), nil
+		return s.joinTopicsThenReply(rows.Founder, new(s.row)), nil
 	})
 }
 
@@ -60,14 +60,14 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 	return rows, cmp.Or(errAvatar, errBanner)
 }
 
-// joinRoomsThenReply makes the sockets of a new member join the rooms of the community, and then replies.
-func (s *State) joinRoomsThenReply(user protocol.UserID, reply any) turn.Outcome {
+// joinTopicsThenReply makes the sockets of a new member join the topics of the community, and then replies.
+func (s *State) joinTopicsThenReply(user protocol.UserID, reply any) turn.Outcome {
 	m := &protocol.MemberJoined{Community: s.id, Channels: s.readableChannels(user)}
 	return askUserThenReply(user, m, reply, nil /* no error */)
 }
 
 // askUserThenReply sends msg to a user's actor and waits for it. Then the operation fails with err or, if err is nil,
-// succeeds with reply. If the user's actor fails, that is ignored: sockets join the right rooms when they reconnect.
+// succeeds with reply. If the user's actor fails, that is ignored: sockets join the right topics when they reconnect.
 func askUserThenReply(user protocol.UserID, msg, reply any, err error) turn.Outcome {
 	return turn.Outcome{
 		Asks:      []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: msg}},
@@ -94,7 +94,7 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 		return turn.Outcome{}, errCommunityRetention
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateCommunity(ctx, t.Owner, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
+		return s.db.UpdateCommunity(ctx, t.Lease, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.row = updated
 		e := s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
@@ -113,20 +113,20 @@ func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error
 	}
 	row := s.row
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AliasGroupID, error) {
-		return s.db.DeleteCommunity(ctx, t.Owner, row, t.Now)
+		return s.db.DeleteCommunity(ctx, t.Lease, row, t.Now)
 	}, s.communityDeleted)
 }
 
 // communityDeleted clears the state after the community was marked as deleted. It publishes the deletion, empties the
-// rooms, and replies when all channels have acknowledged. aliases are the community's alias groups.
+// topics, and replies when all channels have acknowledged. aliases are the community's alias groups.
 func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (turn.Outcome, error) {
-	rooms, channels := s.allRooms(aliases), s.channelIDs() // before the state drops the channels
+	topics, channels := s.allTopics(aliases), s.channelIDs() // before the state drops the channels
 	s.setRows(persistence.CommunityRows{})
 	clear(s.online)
 	event := s.toMembers(protocol.EventCommunityDeleted.With(protocol.CommunityDeleted{CommunityID: s.id}))
 	thenReply := replyIfAcknowledged(turn.Outcome{})                          // an empty Outcome reports success
 	out, err := s.invalidateAccessIn(t, channels, allUsers, thenReply, event) // also publishes the event
-	out.RemoveSockets = []protocol.RemoveSockets{{Topics: rooms}}
+	out.RemoveSockets = []protocol.RemoveSockets{{Topics: topics}}
 	return out, err
 }
 

@@ -78,7 +78,7 @@ func TestAuthorize(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	member, outsider := w.newMember(admin, "mia"), w.newUser("otto")
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 	forMembers := []*protocol.Operation{
 		&protocol.CommunityGet.Operation, &protocol.ChannelList.Operation, &protocol.ChannelGet.Operation,
 		&protocol.MemberList.Operation, &protocol.ChannelMentionable.Operation, &protocol.MemberSearch.Operation,
@@ -92,7 +92,7 @@ func TestAuthorize(t *testing.T) {
 	}
 	ops := slices.Concat(forMembers, forAdmins)
 	for _, op := range ops {
-		for name, c := range map[string]protocol.Caller{"owner": owner, "admin": admin, "member": member, "outsider": outsider} {
+		for name, c := range map[string]protocol.Caller{"owner": lease, "admin": admin, "member": member, "outsider": outsider} {
 			want := name == "owner" || name == "admin" || name == "member" && slices.Contains(forMembers, op)
 			if got := w.s.authorize(w.turn(c), op).Allowed; got != want {
 				t.Errorf("%s %s: allowed %v, want %v", name, op.Name, got, want)
@@ -106,11 +106,11 @@ func TestAuthorize(t *testing.T) {
 			if v := w.s.authorize(w.turn(admin), op); v.Allowed || v.Err != nil {
 				t.Errorf("%s in a missing community: %+v", op.Name, v)
 			}
-			if v := w.s.authorize(w.turn(owner), op); v.Allowed || v.Err != errNoCommunity {
+			if v := w.s.authorize(w.turn(lease), op); v.Allowed || v.Err != errNoCommunity {
 				t.Errorf("%s in a missing community, instance owner: %+v", op.Name, v)
 			}
 		}
-		wantError(t, w.add(owner, outsider).err, errNoUserOrCommunity)
+		wantError(t, w.add(lease, outsider).err, errNoUserOrCommunity)
 	})
 }
 

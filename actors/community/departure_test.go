@@ -104,7 +104,7 @@ func TestRemoveMember(t *testing.T) {
 	w.promote(second, "Community Admin")
 	olga := w.newMember(admin, "olga")
 	w.setInstanceOwner(olga, true)
-	owner := w.newInstanceOwner("otto")
+	lease := w.newInstanceOwner("otto")
 
 	for _, c := range []struct {
 		name       string
@@ -114,7 +114,7 @@ func TestRemoveMember(t *testing.T) {
 		{"an equal", admin, second, errKickRank},
 		{"a member by a member", mia, mod, errKickRank},
 		{"an owner of the instance", admin, olga, errKickRank},
-		{"an instance owner by another", owner, olga, errKickRank},
+		{"an instance owner by another", lease, olga, errKickRank},
 		{"an outsider", admin, w.newUser("eve"), errNoMembership},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantError(t, w.remove(c.by, c.target).err, c.want) })
@@ -131,7 +131,7 @@ func TestRemoveMember(t *testing.T) {
 	if want := []protocol.Topic{protocol.UserTopic(mia.UserID), protocol.CommunityTopic(w.s.id)}; !slices.Equal(r.events[0].Topics, want) {
 		t.Errorf("topics = %v", r.events[0].Topics)
 	}
-	if r := w.remove(owner, second); r.err != nil {
+	if r := w.remove(lease, second); r.err != nil {
 		t.Errorf("by an owner: %v", r.err)
 	}
 

@@ -20,12 +20,12 @@ type world struct {
 	t     *testing.T
 	db    *persistence.DB
 	s     *State
-	owner persistence.Owner // identifies the activation
+	lease persistence.Lease // identifies the activation
 	now   protocol.Instant
 	// answer answers the requests to other actors; nil: always with *protocol.Done.
 	answer func(turn.Ask) turn.Answer
-	// socketRooms contains the rooms of the connected sockets, one socket for each user.
-	socketRooms map[protocol.UserID]map[protocol.Topic]bool
+	// socketTopics contains the topics of the connected sockets, one socket for each user.
+	socketTopics map[protocol.UserID]map[protocol.Topic]bool
 }
 
 // result is everything that a request caused. The lists contain the parts of all its Outcomes.
@@ -53,9 +53,9 @@ func newWorld(t *testing.T) *world {
 // activate replaces the state by a new activation, as after a failover.
 func (w *world) activate(id protocol.CommunityID) {
 	w.t.Helper()
-	w.owner = persistence.Owner{Kind: "community", ID: id.String()}
+	w.lease = persistence.Lease{Kind: "community", ID: id.String()}
 	var err error
-	if w.owner.Epoch, err = w.db.TakeLease(w.t.Context(), "community", id.String(), "n1"); err != nil {
+	if w.lease.Epoch, err = w.db.TakeLease(w.t.Context(), "community", id.String(), "n1"); err != nil {
 		w.t.Fatal(err)
 	}
 	w.s, err = load(w.t.Context(), w.db, id, w.turn(protocol.Caller{}))
@@ -68,8 +68,8 @@ func (w *world) activate(id protocol.CommunityID) {
 func (w *world) turn(by protocol.Caller) turn.Turn {
 	w.now++
 	return turn.Turn{
-		Now: w.now, Caller: by, Owner: w.owner, Node: "n1",
-		Self: protocol.Origin{Kind: protocol.KindCommunity, ID: w.owner.ID},
+		Now: w.now, Caller: by, Lease: w.lease, Node: "n1",
+		Self: protocol.Origin{Kind: protocol.KindCommunity, ID: w.lease.ID},
 	}
 }
 
@@ -109,26 +109,26 @@ func (w *world) complete(out turn.Outcome, err error) result {
 				answers[i] = w.answer(a)
 			}
 			if a.Kind == protocol.KindUser && answers[i].Err == nil {
-				w.applyRooms(moveByUserActor(w.t, a))
+				w.applyTopics(moveByUserActor(w.t, a))
 			}
 		}
 		out, err = out.OnAnswers(w.turn(protocol.Caller{}), answers)
 	}
 }
 
-// publish records the events and changes of rooms of an Outcome, and applies them to socketRooms.
+// publish records the events and changes of topics of an Outcome, and applies them to socketTopics.
 func (w *world) publish(r *result, out turn.Outcome) {
 	r.moveSockets = append(r.moveSockets, out.MoveSockets...)
-	w.applyRooms(out.MoveSockets...)
+	w.applyTopics(out.MoveSockets...)
 	for _, e := range out.Events {
 		r.trace = append(r.trace, e.Name)
 	}
 	r.events = append(r.events, out.Events...)
 	for _, e := range out.RemoveSockets {
 		r.trace = append(r.trace, "RemoveSockets")
-		for u, rooms := range w.socketRooms {
+		for u, topics := range w.socketTopics {
 			if !slices.Contains(e.Keep, u) {
-				maps.DeleteFunc(rooms, func(t protocol.Topic, _ bool) bool { return slices.Contains(e.Topics, t) })
+				maps.DeleteFunc(topics, func(t protocol.Topic, _ bool) bool { return slices.Contains(e.Topics, t) })
 			}
 		}
 	}

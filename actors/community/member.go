@@ -40,7 +40,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 		added.Channel = c.ID
 	}
 	return turn.AwaitResult(func(ctx context.Context) (isInstanceOwner bool, err error) {
-		return s.db.AddMember(ctx, t.Owner, added)
+		return s.db.AddMember(ctx, t.Lease, added)
 	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
 		s.addRole(added.Role) // does nothing if the role exists
 		s.roster.put(req.UserID, []protocol.RoleID{added.Role.ID})
@@ -67,7 +67,7 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 	})
 }
 
-// publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the rooms of the
+// publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the topics of the
 // community, and replies.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
 	role, _ := s.defaultRole(protocol.RoleMember) // zero if the community has no such role
@@ -78,10 +78,10 @@ func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (tur
 			if !s.roster.has(user) { // removed in the meantime
 				return turn.Outcome{Reply: reply}, nil
 			}
-			return s.joinRoomsThenReply(user, reply), nil
+			return s.joinTopicsThenReply(user, reply), nil
 		}, event)
 	}
-	out := s.joinRoomsThenReply(user, reply)
+	out := s.joinTopicsThenReply(user, reply)
 	out.Events = []protocol.Event{event}
 	return out, nil
 }
@@ -141,7 +141,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	if lost := oldActions.Without(s.roster.actions(user)); !lost.IsEmpty() {
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */))
-		out.MoveSockets = s.updateRooms(user, couldRead) // moves sockets only if the right to read has changed
+		out.MoveSockets = s.updateTopics(user, couldRead) // moves sockets only if the right to read has changed
 		return out, err
 	}
 	return s.publishMember(t, user, nil /* reply */)
@@ -164,19 +164,19 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateCommunityInvite) (t
 		return turn.Outcome{}, err
 	}
 	return turn.AwaitReply(func(ctx context.Context) (protocol.Invite, error) {
-		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner) // instance owners need not be members
+		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner) // instance owners need not be members
 	})
 }
 
 // deleteInvite deletes an invite that the caller has created.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteCommunityInvite(ctx, t.Owner, s.id, req.Code, t.Caller.UserID)
+		return s.db.DeleteCommunityInvite(ctx, t.Lease, s.id, req.Code, t.Caller.UserID)
 	}, turn.ReplyWith(&protocol.None{}))
 }
 
 // memberRemoved updates the state after a membership was deleted, and publishes the events. It removes the user's
-// sockets from the rooms, makes the channels drop the user's cached rights, and then replies.
+// sockets from the topics, makes the channels drop the user's cached rights, and then replies.
 func (s *State) memberRemoved(
 	t turn.Turn, user protocol.UserID, aliasGroups []protocol.AliasGroupID, reply any, events ...protocol.Event,
 ) (turn.Outcome, error) {
@@ -190,21 +190,21 @@ func (s *State) memberRemoved(
 		if s.roster.has(user) { // the user has joined again in the meantime
 			return turn.Outcome{Reply: reply}, err
 		}
-		// Remove the sockets a second time: one that was connecting may have joined the rooms in the meantime.
+		// Remove the sockets a second time: one that was connecting may have joined the topics in the meantime.
 		return askUserThenReply(user, s.leaveMessage(aliasGroups), reply, err), nil
 	}, events...)
 	// Remove the sockets at once, because the function above runs only after the channels acknowledge, which may take seconds.
-	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allRooms(aliasGroups)}
+	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allTopics(aliasGroups)}
 	out.MoveSockets = append(out.MoveSockets, leave)
 	return out, err
 }
 
-// allRooms returns the rooms of the community, its channels and the given alias groups.
-func (s *State) allRooms(aliases []protocol.AliasGroupID) []protocol.Topic {
+// allTopics returns the topics of the community, its channels and the given alias groups.
+func (s *State) allTopics(aliases []protocol.AliasGroupID) []protocol.Topic {
 	return s.leaveMessage(aliases).Topics()
 }
 
-// leaveMessage returns the message that makes the actor of a former member remove the user's sockets from allRooms.
+// leaveMessage returns the message that makes the actor of a former member remove the user's sockets from allTopics.
 func (s *State) leaveMessage(aliases []protocol.AliasGroupID) *protocol.MemberLeft {
 	return &protocol.MemberLeft{Community: s.id, Channels: s.channelIDs(), Aliases: aliases}
 }
@@ -222,7 +222,7 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
 	e := s.toMembersAnd(req.UserID, protocol.EventUserKicked.With(payload))
 	return s.endMembership(req.UserID, e, func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.RemoveMember(ctx, t.Owner, s.id, req.UserID, errKickRank /* instance owners cannot be removed */)
+		return s.db.RemoveMember(ctx, t.Lease, s.id, req.UserID, errKickRank /* instance owners cannot be removed */)
 	})
 }
 
@@ -236,7 +236,7 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 	e := protocol.EventUserKicked.With(payload).To(protocol.UserTopic(user))
 	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.LeaveCommunity(ctx, t.Owner, s.id, user, errLastAdminLeaves)
+		return s.db.LeaveCommunity(ctx, t.Lease, s.id, user, errLastAdminLeaves)
 	})
 }
 

@@ -79,7 +79,7 @@ func TestAddMember(t *testing.T) {
 	t.Run("another activation has the lease", func(t *testing.T) {
 		target := w.newUser("zoe")
 		stale := w.turn(admin)
-		if _, err := w.db.TakeLease(t.Context(), "community", w.owner.ID, "n2"); err != nil {
+		if _, err := w.db.TakeLease(t.Context(), "community", w.lease.ID, "n2"); err != nil {
 			t.Fatal(err)
 		}
 		out, err := w.s.addMember(stale, protocol.AddMember{UserID: target.UserID})

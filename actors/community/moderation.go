@@ -66,13 +66,13 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 		until = *req.ExpiresAt
 	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.BanMember(ctx, t.Owner, entry, until)
+		return s.db.BanMember(ctx, t.Lease, entry, until)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
 		event := s.toMembersAnd(entry.Target, protocol.EventUserBanned.With(protocol.UserBanned{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			ExpiresAt: req.ExpiresAt,
 		}))
-		// memberRemoved takes the user out of the state and its rooms. lost.Aliases are the user's former alias groups.
+		// memberRemoved takes the user out of the state and its topics. lost.Aliases are the user's former alias groups.
 		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User banned successfully"), event)
 	})
 }
@@ -82,7 +82,7 @@ func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome
 	entry := s.logEntry(t, req.UserID, protocol.LogUnban, req.Reason)
 	entry.ErrIfAbsent = errNotBanned
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UnbanMember(ctx, t.Owner, entry)
+		return s.db.UnbanMember(ctx, t.Lease, entry)
 	}, turn.ReplyWith(moderationReply("User unbanned successfully")))
 }
 
@@ -97,7 +97,7 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 	entry := s.logEntry(t, req.UserID, protocol.LogKick, req.Reason)
 	entry.ErrIfOwner = errKickRank
 	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.KickMember(ctx, t.Owner, entry)
+		return s.db.KickMember(ctx, t.Lease, entry)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
 		event := s.toMembersAnd(entry.Target, protocol.EventUserKicked.With(protocol.UserKicked{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
@@ -119,7 +119,7 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	entry.ErrIfOwner = errTimeoutRank
 	entry.Metadata = logMetadata(req.DurationSeconds, &until)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.TimeoutMember(ctx, t.Owner, entry, until)
+		return s.db.TimeoutMember(ctx, t.Lease, entry, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.timeouts[entry.Target] = until
 		event := s.toMembers(protocol.EventUserTimedOut.With(protocol.UserTimedOut{
@@ -139,7 +139,7 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 	entry := s.logEntry(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
 	entry.ErrIfAbsent = errNotTimedOut
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.RemoveTimeout(ctx, t.Owner, entry)
+		return s.db.RemoveTimeout(ctx, t.Lease, entry)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.timeouts, entry.Target)
 		event := s.toMembers(protocol.EventTimeoutRemoved.With(protocol.TimeoutRemoved{

@@ -66,13 +66,13 @@ func TestModerationRank(t *testing.T) {
 	w.promote(second, "Community Admin")
 	olga := w.newMember(admin, "olga")
 	w.setInstanceOwner(olga, true)
-	owner := w.newInstanceOwner("otto")
-	w.setInstanceOwner(owner, true)
+	lease := w.newInstanceOwner("otto")
+	w.setInstanceOwner(lease, true)
 	outsideOwner := w.newUser("away")
 	w.setInstanceOwner(outsideOwner, true)
 	eve := w.newUser("eve")
 	custom := w.createCustomRole("Boss", "READ_MEMBER")
-	w.assign(owner, mia, custom.ID)
+	w.assign(lease, mia, custom.ID)
 	w.exec(`UPDATE role SET name = 'Owner' WHERE id = $1`, custom.ID) // an imported database may contain this name
 	w.reload()
 
@@ -96,11 +96,11 @@ func TestModerationRank(t *testing.T) {
 			{"a higher one", mod, admin, a.errRank},
 			{"a moderator by a member with an old role named Owner", mia, mod, a.errRank},
 			{"an owner of the instance", admin, olga, a.errRank},
-			{"an instance owner by another", owner, olga, a.errRank},
+			{"an instance owner by another", lease, olga, a.errRank},
 			{"an instance owner without membership", admin, outsideOwner, a.errRank},
-			{"an instance owner on themselves", owner, owner, a.errRank},
+			{"an instance owner on themselves", lease, lease, a.errRank},
 			{"an outsider", admin, eve, errNotMember},
-			{"an outsider by an owner", owner, eve, errNotMember},
+			{"an outsider by an owner", lease, eve, errNotMember},
 		} {
 			t.Run(a.name+" "+c.name, func(t *testing.T) { wantError(t, a.do(c.by, c.target).err, c.want) })
 		}
@@ -111,7 +111,7 @@ func TestModerationRank(t *testing.T) {
 			t.Errorf("%s of a member by a moderator: %v", a.name, r.err)
 		}
 	}
-	w.wantModerated(w.kick(owner, second), "User kicked successfully")
+	w.wantModerated(w.kick(lease, second), "User kicked successfully")
 }
 
 func TestBan(t *testing.T) {

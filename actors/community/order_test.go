@@ -95,7 +95,7 @@ func TestMoveOnceAfterFailover(t *testing.T) {
 	move := func() []protocol.Channel {
 		t.Helper()
 		at := w.turn(admin)
-		at.Owner.Command = 7
+		at.Lease.Command = 7
 		r := w.mustSucceed(w.run(w.s.moveChannelUp(at, protocol.MoveChannelUp{ID: last})))
 		return *r.reply.(*[]protocol.Channel)
 	}

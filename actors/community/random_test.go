@@ -13,15 +13,15 @@ import (
 func TestRandomOperations(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 	random := rand.New(rand.NewPCG(1, 2))
-	people := []protocol.Caller{admin, owner}
+	people := []protocol.Caller{admin, lease}
 	for i := range 12 {
 		people = append(people, w.newUser(fmt.Sprintf("user%d", i)))
 	}
 	anyone := func() protocol.Caller { return people[random.IntN(len(people))] }
 	for i := range 120 {
-		by := owner
+		by := lease
 		if random.IntN(2) == 0 {
 			by = admin
 		}

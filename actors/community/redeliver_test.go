@@ -9,7 +9,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A new activation invalidates all rights and corrects all rooms if the earlier one ended before
+// A new activation invalidates all rights and corrects all topics if the earlier one ended before
 // its changes were acknowledged.
 func TestRedeliver(t *testing.T) {
 	t.Parallel()

@@ -102,7 +102,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 	}
 	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateRole(ctx, t.Owner, s.id, role)
+		return s.db.CreateRole(ctx, t.Lease, s.id, role)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.addRole(role)
 		e := s.toMembers(protocol.EventRoleCreated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name}))
@@ -162,7 +162,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 		role.Name = *req.Name
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Owner, s.id, []protocol.Role{role}, nil /* no new roles */)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, []protocol.Role{role}, nil /* no new roles */)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(role)
 		after := protocol.ParseActionSet(role.Actions)
@@ -172,7 +172,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 }
 
 // publishRoleChanges publishes the changed roles and invalidates cached rights. lost and gained are the actions that the
-// roles have lost and gained. If the right to read is among them, sockets leave or join the rooms of the channels.
+// roles have lost and gained. If the right to read is among them, sockets leave or join the topics of the channels.
 func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet,
 	reply any) (turn.Outcome, error) {
 	events := make([]protocol.Event, len(changed))
@@ -184,7 +184,7 @@ func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, g
 		out.MoveSockets = s.removeNonReaders()
 	}
 	if gained.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = append(out.MoveSockets, s.addReadersToRooms()...)
+		out.MoveSockets = append(out.MoveSockets, s.addReadersToTopics()...)
 	}
 	return out, err
 }
@@ -213,7 +213,7 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 			`Cannot delete role "%s" because it is assigned to %d user(s). Remove all role assignments first.`, role.Name, n))
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteRole(ctx, t.Owner, role.ID)
+		return s.db.DeleteRole(ctx, t.Lease, role.ID)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.setRoles(slices.DeleteFunc(slices.Clone(s.roles), func(o protocol.Role) bool { return o.ID == role.ID }))
 		e := s.toMembers(protocol.EventRoleDeleted.With(protocol.RoleDeleted{CommunityID: s.id, RoleID: role.ID}))
@@ -245,7 +245,7 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Owner, s.id, changed, added)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, added)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(changed...)
 		for _, role := range added {
@@ -276,7 +276,7 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 		return turn.Outcome{}, errTooManyRolesOfMember
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AssignRole(ctx, t.Owner, s.id, req.UserID, role.ID)
+		return s.db.AssignRole(ctx, t.Lease, s.id, req.UserID, role.ID)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		newRoles := slices.Concat(roles, []protocol.RoleID{role.ID})
 		return s.setMemberRoles(t, req.UserID, newRoles, s.roleAssignedEvent(req.UserID, role))
@@ -304,7 +304,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 		errIfLastAdmin = errLastAdmin
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UnassignRole(ctx, t.Owner, s.id, req.UserID, role.ID, errIfLastAdmin)
+		return s.db.UnassignRole(ctx, t.Lease, s.id, req.UserID, role.ID, errIfLastAdmin)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		payload := protocol.RoleUnassigned{CommunityID: s.id, UserID: req.UserID, RoleID: role.ID}
 		remaining := slices.DeleteFunc(slices.Clone(roles), func(id protocol.RoleID) bool { return id == role.ID })
@@ -320,6 +320,6 @@ func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protoc
 	s.roster.put(user, roles)
 	changed := before.SymmetricDifference(s.roster.actions(user))
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, e)
-	out.MoveSockets = s.updateRooms(user, couldRead)
+	out.MoveSockets = s.updateTopics(user, couldRead)
 	return out, err
 }

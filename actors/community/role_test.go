@@ -72,7 +72,7 @@ func onlyEvent[P any](w *world, r result, name string) P {
 func TestCreateRole(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
-	owner := w.newInstanceOwner("olga")
+	lease := w.newInstanceOwner("olga")
 	req := protocol.CreateRole{
 		ID: protocol.NewID[protocol.RoleID](), CommunityID: w.s.id, Name: "VIP", Actions: []string{"READ_MEMBER", "KICK_USER", "READ_MEMBER"},
 	}
@@ -97,15 +97,15 @@ func TestCreateRole(t *testing.T) {
 	}{
 		{"taken", admin, "VIP", []string{"READ_MEMBER"}, errRoleNameTaken("VIP")},
 		{"taken before rights", admin, "VIP", []string{"BAN_USER"}, errRoleNameTaken("VIP")},
-		{"a default role", owner, "Moderator", []string{"READ_MEMBER"}, errRoleNameTaken("Moderator")},
-		{"reserved", owner, "Owner", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "Owner" is reserved`)},
+		{"a default role", lease, "Moderator", []string{"READ_MEMBER"}, errRoleNameTaken("Moderator")},
+		{"reserved", lease, "Owner", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "Owner" is reserved`)},
 		{"reserved, any case", admin, "admin", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "admin" is reserved`)},
 		{"actions that the caller lacks", admin, "Bans", []string{"BAN_USER", "KICK_USER", "READ_USER"},
 			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER, READ_USER")},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantError(t, w.createRole(c.by, c.role, c.actions...).err, c.want) })
 	}
-	if r := w.createRole(owner, "Bans", "BAN_USER"); r.err != nil {
+	if r := w.createRole(lease, "Bans", "BAN_USER"); r.err != nil {
 		t.Errorf("owner: %v", r.err)
 	}
 }

@@ -54,7 +54,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t tu
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
 		db: db, id: id,
-		accessVersion:   t.Owner.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
+		accessVersion:   t.Lease.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,
 		online:          map[protocol.UserID]protocol.Instant{},

@@ -14,7 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// BenchmarkIdle measures the memory of an idle connection that is logged in and in five rooms: its
+// BenchmarkIdle measures the memory of an idle connection that is logged in and in five topics: its
 // share of the relay, the actor and the socket. The clients are open file descriptors in the same
 // process, so they need almost none.
 func BenchmarkIdle(b *testing.B) {

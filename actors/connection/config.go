@@ -16,20 +16,20 @@ import (
 
 // Relay sends events to the sockets of this node. *relay.Relay implements it. The methods do not block.
 type Relay interface {
-	// Subscribe makes topics the only rooms of a socket. After onJoined(nil), the socket misses no event of these rooms.
+	// Subscribe makes topics the only topics of a socket. After onJoined(nil), the socket misses no event of these topics.
 	// conn is the socket's actor. The relay sends it *protocol.CloseSockets and *protocol.MemberListChanged.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
-	// Moves counts the commands that the relay has received to move sockets into or out of rooms. If the count rises
-	// while a socket is joining its rooms, the socket may have missed such a command.
+	// Moves counts the commands that the relay has received to move sockets into or out of topics. If the count rises
+	// while a socket is joining its topics, the socket may have missed such a command.
 	Moves() uint64
-	// Unsubscribe removes the socket from all rooms.
+	// Unsubscribe removes the socket from all topics.
 	Unsubscribe(s *socket.Socket, caller *protocol.Caller)
 
-	// TakeSession ends the session of a socket, and passes the events that its client missed to onTaken.
-	TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken))
+	// TakeSocketSession ends the session of a socket, and passes the events that its client missed to onTaken.
+	TakeSocketSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSocketSession, onTaken func(*protocol.SocketSessionTaken))
 	// Open sends the greeting, then the missed events of a resumed session, then the events since Subscribe.
-	// taken is the result of TakeSession, or nil for a new session. Open calls onSent, if not nil, after the greeting.
-	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, onSent func())
+	// taken is the result of TakeSocketSession, or nil for a new session. Open calls onSent, if not nil, after the greeting.
+	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SocketSessionTaken, onSent func())
 	// Park keeps the events for the session of a closed socket.
 	Park(s *socket.Socket, caller *protocol.Caller)
 
@@ -39,7 +39,7 @@ type Relay interface {
 	Ack(s *socket.Socket, caller *protocol.Caller, n int64)
 	// WatchMembers makes the relay notify the connection when members or their presence change in the given communities.
 	WatchMembers(s *socket.Socket, caller *protocol.Caller, topics []protocol.Topic)
-	// Typing publishes that the user is typing in a room, or has stopped.
+	// Typing publishes that the user is typing in a topic, or has stopped.
 	Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, active bool)
 }
 

@@ -40,12 +40,12 @@ type conn struct {
 	sessionEnded        bool  // the client cannot resume the session
 	closedByClient      bool  // the client closed the connection itself
 	idle                bool  // the user is away from the keyboard
-	refreshing          bool  // the login, presence and rooms are being refreshed, see refresh
+	refreshing          bool  // the login, presence and topics are being refreshed, see refresh
 	refreshRequested    bool  // another refresh must follow the running one
 	focused             bool  // native: the session is focused, see doc.go
 	wantsReactionCounts bool  // native: the client gets counts of reactions instead of their users
 	failedLogins        uint8 // on this socket
-	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and rooms
+	refreshCount        uint8 // counts refreshes, modulo 256, because every 16th also reloads the account and topics
 	unfinishedTasks     int32 // started requests and background work, whose results this actor will receive
 
 	socket             *socket.Socket
@@ -59,7 +59,7 @@ type conn struct {
 	session         *session         // nil before the login, and after the session has ended or moved
 	parkTimer       *time.Timer      // ends a parked session
 	refreshedAt     int64            // when the last refresh began, by socket.Now
-	roomsVersion    int64            // version of the rooms that the socket has joined
+	topicsVersion   int64            // version of the topics that the socket has joined
 
 	// Native protocol only.
 	frameBucketFullAt int64 // rate limit for the client's frames: the time (socket.Now) when its token bucket is full again

@@ -39,8 +39,8 @@ type environment struct {
 	changed chan struct{} // closed and replaced by update
 
 	// Set by tests.
-	rooms         map[protocol.UserID][]protocol.Topic
-	roomsVersion  int64
+	topics        map[protocol.UserID][]protocol.Topic
+	topicsVersion int64
 	revoked       map[string]bool   // tokens
 	authDown      bool              // authentication answers that it is unavailable
 	online        int               // members of every community that are online
@@ -52,17 +52,17 @@ type environment struct {
 	beforeSend    func(body json.RawMessage) (wait func()) // see start
 
 	// Received by the fakes.
-	conns          map[protocol.ConnID]protocol.Connect // registered with user actors
-	idle           map[protocol.ConnID]bool
-	heartbeats     int
-	disconnects    int
-	closedByClient int    // disconnects whose clients closed the connection themselves
-	roomSyncs      int    // requests for rooms after Connect
-	roomJoins      int    // times that a socket has joined its rooms
-	afterRoomsRead func() // not nil: runs between reading the rooms for Connect and the answer
-	typing         []protocol.Typing
-	sentBodies     []string                  // of operations, in the order in which they were sent
-	takeRequests   chan protocol.TakeSession // see settings
+	conns           map[protocol.ConnID]protocol.Connect // registered with user actors
+	idle            map[protocol.ConnID]bool
+	heartbeats      int
+	disconnects     int
+	closedByClient  int    // disconnects whose clients closed the connection themselves
+	topicSyncs      int    // requests for topics after Connect
+	topicJoins      int    // times that a socket has joined its topics
+	afterTopicsRead func() // not nil: runs between reading the topics for Connect and the answer
+	typing          []protocol.Typing
+	sentBodies      []string                        // of operations, in the order in which they were sent
+	takeRequests    chan protocol.TakeSocketSession // see settings
 
 	serial uint64 // number of the last published event
 }
@@ -83,8 +83,8 @@ type settings struct {
 	relay            relay.Config
 	poller           socket.Config
 	accounts         connection.Accounts
-	takeRequests     chan protocol.TakeSession // not nil: receives the requests that took a session
-	hideGreetingSent bool                      // connections are not informed that their greeting was sent
+	takeRequests     chan protocol.TakeSocketSession // not nil: receives the requests that took a session
+	hideGreetingSent bool                            // connections are not informed that their greeting was sent
 }
 
 // newEnvironment starts the nodes. The options change the default settings.
@@ -98,8 +98,8 @@ func newEnvironment(t testing.TB, options ...func(*settings)) *environment {
 		t.Skip("several nodes in one process, see raceEnabled")
 	}
 	env := &environment{
-		t: t, changed: make(chan struct{}), roomsVersion: 1, takeRequests: cfg.takeRequests,
-		rooms: map[protocol.UserID][]protocol.Topic{}, conns: map[protocol.ConnID]protocol.Connect{},
+		t: t, changed: make(chan struct{}), topicsVersion: 1, takeRequests: cfg.takeRequests,
+		topics: map[protocol.UserID][]protocol.Topic{}, conns: map[protocol.ConnID]protocol.Connect{},
 		idle: map[protocol.ConnID]bool{}, revoked: map[string]bool{},
 	}
 	var join []string
@@ -117,7 +117,7 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 	log := slog.New(slog.NewTextHandler(&panicCounter{env}, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	n := &testNode{}
 	clusterConfig := cluster.Config{Log: log, Join: join, Kinds: []cluster.Kind{
-		fakeKind(protocol.KindUser, env.receiveUser), fakeKind(protocol.KindChannel, env.receiveRoom), fakeKind(protocol.KindCommunity, env.receiveRoom),
+		fakeKind(protocol.KindUser, env.receiveUser), fakeKind(protocol.KindChannel, env.receiveTopic), fakeKind(protocol.KindCommunity, env.receiveTopic),
 	}}
 	if cfg.nodes > 1 {
 		clusterConfig.Listen = "127.0.0.1:0"
@@ -222,7 +222,7 @@ func fakeKind(kind protocol.Kind, receive func(id string, ctx actor.Context)) cl
 	}}
 }
 
-// countingRelay is a relay that counts environment.roomJoins.
+// countingRelay is a relay that counts environment.topicJoins.
 type countingRelay struct {
 	connection.Relay
 	env *environment
@@ -230,7 +230,7 @@ type countingRelay struct {
 
 func (r countingRelay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error)) {
 	r.Relay.Subscribe(s, conn, caller, topics, func(err error) {
-		r.env.update(func() { r.env.roomJoins++ })
+		r.env.update(func() { r.env.topicJoins++ })
 		onJoined(err)
 	})
 }
@@ -239,13 +239,13 @@ func (r countingRelay) Subscribe(s *socket.Socket, conn *actor.PID, caller *prot
 func (env *environment) receiveUser(id string, ctx actor.Context) {
 	user := protocol.UserID(must(protocol.ParseID[protocol.AnyID](id)))
 	reply := func(withTopics bool) {
-		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.roomsVersion}
+		c := &protocol.Connected{User: protocol.PublicUser{ID: user, Username: "ada"}, Version: env.topicsVersion}
 		if withTopics {
-			c.Topics = append([]protocol.Topic{protocol.UserTopic(user)}, env.rooms[user]...)
+			c.Topics = append([]protocol.Topic{protocol.UserTopic(user)}, env.topics[user]...)
 			c.Checksum = int64(len(c.Topics))
 		}
-		if _, isConnect := ctx.Message().(*protocol.Connect); isConnect && env.afterRoomsRead != nil {
-			env.afterRoomsRead()
+		if _, isConnect := ctx.Message().(*protocol.Connect); isConnect && env.afterTopicsRead != nil {
+			env.afterTopicsRead()
 		}
 		cluster.Reply(ctx, c)
 	}
@@ -262,7 +262,7 @@ func (env *environment) receiveUser(id string, ctx actor.Context) {
 	case *protocol.AskOverview:
 		cluster.Reply(ctx, env.overview(user, m.Unread))
 	case *protocol.SyncTopics:
-		env.update(func() { env.roomSyncs++; reply(true) })
+		env.update(func() { env.topicSyncs++; reply(true) })
 	case *protocol.Heartbeat:
 		env.update(func() {
 			env.heartbeats++
@@ -290,7 +290,7 @@ func (env *environment) overview(user protocol.UserID, withUnread bool) *protoco
 	o.Communities[0].Unread, o.Communities[0].Mentions = &three, &none
 	env.mu.Lock()
 	defer env.mu.Unlock()
-	for _, topic := range env.rooms[user] {
+	for _, topic := range env.topics[user] {
 		if topic.Kind == protocol.TopicKindGroup && len(o.Groups) == 0 {
 			o.Groups = append(o.Groups, protocol.GroupOverview{ID: topic.ID, Unread: &three, Mentions: &three})
 		}
@@ -298,8 +298,8 @@ func (env *environment) overview(user protocol.UserID, withUnread bool) *protoco
 	return o
 }
 
-// receiveRoom is the fake actor of channels and communities.
-func (env *environment) receiveRoom(id string, ctx actor.Context) {
+// receiveTopic is the fake actor of channels and communities.
+func (env *environment) receiveTopic(id string, ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case *protocol.AskOnlineCount:
 		env.mu.Lock()
@@ -395,7 +395,7 @@ func (env *environment) sendToRelays(msg any) {
 func (env *environment) join(u protocol.UserID, channels ...protocol.ChannelID) {
 	env.update(func() {
 		for _, c := range channels {
-			env.rooms[u] = append(slices.Clip(env.rooms[u]), protocol.ChannelTopic(c))
+			env.topics[u] = append(slices.Clip(env.topics[u]), protocol.ChannelTopic(c))
 		}
 	})
 }

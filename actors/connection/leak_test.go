@@ -75,7 +75,7 @@ func connectAll(t *testing.T, env *environment, users []protocol.UserID, ch prot
 			_ = c.conn.Close()
 		}
 		env.waitFor("disconnects", func() bool { return len(env.conns) == 0 })
-		env.update(func() { clear(env.rooms); clear(env.idle) })
+		env.update(func() { clear(env.topics); clear(env.idle) })
 	}
 }
 

@@ -25,10 +25,10 @@ type loginAttempt struct {
 	suspicious      bool // this instance never issued the token, so the failure counts against the client's IP address
 	registered      bool // register was called; even if it failed, the user actor and the relay may know the connection
 	caller          *protocol.Caller
-	accountRevision uint32                 // of the caller's account
-	connected       *protocol.Connected    // profile and rooms of the user
-	sessionKey      protocol.SessionKey    // identifies the new or resumed session
-	resumed         *protocol.SessionTaken // the session that the login resumes; nil: a new one
+	accountRevision uint32                       // of the caller's account
+	connected       *protocol.Connected          // profile and topics of the user
+	resumeKey       protocol.ResumeKey           // identifies the new or resumed session
+	resumed         *protocol.SocketSessionTaken // the session that the login resumes; nil: a new one
 	greeting        []byte
 }
 
@@ -104,11 +104,11 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 	return nil
 }
 
-// register announces the connection to the user actor, and subscribes the socket to the user's rooms.
+// register announces the connection to the user actor, and subscribes the socket to the user's topics.
 func (l *loginAttempt) register(ctx context.Context) (err error) {
 	nodeID := l.server.cfg.Node.ID()
 	connect := l.server.connectMessage(l.caller, false /* not idle */)
-	if l.connected, err = l.server.joinRooms(ctx, l.socket, l.conn.pid, l.caller, connect); err != nil {
+	if l.connected, err = l.server.joinTopics(ctx, l.socket, l.conn.pid, l.caller, connect); err != nil {
 		return err
 	}
 	if nodeID != l.server.cfg.Node.ID() { // the node rejoined the cluster, and the user actor knows only its old id
@@ -168,13 +168,13 @@ func (c *conn) onLoginFailed(l *loginAttempt) {
 func (c *conn) startSession(l *loginAttempt) {
 	c.state = stateLive
 	c.stopLoginTimer()
-	c.roomsVersion = l.connected.Version
+	c.topicsVersion = l.connected.Version
 	// A refresh is a periodic check of the login. Every 16th refresh also reloads the account. The count starts at a
 	// random value, the first byte of the connection's id, so that connections do not all reload at once.
 	c.refreshedAt, c.refreshCount = socket.Now(), l.caller.Conn[0]
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
-			key: l.sessionKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
+			key: l.resumeKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
 			caller: l.caller, socket: c.socket, conn: c,
 		}
 		if l.resumed != nil {

@@ -114,7 +114,7 @@ func nativeResumeRequest(h *rookeryws.Resume) *resumeRequest {
 	}
 	r := &resumeRequest{lastEvent: h.N, positions: h.At} // At: the position in each stream, to rebuild a lost session
 	if token, ok := strings.CutPrefix(h.Session, sessionPrefix); ok {
-		r.key, r.validKey = parseSessionToken(token)
+		r.key, r.validKey = parseResumeToken(token)
 	}
 	return r
 }

@@ -34,7 +34,7 @@ type readyLimits struct {
 // greeting returns the event "resumed" or "ready". If the client asked for a session that could not be resumed,
 // greeting first sends the event "reset" itself.
 func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
-	token := sessionPrefix + sessionToken(l.sessionKey)
+	token := sessionPrefix + resumeToken(l.resumeKey)
 	if l.resumed != nil { // the client continues its session, and gets the Events that it has missed
 		return rookeryws.AppendResumed(nil, token, len(l.resumed.Events)), nil
 	}
@@ -56,9 +56,9 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	if l.toResume != nil { // the client asked for a session, but did not get it
 		var reason rookeryws.ResetReason
 		switch l.toResume.resetReason {
-		case protocol.SessionOverflow:
+		case protocol.ResumeOverflow:
 			reason = rookeryws.ResetOverflow
-		case protocol.SessionExpired:
+		case protocol.ResumeExpired:
 			reason = rookeryws.ResetExpired
 		default:
 			reason = rookeryws.ResetUnknown
@@ -86,7 +86,7 @@ func (l *loginAttempt) groups(overview *protocol.Overview) []protocol.GroupOverv
 		withCounts[g.ID] = g
 	}
 	groups := []protocol.GroupOverview{}
-	for _, topic := range l.connected.Topics { // the rooms of the user
+	for _, topic := range l.connected.Topics { // the topics of the user
 		if topic.Kind != protocol.TopicKindGroup {
 			continue
 		}

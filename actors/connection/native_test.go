@@ -28,7 +28,7 @@ func TestNativeReady(t *testing.T) {
 	}
 	// Groups without unread messages have counts too. With "figures": false there are no counts.
 	read, unread := protocol.GroupID(newChannel()), protocol.GroupID(newChannel())
-	env.update(func() { env.rooms[u] = []protocol.Topic{protocol.GroupTopic(unread), protocol.GroupTopic(read)} })
+	env.update(func() { env.topics[u] = []protocol.Topic{protocol.GroupTopic(unread), protocol.GroupTopic(read)} })
 	for extra, want := range map[string]string{
 		``: `"communities":[{"id":"` + u.String() + `","name":"Nest","unread":3,"mentions":0}],` +
 			`"dms":[{"id":"` + unread.String() + `","unread":3,"mentions":3},{"id":"` + read.String() + `","unread":0,"mentions":0}],`,

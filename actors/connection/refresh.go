@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// refresh checks the login, renews the presence, and joins new rooms. If a refresh is running, a second one follows it.
+// refresh checks the login, renews the presence, and joins new topics. If a refresh is running, a second one follows it.
 func (c *conn) refresh() {
 	if c.refreshing {
 		c.refreshRequested = true
@@ -21,23 +21,23 @@ func (c *conn) refresh() {
 	c.refreshCount++
 	t := &refreshTask{
 		server: c.server, socket: c.socket, pid: c.pid, caller: c.caller, accountRevision: c.accountRevision,
-		roomsVersion: c.roomsVersion, idle: c.idle, parked: c.state == stateParked,
+		topicsVersion: c.topicsVersion, idle: c.idle, parked: c.state == stateParked,
 		fullCheck: c.refreshCount%fullCheckEvery == 0,
 	}
 	c.runInBackground(func() {
 		ctx, cancel := context.WithTimeout(t.server.ctx, loginTimeout)
 		defer cancel()
 		if t.err = t.checkAccount(ctx); t.err == nil {
-			t.err = t.syncRooms(ctx)
+			t.err = t.syncTopics(ctx)
 		}
 	}, func() { c.onRefreshDone(t) })
 }
 
-// Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the rooms even
+// Every 16th refresh, about once every eight minutes, is a full check. It reloads the account and the topics even
 // if this node was not notified of a change, because such a notification can be lost.
 const fullCheckEvery = 16
 
-// unknownVersion is different from every version of the rooms.
+// unknownVersion is different from every version of the topics.
 const unknownVersion = -1
 
 // refreshTask is a refresh that runs on a goroutine of its own and is then passed to onRefreshDone.
@@ -47,12 +47,12 @@ type refreshTask struct {
 	pid             *actor.PID // of the connection
 	caller          *protocol.Caller
 	accountRevision uint32
-	roomsVersion    int64 // version of the rooms that the socket has joined
+	topicsVersion   int64 // version of the topics that the socket has joined
 	idle            bool  // the user is away from the keyboard
 	parked          bool
 	fullCheck       bool // see fullCheckEvery
 
-	// The refresh sets these fields. It also updates caller, accountRevision and roomsVersion above.
+	// The refresh sets these fields. It also updates caller, accountRevision and topicsVersion above.
 	accountChanged bool
 	err            error // ErrUnauthorized: the login was revoked
 }
@@ -76,11 +76,11 @@ func (t *refreshTask) checkAccount(ctx context.Context) error {
 	return nil
 }
 
-// syncRooms renews the presence, and joins the user's rooms if they have changed.
-func (t *refreshTask) syncRooms(ctx context.Context) error {
-	knownVersion := t.roomsVersion
+// syncTopics renews the presence, and joins the user's topics if they have changed.
+func (t *refreshTask) syncTopics(ctx context.Context) error {
+	knownVersion := t.topicsVersion
 	if t.fullCheck {
-		knownVersion = unknownVersion // so that the rooms are joined again in any case
+		knownVersion = unknownVersion // so that the topics are joined again in any case
 	}
 	heartbeat := &protocol.Heartbeat{Connect: *t.server.connectMessage(t.caller, t.idle)}
 	heartbeat.Parked = t.parked
@@ -88,13 +88,13 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 	if err != nil || answer.Version == knownVersion {
 		return err
 	}
-	t.roomsVersion = unknownVersion // if joining fails, the next refresh tries again
+	t.topicsVersion = unknownVersion // if joining fails, the next refresh tries again
 	request := &protocol.SyncTopics{Conn: t.caller.Conn}
-	rooms, err := t.server.joinRooms(ctx, t.socket, t.pid, t.caller, request)
+	current, err := t.server.joinTopics(ctx, t.socket, t.pid, t.caller, request)
 	if err != nil {
 		return err
 	}
-	t.roomsVersion = rooms.Version
+	t.topicsVersion = current.Version
 	return nil
 }
 
@@ -102,7 +102,7 @@ func (t *refreshTask) syncRooms(ctx context.Context) error {
 // refresh if one was requested while this one ran.
 func (c *conn) onRefreshDone(t *refreshTask) {
 	c.refreshing = false
-	c.roomsVersion = t.roomsVersion
+	c.topicsVersion = t.topicsVersion
 	if t.accountChanged {
 		c.caller, c.accountRevision = t.caller, t.accountRevision
 	}
@@ -137,43 +137,43 @@ func (s *Server) connectMessage(caller *protocol.Caller, idle bool) *protocol.Co
 }
 
 // askUser sends a Connect, Heartbeat or SyncTopics to the caller's user actor. The answer contains the version of the
-// user's rooms. Except after a Heartbeat, it also contains the rooms themselves.
+// user's topics. Except after a Heartbeat, it also contains the topics themselves.
 func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) (*protocol.Connected, error) {
 	return cluster.ReplyAs[protocol.Connected](s.cfg.Node.Ask(ctx, string(protocol.KindUser), caller.UserID.String(), msg))
 }
 
-// joinRooms asks the user actor for the user's rooms, subscribes a socket to them, and returns them. request is a
+// joinTopics asks the user actor for the user's topics, subscribes a socket to them, and returns them. request is a
 // *protocol.Connect or a *protocol.SyncTopics.
 //
-// The rooms may change in between, for example when somebody creates a channel. The relay then moves the subscribed
-// sockets into the new room, but this socket is not subscribed yet. So unless joinRooms has confirmed that nothing has changed,
+// The topics may change in between, for example when somebody creates a channel. The relay then moves the subscribed
+// sockets into the new topic, but this socket is not subscribed yet. So unless joinTopics has confirmed that nothing has changed,
 // it asks again, and subscribes again if the answer differs.
-func (s *Server) joinRooms(
+func (s *Server) joinTopics(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
 ) (*protocol.Connected, error) {
-	const maxRounds = 20           // in case the rooms keep changing
-	var joined *protocol.Connected // the rooms that the previous round subscribed to
+	const maxRounds = 20           // in case the topics keep changing
+	var joined *protocol.Connected // the topics that the previous round subscribed to
 	for range maxRounds {
-		movesBefore := s.cfg.Relay.Moves() // how often the relay has moved sockets between rooms
-		rooms, err := s.askUser(ctx, caller, request)
+		movesBefore := s.cfg.Relay.Moves() // how often the relay has moved sockets between topics
+		current, err := s.askUser(ctx, caller, request)
 		if err != nil {
 			return nil, err
 		}
-		if joined != nil && rooms.Version == joined.Version && rooms.Checksum == joined.Checksum {
-			return joined, nil // the rooms are still those of the previous round
+		if joined != nil && current.Version == joined.Version && current.Checksum == joined.Checksum {
+			return joined, nil // the topics are still those of the previous round
 		}
-		if err := s.subscribe(ctx, sock, conn, caller, rooms.Topics); err != nil {
+		if err := s.subscribe(ctx, sock, conn, caller, current.Topics); err != nil {
 			return nil, err
 		}
-		if s.cfg.Relay.Moves() == movesBefore { // the user actor answers only with rooms that did not change while it read them
-			return rooms, nil
+		if s.cfg.Relay.Moves() == movesBefore { // the user actor answers only with topics that did not change while it read them
+			return current, nil
 		}
-		joined, request = rooms, &protocol.SyncTopics{Conn: caller.Conn}
+		joined, request = current, &protocol.SyncTopics{Conn: caller.Conn}
 	}
 	return nil, protocol.ErrUnavailable
 }
 
-// subscribe makes the topics the only rooms of the socket, and waits until it has joined them.
+// subscribe makes the topics the only topics of the socket, and waits until it has joined them.
 func (s *Server) subscribe(
 	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic,
 ) error {

@@ -85,36 +85,36 @@ func TestRefreshWhileAccountsAreDown(t *testing.T) {
 	c.expect(`430["ACK"]`)
 }
 
-// A connection joins new rooms, although the message about them was lost.
-func TestLostRoomChange(t *testing.T) {
+// A connection joins new topics, although the message about them was lost.
+func TestLostTopicChange(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t, func(s *settings) { s.limits.Heartbeat = 30 * time.Millisecond })
 	u, ch := newUser(), newChannel()
 	c := login(t, env.nodes[0], u)
 	joins := 0
 	env.update(func() { // the full check finds the change, because the version stays the same
-		env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
-		joins = env.roomJoins
+		env.topics[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
+		joins = env.topicJoins
 	})
-	env.waitFor("rooms", func() bool { return env.roomJoins > joins+1 /* the next join may still have the old rooms */ })
+	env.waitFor("rooms", func() bool { return env.topicJoins > joins+1 /* the next join may still have the old topics */ })
 	env.publish(message(ch, 1, `{"m":1}`))
 	c.expect(`42["newMessage",{"m":1}]`)
 }
 
-// A channel is created after the user actor has read the rooms for a login, and before the socket has joined them. So
+// A channel is created after the user actor has read the topics for a login, and before the socket has joined them. So
 // the relay cannot move the socket, and the login must ask again. Without such a change it must not ask.
-func TestRoomsChangeDuringLogin(t *testing.T) {
+func TestTopicsChangeDuringLogin(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t)
 	u, ch := newUser(), newChannel()
 	login(t, env.nodes[0], newUser())
 	env.update(func() {
-		if env.roomSyncs != 0 {
-			t.Errorf("an undisturbed login asked %d more times for its rooms", env.roomSyncs)
+		if env.topicSyncs != 0 {
+			t.Errorf("an undisturbed login asked %d more times for its rooms", env.topicSyncs)
 		}
-		env.afterRoomsRead = func() {
-			env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
-			env.sendToRelays(&protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: env.rooms[u]})
+		env.afterTopicsRead = func() {
+			env.topics[u] = []protocol.Topic{protocol.ChannelTopic(ch)}
+			env.sendToRelays(&protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: env.topics[u]})
 		}
 	})
 	c := login(t, env.nodes[0], u)

@@ -16,13 +16,13 @@ import (
 // takeTimeout bounds takeSession. A slow node needs some seconds to hand over a session.
 const takeTimeout = 8 * time.Second
 
-// rememberedTakes is how many ids of TakeSession requests a session remembers. Each node gets a copy of a request, and one
+// rememberedTakes is how many ids of TakeSocketSession requests a session remembers. Each node gets a copy of a request, and one
 // copy may arrive seconds late. If the session has moved to that node by then, the late copy must not take it again.
 const rememberedTakes = 8
 
 // resumeRequest names the session that a client wants to resume.
 type resumeRequest struct {
-	key      protocol.SessionKey
+	key      protocol.ResumeKey
 	validKey bool // false: the client's session token is malformed, so no node has the session
 
 	token  string // Socket.IO: session token, as the client sent it
@@ -31,23 +31,23 @@ type resumeRequest struct {
 	lastEvent int64                         // native: number of the last event that the client received
 	positions map[string]rookeryws.Position // native: the client's position in each stream, see rebuildSession
 
-	resetReason protocol.SessionFate // why no node handed over the session; sent only if the client gets a new one
+	resetReason protocol.ResumeResult // why no node handed over the session; sent only if the client gets a new one
 }
 
 // resumeSession takes the session that the client wants to resume from its node, or rebuilds it, and sets
 // l.resumed. If neither is possible, l.resumed stays nil and the client gets a new session.
 func (l *loginAttempt) resumeSession(ctx context.Context) {
-	l.sessionKey = newSessionKey() // replaced below if a node hands over the session
-	if l.toResume == nil {         // the client asks for a new session
+	l.resumeKey = newResumeKey() // replaced below if a node hands over the session
+	if l.toResume == nil {       // the client asks for a new session
 		return
 	}
 	taken := l.takeSession(ctx)
-	if taken != nil && taken.Fate == protocol.SessionResumed {
+	if taken != nil && taken.Fate == protocol.ResumeSucceeded {
 		// The session keeps its key. Socket.IO clients expect the same one, and a native client might miss a new one.
-		l.resumed, l.sessionKey = taken, l.toResume.key
+		l.resumed, l.resumeKey = taken, l.toResume.key
 		return
 	}
-	l.toResume.resetReason = protocol.SessionUnknown
+	l.toResume.resetReason = protocol.ResumeUnknown
 	if taken != nil { // a node knows why the session has ended
 		l.toResume.resetReason = taken.Fate
 	}
@@ -57,7 +57,7 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 }
 
 // takeSession asks all nodes for the session, and returns nil if none knows it. For an ended session, Fate says why it ended.
-func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
+func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SocketSessionTaken {
 	requested := l.toResume
 	if !requested.validKey {
 		return nil
@@ -65,23 +65,23 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SessionTaken {
 	ctx, cancel := context.WithTimeout(ctx, takeTimeout)
 	defer cancel()
 	node := l.server.cfg.Node
-	m := &protocol.TakeSession{
+	m := &protocol.TakeSocketSession{
 		Node: node.ID(), Key: requested.key, User: l.caller.UserID, Login: l.caller.Session, Native: l.codec.isNative(),
 		Offset: requested.offset, LastEvent: requested.lastEvent,
 		RequestID: protocol.NewRandomID[protocol.AnyID](), // lets a node recognize a late copy of m
 	}
 	members := node.View().Members
-	answers := make(chan *protocol.SessionTaken, len(members))
+	answers := make(chan *protocol.SocketSessionTaken, len(members))
 	for _, member := range members {
 		go func() {
-			var taken *protocol.SessionTaken // nil after an error: a node that fails has lost its sessions
+			var taken *protocol.SocketSessionTaken // nil after an error: a node that fails has lost its sessions
 			defer func() { answers <- taken }()
 			defer panics.Log(l.server.cfg.Log, "take over a session")
-			taken, _ = cluster.ReplyAs[protocol.SessionTaken](node.AskNode(ctx, member.ID, sessionActorName, m))
+			taken, _ = cluster.ReplyAs[protocol.SocketSessionTaken](node.AskNode(ctx, member.ID, sessionActorName, m))
 		}()
 	}
 	for range members {
-		if taken := <-answers; taken != nil && taken.Fate != protocol.SessionUnknown {
+		if taken := <-answers; taken != nil && taken.Fate != protocol.ResumeUnknown {
 			return taken
 		}
 	}
@@ -95,18 +95,18 @@ const sessionActorName = "sessions"
 type sessionActor struct{ server *Server }
 
 func (a *sessionActor) Receive(ctx actor.Context) {
-	m, ok := ctx.Message().(*protocol.TakeSession)
+	m, ok := ctx.Message().(*protocol.TakeSocketSession)
 	if !ok {
 		return
 	}
 	reply := cluster.Replier(ctx) // can answer after Receive has returned
 	s, fate := a.server.sessions.take(m)
 	if s == nil {
-		reply(&protocol.SessionTaken{Fate: fate}, nil) // nil: no error
+		reply(&protocol.SocketSessionTaken{Fate: fate}, nil) // nil: no error
 		return
 	}
 	// The relay unsubscribes the old socket, and calls the function with the events that the client has missed.
-	a.server.cfg.Relay.TakeSession(s.socket, s.caller, m, func(taken *protocol.SessionTaken) {
+	a.server.cfg.Relay.TakeSocketSession(s.socket, s.caller, m, func(taken *protocol.SocketSessionTaken) {
 		taken.SocketID = s.socketID
 		ids := append(slices.Clone(s.resumeRequestIDs), m.RequestID) // the requests that have taken this session
 		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):]    // only the newest
@@ -118,22 +118,22 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 
 // take removes and returns the session that m asks for, or returns nil and the reason. It refuses a late copy of a
 // request, and a request with another login or protocol than the session has.
-func (t *sessions) take(m *protocol.TakeSession) (*session, protocol.SessionFate) {
+func (t *sessions) take(m *protocol.TakeSocketSession) (*session, protocol.ResumeResult) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	s := t.byKey[m.Key]
 	if s == nil {
 		if user, expired := t.expired.Get(m.Key); expired && user == m.User { // t.expired has recently expired sessions
-			return nil, protocol.SessionExpired
+			return nil, protocol.ResumeExpired
 		}
-		return nil, protocol.SessionUnknown
+		return nil, protocol.ResumeUnknown
 	}
 	isSameLogin := s.caller.UserID == m.User && s.caller.Session == m.Login
 	isLateCopy := slices.Contains(s.resumeRequestIDs, m.RequestID)
 	if !isSameLogin || s.native != m.Native || isLateCopy {
-		return nil, protocol.SessionUnknown
+		return nil, protocol.ResumeUnknown
 	}
 	t.remove(s)
 	t.handovers.Add(1)
-	return s, protocol.SessionResumed
+	return s, protocol.ResumeSucceeded
 }

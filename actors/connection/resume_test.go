@@ -128,9 +128,9 @@ func TestSocketIOResumesRepeatedly(t *testing.T) {
 	c.expect(`42["newMessage",{"m":"end"}]`)
 }
 
-// The rooms change while the client is away. It gets events of each room only from the time when the
+// The topics change while the client is away. It gets events of each topic only from the time when the
 // user was a member.
-func TestRoomsChangeWhileParked(t *testing.T) {
+func TestTopicsChangeWhileParked(t *testing.T) {
 	env := newEnvironment(t, func(s *settings) { s.nodes = 2 })
 	u, kept, left, joined := newUser(), newChannel(), newChannel(), newChannel()
 	env.join(u, kept, left)
@@ -142,8 +142,8 @@ func TestRoomsChangeWhileParked(t *testing.T) {
 	env.publish(message(left, 1, `"before"`))
 	env.sendToRelays(&protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Leave: []protocol.Topic{protocol.ChannelTopic(left)}})
 	env.update(func() {
-		env.roomsVersion++
-		env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(kept), protocol.ChannelTopic(joined)}
+		env.topicsVersion++
+		env.topics[u] = []protocol.Topic{protocol.ChannelTopic(kept), protocol.ChannelTopic(joined)}
 	})
 	env.publish(message(left, 2, `"after"`))
 	env.publish(message(joined, 1, `"too early"`))
@@ -208,7 +208,7 @@ func TestParkedSessionsAreBounded(t *testing.T) {
 	for range 20 {
 		_ = login(t, node, u).conn.Close()
 	}
-	eventually(t, "sessions", func() bool { return node.server.Sessions() == connection.SessionStats{Held: 16, Parked: 16} })
+	eventually(t, "sessions", func() bool { return node.server.Sessions() == connection.ResumeStats{Held: 16, Parked: 16} })
 	eventually(t, "sockets of the relay", func() bool { return node.relay.Stats().Sockets == 16 })
 }
 
@@ -351,7 +351,7 @@ func TestFocus(t *testing.T) {
 // silentRelay never reports that a greeting was sent.
 type silentRelay struct{ *relay.Relay }
 
-func (r silentRelay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, _ func()) {
+func (r silentRelay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SocketSessionTaken, _ func()) {
 	r.Relay.Open(s, caller, greeting, taken, nil)
 }
 
@@ -426,7 +426,7 @@ func TestWindows(t *testing.T) {
 	community := protocol.NewID[protocol.CommunityID]()
 	topic := protocol.CommunityTopic(community)
 	rows := `[{"m":1},{"m":2},{"m":3}]`
-	env.update(func() { env.rooms[u] = []protocol.Topic{topic}; env.online = 2 })
+	env.update(func() { env.topics[u] = []protocol.Topic{topic}; env.online = 2 })
 	env.runOperation = func(op *protocol.Operation, _ protocol.Caller, body json.RawMessage) (any, error) {
 		env.mu.Lock()
 		defer env.mu.Unlock()

@@ -76,7 +76,7 @@ func socketIOResumeRequest(pid, offset string) *resumeRequest {
 		return nil
 	}
 	r := &resumeRequest{token: pid, offset: offset}
-	r.key, r.validKey = parseSessionToken(pid) // the key is the secret part of the token
+	r.key, r.validKey = parseResumeToken(pid) // the key is the secret part of the token
 	return r
 }
 
@@ -87,7 +87,7 @@ func (k socketIO) greeting(_ context.Context, l *loginAttempt) ([]byte, error) {
 	}
 	pid := ""
 	if l.server.keepsSessions() && k.supportsRecovery {
-		pid = sessionToken(l.sessionKey)
+		pid = resumeToken(l.resumeKey)
 	}
 	return socketio.AppendConnect(nil, socketID(l.caller.Conn), pid), nil
 }
@@ -114,8 +114,8 @@ func (socketIO) loginTimedOut(c *conn) { c.abort() }
 func (c *conn) onEvent(packet *socketio.Packet) *request {
 	switch packet.Name {
 	case "subscribeAll":
-		if c.allowEvent(protocol.RoomEvents, packet) {
-			c.refresh() // joins new rooms
+		if c.allowEvent(protocol.TopicEvents, packet) {
+			c.refresh() // joins new topics
 		}
 	case "presenceOnline":
 		if !c.allowEvent(protocol.PresenceEvents, packet) {

@@ -205,7 +205,7 @@ func TestSocketIORevocation(t *testing.T) {
 	env.waitFor("all disconnected", func() bool { return len(env.conns) == 0 })
 }
 
-// A token is revoked while the login joins rooms, when no socket is registered that could be closed. The
+// A token is revoked while the login joins topics, when no socket is registered that could be closed. The
 // login checks the token again and fails.
 func TestRevokedDuringLogin(t *testing.T) {
 	env := newEnvironment(t)
@@ -252,9 +252,9 @@ func TestSubscribeAll(t *testing.T) {
 	env.publish(message(first, 1, `{"m":1}`))
 	c.expect(`42["newMessage",{"m":1}]`)
 
-	env.update(func() { env.rooms[u] = []protocol.Topic{protocol.ChannelTopic(second)}; env.roomsVersion++ })
+	env.update(func() { env.topics[u] = []protocol.Topic{protocol.ChannelTopic(second)}; env.topicsVersion++ })
 	c.send(`42["subscribeAll"]`)
-	env.waitFor("rooms", func() bool { return env.roomJoins == 2 })
+	env.waitFor("rooms", func() bool { return env.topicJoins == 2 })
 	env.publish(message(second, 1, `{"m":2}`))
 	c.expect(`42["newMessage",{"m":2}]`)
 	env.publish(message(first, 2, `{"m":3}`)) // the user is no longer a member

@@ -13,8 +13,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Every client receives every event of its rooms once and in order, while others connect, disconnect and
-// change rooms.
+// Every client receives every event of its topics once and in order, while others connect, disconnect and
+// change topics.
 func TestEveryEventOnceAndInOrder(t *testing.T) {
 	sockets, events := 1000, 300
 	if testing.Short() || raceEnabled {

@@ -20,8 +20,8 @@ func (c *conn) setPresence(payload json.RawMessage) {
 	}
 }
 
-// publishTyping informs a room that the user is typing, or has stopped. A payload that names no room is ignored.
-// The relay checks that the user is in the room.
+// publishTyping informs a topic that the user is typing, or has stopped. A payload that names no topic is ignored.
+// The relay checks that the user is in the topic.
 func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	var m struct {
 		Channel *string `json:"channelId"`

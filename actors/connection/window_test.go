@@ -24,7 +24,7 @@ func TestWindowOfAQuietCommunity(t *testing.T) {
 		return json.RawMessage(fmt.Sprintf(`[{"userId":"%s"},{"userId":"%s"}]`, shown[0], shown[1])), nil
 	}
 	env.update(func() {
-		env.rooms[u] = []protocol.Topic{protocol.CommunityTopic(community)}
+		env.topics[u] = []protocol.Topic{protocol.CommunityTopic(community)}
 		env.online, env.quiet, env.onlineMembers = 5000, true, []protocol.UserID{a, other}
 	})
 	c, _ := hello(t, env.nodes[0], u)
@@ -61,7 +61,7 @@ func TestWindowAfterFailedCount(t *testing.T) {
 		return json.RawMessage(`[]`), nil
 	}
 	env.update(func() {
-		env.rooms[u] = []protocol.Topic{protocol.CommunityTopic(community)}
+		env.topics[u] = []protocol.Topic{protocol.CommunityTopic(community)}
 		env.online, env.quiet, env.failingCounts = 5000, true, 1
 	})
 	c, _ := hello(t, env.nodes[0], u)
@@ -76,7 +76,7 @@ func TestWindowWhenMembersLeave(t *testing.T) {
 	env := newEnvironment(t)
 	u, community := newUser(), protocol.CommunityID(newChannel())
 	rows := `["ada","mia"]`
-	env.update(func() { env.rooms[u] = []protocol.Topic{protocol.CommunityTopic(community)}; env.online = 2 })
+	env.update(func() { env.topics[u] = []protocol.Topic{protocol.CommunityTopic(community)}; env.online = 2 })
 	env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
 		env.mu.Lock()
 		defer env.mu.Unlock()
@@ -118,7 +118,7 @@ func TestWindowChangesWhileItOpens(t *testing.T) {
 		env := newEnvironment(t)
 		u, community := newUser(), protocol.CommunityID(newChannel())
 		topic := protocol.CommunityTopic(community)
-		env.update(func() { env.rooms[u] = []protocol.Topic{topic} })
+		env.update(func() { env.topics[u] = []protocol.Topic{topic} })
 		var first sync.Once
 		reading, release := make(chan struct{}), make(chan struct{})
 		env.runOperation = func(*protocol.Operation, protocol.Caller, json.RawMessage) (any, error) {
@@ -156,7 +156,7 @@ func TestWindowOfAFocusedClient(t *testing.T) {
 	env := newEnvironment(t)
 	u, watched, other := newUser(), protocol.CommunityID(newChannel()), protocol.CommunityID(newChannel())
 	env.update(func() {
-		env.rooms[u] = []protocol.Topic{protocol.CommunityTopic(watched), protocol.CommunityTopic(other)}
+		env.topics[u] = []protocol.Topic{protocol.CommunityTopic(watched), protocol.CommunityTopic(other)}
 	})
 	c := dial(t, env.nodes[0], "/ws", nil)
 	c.send(fmt.Sprintf(`{"op":"hello","d":{"token":%q,"mode":"focused"}}`, token(u)))

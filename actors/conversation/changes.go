@@ -47,9 +47,9 @@ func (c *change) size() int { return min(len(c.payload), maxChangeBytes/4) }
 //
 // # Failover
 //
-// Each new owner of the conversation has the next epoch. An owner that stops cleanly stores a ChangeMark, and the next
-// owner continues counting revs from there. After a crash the revs start at 1 again. Even a seq may be used twice,
-// because the crashed owner may have published a message that it did not store.
+// Each new activation of the conversation has the next epoch. An activation that stops cleanly stores a ChangeMark, and the next
+// activation continues counting revs from there. After a crash the revs start at 1 again. Even a seq may be used twice,
+// because the crashed activation may have published a message that it did not store.
 //
 //	epoch 3   starts with rev 1, stops cleanly after seq 10 and rev 5
 //	epoch 4   publishes seq 11 and 12, stores only 11, crashes
@@ -61,12 +61,12 @@ type changeLog struct {
 	list  []change // oldest first
 	bytes int      // sum of their sizes
 
-	// What the next owner needs to continue the revs. In parentheses are the values for epoch 5 above.
-	//   - Epoch: the epoch of this owner
+	// What the next activation needs to continue the revs. In parentheses are the values for epoch 5 above.
+	//   - Epoch: the epoch of this activation
 	//   - Rev: the rev of the newest change
 	//   - FirstRevEpoch (5): the epoch in which the revs started at 1
 	//   - SeqAtStart (11): the newest stored seq when FirstRevEpoch started
-	//   - ConfirmedEpoch (3): from this epoch on, only the owner just before FirstRevEpoch can have crashed
+	//   - ConfirmedEpoch (3): from this epoch on, only the activation just before FirstRevEpoch can have crashed
 	mark persistence.ChangeMark
 
 	evictedRev      int64 // rev of the newest change that was evicted from the list
@@ -74,23 +74,23 @@ type changeLog struct {
 	evictedReplySeq int64 // seq of the newest evicted thread reply; clients that have missed it must fetch everything
 }
 
-// start initializes the log. last is the mark of the last owner that stopped cleanly; last.Epoch is 0 if no owner has.
+// start initializes the log. last is the mark of the last activation that stopped cleanly; last.Epoch is 0 if no activation has.
 func (c *changeLog) start(epoch int64, last persistence.ChangeMark, lastSeq int64) {
 	c.mark = persistence.ChangeMark{FirstRevEpoch: epoch, SeqAtStart: lastSeq, ConfirmedEpoch: epoch - 1} // as after a crash
 	switch last.Epoch {
-	case 0: // no owner has stopped cleanly, so the values above remain
-	case epoch - 1: // the previous owner stopped cleanly
+	case 0: // no activation has stopped cleanly, so the values above remain
+	case epoch - 1: // the previous activation stopped cleanly
 		c.mark = last
-		c.evictedRev, c.evictedAfterSeq = last.Rev, lastSeq // the changes of the previous owner are not in the list
-	case epoch - 2: // the previous owner crashed, but the one before it stopped cleanly
-		c.mark.ConfirmedEpoch = last.FirstRevEpoch // no other owner has crashed since that epoch
+		c.evictedRev, c.evictedAfterSeq = last.Rev, lastSeq // the changes of the previous activation are not in the list
+	case epoch - 2: // the previous activation crashed, but the one before it stopped cleanly
+		c.mark.ConfirmedEpoch = last.FirstRevEpoch // no other activation has crashed since that epoch
 	}
 	c.mark.Epoch = epoch
 }
 
 // sawOnlyStored reports whether every message that a client has received is known to be stored. seen is its last message.
 func (c *changeLog) sawOnlyStored(seen protocol.SeqMark) bool {
-	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // it has received nothing, or no owner has crashed since
+	if seen.Seq == 0 || seen.Epoch >= c.mark.FirstRevEpoch { // it has received nothing, or no activation has crashed since
 		return true
 	}
 	// The last crash lost no message up to SeqAtStart. But a crash before ConfirmedEpoch may have lost any message.

@@ -115,29 +115,29 @@ func LoadScope(now protocol.Instant) persistence.LogScope {
 // New creates a conversation from the data that the actor has read from Postgres.
 func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *persistence.Log) *State {
 	s := newState(place, rules, stored, storage{
-		db: env.DB, writer: env.Writer, owner: t.Owner, place: place,
+		db: env.DB, writer: env.Writer, lease: t.Lease, place: place,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
-	s.changes.start(t.Owner.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier owner
+	s.changes.start(t.Lease.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier activation
 	return s
 }
 
-// Start is the first turn of an activation. If the previous owner crashed, Start sends the last stored seq to the
-// relays. They then withdraw the messages that the crashed owner published but did not store.
+// Start is the first turn of an activation. If the previous activation crashed, Start sends the last stored seq to the
+// relays. They then withdraw the messages that the crashed activation published but did not store.
 func (s *State) Start(t turn.Turn) turn.Outcome {
-	// After a clean stop, the next owner continues the revs. After a crash, it starts them again at 1.
-	startedRevsAtOne := s.changes.mark.FirstRevEpoch == t.Owner.Epoch
-	isAfterCrash := startedRevsAtOne && t.Owner.Epoch > 1 // the very first owner starts at 1 too
+	// After a clean stop, the next activation continues the revs. After a crash, it starts them again at 1.
+	startedRevsAtOne := s.changes.mark.FirstRevEpoch == t.Lease.Epoch
+	isAfterCrash := startedRevsAtOne && t.Lease.Epoch > 1 // the very first activation starts at 1 too
 	if s.isDeleted() || !isAfterCrash {
 		return turn.Outcome{}
 	}
 	return turn.Outcome{Events: []protocol.Event{{
-		Name: protocol.OwnerReplaced, Topics: []protocol.Topic{s.topic()}, Stream: s.topic(), Epoch: t.Owner.Epoch, Seq: s.lastSeq,
+		Name: protocol.ActivationReplaced, Topics: []protocol.Topic{s.topic()}, Stream: s.topic(), Epoch: t.Lease.Epoch, Seq: s.lastSeq,
 	}}}
 }
 
 // stop is the last turn of an activation. It calls the handlers of timers early, to store pending receipts and publish delayed
-// events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next owner continues.
+// events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next activation continues.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
 	for messageID := range s.throttled {

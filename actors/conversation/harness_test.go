@@ -75,7 +75,7 @@ type testConversation struct {
 	ctx     context.Context
 	db      *persistence.DB
 	writer  *writebehind.Writer
-	owner   persistence.Owner
+	lease   persistence.Lease
 	channel protocol.ChannelID // either channel or group is set
 	group   protocol.GroupID
 	rules   *testRules
@@ -138,7 +138,7 @@ func (conv *testConversation) restart() {
 	if conv.state != nil {
 		conv.flush()
 	}
-	conv.state, conv.owner = conv.load()
+	conv.state, conv.lease = conv.load()
 	conv.mustLoad, conv.timers = false, nil
 }
 
@@ -152,14 +152,14 @@ func (conv *testConversation) stopAndRestart() {
 }
 
 // load returns the state that a new owner would have, and that owner.
-func (conv *testConversation) load() (*State, persistence.Owner) {
+func (conv *testConversation) load() (*State, persistence.Lease) {
 	conv.t.Helper()
 	self := conv.self()
 	epoch, err := conv.db.TakeLease(conv.ctx, string(self.Kind), self.ID, "n")
 	if err != nil {
 		conv.t.Fatalf("lease: %v", err)
 	}
-	owner := persistence.Owner{Kind: string(self.Kind), ID: self.ID, Epoch: epoch}
+	lease := persistence.Lease{Kind: string(self.Kind), ID: self.ID, Epoch: epoch}
 	env := &turn.Env{DB: conv.db, Writer: conv.writer, Log: slog.New(slog.DiscardHandler)}
 	var stored *persistence.Log
 	if self.Kind == protocol.KindDM {
@@ -172,11 +172,11 @@ func (conv *testConversation) load() (*State, persistence.Owner) {
 	if err != nil {
 		conv.t.Fatalf("load: %v", err)
 	}
-	return New(env, turn.Turn{Now: conv.now, Self: self, Owner: owner}, conv.place(), conv.rules, stored), owner
+	return New(env, turn.Turn{Now: conv.now, Self: self, Lease: lease}, conv.place(), conv.rules, stored), lease
 }
 
 func (conv *testConversation) turn(c protocol.Caller) turn.Turn {
-	return turn.Turn{Now: conv.now, Caller: c, Owner: conv.owner, Self: conv.self()}
+	return turn.Turn{Now: conv.now, Caller: c, Lease: conv.lease, Self: conv.self()}
 }
 
 func by(u protocol.UserID) protocol.Caller { return protocol.Caller{UserID: u} }
@@ -230,7 +230,7 @@ func (conv *testConversation) perform(out turn.Outcome, err error) (any, error) 
 				out.OnStored()
 			}
 		}
-		if err := conv.writer.Enqueue(writebehind.Write{Owner: conv.owner, Rows: out.Rows, Done: onDone}); err != nil {
+		if err := conv.writer.Enqueue(writebehind.Write{Lease: conv.lease, Rows: out.Rows, Done: onDone}); err != nil {
 			conv.t.Fatalf("enqueue: %v", err)
 		}
 	}
@@ -247,11 +247,11 @@ func (conv *testConversation) flush() {
 		conv.refusals = conv.refusals[1:]
 		next()
 	}
-	if err := conv.writer.Flush(conv.ctx, conv.owner); err != nil {
+	if err := conv.writer.Flush(conv.ctx, conv.lease); err != nil {
 		conv.t.Fatalf("flush: %v", err)
 	}
 	if conv.mustLoad {
-		conv.state, conv.owner = conv.load()
+		conv.state, conv.lease = conv.load()
 		conv.mustLoad, conv.timers = false, nil
 	}
 }

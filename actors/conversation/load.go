@@ -173,7 +173,7 @@ func (s *State) reloadMessage(id protocol.MessageID) turn.Outcome {
 type storage struct {
 	db     *persistence.DB
 	writer *writebehind.Writer
-	owner  persistence.Owner // identifies this activation
+	lease  persistence.Lease // identifies this activation
 	place  protocol.Place
 	log    *slog.Logger
 
@@ -182,7 +182,7 @@ type storage struct {
 }
 
 // flush waits until all queued rows of the conversation are stored.
-func (st *storage) flush(ctx context.Context) error { return st.writer.Flush(ctx, st.owner) }
+func (st *storage) flush(ctx context.Context) error { return st.writer.Flush(ctx, st.lease) }
 
 // message reads a message of the conversation, or returns nil when there is none.
 func (st *storage) message(ctx context.Context, id protocol.MessageID) (*persistence.MessageWithReactions, error) {

@@ -121,7 +121,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 // stopActivation runs when Postgres refuses a deletion. The next activation loads the messages again.
 func stopActivation(turn.Turn, error) turn.Outcome { return turn.Outcome{Stop: true} }
 
-// keepSeqRow returns the row that accompanies every deletion. It keeps the next owner from reusing s.lastSeq: if
+// keepSeqRow returns the row that accompanies every deletion. It keeps the next activation from reusing s.lastSeq: if
 // Postgres has no message with that seq any more, it stores an empty message that is marked as deleted.
 func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 	return &persistence.KeepSeqRow{ID: newMessageID(), In: s.place, Seq: s.lastSeq, At: t.Now}

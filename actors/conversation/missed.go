@@ -9,8 +9,8 @@ import (
 // their current version, including edits. The reply has no events if some missed messages are not in memory, or if the
 // client may have received messages that were never stored. The client must then fetch the conversation again.
 func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) (turn.Outcome, error) {
-	answer := &protocol.Missed{Epoch: t.Owner.Epoch, Seq: s.lastSeq, Rev: s.changes.mark.Rev} // the newest seq and rev
-	if s.isDeleted() || !s.hasAllSince(t.Owner.Epoch, request.LastMessage, request.LastChange) {
+	answer := &protocol.Missed{Epoch: t.Lease.Epoch, Seq: s.lastSeq, Rev: s.changes.mark.Rev} // the newest seq and rev
+	if s.isDeleted() || !s.hasAllSince(t.Lease.Epoch, request.LastMessage, request.LastChange) {
 		return turn.Outcome{Reply: answer}, nil
 	}
 	answer.HasAllMessages = true
@@ -23,12 +23,12 @@ func (s *State) replyWithMissedEvents(t turn.Turn, request *protocol.AskMissed) 
 	if !answer.HasAllChanges { // the client still needs the missed thread replies, which are kept among the changes
 		changes, revBeforeChanges = s.changes.sinceReplyAfter(clientSeq) // from the first missed reply on
 	}
-	answer.Events = s.missedEvents(t.Owner.Epoch, clientSeq, revBeforeChanges, changes)
+	answer.Events = s.missedEvents(t.Lease.Epoch, clientSeq, revBeforeChanges, changes)
 	return turn.Outcome{Reply: answer}, nil
 }
 
 // hasAllSince reports whether a client can catch up from memory. lastMessage and lastChange are the last seq and rev
-// that it received, each with the epoch of the owner that published it. epoch is the current epoch.
+// that it received, each with the epoch of the activation that published it. epoch is the current epoch.
 func (s *State) hasAllSince(epoch int64, lastMessage protocol.SeqMark, lastChange protocol.RevMark) bool {
 	isPlausible := lastMessage.Seq <= s.lastSeq && max(lastMessage.Epoch, lastChange.Epoch) <= epoch // not from the future
 	newestDroppedFromMemory := max(s.recent.evictedSeq, s.changes.evictedReplySeq)

@@ -28,7 +28,7 @@ func (conv *testConversation) missedSince(seen protocol.SeqMark, changes protoco
 	return answer, events
 }
 
-// A client gets all missed messages or none. Thread replies are in memory only as changes, so a new owner does
+// A client gets all missed messages or none. Thread replies are in memory only as changes, so a new activation does
 // not have them.
 func TestMissedMessages(t *testing.T) {
 	t.Parallel()
@@ -39,7 +39,7 @@ func TestMissedMessages(t *testing.T) {
 	check := func(when string, seenSeq int64, whole bool, events int) {
 		t.Helper()
 		const unknownRev = 99 // so the answer has only messages, replies, and what follows a reply
-		if m, _ := conv.missed(conv.owner.Epoch, seenSeq, unknownRev); m.HasAllMessages != whole || len(m.Events) != events {
+		if m, _ := conv.missed(conv.lease.Epoch, seenSeq, unknownRev); m.HasAllMessages != whole || len(m.Events) != events {
 			t.Errorf("%s, seen %d: whole %v with %d events, want %v with %d", when, seenSeq, m.HasAllMessages, len(m.Events), whole, events)
 		}
 	}
@@ -64,7 +64,7 @@ func TestMissedChanges(t *testing.T) {
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	alice, bob := env.users[0], env.users[1]
-	epoch := conv.owner.Epoch
+	epoch := conv.lease.Epoch
 	message := conv.send(alice, "seq 1")
 	conv.addReaction(bob, message.ID, "a") // rev 1
 	two := conv.send(alice, "seq 2")
@@ -102,7 +102,7 @@ func TestMissedChangesBeyondLimits(t *testing.T) {
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	alice, bob := env.users[0], env.users[1]
-	epoch := conv.owner.Epoch
+	epoch := conv.lease.Epoch
 	message := conv.send(alice, "seq 1")
 	conv.reply(alice, message.ID, "seq 2") // rev 1 and 2
 	conv.send(alice, "seq 3")
@@ -142,7 +142,7 @@ func TestMissedChangesBeyondLimits(t *testing.T) {
 	}
 }
 
-// An owner that follows an orderly stop knows the changes since then. After a crash the changes of clients are
+// An activation that follows an orderly stop knows the changes since then. After a crash the changes of clients are
 // unknown.
 func TestMissedAfterRestart(t *testing.T) {
 	t.Parallel()
@@ -156,7 +156,7 @@ func TestMissedAfterRestart(t *testing.T) {
 				t.Errorf("%s, %s, seen %d/%d in epoch %d: whole %v, changes %v, %s\nwant %v, %s", name, when, seq, rev, epoch, m.HasAllMessages, m.HasAllChanges, got, changes, want)
 			}
 		}
-		firstEpoch := conv.owner.Epoch
+		firstEpoch := conv.lease.Epoch
 		message := conv.send(alice, "seq 1")
 		conv.addReaction(bob, message.ID, "a") // rev 1
 		conv.addReaction(bob, message.ID, "b") // rev 2
@@ -164,7 +164,7 @@ func TestMissedAfterRestart(t *testing.T) {
 		check("everything seen", firstEpoch, 1, 2, known, "")
 		check("a change before the restart missed", firstEpoch, 1, 1, unknown, "")
 		check("rev unknown", firstEpoch, 1, -1, unknown, "")
-		conv.stopAndRestart() // after an owner without changes
+		conv.stopAndRestart() // after an activation without changes
 		conv.send(alice, "seq 2")
 		conv.addReaction(bob, message.ID, "c") // rev 3
 		events := conv.state.newMessageEvent().Name + " 2/2, reactionAdded 0/3, "
@@ -184,7 +184,7 @@ func TestMissedAfterRestart(t *testing.T) {
 	}
 }
 
-// An owner publishes a message and crashes before it is stored. The next owner gives the same seq to another
+// An activation publishes a message and crashes before it is stored. The next activation gives the same seq to another
 // message. A client that has seen the lost message must not be treated like one that has seen the stored
 // message.
 func TestMissedAfterLostMessage(t *testing.T) {
@@ -193,9 +193,9 @@ func TestMissedAfterLostMessage(t *testing.T) {
 	conv := env.newChannel(t)
 	alice := env.users[0]
 	message := conv.send(alice, "seq 1")
-	stoppedInOrder := conv.owner.Epoch
+	stoppedInOrder := conv.lease.Epoch
 	conv.stopAndRestart()
-	crashed := conv.owner.Epoch
+	crashed := conv.lease.Epoch
 	// The rows of this outcome are not stored.
 	if out, err := conv.state.sendMessage(conv.turn(by(alice)), conv.sendRequest("lost")); err != nil || out.Events[0].Seq != 2 {
 		t.Fatalf("%+v %v", out, err)
@@ -212,16 +212,16 @@ func TestMissedAfterLostMessage(t *testing.T) {
 		{crashed, 2, false, ""},
 		{crashed, 1, true, "newMessage 2/0, "},
 		{stoppedInOrder, 1, true, "newMessage 2/0, "},
-		{conv.owner.Epoch, 2, true, ""},
+		{conv.lease.Epoch, 2, true, ""},
 		{0, 0, true, "newMessage 1/0, newMessage 2/0, "},
 	} {
 		if m, got := conv.missed(step.epoch, step.seq, 0); m.HasAllMessages != step.whole || got != step.want {
 			t.Errorf("seen %d in epoch %d: whole %v, %s\nwant %v, %s", step.seq, step.epoch, m.HasAllMessages, got, step.whole, step.want)
 		}
 	}
-	// The client has seen the lost message, and then a change by the next owner.
+	// The client has seen the lost message, and then a change by the next activation.
 	conv.addReaction(alice, message.ID, "a")
-	m, events := conv.missedSince(protocol.SeqMark{Epoch: crashed, Seq: 2}, protocol.RevMark{Epoch: conv.owner.Epoch, Rev: conv.state.changes.mark.Rev})
+	m, events := conv.missedSince(protocol.SeqMark{Epoch: crashed, Seq: 2}, protocol.RevMark{Epoch: conv.lease.Epoch, Rev: conv.state.changes.mark.Rev})
 	if m.HasAllMessages {
 		t.Errorf("the lost message is treated as the stored one: %s", events)
 	}

@@ -256,7 +256,7 @@ func (rt *randomTest) check() {
 func compareWithPostgres(t testingT, conv *testConversation, c *client) {
 	t.Helper()
 	loaded, owner := conv.load()
-	conv.owner = owner
+	conv.lease = owner
 	s := conv.state
 	if a, b := newestMessages(s), newestMessages(loaded); !slices.Equal(a, b) {
 		t.Fatalf("in memory\n%v\nloaded\n%v", a, b)

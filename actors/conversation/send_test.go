@@ -27,7 +27,7 @@ func TestSend(t *testing.T) {
 		t.Fatalf("events %v", eventNames(conv.events))
 	}
 	e := conv.events[0]
-	if e.Name != "newMessage" || e.Seq != 1 || e.Epoch != conv.owner.Epoch || e.Stream != protocol.ChannelTopic(conv.channel) || e.Topics[0] != e.Stream {
+	if e.Name != "newMessage" || e.Seq != 1 || e.Epoch != conv.lease.Epoch || e.Stream != protocol.ChannelTopic(conv.channel) || e.Topics[0] != e.Stream {
 		t.Errorf("event %+v", e)
 	}
 	if want := fmt.Sprintf(`{"message":{"id":"%s","channelId":"%s`, m.ID, conv.channel); !strings.HasPrefix(string(e.Payload), want) || !json.Valid(e.Payload) {

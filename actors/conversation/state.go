@@ -178,7 +178,7 @@ func (s *State) recordEvent(t turn.Turn, e protocol.Event) protocol.Event {
 
 // toStream addresses an event to the readers of the conversation, with the rev of the newest change.
 func (s *State) toStream(t turn.Turn, e protocol.Event) protocol.Event {
-	e.Stream, e.Epoch, e.Rev = s.topic(), t.Owner.Epoch, s.changes.mark.Rev
+	e.Stream, e.Epoch, e.Rev = s.topic(), t.Lease.Epoch, s.changes.mark.Rev
 	return e.To(s.topic())
 }
 

@@ -15,11 +15,11 @@ func TestDeletedConversation(t *testing.T) {
 	s := stateWithoutDB()
 	s.rules.(*testRules).deleted = true
 	s.Clear()
-	owner := turn.Turn{Caller: protocol.Caller{UserID: alice, Owner: true}}
-	if _, err := ifExists((*State).listMessages)(s, owner, protocol.ListMessages{}); !errors.Is(err, errDeleted) {
+	lease := turn.Turn{Caller: protocol.Caller{UserID: alice, Owner: true}}
+	if _, err := ifExists((*State).listMessages)(s, lease, protocol.ListMessages{}); !errors.Is(err, errDeleted) {
 		t.Errorf("list: %v", err)
 	}
-	if out, err := s.publishTyping(owner, &protocol.Typing{User: alice, Active: true}); err != nil || len(out.Events) > 0 {
+	if out, err := s.publishTyping(lease, &protocol.Typing{User: alice, Active: true}); err != nil || len(out.Events) > 0 {
 		t.Errorf("typing: %+v %v", out, err)
 	}
 }

@@ -112,7 +112,7 @@ func (s *State) getGroup(turn.Turn, protocol.GetDirect) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}, ReplyWhenStored: true}, nil
 }
 
-// updateGroup changes the name, the picture or both. Every member may do that. t.Owner identifies this actor to Postgres.
+// updateGroup changes the name, the picture or both. Every member may do that.
 func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcome, error) {
 	switch {
 	case !s.group.IsGroup:
@@ -130,14 +130,14 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 		updated.Name = nil // the group has no name any more
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateGroup(ctx, t.Owner, s.id, old, updated, t.Caller.UserID, t.Now) // also deletes the old picture
+		return s.db.UpdateGroup(ctx, t.Lease, s.id, old, updated, t.Caller.UserID, t.Now) // also deletes the old picture
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.group.Name, s.group.Avatar = updated.Name, updated.Avatar
 		return s.publishMembers(turn.Outcome{Reply: &protocol.DirectGrant{ID: s.id}}), nil
 	})
 }
 
-// joinOpenedGroup runs when a user has opened this group, which may be new. It adds the sockets of m.Users to the room.
+// joinOpenedGroup runs when a user has opened this group, which may be new. It adds the sockets of m.Users to the topic.
 // A user who had left a pair becomes a member again.
 func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outcome, error) {
 	if s.group == nil {
@@ -145,15 +145,15 @@ func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outc
 	}
 	returning := s.nonMembers(m.Users)
 	if len(returning) == 0 {
-		return s.joinRoom(m.Users), nil
+		return s.joinTopic(m.Users), nil
 	}
 	if !s.belongToPair(returning) { // other groups do not take back members who have left
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.ReturnToGroup(ctx, t.Owner, s.id, returning, t.Now)
+		return s.db.ReturnToGroup(ctx, t.Lease, s.id, returning, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		return s.applyAddedMembers(returning, s.joinRoom(m.Users)), nil
+		return s.applyAddedMembers(returning, s.joinTopic(m.Users)), nil
 	})
 }
 
@@ -178,12 +178,12 @@ func (s *State) nonMembers(users []protocol.UserID) (list []protocol.UserID) {
 	return list
 }
 
-func (s *State) roomTopics() []protocol.Topic { return []protocol.Topic{protocol.GroupTopic(s.id)} }
+func (s *State) topics() []protocol.Topic { return []protocol.Topic{protocol.GroupTopic(s.id)} }
 
-func (s *State) joinRoom(users []protocol.UserID) turn.Outcome {
+func (s *State) joinTopic(users []protocol.UserID) turn.Outcome {
 	out := turn.Outcome{MoveSockets: make([]protocol.MoveSockets, len(users))}
 	for i, u := range users {
-		out.MoveSockets[i] = protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: s.roomTopics()}
+		out.MoveSockets[i] = protocol.MoveSockets{SocketsOf: protocol.UserTopic(u), Join: s.topics()}
 	}
 	return out
 }
@@ -202,9 +202,9 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 		return turn.Outcome{}, errTooLarge
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AddToGroup(ctx, t.Owner, s.id, t.Caller.UserID, added, t.Now)
+		return s.db.AddToGroup(ctx, t.Lease, s.id, t.Caller.UserID, added, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		out := s.joinRoom(added)
+		out := s.joinTopic(added)
 		out.Reply = &protocol.DirectGrant{ID: s.id}
 		return s.applyAddedMembers(added, out), nil
 	})
@@ -213,7 +213,7 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 // leaveGroup ends the caller's membership. If two members remain and one blocks the other, they can no longer write.
 func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (blocked bool, err error) {
-		if err := s.db.LeaveGroup(ctx, t.Owner, s.id, t.Caller.UserID, t.Now); err != nil {
+		if err := s.db.LeaveGroup(ctx, t.Lease, s.id, t.Caller.UserID, t.Now); err != nil {
 			return false, err
 		}
 		// This read may fail or miss a new block. That is harmless, because removeMember triggers updateBlock.
@@ -225,10 +225,10 @@ func (s *State) leaveGroup(t turn.Turn, _ protocol.LeaveDirect) (turn.Outcome, e
 	})
 }
 
-// removeMember removes a user from the state and the user's sockets from the room, and publishes the remaining members.
+// removeMember removes a user from the state and the user's sockets from the topic, and publishes the remaining members.
 // If none remain, the group no longer exists. If two remain, updateBlock reads whether one blocks the other.
 func (s *State) removeMember(user protocol.UserID) turn.Outcome {
-	out := turn.Outcome{MoveSockets: []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: s.roomTopics()}}}
+	out := turn.Outcome{MoveSockets: []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: s.topics()}}}
 	if s.group != nil {
 		members := slices.Clone(s.group.Members) // messages to other actors may still refer to the old slice
 		s.group.Members = slices.DeleteFunc(members, func(u protocol.UserID) bool { return u == user })
@@ -243,26 +243,26 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 	return s.call.WithPermissionCheck(s.publishMembers(out, protocol.UserTopic(user)))
 }
 
-// publishMembers adds an event with the group's members, name and picture. It goes to the group's room and to alsoTo.
+// publishMembers adds an event with the group's members, name and picture. It goes to the group's topic and to alsoTo.
 func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.Outcome {
 	event := protocol.GroupMembers{DirectMessageGroupID: s.id, UserIDs: []protocol.UserID{}}
 	if s.group != nil {
 		event.UserIDs = append(event.UserIDs, s.group.Members...)
 		event.Name, event.Avatar = s.group.Name, s.group.Avatar
 	}
-	out.Events = append(out.Events, protocol.EventDMGroupUpdated.With(event).To(append(s.roomTopics(), alsoTo...)...))
+	out.Events = append(out.Events, protocol.EventDMGroupUpdated.With(event).To(append(s.topics(), alsoTo...)...))
 	return out
 }
 
-// redeliver makes all nodes move the sockets of the members into the room, and all others out of it. Package turn
+// redeliver makes all nodes move the sockets of the members into the topic, and all others out of it. Package turn
 // calls it when a change of members was stored, but not all nodes have acknowledged it.
 func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	var members []protocol.UserID
 	if s.group != nil {
 		members = s.group.Members
 	}
-	out := s.joinRoom(members)
-	out.RemoveSockets = []protocol.RemoveSockets{{Topics: s.roomTopics(), Keep: members}}
+	out := s.joinTopic(members)
+	out.RemoveSockets = []protocol.RemoveSockets{{Topics: s.topics(), Keep: members}}
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil
 }
 

@@ -11,7 +11,7 @@ import (
 )
 
 // A node stores a change of members and crashes before all nodes have acknowledged it. When the group is loaded
-// again, all nodes put the sockets of the members into the room and remove all others.
+// again, all nodes put the sockets of the members into the topic and remove all others.
 func TestRedeliverMembers(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)

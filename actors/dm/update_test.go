@@ -25,13 +25,13 @@ func TestUpdateGroup(t *testing.T) {
 	t.Parallel()
 	db := newDB(t)
 	id := db.newGroup([2]protocol.UserID{}, []protocol.UserID{alice, bob})
-	owner := pgtest.TakeLease(t, db.DB, string(protocol.KindDM), id.String())
+	lease := pgtest.TakeLease(t, db.DB, string(protocol.KindDM), id.String())
 	s := &State{id: id, db: db.DB, group: &persistence.Group{IsGroup: true, Members: []protocol.UserID{alice, bob}}}
 	// update changes the group as alice. It returns the event after comparing it with the stored row.
 	update := func(req protocol.UpdateDirect) (protocol.GroupMembers, error) {
 		t.Helper()
 		var event protocol.GroupMembers
-		out, err := s.updateGroup(turn.Turn{Caller: protocol.Caller{UserID: alice}, Owner: owner, Now: 1}, req)
+		out, err := s.updateGroup(turn.Turn{Caller: protocol.Caller{UserID: alice}, Lease: lease, Now: 1}, req)
 		if err != nil {
 			return event, err
 		}

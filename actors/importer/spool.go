@@ -278,7 +278,7 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 		}
 		remaining -= utf8.RuneCountInString(text)
 		s := protocol.Span{Type: protocol.SpanPlaintext, Text: &text}
-		if hasRoomForMention := len(spans) < protocol.MaxSpans-1; hasRoomForMention {
+		if mentionFits := len(spans) < protocol.MaxSpans-1; mentionFits {
 			w.setMention(&s, exported)
 		} else if isMention := exported != (Span{Text: exported.Text}); isMention {
 			addChange(&m.Changes, "it has too many mentions: the last ones are plain text")

@@ -53,7 +53,7 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if req.ID is an owner */); err != nil {
 			return u, err
 		}
-		return s.db.SetAccountBan(ctx, t.Owner, ban)
+		return s.db.SetAccountBan(ctx, t.Lease, ban)
 	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
 		if !u.Banned {
 			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
@@ -67,7 +67,7 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 // the new role. The user's communities learn of it later, from the user's actor.
 func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.AdminUser, error) {
-		return s.db.SetUserRole(ctx, t.Owner, t.Caller.UserID, req.ID, req.Role)
+		return s.db.SetUserRole(ctx, t.Lease, t.Caller.UserID, req.ID, req.Role)
 	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
 		return turn.Outcome{
 			Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID},
@@ -116,7 +116,7 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Outcome, error) {
 	change := persistence.PasswordChange{NewHash: req.Hash, At: t.Now, Network: t.Caller.Network()}
 	return turn.AwaitResult(func(ctx context.Context) (protocol.UserID, error) {
-		return s.db.ResetPassword(ctx, t.Owner, req.TokenHash, change)
+		return s.db.ResetPassword(ctx, t.Lease, req.TokenHash, change)
 	}, func(_ turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 		return closeSockets(user, &protocol.EndSessions{Reason: reasonReset}, &protocol.Success{Success: true}), nil
 	})
@@ -131,7 +131,7 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 		MemberRole: rules.MemberRole(t.Now), // created in communities that lack the role
 	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.Registered, error) {
-		return s.db.RegisterUser(ctx, t.Owner, newUser)
+		return s.db.RegisterUser(ctx, t.Lease, newUser)
 	}, func(_ turn.Turn, registered persistence.Registered) (turn.Outcome, error) {
 		s.rows.HasUsers = true // s.rows is the actor's copy of what Postgres has
 		user := registered.User.ID
@@ -155,7 +155,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 		return turn.Outcome{}, err
 	}
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Invite, error) {
-		return s.db.CreateInvite(ctx, t.Owner, invite, t.Caller.Owner /* is an instance owner */)
+		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, invite protocol.Invite) (turn.Outcome, error) {
 		s.rows.HasInvites = true
 		return turn.Outcome{Reply: &invite}, nil
@@ -165,7 +165,7 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 // deleteInvite deletes an invite. Users may delete their own invites, and instance owners any invite.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteInvite) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (othersRemain bool, err error) {
-		return s.db.DeleteInvite(ctx, t.Owner, req.Code, t.Caller.UserID, t.Caller.Owner /* is an instance owner */)
+		return s.db.DeleteInvite(ctx, t.Lease, req.Code, t.Caller.UserID, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, othersRemain bool) (turn.Outcome, error) {
 		s.rows.HasInvites = othersRemain
 		return turn.Outcome{Reply: &protocol.None{}}, nil

@@ -71,14 +71,14 @@ func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, 
 // closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with next.
 func (s *State) closeAccount(
 	t turn.Turn, user protocol.UserID,
-	begin func(context.Context, persistence.Owner, persistence.AccountDeletion) error, next turn.Continuation,
+	begin func(context.Context, persistence.Lease, persistence.AccountDeletion) error, next turn.Continuation,
 ) (turn.Outcome, error) {
 	deletion := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
 	return turn.Await(func(ctx context.Context) error {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, user, errDeleteOwner); err != nil {
 			return err
 		}
-		return begin(ctx, t.Owner, deletion)
+		return begin(ctx, t.Lease, deletion)
 	}, next)
 }
 
@@ -135,7 +135,7 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 		if clips, err = s.db.MessagesWithClips(ctx, user); err != nil { // read now: after DeleteUserRow they cannot be found
 			return false, err
 		}
-		memberOf, err = s.db.DeleteUserRow(ctx, t.Owner, user, t.Now)
+		memberOf, err = s.db.DeleteUserRow(ctx, t.Lease, user, t.Now)
 		return false, err
 	}, func(_ turn.Turn, more bool) (turn.Outcome, error) {
 		if !more {

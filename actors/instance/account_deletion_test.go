@@ -126,7 +126,7 @@ func TestRepeatNotifications(t *testing.T) {
 	group := protocol.NewID[protocol.GroupID]()
 	w.exec(`INSERT INTO direct_message_group (id) VALUES ($1)`, group)
 	w.exec(`INSERT INTO direct_message_group_member (id, group_id, user_id) SELECT gen_random_uuid(), $1, id FROM app_user`, group)
-	if err := w.db.BeginAccountDeletion(t.Context(), w.owner, persistence.AccountDeletion{User: mia.ID, By: mia.ID, At: w.now}); err != nil {
+	if err := w.db.BeginAccountDeletion(t.Context(), w.lease, persistence.AccountDeletion{User: mia.ID, By: mia.ID, At: w.now}); err != nil {
 		t.Fatal(err)
 	}
 	step, err := w.s.removeTraces(w.turn(owner), mia.ID, noReply)

@@ -18,7 +18,7 @@ type world struct {
 	t     *testing.T
 	db    *persistence.DB
 	s     *State
-	owner persistence.Owner
+	lease persistence.Lease
 	now   protocol.Instant
 }
 
@@ -43,9 +43,9 @@ func newWorld(t *testing.T) *world {
 // activate starts the actor again, as after a failover: the new state has only what is stored.
 func (w *world) activate() {
 	w.t.Helper()
-	w.owner = persistence.Owner{Kind: "instance", ID: protocol.InstanceKey}
+	w.lease = persistence.Lease{Kind: "instance", ID: protocol.InstanceKey}
 	var err error
-	if w.owner.Epoch, err = w.db.TakeLease(w.t.Context(), w.owner.Kind, w.owner.ID, "n1"); err != nil {
+	if w.lease.Epoch, err = w.db.TakeLease(w.t.Context(), w.lease.Kind, w.lease.ID, "n1"); err != nil {
 		w.t.Fatal(err)
 	}
 	if w.s, err = load(w.t.Context(), w.db, w.turn(protocol.Caller{})); err != nil {
@@ -57,7 +57,7 @@ func (w *world) activate() {
 func (w *world) turn(by protocol.Caller) turn.Turn {
 	w.now++
 	return turn.Turn{
-		Now: w.now, Caller: by, Owner: w.owner, Node: "n1",
+		Now: w.now, Caller: by, Lease: w.lease, Node: "n1",
 		Self: protocol.Origin{Kind: protocol.KindInstance, ID: protocol.InstanceKey},
 	}
 }

@@ -23,7 +23,7 @@ func (s *State) onboardingStatus(t turn.Turn, _ protocol.GetOnboarding) (turn.Ou
 	token := protocol.NewRandomID[protocol.AnyID]().String() // not NewID, which contains the time: nobody may guess the token
 	until := t.Now + protocol.Instant(setupTokenLifetime.Milliseconds())
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.PutSetupToken(ctx, t.Owner, token, until)
+		return s.db.PutSetupToken(ctx, t.Lease, token, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.rows.SetupToken, s.rows.SetupTokenExpires = token, until // s.rows is the actor's copy of what Postgres has
 		return s.statusReply(t), nil
@@ -45,7 +45,7 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 	}
 	setup := newInstance(t, req)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.SetUpInstance(ctx, t.Owner, setup)
+		return s.db.SetUpInstance(ctx, t.Lease, setup)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = setup.Name, setup.Description, setup.At
 		s.rows.HasUsers, s.rows.HasInvites = true, setup.Invite != nil
@@ -112,9 +112,9 @@ func newChannel(t turn.Turn, c protocol.CommunityID, name, channelType string, p
 func welcomeText(instanceName string) string {
 	return "Welcome to " + instanceName + "! 🎉\n\n" +
 		"A few things to start with:\n" +
-		"• Invite people with the button next to the name of the community\n" +
+		"• Invite people with the button next to the community name\n" +
 		"• Add channels for what you talk about\n" +
-		"• Give roles to those who help you run the place\n" +
+		"• Assign roles to those who help you run it\n" +
 		"• Say hello in voice-chat"
 }
 

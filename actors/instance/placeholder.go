@@ -22,7 +22,7 @@ type continueMerge struct{ persistence.Merge }
 // claimPlaceholder begins the merge. It replies with success even if a community does not answer: that one reloads later.
 func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (persistence.BegunMerge, error) {
-		return s.db.BeginMerge(ctx, t.Owner, req.Token, t.Caller.UserID, t.Now)
+		return s.db.BeginMerge(ctx, t.Lease, req.Token, t.Caller.UserID, t.Now)
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
 		var asks []turn.Ask
 		for _, c := range begun.Communities {
@@ -51,7 +51,7 @@ func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, erro
 		if more, err = s.db.MoveTraces(ctx, m.Merge, s.stepDuration); more || err != nil {
 			return more, err
 		}
-		return false, s.db.FinishMerge(ctx, t.Owner, m.Merge, t.Now)
+		return false, s.db.FinishMerge(ctx, t.Lease, m.Merge, t.Now)
 	}, func(t turn.Turn, more bool) (turn.Outcome, error) {
 		if more {
 			return turn.Outcome{Timers: []turn.Timer{{After: 0, Msg: m}}}, nil

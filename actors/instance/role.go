@@ -27,7 +27,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateInstanceRole) (turn.O
 	}
 	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateInstanceRole(ctx, t.Owner, role)
+		return s.db.CreateInstanceRole(ctx, t.Lease, role)
 	}, turn.ReplyWith(&role))
 }
 
@@ -55,7 +55,7 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 	const maxHolders = maxInvalidatedAccounts + 1 // one more, to learn whether too many users have the role
 	var updated protocol.Role
 	return turn.AwaitResult(func(ctx context.Context) (holders []protocol.UserID, err error) {
-		updated, holders, err = s.db.UpdateInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, maxHolders, change)
+		updated, holders, err = s.db.UpdateInstanceRole(ctx, t.Lease, t.Caller, req.RoleID, maxHolders, change)
 		return holders, err
 	}, func(_ turn.Turn, holders []protocol.UserID) (turn.Outcome, error) {
 		if len(holders) > maxInvalidatedAccounts {
@@ -74,7 +74,7 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.O
 		return nil
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteInstanceRole(ctx, t.Owner, req.RoleID, check)
+		return s.db.DeleteInstanceRole(ctx, t.Lease, req.RoleID, check)
 	}, turn.ReplyWith(nil /* success */))
 }
 
@@ -113,7 +113,7 @@ func (s *State) checkMayChangeAccount(
 
 func (s *State) assignRole(t turn.Turn, req protocol.AssignInstanceRole) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AssignInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, req.UserID, checkRoleAssignment)
+		return s.db.AssignInstanceRole(ctx, t.Lease, t.Caller, req.RoleID, req.UserID, checkRoleAssignment)
 	}, invalidateAccount(req.UserID))
 }
 
@@ -130,7 +130,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignInstanceRole) (tu
 			}
 			return checkRightsOverAccount(callerRights, accountRights, errChangeOwner) // protects accounts with more rights
 		}
-		return s.db.UnassignInstanceRole(ctx, t.Owner, t.Caller, req.RoleID, req.UserID, check)
+		return s.db.UnassignInstanceRole(ctx, t.Lease, t.Caller, req.RoleID, req.UserID, check)
 	}, invalidateAccount(req.UserID))
 }
 

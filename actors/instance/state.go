@@ -24,7 +24,7 @@ type State struct {
 
 // load reads the state from Postgres. At the first start it creates the settings and the default roles.
 func load(ctx context.Context, db *persistence.DB, t turn.Turn) (*State, error) {
-	rows, err := db.LoadOrCreateInstance(ctx, t.Owner, rules.DefaultInstanceRoles(t.Now))
+	rows, err := db.LoadOrCreateInstance(ctx, t.Lease, rules.DefaultInstanceRoles(t.Now))
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (s *State) updateStorageSettings(t turn.Turn, req protocol.UpdateStorageSet
 // state instead of reloading the settings: if a reload failed, the state would keep the old values.
 func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettings, reply func() any) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateInstance(ctx, t.Owner, change, t.Now)
+		return s.db.UpdateInstance(ctx, t.Lease, change, t.Now)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		rows := &s.rows
 		rows.UpdatedAt = t.Now                                     // as in Postgres
@@ -102,14 +102,14 @@ func (s *State) setQuota(t turn.Turn, req protocol.SetUserQuota) (turn.Outcome, 
 		if err := s.checkMayChangeAccount(ctx, t.Caller, req.UserID, errChangeOwner); err != nil {
 			return protocol.UserStorage{}, err
 		}
-		return s.db.SetUserQuota(ctx, t.Owner, req.UserID, req.QuotaBytes)
+		return s.db.SetUserQuota(ctx, t.Lease, req.UserID, req.QuotaBytes)
 	})
 }
 
 // recountStorage replaces the stored sum of a user's file sizes by the real sum.
 func (s *State) recountStorage(t turn.Turn, req protocol.RecountUserStorage) (turn.Outcome, error) {
 	return turn.AwaitReply(func(ctx context.Context) (protocol.UserStorage, error) {
-		return s.db.RecountUserStorage(ctx, t.Owner, req.UserID)
+		return s.db.RecountUserStorage(ctx, t.Lease, req.UserID)
 	})
 }
 

@@ -18,7 +18,7 @@ func (w *Worker) LoadUnacknowledged(ctx context.Context) {
 		return
 	}
 	for _, a := range list {
-		if _, runsOnThisNode := w.Node.Owner(string(a.Kind), a.ID); runsOnThisNode {
+		if _, runsOnThisNode := w.Node.Locate(string(a.Kind), a.ID); runsOnThisNode {
 			w.Node.Send(string(a.Kind), a.ID, &protocol.Activate{})
 		}
 	}

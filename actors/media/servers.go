@@ -187,7 +187,7 @@ func (s *Servers) StartRoomActors(ctx context.Context) {
 		return
 	}
 	for _, id := range rooms {
-		if _, belongsHere := s.node.Owner(string(protocol.KindVoiceRoom), id.String()); belongsHere {
+		if _, belongsHere := s.node.Locate(string(protocol.KindVoiceRoom), id.String()); belongsHere {
 			s.node.Send(string(protocol.KindVoiceRoom), id.String(), &protocol.AskVoice{}) // any message starts the actor
 		}
 	}

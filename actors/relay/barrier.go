@@ -11,7 +11,7 @@ import (
 // order, but one node may lag behind another. Example:
 //
 //  1. Node C publishes event 7. Node B receives it at once, but it is still on its way to node A.
-//  2. A client moves from A to B. Its new socket joins its rooms at B, too late for event 7.
+//  2. A client moves from A to B. Its new socket joins its audiences at B, too late for event 7.
 //  3. B asks A for the session. If A answered now, the client would never receive event 7.
 //  4. So A first asks every node for a confirmation, the message protocol.Flushed. C's confirmation follows event 7.
 //     Then A answers B, with event 7 among the missed events.
@@ -108,6 +108,6 @@ func (f *front) forwardSessionRequests() {
 // abandon answers all waiting requests with "unknown session", because the relay is reset.
 func (b *barrier) abandon() {
 	for _, m := range append(b.thisRound, b.nextRound...) {
-		m.onTaken(&protocol.SessionTaken{Fate: protocol.SessionUnknown})
+		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown})
 	}
 }

@@ -11,14 +11,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// failover is a running repair after the owner of a conversation has failed. It makes the messages that this node's
+// failover is a running repair after the activation of a conversation has failed. It makes the messages that this node's
 // clients have received match the database. Until it ends, new events of the conversation wait in the queue. Example:
 //
-//  1. The owner publishes messages 1 to 4 and fails. Node A receives all of them, node B only 1 and 2. The database has
+//  1. The activation publishes messages 1 to 4 and fails. Node A receives all of them, node B only 1 and 2. The database has
 //     1 to 3.
-//  2. The next owner sends protocol.OwnerReplaced: messages up to 3 are stored.
+//  2. The next activation sends protocol.ActivationReplaced: messages up to 3 are stored.
 //  3. The shards of node A report message 4 as unstored. The front withdraws it: clients receive deleteMessage.
-//  4. The shards of node B report 2 as their newest stored message. The front fetches message 3 from the next owner and
+//  4. The shards of node B report 2 as their newest stored message. The front fetches message 3 from the next activation and
 //     delivers it.
 //  5. Both fronts deliver the events of their queues. A queue can contain message 4 again, if its author has resent it.
 type failover struct {
@@ -27,9 +27,9 @@ type failover struct {
 	behind     []*failoverReport // reports of the shards that lack stored messages
 }
 
-// failoverRequest asks a shard what its sockets received from the failed owner.
+// failoverRequest asks a shard what its sockets received from the failed activation.
 type failoverRequest struct {
-	event    *protocol.Fanout // the event OwnerReplaced: Seq is the last stored message, Epoch is that of the next owner
+	event    *protocol.Fanout // the event ActivationReplaced: Seq is the last stored message, Epoch is that of the next activation
 	failover *failover
 }
 
@@ -37,18 +37,18 @@ type failoverRequest struct {
 type failoverReport struct {
 	shard    *shardRef
 	request  *failoverRequest
-	unstored []*delivery      // messages that the failed owner published but did not store
+	unstored []*delivery      // messages that the failed activation published but did not store
 	newest   protocol.SeqMark // newest stored message that the shard has received; zero when it has none in memory
 }
 
-// missedMessages is the answer of a conversation's next owner to protocol.AskMissed.
+// missedMessages is the answer of a conversation's next activation to protocol.AskMissed.
 type missedMessages struct {
 	stream   protocol.Topic
 	failover *failover
-	missed   *protocol.Missed // nil when the owner did not answer
+	missed   *protocol.Missed // nil when the activation did not answer
 }
 
-// missedTimeout limits the wait for the next owner. New events of the conversation stay queued during this wait.
+// missedTimeout limits the wait for the next activation. New events of the conversation stay queued during this wait.
 const missedTimeout = 3 * time.Second
 
 // queueForFailover queues a message during a failover of one of its topics, and reports whether it has done that.
@@ -63,38 +63,38 @@ func (f *front) queueForFailover(msg any, topics []protocol.Topic) bool {
 	return false
 }
 
-func (f *front) startFailover(ownerReplaced *protocol.Fanout) {
-	request := &failoverRequest{event: ownerReplaced, failover: &failover{}}
+func (f *front) startFailover(activationReplaced *protocol.Fanout) {
+	request := &failoverRequest{event: activationReplaced, failover: &failover{}}
 	for _, s := range f.shards {
-		if s.mayHaveSubscribers(ownerReplaced.Topics...) {
+		if s.mayHaveSubscribers(activationReplaced.Topics...) {
 			f.ctx.Send(s.pid, request)
 			request.failover.unreported++
 		}
 	}
 	if request.failover.unreported > 0 {
-		f.failovers[ownerReplaced.Stream] = request.failover
+		f.failovers[activationReplaced.Stream] = request.failover
 	}
 }
 
 // reportFailover compares the recent events of the conversation with what is stored, and reports to the front.
 func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
-	if room := s.rooms.byTopic[m.event.Stream]; room != nil {
-		lastStoredSeq, nextOwnerEpoch := m.event.Seq, m.event.Epoch
-		if isStored := room.newestBeforeRecent.Seq <= lastStoredSeq; isStored {
-			report.newest = room.newestBeforeRecent // the last message that was dropped from room.recent
+	if audience := s.audiences.byTopic[m.event.Stream]; audience != nil {
+		lastStoredSeq, nextEpoch := m.event.Seq, m.event.Epoch
+		if isStored := audience.newestBeforeRecent.Seq <= lastStoredSeq; isStored {
+			report.newest = audience.newestBeforeRecent // the last message that was dropped from audience.recent
 		}
-		for _, d := range room.recent {
+		for _, d := range audience.recent {
 			ev := d.frame.Event()
 			switch {
-			case ev.Epoch >= nextOwnerEpoch: // skip it: the next owner has published it
+			case ev.Epoch >= nextEpoch: // skip it: the next activation has published it
 			case ev.Seq <= lastStoredSeq: // a stored message, or another kind of event (its Seq is 0)
 				report.newest = newerMessage(report.newest, ev)
-			case d.position > room.repairedUpTo: // not stored, and not withdrawn by an earlier failover
+			case d.position > audience.repairedUpTo: // not stored, and not withdrawn by an earlier failover
 				report.unstored = append(report.unstored, d)
 			}
 		}
-		room.repairedUpTo = s.rooms.lastPosition // withdraw each message only once, because its author may resend it
+		audience.repairedUpTo = s.audiences.lastPosition // withdraw each message only once, because its author may resend it
 	}
 	ctx.Send(s.front, report)
 }
@@ -148,7 +148,7 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 	return events
 }
 
-// fetchMissed asks the next owner for the messages that shards lack. The answer arrives as *missedMessages.
+// fetchMissed asks the next activation for the messages that shards lack. The answer arrives as *missedMessages.
 func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	mostBehind := slices.MinFunc(running.behind, func(a, b *failoverReport) int { return cmp.Compare(a.newest.Seq, b.newest.Seq) })
 	ask := &protocol.AskMissed{LastMessage: mostBehind.newest, LastChange: protocol.RevMark{Rev: -1 /* unknown */}}
@@ -186,10 +186,10 @@ func (f *front) sendMissed(report *failoverReport, stream protocol.Topic, events
 	}
 }
 
-// sendRepair sends a shard an event that repairs what its sockets have received from the failed owner.
+// sendRepair sends a shard an event that repairs what its sockets have received from the failed activation.
 func (f *front) sendRepair(report *failoverReport, e protocol.Event) {
 	d := f.newDelivery(&protocol.Fanout{Event: e})
-	d.repairEpoch = report.request.event.Epoch // lets the shard skip sessions that have already caught up with the next owner
+	d.repairEpoch = report.request.event.Epoch // lets the shard skip sessions that have already caught up with the next activation
 	f.ctx.Send(report.shard.pid, d)
 }
 

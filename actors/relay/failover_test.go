@@ -20,7 +20,7 @@ func ofStream(name string, topic protocol.Topic, epoch, seq int64, payload strin
 // After a failover, the newest message may have a lower seq than one that was withdrawn. A change is no message.
 func TestNewestMessageAfterFailover(t *testing.T) {
 	t.Parallel()
-	r := &room{}
+	r := &audience{}
 	for _, e := range []socket.Event{{Epoch: 1, Seq: 6}, {Epoch: 2, Seq: 4}, {Epoch: 2, Rev: 1}} {
 		d := &delivery{frame: socket.NewFrame(e)}
 		r.recent = append(r.recent, d)
@@ -31,8 +31,8 @@ func TestNewestMessageAfterFailover(t *testing.T) {
 	}
 }
 
-// An owner stores four messages and fails after it has sent the first two to this node. The relay fetches the others
-// from the next owner and delivers them before newer ones.
+// An activation stores four messages and fails after it has sent the first two to this node. The relay fetches the others
+// from the next activation and delivers them before newer ones.
 func TestFailoverDeliversMissedMessages(t *testing.T) {
 	t.Parallel()
 	for name, cfg := range map[string]Config{
@@ -47,7 +47,7 @@ func TestFailoverDeliversMissedMessages(t *testing.T) {
 			c.open(channel)
 			n.publish(ofStream("newMessage", channel, 3, 1, "{}"))
 			n.publish(ofStream("newMessage", channel, 3, 2, "{}"))
-			n.publish(ofStream(protocol.OwnerReplaced, channel, 4, 4, "{}"))
+			n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "{}"))
 			n.publish(ofStream("newMessage", channel, 4, 5, "{}"))
 			for seq := 1; seq <= 5; seq++ {
 				epoch := 3
@@ -60,8 +60,8 @@ func TestFailoverDeliversMissedMessages(t *testing.T) {
 	}
 }
 
-// The relay withdraws messages that the failed owner published and did not store, before it delivers events of the next
-// owner: these may contain the same message.
+// The relay withdraws messages that the failed activation published and did not store, before it delivers events of the next
+// activation: these may contain the same message.
 func TestFailoverWithdrawsUnstoredMessages(t *testing.T) {
 	n := startNode(t, Config{ResumeWindow: time.Minute})
 	channel := newChannel()
@@ -78,7 +78,7 @@ func TestFailoverWithdrawsUnstoredMessages(t *testing.T) {
 	c.expect(`{"n":1,` + publish("newMessage", message(stored), 3, 1))
 	c.expect(`{"n":2,` + publish("newThreadReply", fmt.Sprintf(`{"reply":{"id":"%s"},"parentMessageId":"%s"}`, reply, parent), 3, 2))
 	c.expect(`{"n":3,` + publish("newMessage", message(unstored), 3, 3))
-	publish(protocol.OwnerReplaced, `null`, 4, 1)
+	publish(protocol.ActivationReplaced, `null`, 4, 1)
 	again := publish("newMessage", message(unstored), 4, 2)
 	expectDeleted := func(number int, id protocol.MessageID) {
 		t.Helper()
@@ -90,26 +90,26 @@ func TestFailoverWithdrawsUnstoredMessages(t *testing.T) {
 	expectDeleted(6, unstored)
 	c.expect(`{"n":7,` + again)
 	// The message is stored now under another seq. The next failover must not withdraw it.
-	publish(protocol.OwnerReplaced, `null`, 5, 2)
+	publish(protocol.ActivationReplaced, `null`, 5, 2)
 	c.expect(`{"n":8,` + publish("newMessage", message(parent), 5, 3))
 }
 
-// After a crash, the next owner rebuilds a session. It contains a message that the failed owner published without storing
+// After a crash, the next activation rebuilds a session. It contains a message that the failed activation published without storing
 // it, and that its author has sent again. The relay must not withdraw the message from this session.
 func TestFailoverKeepsMessagesOfRebuiltSession(t *testing.T) {
 	n := startNode(t, Config{ResumeWindow: time.Minute, Shards: 1})
 	channel := newChannel()
-	other := n.connect(socket.Native) // its room has the unstored message
+	other := n.connect(socket.Native) // its audience has the unstored message
 	other.open(channel)
 	payload := fmt.Sprintf(`{"message":{"id":"%s"}}`, protocol.NewID[protocol.AnyID]())
 	n.publish(ofStream("newMessage", channel, 3, 2, payload))
 	rebuilt := n.connect(socket.Native)
 	rebuilt.join(channel)
-	n.publish(ofStream(protocol.OwnerReplaced, channel, 4, 1, "null"))
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 1, "null"))
 	n.publish(ofStream("newMessage", channel, 4, 2, payload))
 	n.connect(socket.Native).join() // the relay has processed the failover
-	rebuilt.resume(&protocol.SessionTaken{
-		Fate: protocol.SessionResumed, LastEvent: 1, Seqs: map[string]protocol.SeqMark{channel.String(): {Epoch: 4, Seq: 2}},
+	rebuilt.resume(&protocol.SocketSessionTaken{
+		Fate: protocol.ResumeSucceeded, LastEvent: 1, Seqs: map[string]protocol.SeqMark{channel.String(): {Epoch: 4, Seq: 2}},
 		Events: []protocol.MissedEvent{{Name: "newMessage", Payload: []byte(payload), Stream: channel.String(), Epoch: 4, Seq: 2}},
 	})
 	n.publish(ofStream("newMessage", channel, 4, 3, "{}"))
@@ -118,8 +118,8 @@ func TestFailoverKeepsMessagesOfRebuiltSession(t *testing.T) {
 	rebuilt.expect(fmt.Sprintf(`{"n":2,"ev":"newMessage","ch":"%s","ep":4,"seq":3,"d":{}}`, channel))
 }
 
-// A session moves to a node that has not received a message of the conversation yet. Then the owner fails. The client
-// receives the messages that the owner stored but did not send to this node.
+// A session moves to a node that has not received a message of the conversation yet. Then the activation fails. The client
+// receives the messages that the activation stored but did not send to this node.
 func TestFailoverAfterSessionMoved(t *testing.T) {
 	t.Parallel()
 	old, next := startNode(t, Config{ResumeWindow: time.Minute}), startNode(t, Config{ResumeWindow: time.Minute})
@@ -128,19 +128,19 @@ func TestFailoverAfterSessionMoved(t *testing.T) {
 	c.open(channel)
 	old.publish(ofStream("newMessage", channel, 3, 2, "{}"))
 	c.expect(fmt.Sprintf(`{"n":1,"ev":"newMessage","ch":"%s","ep":3,"seq":2,"d":{}}`, channel))
-	taken := make(chan *protocol.SessionTaken, 1)
-	old.relay.TakeSession(c.socket, c.caller, &protocol.TakeSession{Native: true, LastEvent: 1}, func(m *protocol.SessionTaken) { taken <- m })
+	taken := make(chan *protocol.SocketSessionTaken, 1)
+	old.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Native: true, LastEvent: 1}, func(m *protocol.SocketSessionTaken) { taken <- m })
 	moved := next.connect(socket.Native)
 	moved.join(channel)
 	moved.resume(<-taken)
 	moved.expect("hello")
-	next.publish(ofStream(protocol.OwnerReplaced, channel, 4, 4, "null"))
+	next.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "null"))
 	for n := 2; n <= 3; n++ {
 		moved.expect(fmt.Sprintf(`{"n":%d,"ev":"newMessage","ch":"%s","ep":4,"seq":%d,"d":{}}`, n, channel, n+1))
 	}
 }
 
-// Two owners publish messages, one after the other. A session has received the second message and moves. Then the first
+// Two activations publish messages, one after the other. A session has received the second message and moves. Then the first
 // one arrives at its new node.
 func TestMovedSessionReceivesLateMessage(t *testing.T) {
 	t.Parallel()
@@ -152,8 +152,8 @@ func TestMovedSessionReceivesLateMessage(t *testing.T) {
 	second.Serial = protocol.Serial{From: 2, N: 1}
 	old.publish(second)
 	c.expect(fmt.Sprintf(`{"n":1,"ev":"newMessage","ch":"%s","ep":4,"seq":2,"d":{}}`, channel))
-	taken := make(chan *protocol.SessionTaken, 1)
-	old.relay.TakeSession(c.socket, c.caller, &protocol.TakeSession{Native: true, LastEvent: 1}, func(m *protocol.SessionTaken) { taken <- m })
+	taken := make(chan *protocol.SocketSessionTaken, 1)
+	old.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Native: true, LastEvent: 1}, func(m *protocol.SocketSessionTaken) { taken <- m })
 	moved := next.connect(socket.Native)
 	moved.join(channel)
 	moved.resume(<-taken)
@@ -175,15 +175,15 @@ func TestSessionMovesAfterFailover(t *testing.T) {
 	c := n.connect(socket.SocketIO)
 	c.open(channel)
 	n.publish(ofStream("newMessage", channel, 3, 3, "{}"))
-	n.publish(ofStream(protocol.OwnerReplaced, channel, 4, 4, "{}"))
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "{}"))
 	n.publish(ofStream("queued", channel, 4, 5, "{}"))
-	taken := make(chan *protocol.SessionTaken, 1)
-	n.relay.TakeSession(c.socket, c.caller, &protocol.TakeSession{Node: "another"}, func(m *protocol.SessionTaken) { taken <- m })
+	taken := make(chan *protocol.SocketSessionTaken, 1)
+	n.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Node: "another"}, func(m *protocol.SocketSessionTaken) { taken <- m })
 	n.relay.Unsubscribe(c.socket, c.caller)
 	n.connect(socket.SocketIO).join() // the front has processed both
 	close(answerMissed)
 	m := <-taken
-	if got, want := names(m), []string{"newMessage", "newMessage", "queued"}; m.Fate != protocol.SessionResumed || !slices.Equal(got, want) {
+	if got, want := names(m), []string{"newMessage", "newMessage", "queued"}; m.Fate != protocol.ResumeSucceeded || !slices.Equal(got, want) {
 		t.Errorf("%v with %v, want %v", m.Fate, got, want)
 	}
 }

@@ -25,7 +25,7 @@ const (
 // which are those that the client shows. Of every other channel it receives the event "unread" at most once a second,
 // with the number of messages and mentions since the channel was last in focus.
 //
-// Sessions in one room therefore receive different events, and a session cannot resume from the room's history. Instead,
+// Sessions in one audience therefore receive different events, and a session cannot resume from the audience's history. Instead,
 // focusState keeps the session's own events until the client acknowledges them.
 type focusState struct {
 	channels  map[protocol.Topic]bool // true for channels in focus
@@ -241,7 +241,7 @@ func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) 
 
 // setFocus implements Relay.SetFocus. A session that has entered focused mode stays in it.
 func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
-	sub := s.rooms.subscribers[sock]
+	sub := s.audiences.subscribers[sock]
 	if sub == nil {
 		return
 	}
@@ -256,7 +256,7 @@ func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 
 // acknowledge removes the events up to a number from memory, because the client has processed them.
 func (s *shard) acknowledge(sock *socket.Socket, number int64) {
-	sub := s.rooms.subscribers[sock]
+	sub := s.audiences.subscribers[sock]
 	if sub == nil || sub.focus == nil {
 		return
 	}

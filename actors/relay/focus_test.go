@@ -7,8 +7,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The events userOnline and userOffline name every room of a user. A client in focused mode receives them only if it
-// shares one of these rooms.
+// The events userOnline and userOffline name every audience of a user. A client in focused mode receives them only if it
+// shares one of these audiences.
 func TestPresenceInFocusedMode(t *testing.T) {
 	n := startNode(t, Config{Shards: 1})
 	group := func() protocol.Topic { return protocol.GroupTopic(protocol.NewID[protocol.GroupID]()) }

@@ -32,18 +32,18 @@ const maxRecentNotifications = 1 << 13
 
 // shardRef is a shard as the front sees it.
 type shardRef struct {
-	pid     *actor.PID
-	rooms   *rooms
-	stopped atomic.Bool // the shard refuses the messages in its mailbox
+	pid       *actor.PID
+	audiences *audiences
+	stopped   atomic.Bool // the shard refuses the messages in its mailbox
 
-	// Counts of the messages that can add subscribers to rooms. They differ while such a message is in the mailbox.
+	// Counts of the messages that can add subscribers to audiences. They differ while such a message is in the mailbox.
 	joinsSent    uint64        // by the front
 	joinsHandled atomic.Uint64 // by the shard
 }
 
 // mayHaveSubscribers reports whether a topic has subscribers in the shard, or could get some from a pending join.
 func (s *shardRef) mayHaveSubscribers(topics ...protocol.Topic) bool {
-	return s.joinsHandled.Load() != s.joinsSent || s.rooms.hasSubscribers(topics)
+	return s.joinsHandled.Load() != s.joinsSent || s.audiences.hasSubscribers(topics)
 }
 
 // Receive implements actor.Actor.
@@ -55,11 +55,11 @@ func (f *front) Receive(ctx actor.Context) {
 	case *reset:
 		f.reset()
 
-	// From the owners of topics, and from package notice, which creates notifications.
+	// From the actors of topics, and from package notice, which creates notifications.
 	case *protocol.Fanout:
 		f.handlePublished(m)
 	case *protocol.MoveSockets, *protocol.RemoveSockets:
-		f.relay.moves.Add(1) // lets a subscribing connection notice that rooms have changed, see Relay.Moves
+		f.relay.moves.Add(1) // lets a subscribing connection notice that audiences have changed, see Relay.Moves
 		f.handlePublished(m)
 	case *protocol.AddedNotifications:
 		f.sendNotifications(m)
@@ -89,7 +89,7 @@ func (f *front) Receive(ctx actor.Context) {
 	case *barrierTimeout:
 		f.barrierTimedOut(m)
 
-	// From shards and from owners. See failover.go.
+	// From shards and from actors. See failover.go.
 	case *failoverReport:
 		f.handleFailoverReport(m)
 	case *missedMessages:
@@ -106,9 +106,9 @@ func (f *front) start() {
 	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
 	self := f.ctx.Self()
 	for i := range f.shards {
-		ref := &shardRef{rooms: newRooms()}
+		ref := &shardRef{audiences: newAudiences()}
 		props := actor.PropsFromProducer(func() actor.Actor {
-			return &shard{relay: f.relay, ref: ref, front: self, rooms: ref.rooms, updatesDue: map[*subscriber]bool{}}
+			return &shard{relay: f.relay, ref: ref, front: self, audiences: ref.audiences, updatesDue: map[*subscriber]bool{}}
 		}, actor.WithDispatcher(workers.Dispatcher))
 		ref.pid = f.ctx.SpawnPrefix(props, "shard"+strconv.Itoa(i))
 		f.shards[i] = ref
@@ -131,7 +131,7 @@ func refuse(msg any) {
 	case *subscribe:
 		m.onJoined(protocol.ErrUnavailable)
 	case *takeSession:
-		m.onTaken(&protocol.SessionTaken{Fate: protocol.SessionUnknown})
+		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown})
 	}
 }
 
@@ -142,14 +142,14 @@ func (f *front) shardOf(u protocol.UserID) *shardRef {
 
 func (f *front) sendToShardOf(u protocol.UserID, msg any) { f.ctx.Send(f.shardOf(u).pid, msg) }
 
-// handlePublished handles an event or a change of rooms, or queues it during a failover of the conversation.
+// handlePublished handles an event or a change of audiences, or queues it during a failover of the conversation.
 func (f *front) handlePublished(msg any) {
 	switch m := msg.(type) {
 	case *protocol.Fanout:
 		if f.queueForFailover(m, m.Topics) {
 			return // m is handled after the failover
 		}
-		if m.Name == protocol.OwnerReplaced {
+		if m.Name == protocol.ActivationReplaced {
 			f.startFailover(m)
 		} else {
 			f.fanout(m)
@@ -186,7 +186,7 @@ func (f *front) fanout(m *protocol.Fanout) {
 	}
 }
 
-// moveSockets lets the sockets of the topic m.SocketsOf join and leave rooms.
+// moveSockets lets the sockets of the topic m.SocketsOf join and leave audiences.
 func (f *front) moveSockets(m *protocol.MoveSockets) {
 	for _, s := range f.shards {
 		if s.mayHaveSubscribers(m.SocketsOf) {
@@ -245,7 +245,7 @@ func (f *front) sendToUserOnce(user protocol.UserID, id uint64, event func() pro
 // newDelivery prepares an event for the shards, and gives it the next position.
 func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
-		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptRoom: m.Without,
+		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}

@@ -23,7 +23,7 @@ const testTimeout = 2 * time.Minute
 // noPings keeps heartbeats out of the frames that the tests read.
 var noPings = socket.Config{PingInterval: time.Hour}
 
-// testNode is a node with a relay, and with owners of topics that record what the relay sends them.
+// testNode is a node with a relay, and with actors of topics that record what the relay sends them.
 type testNode struct {
 	t      testing.TB
 	node   *cluster.Node
@@ -33,7 +33,7 @@ type testNode struct {
 	typed chan protocol.Typing
 
 	mu           sync.Mutex
-	answerMissed chan struct{} // when set, owners answer AskMissed after it is closed
+	answerMissed chan struct{} // when set, actors answer AskMissed after it is closed
 }
 
 func startNode(t testing.TB, cfg Config) *testNode {
@@ -68,7 +68,7 @@ func startNode(t testing.TB, cfg Config) *testNode {
 	return n
 }
 
-// owner plays the owner of every topic. To AskMissed it answers with messages up to seq 4.
+// actor plays the actor of every topic. To AskMissed it answers with messages up to seq 4.
 func (n *testNode) owner(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case *cluster.Release:
@@ -93,7 +93,7 @@ func (n *testNode) owner(ctx actor.Context) {
 	}
 }
 
-// publish sends the relay a message, as an owner of a topic does.
+// publish sends the relay a message, as an actor of a topic does.
 func (n *testNode) publish(msg any) { n.node.SendToNode(n.node.ID(), Name, msg) }
 
 // client is one socket of the node together with the client's end of the connection.
@@ -154,7 +154,7 @@ func (n *testNode) connect(framing socket.Framing) *client {
 	return c
 }
 
-// subscribe makes the topics and the user's own topic the rooms of the client. It returns without waiting; the channel
+// subscribe makes the topics and the user's own topic the audiences of the client. It returns without waiting; the channel
 // gets the result.
 func (c *client) subscribe(topics ...protocol.Topic) <-chan error {
 	joined := make(chan error, 1)
@@ -162,7 +162,7 @@ func (c *client) subscribe(topics ...protocol.Topic) <-chan error {
 	return joined
 }
 
-// join subscribes and waits until the client is in its rooms. At that point the relay has processed everything that the
+// join subscribes and waits until the client is in its audiences. At that point the relay has processed everything that the
 // test published before.
 func (c *client) join(topics ...protocol.Topic) {
 	c.t.Helper()

@@ -9,7 +9,7 @@ import (
 )
 
 // history holds the latest events that a shard has delivered, so that interrupted sessions can resume. Each event is in
-// the history once, and in the recent events of each of its rooms. The shard keeps no events per subscriber: the
+// the history once, and in the recent events of each of its audiences. The shard keeps no events per subscriber: the
 // methods of subscriber find out which events a subscriber has received.
 type history struct {
 	all          []*delivery // oldest first
@@ -27,12 +27,12 @@ func (d *delivery) size() int { return deliveryOverhead + len(d.frame.Event().Pa
 
 // addToHistory records the position of an event. It also adds the event to the history, unless resumption is turned off.
 func (s *shard) addToHistory(d *delivery) {
-	s.rooms.lastPosition = d.position
+	s.audiences.lastPosition = d.position
 	if s.relay.cfg.ResumeWindow < 0 {
 		return
 	}
 	for _, t := range d.topics {
-		if r := s.rooms.byTopic[t]; r != nil {
+		if r := s.audiences.byTopic[t]; r != nil {
 			r.recent = append(r.recent, d)
 		}
 	}
@@ -64,7 +64,7 @@ func (s *shard) expireDeliveries(now int64) {
 		history.firstEncoded = max(history.firstEncoded-1, 0)
 		history.bytes -= d.size()
 		for _, t := range d.topics {
-			if r := s.rooms.byTopic[t]; r != nil {
+			if r := s.audiences.byTopic[t]; r != nil {
 				r.expire(d)
 			}
 		}
@@ -80,8 +80,8 @@ func withoutFirst[T any](list []*T) []*T {
 	return list[1:]
 }
 
-// expire removes an event from the recent events of the room, if it is there. A room created after the event lacks it.
-func (r *room) expire(d *delivery) {
+// expire removes an event from the recent events of the audience, if it is there. An audience created after the event lacks it.
+func (r *audience) expire(d *delivery) {
 	if len(r.recent) > 0 && r.recent[0] == d {
 		r.recent = withoutFirst(r.recent)
 		r.expiredUpTo = d.position
@@ -90,7 +90,7 @@ func (r *room) expire(d *delivery) {
 }
 
 // newerMessage returns the message of an event if it is newer than m, otherwise m. It compares the epochs first,
-// because the next owner uses the seqs of withdrawn messages again.
+// because the next activation uses the seqs of withdrawn messages again.
 func newerMessage(m protocol.SeqMark, ev socket.Event) protocol.SeqMark {
 	isNewer := ev.Epoch > m.Epoch || (ev.Epoch == m.Epoch && ev.Seq > m.Seq)
 	if isMessage := ev.Seq != 0; isMessage && isNewer {
@@ -99,8 +99,8 @@ func newerMessage(m protocol.SeqMark, ev socket.Event) protocol.SeqMark {
 	return m
 }
 
-// newestMessage returns the newest message that the room has received, or zero when the room does not know one.
-func (r *room) newestMessage() protocol.SeqMark {
+// newestMessage returns the newest message that the audience has received, or zero when the audience does not know one.
+func (r *audience) newestMessage() protocol.SeqMark {
 	for _, d := range slices.Backward(r.recent) {
 		if ev := d.frame.Event(); ev.Seq != 0 {
 			return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
@@ -109,9 +109,9 @@ func (r *room) newestMessage() protocol.SeqMark {
 	return r.newestBeforeRecent
 }
 
-// seedNewestMessage is called with the last messages that a resumed session has received. A room that knows no message yet
+// seedNewestMessage is called with the last messages that a resumed session has received. An audience that knows no message yet
 // takes the one of its stream as its newest. A failover needs it, because it resends the stored messages after the newest.
-func (r *room) seedNewestMessage(lastByStream map[string]protocol.SeqMark) {
+func (r *audience) seedNewestMessage(lastByStream map[string]protocol.SeqMark) {
 	if len(lastByStream) > 0 && r.newestMessage().Seq == 0 {
 		r.newestBeforeRecent = lastByStream[r.topic.String()]
 	}
@@ -126,12 +126,12 @@ func (s *shard) startSweepTimer() {
 func (s *shard) sweep() {
 	now := socket.Now()
 	s.expireDeliveries(now)
-	oldestPosition := s.rooms.lastPosition + 1 // no event is in memory
+	oldestPosition := s.audiences.lastPosition + 1 // no event is in memory
 	if len(s.history.all) > 0 {
 		oldestPosition = s.history.all[0].position
 	}
-	for _, sub := range s.rooms.subscribers {
-		sub.dropStaysEndedBefore(oldestPosition) // a stay is the range of positions during which sub was in a room
+	for _, sub := range s.audiences.subscribers {
+		sub.dropStaysEndedBefore(oldestPosition) // a stay is the range of positions during which sub was in an audience
 		if resumed := sub.resumption; resumed != nil && resumed.at < now-int64(s.relay.cfg.ResumeWindow) {
 			s.dropMissed(resumed) // the session resumed long ago: free its missed events
 			// These maps say what the session had received before it resumed, so that the shard sends no duplicates.

@@ -96,8 +96,8 @@ func (r *Relay) Stats() Stats {
 // of this node gets the message. So the node can find the conversation of a message that is not in Postgres yet.
 func (r *Relay) OnNewMessage(f func(protocol.MessageID, protocol.Topic)) { r.onMessage.Store(&f) }
 
-// Subscribe makes the topics the only rooms of the socket. The first call for a socket subscribes it; the caller must
-// call Unsubscribe or TakeSession later. The shard sends nothing to the socket before Open.
+// Subscribe makes the topics the only audiences of the socket. The first call for a socket subscribes it; the caller must
+// call Unsubscribe or TakeSocketSession later. The shard sends nothing to the socket before Open.
 //
 // The relay calls onJoined once. Without an error the socket misses no event of its topics from then on. The error
 // protocol.ErrUnavailable means that the relay has just dropped all its subscribers: the client has to reconnect.
@@ -108,14 +108,14 @@ func (r *Relay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Ca
 	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, onJoined: onJoined})
 }
 
-// Moves returns how many MoveSockets and RemoveSockets the relay has received. To detect a missed change of rooms, call it
+// Moves returns how many MoveSockets and RemoveSockets the relay has received. To detect a missed change of audiences, call it
 // twice: before reading a user's topics, and after Subscribe has called onJoined. Equal counts mean that none was missed.
 func (r *Relay) Moves() uint64 { return r.moves.Load() }
 
 // Open sends the greeting, the missed events of a resumed session, and the events that were held back. From then on
-// the socket receives every event immediately. taken is what TakeSession returned, or nil for a new session. The relay
+// the socket receives every event immediately. taken is what TakeSocketSession returned, or nil for a new session. The relay
 // calls onSent, which may be nil, after it has passed all this to the socket.
-func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SessionTaken, onSent func()) {
+func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SocketSessionTaken, onSent func()) {
 	r.onShard(caller, func(sh *shard) {
 		sh.open(s, greeting, taken)
 		if onSent != nil {
@@ -125,7 +125,7 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 }
 
 // SetFocus sets the channels and the community that the client shows. A session enters focused mode if SetFocus is
-// called before Open and f.Only is true. All other sessions receive every event of their rooms, whatever the focus.
+// called before Open and f.Only is true. All other sessions receive every event of their audiences, whatever the focus.
 func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
 	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
 }
@@ -135,23 +135,23 @@ func (r *Relay) Ack(s *socket.Socket, caller *protocol.Caller, n int64) {
 	r.onShard(caller, func(sh *shard) { sh.acknowledge(s, n) })
 }
 
-// Park keeps the subscriber of a closed socket in its rooms, so that its session can resume. A parked subscriber still
-// joins and leaves rooms. TakeSession or Unsubscribe removes it.
+// Park keeps the subscriber of a closed socket in its audiences, so that its session can resume. A parked subscriber still
+// joins and leaves audiences. TakeSocketSession or Unsubscribe removes it.
 func (r *Relay) Park(s *socket.Socket, caller *protocol.Caller) {
 	r.onShard(caller, func(sh *shard) { sh.park(s) })
 }
 
-// TakeSession removes a socket's subscriber and calls onTaken once with the missed events. m names the last received event.
-func (r *Relay) TakeSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSession, onTaken func(*protocol.SessionTaken)) {
+// TakeSocketSession removes a socket's subscriber and calls onTaken once with the missed events. m names the last received event.
+func (r *Relay) TakeSocketSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSocketSession, onTaken func(*protocol.SocketSessionTaken)) {
 	r.post(&takeSession{socket: s, user: caller.UserID, request: m, onTaken: onTaken})
 }
 
-// Unsubscribe removes the socket from all its rooms.
+// Unsubscribe removes the socket from all its audiences.
 func (r *Relay) Unsubscribe(s *socket.Socket, caller *protocol.Caller) {
 	r.post(&unsubscribe{socket: s, user: caller.UserID})
 }
 
-// Typing forwards a typing indicator to the owner of the topic, if the socket is in the topic's room.
+// Typing forwards a typing indicator to the actor of the topic, if the socket is in the topic's audience.
 func (r *Relay) Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, active bool) {
 	r.onShard(caller, func(sh *shard) { sh.typing(s, topic, active) })
 }
@@ -186,7 +186,7 @@ type (
 	takeSession struct {
 		socket  *socket.Socket
 		user    protocol.UserID
-		request *protocol.TakeSession
-		onTaken func(*protocol.SessionTaken)
+		request *protocol.TakeSocketSession
+		onTaken func(*protocol.SocketSessionTaken)
 	}
 )

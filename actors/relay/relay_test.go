@@ -16,7 +16,7 @@ func TestFanout(t *testing.T) {
 		a, b := n.connect(socket.SocketIO), n.connect(socket.Native)
 		a.open(one, two)
 		b.open(two, two)
-		n.publish(event("first", one, two)) // once, although a is in both rooms
+		n.publish(event("first", one, two)) // once, although a is in both audiences
 		exceptA := event("second", two)
 		exceptA.Except = a.caller.Conn
 		n.publish(exceptA)
@@ -64,7 +64,7 @@ func TestTooManyEventsBeforeOpenAbortTheSocket(t *testing.T) {
 	}
 }
 
-func TestRooms(t *testing.T) {
+func TestAudiences(t *testing.T) {
 	n := startNode(t, Config{})
 	first, second := newChannel(), newChannel()
 	a, b := n.connect(socket.SocketIO), n.connect(socket.SocketIO)
@@ -89,7 +89,7 @@ func TestRooms(t *testing.T) {
 	a.expect(`42["end"]`)
 }
 
-// A channel becomes private: the other users leave its room and receive an event that the members do not receive.
+// A channel becomes private: the other users leave its audience and receive an event that the members do not receive.
 func TestChannelBecomesPrivate(t *testing.T) {
 	n := startNode(t, Config{})
 	channel, community := newChannel(), newCommunity()
@@ -133,7 +133,7 @@ func TestCloseSocketsReachesTheRightLogins(t *testing.T) {
 	}
 }
 
-func TestTypingNeedsTheRoom(t *testing.T) {
+func TestTypingNeedsTheAudience(t *testing.T) {
 	n := startNode(t, Config{})
 	inside, outside := newChannel(), newChannel()
 	c := n.connect(socket.SocketIO)
@@ -173,8 +173,8 @@ func TestResetAnswersWaitingRequests(t *testing.T) {
 	busy := make(chan struct{})
 	n.relay.Subscribe(first.socket, first.pid, first.caller, nil, func(error) { <-busy }) // blocks the shard
 	joined := late.subscribe()
-	taken := make(chan *protocol.SessionTaken, 1)
-	n.relay.TakeSession(first.socket, first.caller, &protocol.TakeSession{}, func(m *protocol.SessionTaken) { taken <- m })
+	taken := make(chan *protocol.SocketSessionTaken, 1)
+	n.relay.TakeSocketSession(first.socket, first.caller, &protocol.TakeSocketSession{}, func(m *protocol.SocketSessionTaken) { taken <- m })
 	n.relay.post(&reset{})
 	n.connect(socket.SocketIO).join() // the front has replaced the shard
 	close(busy)
@@ -189,7 +189,7 @@ func TestResetAnswersWaitingRequests(t *testing.T) {
 	}
 	select {
 	case m := <-taken:
-		if m.Fate != protocol.SessionUnknown {
+		if m.Fate != protocol.ResumeUnknown {
 			t.Errorf("taken %+v", m)
 		}
 	case <-timeout:

@@ -38,14 +38,14 @@ func (r *resumption) received(d *delivery) bool {
 		return false
 	}
 	ev := d.frame.Event()
-	if d.repairEpoch != 0 { // after a failover, d resends or withdraws a message; repairEpoch is the next owner's epoch
+	if d.repairEpoch != 0 { // after a failover, d resends or withdraws a message; repairEpoch is the next activation's epoch
 		stream := d.topics[0].String()
-		needsNoRepair := r.lastSeqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next owner
+		needsNoRepair := r.lastSeqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next activation
 		hasMessage := ev.Seq != 0 && ev.Seq <= r.newestMessages[stream].Seq
 		return needsNoRepair || hasMessage
 	}
 	if last := r.lastSeqs[ev.Stream]; ev.Seq != 0 && ev.Epoch <= last.Epoch && ev.Seq <= last.Seq {
-		return true // the epoch matters, because a later owner may use the seq for another message
+		return true // the epoch matters, because a later activation may use the seq for another message
 	}
 	isChange := ev.Seq == 0 && ev.Rev != 0
 	if last := r.lastRevs[ev.Stream]; isChange && ev.Epoch == last.Epoch && ev.Rev <= last.Rev {
@@ -79,7 +79,7 @@ func (s *shard) dropMissed(r *resumption) {
 
 // park implements Relay.Park.
 func (s *shard) park(sock *socket.Socket) {
-	if sub := s.rooms.subscribers[sock]; sub != nil && !sub.parked {
+	if sub := s.audiences.subscribers[sock]; sub != nil && !sub.parked {
 		sub.parked = true
 		s.relay.parked.Add(1)
 	}
@@ -87,7 +87,7 @@ func (s *shard) park(sock *socket.Socket) {
 
 func (s *shard) remove(sub *subscriber) {
 	s.removeFromStats(sub)
-	s.rooms.remove(sub)
+	s.audiences.remove(sub)
 	delete(s.updatesDue, sub)
 }
 
@@ -104,8 +104,8 @@ func (s *shard) removeFromStats(sub *subscriber) {
 
 // takeSession removes a subscriber and answers with the events that its client has missed.
 func (s *shard) takeSession(m *takeSession) {
-	taken := &protocol.SessionTaken{Fate: protocol.SessionUnknown}
-	if sub := s.rooms.subscribers[m.socket]; sub != nil {
+	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown}
+	if sub := s.audiences.subscribers[m.socket]; sub != nil {
 		if sub.greeted { // without the greeting, the client does not know of the session
 			taken = s.collectMissed(sub, m.request)
 		}
@@ -115,8 +115,8 @@ func (s *shard) takeSession(m *takeSession) {
 }
 
 // collectMissed returns the missed events, and what else the next socket of the session needs.
-func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *protocol.SessionTaken {
-	taken := &protocol.SessionTaken{Fate: protocol.SessionResumed, StartOffset: request.Offset}
+func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSession) *protocol.SocketSessionTaken {
+	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeSucceeded, StartOffset: request.Offset}
 	var complete bool
 	switch {
 	case request.Native && sub.focus != nil:
@@ -134,7 +134,7 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSession) *p
 	}
 	mayLackEvents := !complete || s.relay.node.Recovering() // Recovering: messages between nodes may have been lost
 	if mayLackEvents || len(taken.Events) > maxMissedEvents || bytes > maxMissedBytes {
-		return &protocol.SessionTaken{Fate: protocol.SessionOverflow}
+		return &protocol.SocketSessionTaken{Fate: protocol.ResumeOverflow}
 	}
 	taken.LastEvent = sub.lastNumber
 	taken.Marks, taken.Newest = sub.serialMarks(), sub.newestMessages()
@@ -229,7 +229,7 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 }
 
 // resume sends the missed events of a session to its new socket.
-func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64) {
+func (s *shard) resume(sub *subscriber, taken *protocol.SocketSessionTaken, now int64) {
 	resumed := &resumption{
 		at: now, startOffset: taken.StartOffset, missed: taken.Events, lastNumber: taken.LastEvent,
 		lastSeqs: taken.Seqs, lastRevs: taken.Revs, newestMessages: taken.Newest,
@@ -240,7 +240,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	}
 	sub.resumption = resumed
 	for _, j := range sub.joined {
-		j.room.seedNewestMessage(taken.Newest) // a failover needs to know the newest message that clients have
+		j.audience.seedNewestMessage(taken.Newest) // a failover needs to know the newest message that clients have
 	}
 	if sub.focus != nil {
 		sub.focus.restoreUnread(taken.Unshown, now)
@@ -263,7 +263,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SessionTaken, now int64)
 	s.missedEventBytes += resumed.bytes
 	if s.missedEventBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
 		s.dropMissed(resumed)
-		resumed.droppedAt = s.rooms.lastPosition
+		resumed.droppedAt = s.audiences.lastPosition
 	}
 }
 

@@ -32,11 +32,11 @@ func (c *client) reconnect(topics ...protocol.Topic) *client {
 }
 
 // take parks the client and takes its session. Offset is that of the last event that the client has received.
-func (c *client) take(offset string) *protocol.SessionTaken {
+func (c *client) take(offset string) *protocol.SocketSessionTaken {
 	c.t.Helper()
-	done := make(chan *protocol.SessionTaken, 1)
+	done := make(chan *protocol.SocketSessionTaken, 1)
 	c.node.relay.Park(c.socket, c.caller)
-	c.node.relay.TakeSession(c.socket, c.caller, &protocol.TakeSession{Offset: offset}, func(taken *protocol.SessionTaken) { done <- taken })
+	c.node.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Offset: offset}, func(taken *protocol.SocketSessionTaken) { done <- taken })
 	select {
 	case taken := <-done:
 		return taken
@@ -46,21 +46,21 @@ func (c *client) take(offset string) *protocol.SessionTaken {
 	}
 }
 
-func (c *client) resume(taken *protocol.SessionTaken) {
+func (c *client) resume(taken *protocol.SocketSessionTaken) {
 	c.node.relay.Open(c.socket, c.caller, []byte("hello"), taken, nil)
 }
 
 // names returns the names of the missed events.
-func names(taken *protocol.SessionTaken) (list []string) {
+func names(taken *protocol.SocketSessionTaken) (list []string) {
 	for i := range taken.Events {
 		list = append(list, taken.Events[i].Name)
 	}
 	return list
 }
 
-func expectMissed(t *testing.T, taken *protocol.SessionTaken, want ...string) {
+func expectMissed(t *testing.T, taken *protocol.SocketSessionTaken, want ...string) {
 	t.Helper()
-	if got := names(taken); taken.Fate != protocol.SessionResumed || !slices.Equal(got, want) {
+	if got := names(taken); taken.Fate != protocol.ResumeSucceeded || !slices.Equal(got, want) {
 		t.Fatalf("fate %v, missed %v, want %v", taken.Fate, got, want)
 	}
 }
@@ -120,7 +120,7 @@ func TestNoResumeAfterLoss(t *testing.T) {
 	c := n.connect(socket.SocketIO)
 	c.open()
 	reportLoss()
-	if taken := c.take(""); taken.Fate != protocol.SessionOverflow {
+	if taken := c.take(""); taken.Fate != protocol.ResumeOverflow {
 		t.Errorf("fate %v, missed %v", taken.Fate, names(taken))
 	}
 }
@@ -128,7 +128,7 @@ func TestNoResumeAfterLoss(t *testing.T) {
 // Missed events can be too large to keep after they were sent. Then a client that disconnects before it has read all of
 // them cannot resume. Other clients can.
 func TestMissedEventsTooLargeToKeep(t *testing.T) {
-	for received, want := range map[uint64]protocol.SessionFate{1: protocol.SessionOverflow, 3: protocol.SessionResumed} {
+	for received, want := range map[uint64]protocol.ResumeResult{1: protocol.ResumeOverflow, 3: protocol.ResumeSucceeded} {
 		n := startNode(t, Config{ResumeWindow: time.Minute, Shards: 1, MaxHistoryBytes: 3 * deliveryOverhead})
 		channel := newChannel()
 		first := n.connect(socket.SocketIO)
@@ -188,7 +188,7 @@ func TestManyMissedEvents(t *testing.T) {
 	n := startNode(t, Config{})
 	c := n.connect(socket.Native)
 	c.join()
-	taken := &protocol.SessionTaken{Fate: protocol.SessionResumed, LastEvent: 2000, Events: make([]protocol.MissedEvent, 2000)}
+	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeSucceeded, LastEvent: 2000, Events: make([]protocol.MissedEvent, 2000)}
 	payload := `"` + strings.Repeat("x", 2000) + `"`
 	for i := range taken.Events {
 		taken.Events[i] = protocol.MissedEvent{Name: "missed", Payload: []byte(payload)}
@@ -204,15 +204,15 @@ func TestManyMissedEvents(t *testing.T) {
 	c.expect(`{"n":2001,"ev":"end"}`)
 }
 
-// A subscriber has received an event in a room and left the room. When the event expires, the session cannot resume
+// A subscriber has received an event in an audience and left the audience. When the event expires, the session cannot resume
 // before it.
-func TestExpiredEventOfFormerRoom(t *testing.T) {
-	for _, roomSurvives := range []bool{true, false} {
-		rs := newRooms()
+func TestExpiredEventOfFormerAudience(t *testing.T) {
+	for _, audienceSurvives := range []bool{true, false} {
+		rs := newAudiences()
 		s, other := &subscriber{caller: &protocol.Caller{}}, &subscriber{caller: &protocol.Caller{}}
-		r := rs.room(newChannel())
+		r := rs.audience(newChannel())
 		rs.join(s, r)
-		if roomSurvives {
+		if audienceSurvives {
 			rs.join(other, r)
 		}
 		d := &delivery{position: 5, frame: socket.NewFrame(socket.Event{})}
@@ -220,26 +220,26 @@ func TestExpiredEventOfFormerRoom(t *testing.T) {
 		rs.lastPosition = 7
 		rs.leave(s, 0)
 		if s.hasExpiredAfter(4) {
-			t.Errorf("room survives %v: the session could not resume after event 4, although event 5 is in memory", roomSurvives)
+			t.Errorf("room survives %v: the session could not resume after event 4, although event 5 is in memory", audienceSurvives)
 		}
-		if roomSurvives {
+		if audienceSurvives {
 			r.expire(d)
 		}
 		s.dropStaysEndedBefore(20)
 		if !s.hasExpiredAfter(4) {
-			t.Errorf("room survives %v: the session could resume after event 4", roomSurvives)
+			t.Errorf("room survives %v: the session could resume after event 4", audienceSurvives)
 		}
 		if s.hasExpiredAfter(5) {
-			t.Errorf("room survives %v: the session could not resume after event 5, although it has missed nothing", roomSurvives)
+			t.Errorf("room survives %v: the session could not resume after event 5, although it has missed nothing", audienceSurvives)
 		}
 	}
 }
 
 // A client that reconnects late receives no call that has ended and no old typing indicator.
 func TestShortLivedEvents(t *testing.T) {
-	rs := newRooms()
+	rs := newAudiences()
 	s := &subscriber{caller: &protocol.Caller{}, connID: protocol.ConnID{1}}
-	r := rs.room(newChannel())
+	r := rs.audience(newChannel())
 	rs.join(s, r)
 	for i, name := range []string{"dmVoiceCallStarted", "userTyping", "newMessage"} {
 		r.recent = append(r.recent, &delivery{name: name, frame: socket.NewFrame(socket.Event{Name: name}), position: uint64(i + 1)})
@@ -258,12 +258,12 @@ func TestOffsetOfEarlierSession(t *testing.T) {
 	n := startNode(t, Config{ResumeWindow: time.Minute})
 	channel := newChannel()
 	earlier := protocol.JoinOffset(77, protocol.NodeTag("another node"))
-	for offset, want := range map[string]protocol.SessionFate{earlier: protocol.SessionResumed, "malformed": protocol.SessionOverflow} {
+	for offset, want := range map[string]protocol.ResumeResult{earlier: protocol.ResumeSucceeded, "malformed": protocol.ResumeOverflow} {
 		c := n.connect(socket.SocketIO)
 		c.open(channel)
 		n.publish(numbered("one", 1, channel))
 		taken := c.take(offset)
-		if taken.Fate != want || want == protocol.SessionResumed && !slices.Equal(names(taken), []string{"one"}) {
+		if taken.Fate != want || want == protocol.ResumeSucceeded && !slices.Equal(names(taken), []string{"one"}) {
 			t.Errorf("%s: fate %v, missed %v", offset, taken.Fate, names(taken))
 		}
 	}
@@ -274,7 +274,7 @@ func TestOffsetOfEarlierSession(t *testing.T) {
 func TestResumedSessionSkipsReceivedSeqs(t *testing.T) {
 	n := startNode(t, Config{Shards: 1})
 	channel := newChannel()
-	taken := &protocol.SessionTaken{Fate: protocol.SessionResumed, Seqs: map[string]protocol.SeqMark{channel.String(): {Epoch: 3, Seq: 10}}}
+	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeSucceeded, Seqs: map[string]protocol.SeqMark{channel.String(): {Epoch: 3, Seq: 10}}}
 	for range 2 {
 		c := n.connect(socket.Native)
 		c.join(channel)
@@ -287,8 +287,8 @@ func TestResumedSessionSkipsReceivedSeqs(t *testing.T) {
 		}
 		next := taken.LastEvent + 1
 		c.expect(fmt.Sprintf(`{"n":%d,"ev":"newMessage","ch":"%s","ep":4,"seq":10}`, next, channel))
-		answer := make(chan *protocol.SessionTaken, 1)
-		n.relay.TakeSession(c.socket, c.caller, &protocol.TakeSession{Native: true, LastEvent: next}, func(m *protocol.SessionTaken) { answer <- m })
+		answer := make(chan *protocol.SocketSessionTaken, 1)
+		n.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Native: true, LastEvent: next}, func(m *protocol.SocketSessionTaken) { answer <- m })
 		taken = <-answer
 		expectMissed(t, taken)
 	}

@@ -15,7 +15,7 @@ type shard struct {
 	relay            *Relay
 	ref              *shardRef // what the front knows of this shard
 	front            *actor.PID
-	rooms            *rooms // the same as ref.rooms
+	audiences        *audiences // the same as ref.audiences
 	history          history
 	missedEventBytes int // size of the missed events that the shard keeps for resumed sessions
 
@@ -31,17 +31,17 @@ type shard struct {
 
 // delivery is one event on its way through the shards.
 type delivery struct {
-	name        string
-	frame       *socket.Frame // the event, encoded once for all receivers
-	topics      []protocol.Topic
-	exceptConn  protocol.ConnID // does not receive the event
-	authorConn  protocol.ConnID // may receive the event later, with the answer to its request
-	exceptRoom  protocol.Topic  // subscribers in this room do not receive the event; zero: no room
-	serial      protocol.Serial // number that the publishing actor gave the event
-	position    uint64          // number of the event on this node
-	repairEpoch int64           // the new owner's epoch if a failover resends or withdraws a message; otherwise 0
-	at          int64           // socket.Now() when the front created the delivery
-	trace       string          // trace context of the publisher, for the span of deliver
+	name           string
+	frame          *socket.Frame // the event, encoded once for all receivers
+	topics         []protocol.Topic
+	exceptConn     protocol.ConnID // does not receive the event
+	authorConn     protocol.ConnID // may receive the event later, with the answer to its request
+	exceptAudience protocol.Topic  // subscribers in this audience do not receive the event; zero: no audience
+	serial         protocol.Serial // number that the publishing actor gave the event
+	position       uint64          // number of the event on this node
+	repairEpoch    int64           // the new activation's epoch if a failover resends or withdraws a message; otherwise 0
+	at             int64           // socket.Now() when the front created the delivery
+	trace          string          // trace context of the publisher, for the span of deliver
 }
 
 // startTimer calls a function on the shard after a delay. *isRunning is true until then, and further calls do nothing.
@@ -75,18 +75,18 @@ func (s *shard) Receive(ctx actor.Context) {
 
 func (s *shard) handle(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
-	// Published by the owners of topics.
+	// Published by the actors of topics.
 	case *delivery:
 		s.deliver(m)
 	case *protocol.MoveSockets:
-		defer s.ref.joinsHandled.Add(1) // until sockets have joined their rooms, the front sends this shard every event
-		s.rooms.move(m)
+		defer s.ref.joinsHandled.Add(1) // until sockets have joined their audiences, the front sends this shard every event
+		s.audiences.move(m)
 	case *protocol.RemoveSockets:
 		for _, t := range m.Topics {
-			s.rooms.removeAllExcept(t, m.Keep)
+			s.audiences.removeAllExcept(t, m.Keep)
 		}
-		if len(m.PublicChannels) > 0 { // subscribers who are not in the community's room leave these channels
-			s.rooms.removeOutsiders(m.PublicChannels, m.Topics[0]) // Topics[0] is their community
+		if len(m.PublicChannels) > 0 { // subscribers who are not in the community's audience leave these channels
+			s.audiences.removeOutsiders(m.PublicChannels, m.Topics[0]) // Topics[0] is their community
 		}
 	case *protocol.CloseSockets:
 		s.closeSockets(ctx, m)
@@ -98,7 +98,7 @@ func (s *shard) handle(ctx actor.Context) {
 		defer s.ref.joinsHandled.Add(1)
 		s.subscribe(m)
 	case *unsubscribe:
-		if sub := s.rooms.subscribers[m.socket]; sub != nil {
+		if sub := s.audiences.subscribers[m.socket]; sub != nil {
 			s.remove(sub)
 		}
 	case *takeSession:
@@ -115,10 +115,10 @@ func (s *shard) deliver(d *delivery) {
 	now := socket.Now()
 	delivered := uint64(0)
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
-	hasExceptRoom := d.exceptRoom.Kind != 0
-	s.rooms.eachSubscriber(d.topics, func(sub *subscriber) {
+	hasExceptAudience := d.exceptAudience.Kind != 0
+	s.audiences.eachSubscriber(d.topics, func(sub *subscriber) {
 		switch {
-		case sub.connID == d.exceptConn, hasExceptRoom && sub.isIn(d.exceptRoom):
+		case sub.connID == d.exceptConn, hasExceptAudience && sub.isIn(d.exceptAudience):
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return
@@ -198,21 +198,21 @@ func (s *shard) writePushed() {
 
 // subscribe implements Relay.Subscribe.
 func (s *shard) subscribe(m *subscribe) {
-	sub := s.rooms.subscribers[m.socket]
+	sub := s.audiences.subscribers[m.socket]
 	if sub == nil {
 		sub = &subscriber{
-			socket: m.socket, conn: m.conn, caller: m.caller, connID: m.caller.Conn, startPosition: s.rooms.lastPosition,
+			socket: m.socket, conn: m.conn, caller: m.caller, connID: m.caller.Conn, startPosition: s.audiences.lastPosition,
 		}
-		s.rooms.subscribers[m.socket] = sub
+		s.audiences.subscribers[m.socket] = sub
 		s.relay.sockets.Add(1)
 	}
-	s.rooms.setTopics(sub, m.topics)
+	s.audiences.setTopics(sub, m.topics)
 	m.onJoined(nil /* no error */)
 }
 
 // open implements Relay.Open.
-func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.SessionTaken) {
-	sub := s.rooms.subscribers[sock]
+func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.SocketSessionTaken) {
+	sub := s.audiences.subscribers[sock]
 	if sub == nil || sub.greeted {
 		return
 	}
@@ -230,9 +230,9 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Sessi
 	sub.heldBack = nil
 }
 
-// typing forwards a typing indicator to the owner of the topic, which publishes it.
+// typing forwards a typing indicator to the actor of the topic, which publishes it.
 func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
-	sub := s.rooms.subscribers[sock]
+	sub := s.audiences.subscribers[sock]
 	if place := topic.Place(); !place.IsZero() && sub != nil && sub.isIn(topic) {
 		m := &protocol.Typing{User: sub.caller.UserID, Conn: sub.caller.Conn, Active: active}
 		s.relay.node.Send(string(place.Kind()), place.ID().String(), m)
@@ -241,7 +241,7 @@ func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
 
 // closeSockets forwards m to the user's connections whose login is in m.Logins. They close their sockets.
 func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
-	s.rooms.eachSubscriber([]protocol.Topic{protocol.UserTopic(m.User)}, func(sub *subscriber) {
+	s.audiences.eachSubscriber([]protocol.Topic{protocol.UserTopic(m.User)}, func(sub *subscriber) {
 		if m.Has(sub.caller.Session) {
 			ctx.Send(sub.conn, m)
 		}
@@ -250,9 +250,9 @@ func (s *shard) closeSockets(ctx actor.Context, m *protocol.CloseSockets) {
 
 // abortAll aborts all sockets, because the shard stops or restarts.
 func (s *shard) abortAll() {
-	for _, sub := range s.rooms.subscribers {
+	for _, sub := range s.audiences.subscribers {
 		s.removeFromStats(sub) // first, so that Stats is right when the connection learns of the abort
 		sub.socket.Abort()
 	}
-	s.rooms.clear()
+	s.audiences.clear()
 }

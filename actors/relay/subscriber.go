@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// subscriber is one socket in the rooms of a shard. While the subscriber is parked, the socket is closed.
+// subscriber is one socket in the audiences of a shard. While the subscriber is parked, the socket is closed.
 type subscriber struct {
 	// deliver reads these fields for every receiver of an event, so they share a cache line.
 	connID     protocol.ConnID // caller.Conn, which is never zero
@@ -20,27 +20,27 @@ type subscriber struct {
 	resumption *resumption // what the session received on earlier sockets; nil for a new session
 	focus      *focusState // nil when the session is not in focused mode
 	lastNumber int64       // number of the session's last event
-	stamp      uint64      // lets a loop over rooms recognize a subscriber that it has seen; see rooms.newStamp
+	stamp      uint64      // lets a loop over audiences recognize a subscriber that it has seen; see audiences.newStamp
 	greeted    bool        // the greeting was sent
 	parked     bool        // its session may resume
 
 	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller
-	watch         []watched    // communities that the connection watches
-	heldBack      []*delivery  // events that wait for the greeting
-	startPosition uint64       // position of the last event before it subscribed
-	joined        []joinedRoom // its rooms, in no order
-	endedStays    []stay       // when it was in the rooms that it has left, latest last
-	droppedUpTo   uint64       // position of its last event in the stays that dropStaysEndedBefore has removed
+	watch         []watched        // communities that the connection watches
+	heldBack      []*delivery      // events that wait for the greeting
+	startPosition uint64           // position of the last event before it subscribed
+	joined        []joinedAudience // its audiences, in no order
+	endedStays    []stay           // when it was in the audiences that it has left, latest last
+	droppedUpTo   uint64           // position of its last event in the stays that dropStaysEndedBefore has removed
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
-	return slices.ContainsFunc(s.joined, func(j joinedRoom) bool { return j.room.topic == t })
+	return slices.ContainsFunc(s.joined, func(j joinedAudience) bool { return j.audience.topic == t })
 }
 
-// stay is the time that a subscriber has spent in a room. It covers the events with after < position <= upTo.
+// stay is the time that a subscriber has spent in an audience. It covers the events with after < position <= upTo.
 type stay struct {
-	room        *room
+	audience    *audience
 	after, upTo uint64
 }
 
@@ -56,13 +56,13 @@ func (s *subscriber) dropStaysEndedBefore(oldest uint64) {
 }
 
 // expiredUpTo returns the position up to which the events of the stay have expired: they are no longer in memory.
-func (st stay) expiredUpTo() uint64 { return min(st.room.expiredUpTo, st.upTo) }
+func (st stay) expiredUpTo() uint64 { return min(st.audience.expiredUpTo, st.upTo) }
 
-// lastReceived returns the position of the room's last event during the stay, or 0 if there was none. If that event has
+// lastReceived returns the position of the audience's last event during the stay, or 0 if there was none. If that event has
 // expired, its position may be unknown, and the result is an upper bound.
 func (st stay) lastReceived() uint64 {
 	last := st.expiredUpTo()
-	for _, d := range st.room.recent { // a room that was deleted since still has its events
+	for _, d := range st.audience.recent { // an audience that was deleted since still has its events
 		if d.position <= st.upTo {
 			last = d.position
 		}
@@ -73,10 +73,10 @@ func (st stay) lastReceived() uint64 {
 	return last
 }
 
-// stays iterates over the stays in present and former rooms of a subscriber.
+// stays iterates over the stays in present and former audiences of a subscriber.
 func (s *subscriber) stays(yield func(stay) bool) {
 	for _, j := range s.joined {
-		if !yield(stay{j.room, j.after, math.MaxUint64}) { // has not ended
+		if !yield(stay{j.audience, j.after, math.MaxUint64}) { // has not ended
 			return
 		}
 	}
@@ -97,10 +97,10 @@ func (s *subscriber) hasExpiredAfter(position uint64) bool {
 	return s.droppedUpTo > position
 }
 
-// wasIn reports whether the subscriber was in the room of a topic when the shard delivered the event with a position.
+// wasIn reports whether the subscriber was in the audience of a topic when the shard delivered the event with a position.
 func (s *subscriber) wasIn(t protocol.Topic, position uint64) bool {
 	for st := range s.stays {
-		if st.room.topic == t && position > st.after && position <= st.upTo {
+		if st.audience.topic == t && position > st.after && position <= st.upTo {
 			return true
 		}
 	}
@@ -111,7 +111,7 @@ func (s *subscriber) wasIn(t protocol.Topic, position uint64) bool {
 func (s *subscriber) receivedAfter(position uint64) []*delivery {
 	var list []*delivery
 	for st := range s.stays {
-		for _, d := range slices.Backward(st.room.recent) {
+		for _, d := range slices.Backward(st.audience.recent) {
 			if d.position <= max(position, st.after) {
 				break
 			}
@@ -124,9 +124,9 @@ func (s *subscriber) receivedAfter(position uint64) []*delivery {
 	return slices.Compact(list) // an event of several topics is in the list several times
 }
 
-// received reports whether an event in one of the subscriber's rooms was sent to it, by the same rules as shard.deliver.
+// received reports whether an event in one of the subscriber's audiences was sent to it, by the same rules as shard.deliver.
 func (s *subscriber) received(d *delivery) bool {
-	isExcluded := s.connID == d.exceptConn || (d.exceptRoom.Kind != 0 && s.wasIn(d.exceptRoom, d.position))
+	isExcluded := s.connID == d.exceptConn || (d.exceptAudience.Kind != 0 && s.wasIn(d.exceptAudience, d.position))
 	return !isExcluded && !s.resumption.received(d) // an event is not sent again if an earlier socket of the session got it
 }
 
@@ -138,7 +138,7 @@ func (s *subscriber) newestMessages() map[string]protocol.SeqMark {
 		maps.Copy(marks, r.newestMessages)
 	}
 	for _, j := range s.joined {
-		stream, newest := j.room.topic.String(), j.room.newestMessage()
+		stream, newest := j.audience.topic.String(), j.audience.newestMessage()
 		if m := marks[stream]; newest.Epoch > m.Epoch || newest.Epoch == m.Epoch && newest.Seq > m.Seq {
 			marks[stream] = newest
 		}
@@ -158,7 +158,7 @@ func (s *subscriber) serialMarks() []protocol.SerialMark {
 		}
 	}
 	for st := range s.stays {
-		for _, d := range st.room.recent {
+		for _, d := range st.audience.recent {
 			if d.serial.From != 0 && d.position > st.after && d.position <= st.upTo { // 0: no serial
 				k := markKey{d.serial.From, d.topics[0]} // an event of several topics counts under its first one
 				marks[k] = max(marks[k], d.serial.N)

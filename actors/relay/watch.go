@@ -37,7 +37,7 @@ var changesMemberList = map[string]bool{
 }
 
 func (s *shard) watch(sock *socket.Socket, communities []protocol.Topic) {
-	sub := s.rooms.subscribers[sock]
+	sub := s.audiences.subscribers[sock]
 	if sub == nil {
 		return
 	}
@@ -91,7 +91,7 @@ func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 		communities := []protocol.Topic{t}
 		task := &shardTask{run: func(sh *shard) {
 			now := socket.Now()
-			sh.rooms.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, now) })
+			sh.audiences.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, now) })
 		}}
 		for _, target := range f.shards {
 			if target.mayHaveSubscribers(t) {

@@ -27,7 +27,7 @@ func (s *Service) locateLastMinutes(c command[protocol.StreamReplay]) (location 
 	if err != nil {
 		return location, err
 	}
-	return protocol.ReplayLocation{Session: row.ID, Node: row.Node, Last: time.Duration(minutes) * time.Minute}, nil
+	return protocol.ReplayLocation{Recording: row.ID, Node: row.Node, Last: time.Duration(minutes) * time.Minute}, nil
 }
 
 // captureReplay creates a clip from the caller's recording and adds it to the caller's library. If the request names a
@@ -78,7 +78,7 @@ func (s *Service) makeClip(ctx context.Context, user protocol.UserID, id protoco
 		return nil, err
 	}
 	return cluster.ReplyAs[protocol.MadeClip](s.cfg.Recorders.Ask(ctx, row.Node, &protocol.MakeClip{
-		ID: id, Session: row.ID, User: user, Channel: row.Channel, Range: part,
+		ID: id, Recording: row.ID, User: user, Channel: row.Channel, Range: part,
 	}))
 }
 

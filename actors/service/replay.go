@@ -30,7 +30,7 @@ func (s *Service) replayInfo(c command[protocol.None]) (info protocol.ReplayInfo
 		return info, err
 	}
 	// With ForViewer, the recorder keeps the existing video longer than usual, so that the user has time to choose a clip.
-	ask := &protocol.AskRecording{Session: row.ID, ForViewer: true}
+	ask := &protocol.AskRecording{Recording: row.ID, ForViewer: true}
 	reply, err := cluster.ReplyAs[protocol.Recording](s.cfg.Recorders.Ask(c, row.Node, ask))
 	if err != nil { // for example because the node has left, or the recording is just starting
 		reply = &protocol.Recording{}
@@ -56,7 +56,7 @@ func locateReplay[Req any](s *Service, c command[Req]) (protocol.ReplayLocation,
 	if err != nil {
 		return protocol.ReplayLocation{}, err
 	}
-	return protocol.ReplayLocation{Session: row.ID, Node: row.Node}, nil
+	return protocol.ReplayLocation{Recording: row.ID, Node: row.Node}, nil
 }
 
 // activeReplay reads the row of a user's recording. If the user has no recording, it returns ifNone.

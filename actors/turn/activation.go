@@ -143,7 +143,7 @@ func (a *activation[S]) readData(ctx context.Context) (data loadedData[S], err e
 		}
 	}
 	t := a.newTurn()
-	t.Owner.Epoch = data.epoch
+	t.Lease.Epoch = data.epoch
 	if data.state, err = a.kind.Load(ctx, a.env, t); err != nil {
 		return data, fmt.Errorf("load: %w", err)
 	}
@@ -182,7 +182,7 @@ func (a *activation[S]) reportMove() {
 	if a.env.Observer == nil || isNew {
 		return
 	}
-	if from := a.env.Node.FormerOwner(string(a.kind.Name), a.id); from != nil {
+	if from := a.env.Node.FormerNode(string(a.kind.Name), a.id); from != nil {
 		a.env.Observer.TookOver(a.origin(), *from, time.Since(a.startedAt))
 	}
 }
@@ -254,14 +254,14 @@ func (a *activation[S]) newTurn() Turn {
 	if a.env.Now != nil {
 		now = a.env.Now
 	}
-	return Turn{Now: protocol.InstantOf(now()), Self: a.origin(), Owner: a.owner(), Node: a.env.Node.ID()}
+	return Turn{Now: protocol.InstantOf(now()), Self: a.origin(), Lease: a.lease(), Node: a.env.Node.ID()}
 }
 
 func (a *activation[S]) origin() protocol.Origin { return protocol.Origin{Kind: a.kind.Name, ID: a.id} }
 
-// owner identifies the activation to package persistence, which checks its lease with every write.
-func (a *activation[S]) owner() persistence.Owner {
-	return persistence.Owner{Kind: string(a.kind.Name), ID: a.id, Epoch: a.epoch}
+// lease identifies the activation to package persistence, which checks its lease with every write.
+func (a *activation[S]) lease() persistence.Lease {
+	return persistence.Lease{Kind: string(a.kind.Name), ID: a.id, Epoch: a.epoch}
 }
 
 // log creates a logger for each use, because most activations never log anything.

@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/community"
 	"github.com/rookery-chat/rookery/actors/dm"
 	"github.com/rookery-chat/rookery/actors/instance"
-	"github.com/rookery-chat/rookery/actors/replaysession"
+	"github.com/rookery-chat/rookery/actors/recording"
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -18,7 +18,7 @@ func TestEveryOperationHasHandler(t *testing.T) {
 	}{
 		protocol.KindChannel: channel.New(), protocol.KindDM: dm.New(), protocol.KindCommunity: community.New(),
 		protocol.KindUser: user.New(nil), protocol.KindInstance: instance.New(),
-		protocol.KindReplay: replaysession.New(replaysession.Config{}),
+		protocol.KindReplay: recording.New(recording.Config{}),
 	}
 	for _, op := range protocol.Operations() {
 		if kind := kinds[op.Home]; op.Home != protocol.KindEdge && (kind == nil || !kind.Handles(op)) {

@@ -16,7 +16,7 @@ type Turn struct {
 	Now    protocol.Instant
 	Caller protocol.Caller   // zero for messages between actors
 	Self   protocol.Origin   // the actor
-	Owner  persistence.Owner // identifies the activation and the command in writes to Postgres
+	Lease  persistence.Lease // identifies the activation and the command in writes to Postgres
 	Node   string            // id of the node that runs the turn
 }
 
@@ -27,9 +27,9 @@ type Outcome struct {
 	Reply any // a pointer to the reply type; nil means *protocol.Done
 
 	// Messages to the relays. They are sent before the reply, in this order:
-	MoveSockets   []protocol.MoveSockets // lets the sockets of some users join and leave rooms
+	MoveSockets   []protocol.MoveSockets // lets the sockets of some users join and leave topics
 	Events        []protocol.Event
-	RemoveSockets []protocol.RemoveSockets // removes all sockets from rooms, except those of some users
+	RemoveSockets []protocol.RemoveSockets // removes all sockets from topics, except those of some users
 	CloseSockets  []protocol.CloseSockets
 	// True sends these messages to the relays of all nodes, not only of the nodes that need this actor's events.
 	ToAllNodes bool

@@ -92,7 +92,7 @@ func (a *activation[S]) storeAndReply(out Outcome, reply replyFunc) {
 		a.finishWork()
 	}
 	write := writebehind.Write{
-		Owner: a.owner(), Rows: out.Rows, Done: onDone,
+		Lease: a.lease(), Rows: out.Rows, Done: onDone,
 		CanUndo: onRefused != nil, // if the disk of Postgres is full, such a write fails at once instead of waiting
 	}
 	if err := a.env.Writer.Enqueue(write); err != nil {

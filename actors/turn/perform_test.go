@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The relays get the changes of rooms before the caller gets the reply. Otherwise a user who has just left a room could
+// The relays get the changes of topics before the caller gets the reply. Otherwise a user who has just left a topic could
 // still receive events of the caller's next request.
 func TestPublishBeforeReply(t *testing.T) {
 	t.Parallel()

@@ -31,7 +31,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 	} else {
 		nodes = a.env.Node.View().IDs()
 	}
-	for i := range out.MoveSockets { // before the events, so that sockets that join a room receive them
+	for i := range out.MoveSockets { // before the events, so that sockets that join a topic receive them
 		a.env.Node.SendToNodes(nodes, relayName, &out.MoveSockets[i])
 	}
 	for _, e := range out.Events {
@@ -42,7 +42,7 @@ func (a *activation[S]) sendToRelays(out Outcome) {
 			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor
 		}
 	}
-	for i := range out.RemoveSockets { // after the events, so that sockets that lose a room still receive them
+	for i := range out.RemoveSockets { // after the events, so that sockets that lose a topic still receive them
 		a.env.Node.SendToNodes(nodes, relayName, &out.RemoveSockets[i])
 	}
 	for i := range out.CloseSockets {

@@ -44,7 +44,7 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 	a.pendingWork.Add(1) // keeps the activation from stopping until finishWork is called
 	// This write deletes the rows. Done ignores an error: the rows then stay, which only causes the changes to be sent again.
 	write := writebehind.Write{
-		Owner: a.owner(), Rows: persistence.AcknowledgedRows(a.owner(), changes), Done: func(error) { a.finishWork() },
+		Lease: a.lease(), Rows: persistence.AcknowledgedRows(a.lease(), changes), Done: func(error) { a.finishWork() },
 	}
 	if a.env.Writer.Enqueue(write) != nil { // the deletion was not even queued
 		a.finishWork()

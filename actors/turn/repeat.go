@@ -103,14 +103,14 @@ func (h *handler[S]) successReply() any {
 }
 
 // successIfStored returns a reply function that replaces an error by success if a previous activation has already
-// stored this command. owner identifies the actor and the command; owner.Command is 0 if the command has no id.
+// stored this command. lease identifies the actor and the command; lease.Command is 0 if the command has no id.
 //
 // Example: an activation deletes a channel, and its node crashes before the reply. The caller repeats the command, the
 // next activation does not find the channel, and the caller must get "success" instead of "not found".
-func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, reply replyFunc) replyFunc {
+func (a *activation[S]) successIfStored(h *handler[S], lease persistence.Lease, reply replyFunc) replyFunc {
 	success := h.successReply()
 	// Callers repeat a command for at most commandMemory, so only a young activation can get its predecessor's commands.
-	mayBeStored := owner.Command != 0 && time.Since(a.startedAt) <= commandMemory
+	mayBeStored := lease.Command != 0 && time.Since(a.startedAt) <= commandMemory
 	if success == nil || !mayBeStored {
 		return reply
 	}
@@ -123,7 +123,7 @@ func (a *activation[S]) successIfStored(h *handler[S], owner persistence.Owner, 
 			defer panics.Log(a.env.Log, "look up a repeated command")
 			ctx, cancel := context.WithTimeout(context.Background(), loadTimeout)
 			defer cancel()
-			isStored, lookupErr := a.env.DB.CommandDone(ctx, owner)
+			isStored, lookupErr := a.env.DB.CommandDone(ctx, lease)
 			if lookupErr != nil {
 				a.log().Warn("could not read whether a repeated command was stored before, its caller gets an error", "error", lookupErr)
 			}

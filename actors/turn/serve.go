@@ -51,12 +51,12 @@ func (a *activation[S]) serve(r request) {
 		t.Caller = cmd.By()
 		repliesOnlySuccess := h.successReply() != nil // the handler is structural, and its reply says only "success"
 		if h.has(RunsOnce) || repliesOnlySuccess {
-			// t.Owner identifies the writer to Postgres. The handler's transaction stores this id, so that repeats are detected.
-			t.Owner.Command = int64(cmd.CommandID())
+			// t.Lease identifies the writer to Postgres. The handler's transaction stores this id, so that repeats are detected.
+			t.Lease.Command = int64(cmd.CommandID())
 		}
 		// A command can remove its own caller's permission, so authorize may refuse the repeat of a successful command.
 		// successIfStored turns that refusal into success if it finds the command in Postgres.
-		replyUnlessStored := a.successIfStored(h, t.Owner, r.reply)
+		replyUnlessStored := a.successIfStored(h, t.Lease, r.reply)
 		if !a.authorize(t, h.op, request{msg: r.msg, reply: replyUnlessStored}) {
 			return
 		}
@@ -83,14 +83,14 @@ func (a *activation[S]) serve(r request) {
 func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	if h.has(NeedsAcknowledgement) {
 		a.changeCount++
-		t.Owner.Change = a.epoch<<32 | int64(a.changeCount) // the epoch in the high bits makes this id unique across activations
+		t.Lease.Change = a.epoch<<32 | int64(a.changeCount) // the epoch in the high bits makes this id unique across activations
 	}
 	replyToAllRepeats := a.rememberCommand(r)
-	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Owner, replyToAllRepeats))
+	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Lease, replyToAllRepeats))
 	out, err := h.run(a.state, t, r.msg)
 	out.span = span
 	if h.has(NeedsAcknowledgement) && out.Task != nil { // after the reply: mark the change as acknowledged, or resend it
-		out.Task, reply = a.finishDeliveryAfterReply(t.Owner.Change, out.Task, reply)
+		out.Task, reply = a.finishDeliveryAfterReply(t.Lease.Change, out.Task, reply)
 	}
 	a.perform(out, err, structural, reply)
 }

@@ -245,7 +245,7 @@ func (w *world) registerStructural(k *turn.Kind[book]) {
 		}
 		return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 			return func(turn.Turn) (turn.Outcome, error) { return turn.Outcome{}, nil },
-				w.db.Fenced(ctx, t.Owner, func(tx pgx.Tx) error {
+				w.db.Fenced(ctx, t.Lease, func(tx pgx.Tx) error {
 					_, err := tx.Exec(ctx, `INSERT INTO line (book, text) VALUES ($1, 'deleted')`, t.Self.ID)
 					return err
 				})
@@ -267,7 +267,7 @@ func (w *world) registerRevoke(k *turn.Kind[book]) {
 	}
 	turn.OnMessage(k, func(_ *book, t turn.Turn, m *revoke) (turn.Outcome, error) {
 		return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
-			err := w.db.Fenced(ctx, t.Owner, func(pgx.Tx) error { return nil })
+			err := w.db.Fenced(ctx, t.Lease, func(pgx.Tx) error { return nil })
 			return func(turn.Turn) (turn.Outcome, error) {
 				if m.Unanswered {
 					return turn.Outcome{}, protocol.Unavailable(protocol.ReasonUnavailable, "another actor did not answer")

@@ -39,7 +39,7 @@ func (w *world) startNode() *cluster.Node {
 	return node
 }
 
-// A socket that disconnects while its connect reads rooms is not registered afterwards.
+// A socket that disconnects while its connect reads topics is not registered afterwards.
 func TestDisconnectDuringConnect(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// createGroup creates a group and replies when the sockets of all members are in its room. A group of two with IsGroup
+// createGroup creates a group and replies when the sockets of all members are in its topic. A group of two with IsGroup
 // false is a one-to-one conversation. If the two users already have one, createGroup returns it instead.
 func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcome, error) {
 	if s.noAccount { // the user of this actor does not exist
@@ -33,7 +33,7 @@ func (s *State) createGroup(t turn.Turn, req protocol.CreateDirect) (turn.Outcom
 	})
 }
 
-// admitMembers asks the group's actor to load its members and to have their sockets join its room.
+// admitMembers asks the group's actor to load its members and to have their sockets join its topic.
 func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 	return turn.Outcome{
 		Asks: []turn.Ask{{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.GroupOpened{Users: members}}},

@@ -66,7 +66,7 @@ func (s *State) removeFriend(t turn.Turn, req protocol.RemoveFriend) (turn.Outco
 func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change persistence.FriendChange) (turn.Outcome, error) {
 	deleted := !change.Accept
 	return publishFriendship(deleted, func(ctx context.Context) (protocol.Friendship, error) {
-		return s.db.ChangeFriendship(ctx, t.Owner, id, change)
+		return s.db.ChangeFriendship(ctx, t.Lease, id, change)
 	})
 }
 

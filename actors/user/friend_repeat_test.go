@@ -20,7 +20,7 @@ func TestFriendAcceptedTwice(t *testing.T) {
 	accept := func(command int64) result {
 		return w.as(bob, func(s *State) (turn.Outcome, error) {
 			at := w.turn()
-			at.Owner.Kind, at.Owner.ID, at.Owner.Command = "user", bob.String(), command
+			at.Lease.Kind, at.Lease.ID, at.Lease.Command = "user", bob.String(), command
 			return s.acceptFriend(at, protocol.AcceptFriend{ID: id})
 		})
 	}

@@ -15,20 +15,20 @@ const maxSockets = 256 // of one user
 
 var errNoUser = protocol.ErrUnauthorized // for a deleted account
 
-// connect registers a socket and replies with the rooms that it joins.
+// connect registers a socket and replies with the topics that it joins.
 func (s *State) connect(_ turn.Turn, m *protocol.Connect) (turn.Outcome, error) {
-	return s.loadRooms(func(t turn.Turn) (turn.Outcome, error) { return s.register(t, m) })
+	return s.loadTopics(func(t turn.Turn) (turn.Outcome, error) { return s.register(t, m) })
 }
 
-// loadRooms reads the user's rooms from Postgres and then calls next. It returns the outcome of next, with the rooms as
-// the reply. If the rooms change during the read, it reads them again, so that no socket joins outdated rooms.
-func (s *State) loadRooms(next turn.Continuation) (turn.Outcome, error) {
-	version := s.roomsVersion
+// loadTopics reads the user's topics from Postgres and then calls next. It returns the outcome of next, with the topics as
+// the reply. If the topics change during the read, it reads them again, so that no socket joins outdated topics.
+func (s *State) loadTopics(next turn.Continuation) (turn.Outcome, error) {
+	version := s.topicsVersion
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.Topic, error) {
 		return s.db.Topics(ctx, s.id)
 	}, func(t turn.Turn, topics []protocol.Topic) (turn.Outcome, error) {
-		if s.roomsVersion != version {
-			return s.loadRooms(next)
+		if s.topicsVersion != version {
+			return s.loadTopics(next)
 		}
 		out, err := next(t)
 		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics), IsCurrent: true}
@@ -79,23 +79,23 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 	return out, nil
 }
 
-// heartbeat renews the registration of a socket, and replies with the version of the rooms instead of the rooms. If the
-// socket got its rooms at a different version, its node then asks for them again (syncRooms).
+// heartbeat renews the registration of a socket, and replies with the version of the topics instead of the topics. If the
+// socket got its topics at a different version, its node then asks for them again (syncTopics).
 func (s *State) heartbeat(t turn.Turn, m *protocol.Heartbeat) (turn.Outcome, error) {
 	out, err := s.register(t, &m.Connect)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	out.Reply = &protocol.Connected{User: s.user, Version: s.roomsVersion}
+	out.Reply = &protocol.Connected{User: s.user, Version: s.topicsVersion}
 	return out, nil
 }
 
-// syncRooms reads the rooms again and replies with them. The socket's node sees from the checksum whether they changed.
-func (s *State) syncRooms(turn.Turn, *protocol.SyncTopics) (turn.Outcome, error) {
+// syncTopics reads the topics again and replies with them. The socket's node sees from the checksum whether they changed.
+func (s *State) syncTopics(turn.Turn, *protocol.SyncTopics) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	return s.loadRooms(turn.ReplyWith(nil)) // loadRooms sets the reply
+	return s.loadTopics(turn.ReplyWith(nil)) // loadTopics sets the reply
 }
 
 // disconnect removes a closed socket. If the client closed it on purpose, there is no grace period.
@@ -153,7 +153,7 @@ func (s *State) sweepSockets(t turn.Turn, _ *sweepTimer) (turn.Outcome, error) {
 	return out, nil
 }
 
-// joinCommunity makes the user's sockets join the rooms of a community that the user has joined.
+// joinCommunity makes the user's sockets join the topics of a community that the user has joined.
 func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {
 		s.communities = append(s.communities, m.Community)
@@ -172,14 +172,14 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 	return out, nil
 }
 
-// leaveCommunity makes the user's sockets leave the rooms of a community that the user has left.
+// leaveCommunity makes the user's sockets leave the topics of a community that the user has left.
 func (s *State) leaveCommunity(_ turn.Turn, m *protocol.MemberLeft) (turn.Outcome, error) {
 	copied := slices.Clone(s.communities) // because publishPresence may still use the old slice
 	s.communities = slices.DeleteFunc(copied, func(c protocol.CommunityID) bool { return c == m.Community })
 	return turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Leave: m.Topics()})}, nil
 }
 
-// joinChannel makes the user's sockets join the room of a channel that the user may read from now on.
+// joinChannel makes the user's sockets join the topic of a channel that the user may read from now on.
 func (s *State) joinChannel(_ turn.Turn, m *protocol.ChannelOpened) (turn.Outcome, error) {
 	out := turn.Outcome{MoveSockets: s.moveSockets(protocol.MoveSockets{Join: []protocol.Topic{protocol.ChannelTopic(m.Channel.ID)}})}
 	if m.Announce { // clients do not know the channel yet
@@ -188,7 +188,7 @@ func (s *State) joinChannel(_ turn.Turn, m *protocol.ChannelOpened) (turn.Outcom
 	return out, nil
 }
 
-// leaveChannel makes the user's sockets leave the room of a channel that the user may no longer read.
+// leaveChannel makes the user's sockets leave the topic of a channel that the user may no longer read.
 func (s *State) leaveChannel(_ turn.Turn, m *protocol.ChannelClosed) (turn.Outcome, error) {
 	return turn.Outcome{ // for clients, a channel that the user may not read does not exist
 		MoveSockets: s.moveSockets(protocol.MoveSockets{Leave: []protocol.Topic{protocol.ChannelTopic(m.Channel)}}),
@@ -202,13 +202,13 @@ func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outc
 	if !slices.Contains(s.communities, m.Community) {
 		return turn.Outcome{}, nil
 	}
-	version := s.roomsVersion
+	version := s.topicsVersion
 	return turn.AwaitResult(func(ctx context.Context) (persistence.UserRows, error) {
 		return s.db.User(ctx, s.id)
 	}, func(_ turn.Turn, rows persistence.UserRows) (turn.Outcome, error) {
-		if s.roomsVersion == version { // otherwise s.communities may be newer than rows
+		if s.topicsVersion == version { // otherwise s.communities may be newer than rows
 			s.communities = rows.Communities
-			s.roomsVersion++ // makes the sockets check their rooms, which may be wrong too
+			s.topicsVersion++ // makes the sockets check their topics, which may be wrong too
 		}
 		var out turn.Outcome
 		if slices.Contains(rows.Communities, m.Community) { // outdated rows only cause a needless reload
@@ -218,15 +218,15 @@ func (s *State) recheckMembership(_ turn.Turn, m *protocol.NotMember) (turn.Outc
 	})
 }
 
-// moveSockets raises the version of the rooms, and returns m addressed to all sockets of the user.
+// moveSockets raises the version of the topics, and returns m addressed to all sockets of the user.
 func (s *State) moveSockets(m protocol.MoveSockets) []protocol.MoveSockets {
-	s.roomsVersion++
+	s.topicsVersion++
 	m.SocketsOf = protocol.UserTopic(s.id)
 	return []protocol.MoveSockets{m}
 }
 
-// raiseRoomsVersion runs when a community has changed the user's rooms. Sockets notice it at their next heartbeat.
-func (s *State) raiseRoomsVersion(turn.Turn, *protocol.TopicsChanged) (turn.Outcome, error) {
-	s.roomsVersion++
+// raiseTopicsVersion runs when a community has changed the user's topics. Sockets notice it at their next heartbeat.
+func (s *State) raiseTopicsVersion(turn.Turn, *protocol.TopicsChanged) (turn.Outcome, error) {
+	s.topicsVersion++
 	return turn.Outcome{}, nil
 }

@@ -41,7 +41,7 @@ func TestConnect(t *testing.T) {
 	if !sameTopics(c.Topics, want) {
 		t.Errorf("topics = %v\nwant %v", c.Topics, want)
 	}
-	if c.User.Username != "ada" || c.Version != w.s.roomsVersion {
+	if c.User.Username != "ada" || c.Version != w.s.topicsVersion {
 		t.Errorf("reply = %+v", c)
 	}
 
@@ -58,11 +58,11 @@ func TestConnect(t *testing.T) {
 		opened := w.newChannel(nest, "opened", public)
 		w.run(w.s.joinChannel(w.turn(), &protocol.ChannelOpened{Community: nest, Channel: protocol.Channel{ID: opened}}))
 		joined := w.run(then(w.turn())).reply.(*protocol.Connected)
-		if !slices.Contains(joined.Topics, protocol.ChannelTopic(opened)) || joined.Version != w.s.roomsVersion {
+		if !slices.Contains(joined.Topics, protocol.ChannelTopic(opened)) || joined.Version != w.s.topicsVersion {
 			t.Errorf("the socket does not get the new rooms: %+v", joined)
 		}
 		sync := func() *protocol.Connected {
-			return w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn})).reply.(*protocol.Connected)
+			return w.run(w.s.syncTopics(w.turn(), &protocol.SyncTopics{Conn: conn})).reply.(*protocol.Connected)
 		}
 		if c := sync(); c.Checksum != joined.Checksum || c.Version != joined.Version {
 			t.Errorf("nothing changed, but the answer did: %+v", c)
@@ -73,10 +73,10 @@ func TestConnect(t *testing.T) {
 		}
 	})
 	t.Run("another activation", func(t *testing.T) {
-		version := w.s.roomsVersion
+		version := w.s.topicsVersion
 		w.now += 1000
 		w.activate(id)
-		if w.s.roomsVersion == version {
+		if w.s.topicsVersion == version {
 			t.Error("versions of two activations are equal")
 		}
 	})
@@ -123,7 +123,7 @@ func TestHeartbeat(t *testing.T) {
 	conn, _ := w.connect("n1")
 	heartbeat := &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1", Idle: true}}
 	r := w.run(w.s.heartbeat(w.turn(), heartbeat))
-	if c := r.reply.(*protocol.Connected); c.Version != w.s.roomsVersion || c.Topics != nil || len(r.timers)+len(r.asks) != 0 {
+	if c := r.reply.(*protocol.Connected); c.Version != w.s.topicsVersion || c.Topics != nil || len(r.timers)+len(r.asks) != 0 {
 		t.Errorf("heartbeat = %+v", r)
 	}
 	on := w.run(w.s.replyWhetherOnline(w.turn(), &protocol.AskOnline{})).reply.(*protocol.IsOnline)
@@ -191,7 +191,7 @@ func TestAccountDeleted(t *testing.T) {
 	for name, err := range map[string]error{
 		"a new socket": w.run(w.s.connect(w.turn(), &protocol.Connect{Conn: protocol.ConnID{1}, Node: "n1"})).err,
 		"the socket":   w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: first, Node: "n1"}})).err,
-		"its rooms":    w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: first})).err,
+		"its rooms":    w.run(w.s.syncTopics(w.turn(), &protocol.SyncTopics{Conn: first})).err,
 	} {
 		if !errors.Is(err, errNoUser) {
 			t.Errorf("%s: %v", name, err)

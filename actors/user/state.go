@@ -16,11 +16,11 @@ type State struct {
 	nodes    func() []string                                              // returns the ids of all nodes
 	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
 
-	loadedAt     protocol.Instant
-	noAccount    bool // there is no such account
-	user         protocol.PublicUser
-	communities  []protocol.CommunityID // in the order of joining
-	roomsVersion int64                  // rises when the rooms of the user's sockets may have changed
+	loadedAt      protocol.Instant
+	noAccount     bool // there is no such account
+	user          protocol.PublicUser
+	communities   []protocol.CommunityID // in the order of joining
+	topicsVersion int64                  // rises when the topics of the user's sockets may have changed
 
 	sockets        []socket // a slice, because it takes less memory than a map
 	sweepScheduled bool     // a timer will call sweepSockets, which removes dead sockets
@@ -52,7 +52,7 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 	}
 	s := &State{
 		db: db, id: id, loadedAt: now, noAccount: rows.User == nil, communities: rows.Communities,
-		roomsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
+		topicsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
 	}
 	s.user.ID = id
 	if rows.User != nil {

@@ -36,7 +36,7 @@ func (c *counter) TraceBatchQuery(_ context.Context, _ *pgx.Conn, q pgx.TraceBat
 
 func (*counter) TraceBatchEnd(context.Context, *pgx.Conn, pgx.TraceBatchEndData) {}
 
-// A user's first socket joins the room of an alias group that is changed while it connects. The community does not know yet
+// A user's first socket joins the topic of an alias group that is changed while it connects. The community does not know yet
 // that the user is online, so it sends no message.
 func TestAliasGroupChangesDuringConnect(t *testing.T) {
 	t.Parallel()
@@ -47,7 +47,7 @@ func TestAliasGroupChangesDuringConnect(t *testing.T) {
 	w.exec(`INSERT INTO alias_group (id, name, community_id) VALUES ($1, 'birds', $2)`, alias, nest)
 	w.exec(`INSERT INTO alias_group_member (id, alias_group_id, user_id) VALUES (gen_random_uuid(), $1, $2)`, alias, w.s.user.ID)
 	for _, isMember := range []bool{true, false} {
-		r := w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn}))
+		r := w.run(w.s.syncTopics(w.turn(), &protocol.SyncTopics{Conn: conn}))
 		topics := r.reply.(*protocol.Connected).Topics
 		if len(topics) == 0 || slices.Contains(topics, protocol.AliasTopic(alias)) != isMember {
 			t.Errorf("member of the group: %v, but the rooms are %v", isMember, topics)
@@ -73,7 +73,7 @@ func TestStatementsOfConnecting(t *testing.T) {
 		before := count.n.Load()
 		conn, r := w.connect("n1")
 		c := r.reply.(*protocol.Connected)
-		w.run(w.s.syncRooms(w.turn(), &protocol.SyncTopics{Conn: conn}))
+		w.run(w.s.syncTopics(w.turn(), &protocol.SyncTopics{Conn: conn}))
 		return count.n.Load() - before, len(c.Topics)
 	}
 	w.newChannel(w.newCommunity("first"), "general", public)

@@ -39,7 +39,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	}
 	// On registers the handler of an operation that clients call, and OnMessage that of an internal message or a timer.
 	turn.OnMessage(k, (*State).connect, turn.Structural)
-	turn.OnMessage(k, (*State).syncRooms, turn.Structural)
+	turn.OnMessage(k, (*State).syncTopics, turn.Structural)
 	turn.OnMessage(k, (*State).heartbeat)
 	turn.OnMessage(k, (*State).disconnect, turn.Structural) // runs after the Task of connect for the same socket
 	turn.OnMessage(k, (*State).leaveCalls)
@@ -62,7 +62,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.On(k, protocol.BlockRemove, (*State).unblockUser, turn.Structural)
 	turn.On(k, protocol.DirectCreate, (*State).createGroup, turn.Structural)
 
-	turn.OnMessage(k, (*State).raiseRoomsVersion)
+	turn.OnMessage(k, (*State).raiseTopicsVersion)
 	turn.OnMessage(k, (*State).joinCommunity)
 	turn.OnMessage(k, (*State).leaveCommunity)
 	turn.OnMessage(k, (*State).recheckMembership, turn.Structural)

@@ -110,8 +110,8 @@ func (l *load) event(i int, start int64) []byte {
 // payload returns the payload of event n, with a text of textSize bytes. It pads the text further if the whole payload would
 // otherwise be shorter than minPayloadSize.
 func payload(n, textSize, minPayloadSize int, dueAt int64) []byte {
-	const roomAroundText = 96 // bytes for the JSON before and after the text
-	b := make([]byte, 0, max(textSize+roomAroundText, minPayloadSize))
+	const payloadOverhead = 96 // bytes for the JSON before and after the text
+	b := make([]byte, 0, max(textSize+payloadOverhead, minPayloadSize))
 	b = append(b, `{"message":{"id":"`...)
 	b = strconv.AppendInt(b, int64(n), 10)
 	b = append(b, `","spans":[{"type":"PLAINTEXT","text":"`...)

@@ -36,7 +36,7 @@ var layers = []struct {
 	{"actors/media/replay", []string{"actors/media/replay", "protocol/panics"}},
 	{"actors/media/sfu", []string{"protocol"}},
 	{"actors/media/recorder", []string{"actors/media/replay", "actors/media/sfu", "cluster", "persistence", "protocol"}},
-	{"actors/replaysession", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
+	{"actors/recording", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"actors/importer", []string{"actors/importer", "actors/rules", "persistence", "protocol"}},
 	{"actors/", []string{"actors/turn", "actors/rules", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cluster", []string{"cluster/workers", "protocol"}},

@@ -18,8 +18,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/community"
 	"github.com/rookery-chat/rookery/actors/dm"
 	"github.com/rookery-chat/rookery/actors/instance"
+	"github.com/rookery-chat/rookery/actors/recording"
 	"github.com/rookery-chat/rookery/actors/relay"
-	"github.com/rookery-chat/rookery/actors/replaysession"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
@@ -57,7 +57,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 				Media: s.media, ReconcileInterval: s.cfg.voiceReconcile, Log: s.log, Calls: &s.monitor.calls,
 				OnCallStarted: s.ringByPush,
 			}).Cluster(env),
-			replaysession.New(replaysession.Config{
+			recording.New(recording.Config{
 				Recorders: s.recorder, MaxPerCommunity: s.cfg.recordingsPerCommunity, Log: s.log,
 			}).Cluster(env),
 		},
@@ -148,9 +148,9 @@ func (c *config) eventWindow() time.Duration {
 	return c.resumeWindow + deadConnectionTimeout
 }
 
-// sessionWindow returns how long a session waits for its client to resume. A negative result means that a session ends
+// effectiveResumeWindow returns how long a session waits for its client to resume. A negative result means that a session ends
 // with its connection.
-func (c *config) sessionWindow() time.Duration {
+func (c *config) effectiveResumeWindow() time.Duration {
 	if c.resumeWindow == 0 {
 		return -1 // 0 would select the default
 	}

@@ -83,7 +83,7 @@ func (s *server) newSocketServer() *connection.Server {
 			return err == nil
 		},
 		Start:  s.operations.Start,
-		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.sessionWindow()},
+		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.effectiveResumeWindow()},
 	})
 }
 

@@ -35,10 +35,10 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer listener.Close()
-	if err := checkDataOwner(cfg); err != nil { // fails if the data belongs to another system user and is inaccessible
+	if err := checkDataOwnership(cfg); err != nil { // fails if the data belongs to another system user and is inaccessible
 		return err
 	}
-	if err := checkFilesOwner(cfg); err != nil { // the same check for uploads; the server can run without them
+	if err := checkFilesOwnership(cfg); err != nil { // the same check for uploads; the server can run without them
 		log.Error("some uploaded files cannot be read or deleted", "error", err)
 	}
 	https, err := openHTTPS(ctx, cfg, log) // opens the ports for HTTPS, or none if HTTPS is off

@@ -43,6 +43,6 @@ func shortenFilename(name string) string {
 	if hasExtension && utf8.RuneCountInString(name[dot:]) <= maxExtension {
 		stem, extension = name[:dot], name[dot:]
 	}
-	roomForStem := protocol.MaxFilename - utf8.RuneCountInString(extension)
-	return string([]rune(stem)[:roomForStem]) + extension
+	maxStemLength := protocol.MaxFilename - utf8.RuneCountInString(extension)
+	return string([]rune(stem)[:maxStemLength]) + extension
 }

@@ -42,7 +42,7 @@ var (
 
 // updateEdited replaces the texts of messages that were edited on the other server since they were imported.
 // It takes the leases of their places, so that no actor keeps an old text in memory. The map leases gets the new leases.
-func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Owner) error {
+func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Lease) error {
 	var edited []*Message
 	for _, m := range messages {
 		hasPlace := (m.ChannelID == nil) != (m.DirectMessageGroupID == nil) // a channel or a group, not both

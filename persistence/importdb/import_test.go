@@ -30,7 +30,7 @@ func TestImportBesideActor(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	actor := persistence.Owner{Kind: string(protocol.KindChannel), ID: channel.String()}
+	actor := persistence.Lease{Kind: string(protocol.KindChannel), ID: channel.String()}
 	takeLease := func() {
 		var err error
 		if actor.Epoch, err = db.TakeLease(t.Context(), actor.Kind, actor.ID, "actor"); err != nil {

@@ -67,7 +67,7 @@ func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 	for _, m := range messages {
 		m.Outcome, m.Reason = Pending, "" // an earlier call may have set them
 	}
-	leases := map[protocol.Place]persistence.Owner{} // the leases taken so far
+	leases := map[protocol.Place]persistence.Lease{} // the leases taken so far
 	// If Postgres refuses a value, storeOrRefuse splits the list into parts, to leave out only the bad message.
 	return storeOrRefuse(ctx, tx, messages, func(ctx context.Context, tx pgx.Tx, part []*Message) error {
 		return i.insertMessages(ctx, tx, part, leases)
@@ -75,7 +75,7 @@ func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 }
 
 // insertMessages stores the new messages that can be stored, and sets the outcomes of all messages.
-func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Owner) error {
+func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Lease) error {
 	if err := removeDeletedNames(ctx, tx, messages); err != nil {
 		return fmt.Errorf("look for deleted users: %w", err)
 	}
@@ -124,13 +124,13 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 // takeLeases takes the leases of the messages' places, unless they are in leases already, and locks them until tx ends.
 // So a running actor cannot store messages with the same seqs: its next write fails, and a new activation loads the
 // imported messages. takeLeases returns persistence.ErrFenced if an actor has taken a lease back before it was locked.
-func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Owner) error {
+func (i *Import) takeLeases(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Lease) error {
 	for _, m := range messages {
 		in := m.Place()
 		if _, taken := leases[in]; taken {
 			continue
 		}
-		o := persistence.Owner{Kind: string(in.Kind()), ID: in.ID().String()}
+		o := persistence.Lease{Kind: string(in.Kind()), ID: in.ID().String()}
 		var err error
 		if o.Epoch, err = i.db.TakeLease(ctx, o.Kind, o.ID, importOwner); err != nil {
 			return err

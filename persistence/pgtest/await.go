@@ -10,13 +10,13 @@ import (
 )
 
 // TakeLease takes an actor's lease, the right to write its rows. It returns the Owner that such writes need.
-func TakeLease(t testing.TB, db *persistence.DB, kind, id string) persistence.Owner {
+func TakeLease(t testing.TB, db *persistence.DB, kind, id string) persistence.Lease {
 	t.Helper()
 	epoch, err := db.TakeLease(t.Context(), kind, id, "test" /* node name */)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return persistence.Owner{Kind: kind, ID: id, Epoch: epoch}
+	return persistence.Lease{Kind: kind, ID: id, Epoch: epoch}
 }
 
 // AwaitBlocked returns as soon as another session waits for a lock that holder has.

@@ -41,9 +41,9 @@ func BenchmarkStore(b *testing.B) {
 // benchWriter stores rows through a Writer.
 func benchWriter(b *testing.B, db *persistence.DB, senders int) {
 	w := writebehind.New(db, writebehind.Config{})
-	owners := make([]persistence.Owner, senders)
-	for i := range owners {
-		owners[i] = pgtest.TakeLease(b, db, "channel", fmt.Sprintf("w%d", i))
+	leases := make([]persistence.Lease, senders)
+	for i := range leases {
+		leases[i] = pgtest.TakeLease(b, db, "channel", fmt.Sprintf("w%d", i))
 	}
 	var base int // entries of earlier runs have lower numbers
 	if err := db.Pool().QueryRow(b.Context(), `SELECT count(*) FROM entry`).Scan(&base); err != nil {
@@ -51,8 +51,8 @@ func benchWriter(b *testing.B, db *persistence.DB, senders int) {
 	}
 	eachSender(b, senders, func(sender, n int) error {
 		stored := make(chan error, 1)
-		o := owners[sender]
-		err := w.Enqueue(writebehind.Write{Owner: o, Rows: []persistence.Row{newEntry(o, base+n)}, Done: func(err error) { stored <- err }})
+		o := leases[sender]
+		err := w.Enqueue(writebehind.Write{Lease: o, Rows: []persistence.Row{newEntry(o, base+n)}, Done: func(err error) { stored <- err }})
 		if err != nil {
 			return err
 		}
@@ -82,8 +82,8 @@ func benchInserts(b *testing.B, dsn string, senders int) {
 		b.Fatal(err)
 	}
 	eachSender(b, senders, func(sender, n int) error {
-		e := newEntry(persistence.Owner{ID: fmt.Sprintf("s%d", sender)}, base+n)
-		_, err := pool.Exec(context.Background(), `INSERT INTO entry (id, owner, n, text) VALUES ($1, $2, $3, $4)`, e.id, e.owner, e.n, e.text)
+		e := newEntry(persistence.Lease{ID: fmt.Sprintf("s%d", sender)}, base+n)
+		_, err := pool.Exec(context.Background(), `INSERT INTO entry (id, owner, n, text) VALUES ($1, $2, $3, $4)`, e.id, e.lease, e.n, e.text)
 		return err
 	})
 }

@@ -15,9 +15,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
-// configureSession makes Postgres plan each statement only once, because planning costs more than storing a small batch. It
+// configureConnection makes Postgres plan each statement only once, because planning costs more than storing a small batch. It
 // also discourages sequential scans: a plan made while a table was small would keep scanning it after it has grown.
-const configureSession = `
+const configureConnection = `
 	SELECT set_config('plan_cache_mode', 'force_generic_plan', false), set_config('enable_seqscan', 'off', false)`
 
 var errNoConnection = errors.New("no connection to the database")
@@ -26,8 +26,8 @@ var errNoConnection = errors.New("no connection to the database")
 // compete with reads for a connection. After an error it opens a new one.
 type laneConn struct {
 	pool *pgxpool.Pool
-	conn *pgxpool.Conn               // nil before the first transaction and after a loss
-	lost []persistence.ServerSession // Postgres sessions of broken connections; their last transaction may still be running
+	conn *pgxpool.Conn         // nil before the first transaction and after a loss
+	lost []persistence.Backend // Postgres sessions of broken connections; their last transaction may still be running
 
 	buffer []byte // has the arguments of the transaction that is being sent; reused
 }
@@ -40,8 +40,8 @@ func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration
 		return err
 	}
 	err := c.send(ctx, t)
-	if conn := c.conn.Conn(); conn.IsClosed() || isSessionUnusable(err) {
-		c.lost = append(c.lost, persistence.ServerSessionOf(conn))
+	if conn := c.conn.Conn(); conn.IsClosed() || isConnectionUnusable(err) {
+		c.lost = append(c.lost, persistence.BackendOf(conn))
 		c.close()
 	}
 	return err
@@ -51,7 +51,7 @@ func (c *laneConn) run(ctx context.Context, t transaction, timeout time.Duration
 // all arguments first: if encoding failed halfway through sending, Postgres would commit the statements sent so far.
 func (c *laneConn) send(ctx context.Context, t transaction) error {
 	b := &pgx.Batch{} // only collects the statements and their arguments; the pipeline sends them
-	persistence.CheckLeases(b, t.owners)
+	persistence.CheckLeases(b, t.leases)
 	names := []string{"check leases"} // of the statements, for errors
 	for i, e := range t.executions {
 		b.Queue(e.statement.SQL, t.args[i]...)
@@ -117,13 +117,13 @@ func (c *laneConn) open(ctx context.Context) error {
 			return fmt.Errorf("%w: %w", errNoConnection, err)
 		}
 		c.conn = conn
-		if _, err := conn.Exec(ctx, configureSession); err != nil {
+		if _, err := conn.Exec(ctx, configureConnection); err != nil {
 			c.close()
 			return fmt.Errorf("%w: %w", errNoConnection, err)
 		}
 	}
 	for len(c.lost) > 0 {
-		if err := persistence.EndServerSession(ctx, c.conn.Conn(), c.lost[0]); err != nil {
+		if err := persistence.TerminateBackend(ctx, c.conn.Conn(), c.lost[0]); err != nil {
 			c.close()
 			return fmt.Errorf("%w: %w", errNoConnection, err)
 		}
@@ -132,7 +132,7 @@ func (c *laneConn) open(ctx context.Context) error {
 	return nil
 }
 
-// close closes the connection instead of reusing it, so that no other user of the pool gets configureSession's settings.
+// close closes the connection instead of reusing it, so that no other user of the pool gets configureConnection's settings.
 func (c *laneConn) close() {
 	if c.conn == nil {
 		return
@@ -144,8 +144,8 @@ func (c *laneConn) close() {
 	c.conn = nil
 }
 
-// isSessionUnusable reports whether the session has lost a prepared statement, as can happen behind a connection pooler.
-func isSessionUnusable(err error) bool {
+// isConnectionUnusable reports whether the session has lost a prepared statement, as can happen behind a connection pooler.
+func isConnectionUnusable(err error) bool {
 	pe, ok := errors.AsType[*pgconn.PgError](err)
 	return ok && pe.Code == "26000" // invalid_sql_statement_name
 }

@@ -41,7 +41,7 @@ func (w *Writer) checkFullDisk(err error) bool {
 
 func isUndoable(q queuedWrite) bool { return q.CanUndo }
 
-// refuseQueuedUndoable refuses the writes in the queue that their owners can undo. The other writes stay in the queue.
+// refuseQueuedUndoable refuses the writes in the queue that their actors can undo. The other writes stay in the queue.
 func (l *lane) refuseQueuedUndoable() {
 	l.mu.Lock()
 	all := l.queue

@@ -15,15 +15,15 @@ func TestFullDisk(t *testing.T) {
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	w := newWriter(t, db, writebehind.Config{Lanes: 1, DiskFull: func() bool { return true }})
-	owner := pgtest.TakeLease(t, db, "channel", "1")
+	lease := pgtest.TakeLease(t, db, "channel", "1")
 	srv.Stop()
 	waiting, refused := make(chan error, 1), make(chan error, 1)
-	enqueue(t, w, owner, func(err error) { waiting <- err }, newEntry(owner, 1))
+	enqueue(t, w, lease, func(err error) { waiting <- err }, newEntry(lease, 1))
 	pgtest.Eventually(t, "the writer finds the disk full", w.Full)
 	if w.CheckStoring() == nil {
 		t.Error("CheckStoring reports no error")
 	}
-	if err := w.Enqueue(writebehind.Write{Owner: owner, CanUndo: true, Done: func(err error) { refused <- err }, Rows: []persistence.Row{newEntry(owner, 2)}}); err != nil {
+	if err := w.Enqueue(writebehind.Write{Lease: lease, CanUndo: true, Done: func(err error) { refused <- err }, Rows: []persistence.Row{newEntry(lease, 2)}}); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-refused; !protocol.HasCode(err, protocol.CodeUnavailable) {
@@ -33,7 +33,7 @@ func TestFullDisk(t *testing.T) {
 	if err := <-waiting; err != nil {
 		t.Error(err)
 	}
-	if got := storedNumbers(t, db, owner.ID); len(got) != 1 || got[0] != 1 {
+	if got := storedNumbers(t, db, lease.ID); len(got) != 1 || got[0] != 1 {
 		t.Errorf("stored %v, want only the first entry", got)
 	}
 	if w.Full() || w.CheckStoring() != nil {

@@ -12,23 +12,23 @@ import (
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 )
 
-// Writes of owners that do not have their lease are refused. Other writes of the same batch are stored.
-func TestRefusesOwnersWithoutLease(t *testing.T) {
+// Writes of actors that do not have their lease are refused. Other writes of the same batch are stored.
+func TestRefusesLeasesWithoutLease(t *testing.T) {
 	t.Parallel()
 	db := newEntryDB(t)
 	w := newWriter(t, db, writebehind.Config{Lanes: 1})
 	other := pgtest.TakeLease(t, db, "channel", "other")
-	oldOwner := pgtest.TakeLease(t, db, "channel", "a")
-	newOwner := pgtest.TakeLease(t, db, "channel", "a")
-	neverOwner := persistence.Owner{Kind: "channel", ID: "never", Epoch: 1}
+	oldLease := pgtest.TakeLease(t, db, "channel", "a")
+	newLease := pgtest.TakeLease(t, db, "channel", "a")
+	neverLease := persistence.Lease{Kind: "channel", ID: "never", Epoch: 1}
 	var got results
 	release := holdFirstBatch(t, db)
 	enqueue(t, w, other, got.done(0), newEntry(other, 0))
-	enqueue(t, w, oldOwner, got.done(1), newEntry(oldOwner, 1))
+	enqueue(t, w, oldLease, got.done(1), newEntry(oldLease, 1))
 	enqueue(t, w, other, got.done(2), newEntry(other, 2))
-	enqueue(t, w, newOwner, got.done(3), newEntry(newOwner, 3))
-	enqueue(t, w, oldOwner, got.done(4), newEntry(oldOwner, 4))
-	enqueue(t, w, neverOwner, got.done(5), newEntry(neverOwner, 5))
+	enqueue(t, w, newLease, got.done(3), newEntry(newLease, 3))
+	enqueue(t, w, oldLease, got.done(4), newEntry(oldLease, 4))
+	enqueue(t, w, neverLease, got.done(5), newEntry(neverLease, 5))
 	release()
 	got.wait(t)
 	if want := []int{1, 4, 5}; !slices.Equal(got.failed(), want) {
@@ -50,7 +50,7 @@ func TestRefusesOwnersWithoutLease(t *testing.T) {
 	}
 }
 
-// An actor moves to another node while its old owner still writes. The new owner must see everything that the old one
+// An actor moves to another node while its old actor still writes. The new actor must see everything that the old one
 // stores, and nothing of the old one may be stored after that.
 func TestTakeoverDuringWrites(t *testing.T) {
 	t.Parallel()
@@ -67,19 +67,19 @@ func takeOverDuringWrites(t *testing.T, db *persistence.DB, id string) {
 	oldWriter, newWriter := writebehind.New(db, writebehind.Config{Lanes: 1}), writebehind.New(db, writebehind.Config{Lanes: 1})
 	defer closeWriter(t, oldWriter)
 	defer closeWriter(t, newWriter)
-	oldOwner := pgtest.TakeLease(t, db, "channel", id)
+	oldLease := pgtest.TakeLease(t, db, "channel", id)
 	started, stopped := make(chan struct{}), make(chan struct{})
 	var oldResults results
 	go func() {
 		defer close(stopped)
-		writeUntilRefused(t, oldWriter, oldOwner, &oldResults, started)
+		writeUntilRefused(t, oldWriter, oldLease, &oldResults, started)
 	}()
 	<-started
-	newOwner := pgtest.TakeLease(t, db, "channel", id)
+	newLease := pgtest.TakeLease(t, db, "channel", id)
 	before := storedNumbers(t, db, id)
 	var newResults results
 	for n := range 50 {
-		enqueue(t, newWriter, newOwner, newResults.done(n), newEntry(newOwner, len(before)+n))
+		enqueue(t, newWriter, newLease, newResults.done(n), newEntry(newLease, len(before)+n))
 	}
 	<-stopped
 	oldResults.wait(t)
@@ -104,7 +104,7 @@ func takeOverDuringWrites(t *testing.T, db *persistence.DB, id string) {
 }
 
 // writeUntilRefused enqueues entries until one fails. It closes started after the first 50.
-func writeUntilRefused(t *testing.T, w *writebehind.Writer, o persistence.Owner, got *results, started chan<- struct{}) {
+func writeUntilRefused(t *testing.T, w *writebehind.Writer, o persistence.Lease, got *results, started chan<- struct{}) {
 	refused := make(chan struct{}, 1)
 	for n := 0; ; n++ {
 		record := got.done(n)

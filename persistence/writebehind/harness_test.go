@@ -29,10 +29,10 @@ const entryTable = `
 		UNIQUE (owner, n)
 	)`
 
-// entry is a row that inserts the n-th entry of an owner.
+// entry is a row that inserts the n-th entry of an actor.
 type entry struct {
 	id    protocol.ID[entry]
-	owner string
+	lease string
 	n     int
 	text  string
 }
@@ -44,7 +44,7 @@ var insertEntry = &persistence.Statement{
 	Args: func(rows []persistence.Row) []any {
 		return []any{
 			persistence.Column(rows, func(e entry) protocol.ID[entry] { return e.id }),
-			persistence.Column(rows, func(e entry) string { return e.owner }),
+			persistence.Column(rows, func(e entry) string { return e.lease }),
 			persistence.Column(rows, func(e entry) int { return e.n }),
 			persistence.Column(rows, func(e entry) string { return e.text }),
 		}
@@ -54,8 +54,8 @@ var insertEntry = &persistence.Statement{
 func (entry) Statement() *persistence.Statement { return insertEntry }
 func (e entry) Size() int                       { return 64 + len(e.text) }
 
-func newEntry(o persistence.Owner, n int) entry {
-	return entry{id: protocol.NewID[protocol.ID[entry]](), owner: o.ID, n: n}
+func newEntry(o persistence.Lease, n int) entry {
+	return entry{id: protocol.NewID[protocol.ID[entry]](), lease: o.ID, n: n}
 }
 
 // edit is a row that updates the text of an entry.
@@ -185,17 +185,17 @@ func open(t *testing.T, url string) *persistence.DB {
 	return db
 }
 
-func enqueue(t *testing.T, w *writebehind.Writer, o persistence.Owner, done func(error), rows ...persistence.Row) {
+func enqueue(t *testing.T, w *writebehind.Writer, o persistence.Lease, done func(error), rows ...persistence.Row) {
 	t.Helper()
-	if err := w.Enqueue(writebehind.Write{Owner: o, Rows: rows, Done: done}); err != nil {
+	if err := w.Enqueue(writebehind.Write{Lease: o, Rows: rows, Done: done}); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// storedNumbers returns the numbers of an owner's entries, in the order in which they were inserted.
-func storedNumbers(t *testing.T, db *persistence.DB, owner string) []int {
+// storedNumbers returns the numbers of an actor's entries, in the order in which they were inserted.
+func storedNumbers(t *testing.T, db *persistence.DB, lease string) []int {
 	t.Helper()
-	rows, err := db.Pool().Query(t.Context(), `SELECT n FROM entry WHERE owner = $1 ORDER BY ord`, owner)
+	rows, err := db.Pool().Query(t.Context(), `SELECT n FROM entry WHERE owner = $1 ORDER BY ord`, lease)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,32 +14,32 @@ import (
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 )
 
-// load enqueues entries of several owners. check verifies that each entry was stored once, and that the entries of each
-// owner are in order.
+// load enqueues entries of several actors. check verifies that each entry was stored once, and that the entries of each
+// actor are in order.
 type load struct {
 	w       *writebehind.Writer
-	owners  []persistence.Owner
+	leases  []persistence.Lease
 	results results
-	next    int      // number of the next entry of each owner
-	entries []string // "owner/number" of all entries that were enqueued
+	next    int      // number of the next entry of each actor
+	entries []string // "actor/number" of all entries that were enqueued
 }
 
-// newLoad takes leases for eight owners.
+// newLoad takes leases for eight actors.
 func newLoad(t *testing.T, db *persistence.DB, w *writebehind.Writer) *load {
 	t.Helper()
 	l := &load{w: w}
 	for i := range 8 {
-		l.owners = append(l.owners, pgtest.TakeLease(t, db, "channel", fmt.Sprint(i)))
+		l.leases = append(l.leases, pgtest.TakeLease(t, db, "channel", fmt.Sprint(i)))
 	}
 	return l
 }
 
-// enqueue enqueues the next n entries of each owner.
+// enqueue enqueues the next n entries of each actor.
 func (l *load) enqueue(t *testing.T, n int) {
 	t.Helper()
 	for range n {
-		for i, o := range l.owners {
-			numberOfWrite := i*1_000_000 + l.next // different for each owner and entry
+		for i, o := range l.leases {
+			numberOfWrite := i*1_000_000 + l.next // different for each actor and entry
 			enqueue(t, l.w, o, l.results.done(numberOfWrite), newEntry(o, l.next))
 			l.entries = append(l.entries, fmt.Sprintf("%s/%d", o.ID, l.next))
 		}
@@ -68,7 +68,7 @@ func (l *load) check(t *testing.T, db *persistence.DB) {
 	if !slices.Equal(stored, l.entries) {
 		t.Errorf("%d entries stored, want %d", len(stored), len(l.entries))
 	}
-	for _, o := range l.owners {
+	for _, o := range l.leases {
 		if list := storedNumbers(t, db, o.ID); !slices.IsSorted(list) {
 			t.Errorf("owner %s: stored in the order %v", o.ID, list)
 		}

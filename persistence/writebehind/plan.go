@@ -12,25 +12,25 @@ type execution struct {
 	rows      []persistence.Row
 }
 
-// plan merges the rows of a batch into few executions. It keeps each owner's order, but sorts consecutive inserts by stage.
+// plan merges the rows of a batch into few executions. It keeps each actor's order, but sorts consecutive inserts by stage.
 //
 // plan gives each row a level. Levels run one after the other; within a level all rows of a statement share an execution.
 // Example, with inserts of messages m (stage 1) and replies r (stage 2), and an update u (stage 0):
 //
-//	owner A: m1 r1 m2 r2 u1       level 0: m1 m2 m3
-//	owner B: m3 r3                level 1: r1 r2 r3
+//	actor A: m1 r1 m2 r2 u1       level 0: m1 m2 m3
+//	actor B: m3 r3                level 1: r1 r2 r3
 //	                              level 2: u1
 func plan(batch []queuedWrite) []execution {
 	var levels [][]execution
-	owners := make(map[persistence.Owner]*ownerLevels)
+	leases := make(map[persistence.Lease]*leaseLevels)
 	for _, q := range batch {
 		for _, row := range q.Rows {
-			owner := owners[q.Owner]
-			if owner == nil {
-				owner = &ownerLevels{highest: -1}
-				owners[q.Owner] = owner
+			lease := leases[q.Lease]
+			if lease == nil {
+				lease = &leaseLevels{highest: -1}
+				leases[q.Lease] = lease
 			}
-			level := owner.next(row)
+			level := lease.next(row)
 			for len(levels) <= level {
 				levels = append(levels, nil)
 			}
@@ -49,18 +49,18 @@ func addToExecution(executions []execution, row persistence.Row) []execution {
 	return append(executions, execution{statement: s, rows: []persistence.Row{row}})
 }
 
-// ownerLevels chooses the levels of one owner's rows. The caller must pass them to next in the order of Enqueue.
-type ownerLevels struct {
+// leaseLevels chooses the levels of one actor's rows. The caller must pass them to next in the order of Enqueue.
+type leaseLevels struct {
 	levelOfStage1 int // the level that the next row of stage 1 gets; stage 2 gets the following level, and so on
 	highest       int // highest level so far; -1: none
 
 	previousStatement *persistence.Statement // nil if the previous row was an insert
-	keys              map[any]struct{}       // of this owner's rows in the previous row's execution
+	keys              map[any]struct{}       // of this actor's rows in the previous row's execution
 }
 
-// next returns the level of the owner's next row. An insert gets the level of its stage. A row of stage 0 gets a new level
+// next returns the level of the actor's next row. An insert gets the level of its stage. A row of stage 0 gets a new level
 // after all earlier rows, unless it can share the previous row's execution: it has the same statement and repeats no key.
-func (o *ownerLevels) next(row persistence.Row) int {
+func (o *leaseLevels) next(row persistence.Row) int {
 	s := row.Statement()
 	if isInsert := s.Stage > 0; isInsert {
 		o.previousStatement, o.keys = nil, nil

@@ -14,7 +14,7 @@ import (
 // testRow is the n-th row of a test, for any statement.
 type testRow struct {
 	statement *persistence.Statement
-	owner, n  int
+	lease, n  int
 	key       int
 }
 
@@ -22,7 +22,7 @@ func (r testRow) Statement() *persistence.Statement { return r.statement }
 func (r testRow) Size() int                         { return 1 }
 func (r testRow) Key() any                          { return r.key }
 
-// mayChangePlaces reports whether b may be stored before a, or in the same execution. Both have the same owner, and a
+// mayChangePlaces reports whether b may be stored before a, or in the same execution. Both have the same actor, and a
 // was enqueued first.
 func mayChangePlaces(a, b testRow) bool {
 	if a.statement.Stage > 0 && b.statement.Stage > 0 {
@@ -31,7 +31,7 @@ func mayChangePlaces(a, b testRow) bool {
 	return a.statement == b.statement && a.key != b.key
 }
 
-// For every batch, plan stores each row once, and the rows of each owner in an allowed order.
+// For every batch, plan stores each row once, and the rows of each actor in an allowed order.
 func TestPlanKeepsOrder(t *testing.T) {
 	statements := []*persistence.Statement{
 		{Name: "insert parent", Stage: 1}, {Name: "insert child", Stage: 2}, {Name: "insert other child", Stage: 2},
@@ -43,10 +43,10 @@ func TestPlanKeepsOrder(t *testing.T) {
 		for n := range rapid.IntRange(1, 40).Draw(t, "rows") {
 			r := testRow{
 				statement: rapid.SampledFrom(statements).Draw(t, "statement"), n: n,
-				owner: rapid.IntRange(0, 3).Draw(t, "owner"), key: rapid.IntRange(0, 2).Draw(t, "key"),
+				lease: rapid.IntRange(0, 3).Draw(t, "owner"), key: rapid.IntRange(0, 2).Draw(t, "key"),
 			}
-			o := persistence.Owner{Kind: "channel", ID: fmt.Sprint(r.owner), Epoch: 1}
-			writes = append(writes, writebehind.Write{Owner: o, Rows: []persistence.Row{r}})
+			o := persistence.Lease{Kind: "channel", ID: fmt.Sprint(r.lease), Epoch: 1}
+			writes = append(writes, writebehind.Write{Lease: o, Rows: []persistence.Row{r}})
 			rows = append(rows, r)
 		}
 		type position struct{ execution, index int }
@@ -68,7 +68,7 @@ func TestPlanKeepsOrder(t *testing.T) {
 		}
 		for j, b := range rows {
 			for _, a := range rows[:j] {
-				if a.owner != b.owner {
+				if a.lease != b.lease {
 					continue
 				}
 				first, second := positions[a.n], positions[b.n]
@@ -96,14 +96,14 @@ func TestPlanMergesStages(t *testing.T) {
 	}
 }
 
-// A notice is stored after its message, even if another owner in the batch has a reply, which has a higher stage than
+// A notice is stored after its message, even if another actor in the batch has a reply, which has a higher stage than
 // other messages.
 func TestNoticesAreStoredAfterMessages(t *testing.T) {
 	parent := protocol.NewID[protocol.MessageID]()
-	write := func(owner string, m *protocol.Message) writebehind.Write {
+	write := func(lease string, m *protocol.Message) writebehind.Write {
 		m.ID = protocol.NewID[protocol.MessageID]()
 		return writebehind.Write{
-			Owner: persistence.Owner{Kind: "channel", ID: owner, Epoch: 1},
+			Lease: persistence.Lease{Kind: "channel", ID: lease, Epoch: 1},
 			Rows:  []persistence.Row{&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID}},
 		}
 	}

@@ -37,13 +37,13 @@ func TestRefusesOnlyFaultyWrites(t *testing.T) {
 	t.Parallel()
 	db := newEntryDB(t)
 	w := newWriter(t, db, writebehind.Config{Lanes: 1})
-	owners := []persistence.Owner{
+	leases := []persistence.Lease{
 		pgtest.TakeLease(t, db, "channel", "0"), pgtest.TakeLease(t, db, "channel", "1"), pgtest.TakeLease(t, db, "channel", "2"),
 	}
-	withZeroByte := newEntry(owners[18%3], 18)
+	withZeroByte := newEntry(leases[18%3], 18)
 	withZeroByte.text = "\x00"
 	faulty := map[int]persistence.Row{
-		17: newEntry(owners[17%3], -1), // violates a CHECK
+		17: newEntry(leases[17%3], -1), // violates a CHECK
 		18: withZeroByte,               // Postgres refuses the text
 		50: faultyArgs{},
 		51: faultyArgs{panics: true},
@@ -51,7 +51,7 @@ func TestRefusesOnlyFaultyWrites(t *testing.T) {
 	var got results
 	release := holdFirstBatch(t, db)
 	for n := range 300 {
-		o := owners[n%3]
+		o := leases[n%3]
 		row := persistence.Row(newEntry(o, n))
 		if f := faulty[n]; f != nil {
 			row = f
@@ -64,7 +64,7 @@ func TestRefusesOnlyFaultyWrites(t *testing.T) {
 	if !slices.Equal(got.failed(), wantFailed) {
 		t.Errorf("failed %v, want %v", got.failed(), wantFailed)
 	}
-	for i, o := range owners {
+	for i, o := range leases {
 		var want []int
 		for n := i; n < 300; n += 3 {
 			if !slices.Contains(wantFailed, n) {

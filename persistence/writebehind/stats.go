@@ -18,7 +18,7 @@ type Stats struct {
 	Commits      uint64 // transactions that committed
 	Executions   uint64 // statements in those transactions
 	Retries      uint64 // attempts that failed and were repeated
-	Fenced       uint64 // writes refused because their owner had lost its lease
+	Fenced       uint64 // writes refused because their actor had lost its lease
 	Poisoned     uint64 // writes with a row that Postgres refused
 	Refused      uint64 // writes that were not let into the queue, or that failed because the disk was full
 	Abandoned    uint64 // writes that Close could not store in time

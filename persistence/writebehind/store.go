@@ -24,7 +24,7 @@ func (l *lane) store(batch []queuedWrite) {
 	referenceRetries := 0
 	for len(batch) > 0 { // every case that does not return retries what is left of the batch
 		err := l.commit(batch)
-		lostLeases := persistence.LostLeases(err) // indexes into ownersIn(batch)
+		lostLeases := persistence.LostLeases(err) // indexes into leasesIn(batch)
 		switch {
 		case err == nil:
 			l.completeAll(batch, nil)
@@ -35,9 +35,9 @@ func (l *lane) store(batch []queuedWrite) {
 			l.completeAll(batch, errClosing)
 			return
 		case errors.Is(err, errDiskFull):
-			batch = l.refuse(batch, isUndoable, errDiskFull) // writes that their owner cannot undo are retried
+			batch = l.refuse(batch, isUndoable, errDiskFull) // writes that their actor cannot undo are retried
 		case len(batch) > 1:
-			// One write is faulty: find it by halving. The first half goes first, to keep the order of each owner.
+			// One write is faulty: find it by halving. The first half goes first, to keep the order of each actor.
 			l.store(batch[:len(batch)/2])
 			batch = batch[len(batch)/2:]
 		case persistence.IsForeignKeyViolation(err) && referenceRetries < maxReferenceRetries:
@@ -70,33 +70,33 @@ func (l *lane) refuse(batch []queuedWrite, isRefused func(queuedWrite) bool, err
 	return others
 }
 
-// refuseFenced refuses the writes of the owners ownersIn(batch)[i] for each i in lostLeases, and returns the others.
+// refuseFenced refuses the writes of the leases leasesIn(batch)[i] for each i in lostLeases, and returns the others.
 func (l *lane) refuseFenced(batch []queuedWrite, lostLeases []int) []queuedWrite {
-	owners, fenced := ownersIn(batch), map[persistence.Owner]bool{}
+	leases, fenced := leasesIn(batch), map[persistence.Lease]bool{}
 	for _, i := range lostLeases {
-		fenced[owners[i]] = true
+		fenced[leases[i]] = true
 	}
-	return l.refuse(batch, func(q queuedWrite) bool { return fenced[q.Owner] }, persistence.ErrFenced)
+	return l.refuse(batch, func(q queuedWrite) bool { return fenced[q.Lease] }, persistence.ErrFenced)
 }
 
-// ownersIn lists the owners of all rows in the batch, each once, in order of appearance.
-func ownersIn(batch []queuedWrite) []persistence.Owner {
-	isListed := map[persistence.Owner]bool{}
-	var owners []persistence.Owner
+// leasesIn lists the leases of all rows in the batch, each once, in order of appearance.
+func leasesIn(batch []queuedWrite) []persistence.Lease {
+	isListed := map[persistence.Lease]bool{}
+	var leases []persistence.Lease
 	for _, q := range batch {
-		if len(q.Rows) > 0 && !isListed[q.Owner] {
-			isListed[q.Owner] = true
-			owners = append(owners, q.Owner)
+		if len(q.Rows) > 0 && !isListed[q.Lease] {
+			isListed[q.Lease] = true
+			leases = append(leases, q.Lease)
 		}
 	}
-	return owners
+	return leases
 }
 
 // commit stores the batch in one transaction. It retries after temporary errors, such as a broken connection or a full
 // disk. But on a full disk it returns errDiskFull if the batch has undoable writes and is certainly not stored.
 func (l *lane) commit(batch []queuedWrite) error {
 	t, err := newTransaction(batch)
-	if err != nil || len(t.owners) == 0 { // without owners there are no rows
+	if err != nil || len(t.leases) == 0 { // without actors there are no rows
 		return err
 	}
 	start, backoff, timeout := time.Now(), minBackoff, l.writer.cfg.FirstTimeout
@@ -142,7 +142,7 @@ func (l *lane) commit(batch []queuedWrite) error {
 
 // transaction is a batch in the form in which laneConn sends it. It can be sent several times.
 type transaction struct {
-	owners     []persistence.Owner // whose leases are checked
+	leases     []persistence.Lease // whose leases are checked
 	executions []execution
 	args       [][]any // of each execution
 }
@@ -151,7 +151,7 @@ type transaction struct {
 // defect in one statement does not lose the rows of others.
 func newTransaction(batch []queuedWrite) (t transaction, err error) {
 	defer panics.Recover(&err)
-	t = transaction{owners: ownersIn(batch), executions: plan(batch)}
+	t = transaction{leases: leasesIn(batch), executions: plan(batch)}
 	for _, e := range t.executions {
 		t.args = append(t.args, e.statement.Args(e.rows))
 	}

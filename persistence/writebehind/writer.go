@@ -45,20 +45,20 @@ func (c Config) withDefaults(poolSize int) Config {
 	return c
 }
 
-// Write is what one owner wants to store. Postgres stores all of its rows or none.
+// Write is what one actor wants to store. Postgres stores all of its rows or none.
 type Write struct {
-	Owner persistence.Owner
+	Lease persistence.Lease
 	Rows  []persistence.Row
-	// CanUndo says that the owner undoes its change if the rows are refused. When the disk of the database is full, such a
+	// CanUndo says that the actor undoes its change if the rows are refused. When the disk of the database is full, such a
 	// write fails at once, because somebody may wait for its result. Writes without CanUndo wait until there is space.
 	CanUndo bool
 	// Done may be nil. It runs exactly once, on a goroutine of the Writer, and must not block. It gets one of these results:
 	//
 	//   - nil: the rows are committed.
-	//   - persistence.ErrFenced: the owner has lost its lease. The rows are usually not stored, but an earlier
+	//   - persistence.ErrFenced: the actor has lost its lease. The rows are usually not stored, but an earlier
 	//     attempt, whose answer was lost, may have stored them.
 	//   - a retryable protocol.Error: the rows are not stored, because the Writer was closed or the disk is full.
-	//   - any other error: the rows are faulty and not stored. Later writes of the owner are not affected.
+	//   - any other error: the rows are faulty and not stored. Later writes of the actor are not affected.
 	Done func(error)
 }
 
@@ -97,7 +97,7 @@ func New(db *persistence.DB, cfg Config) *Writer {
 }
 
 // Enqueue accepts a write and returns at once. When the Writer is full or closed it refuses the write with a retryable
-// protocol.Error and does not call Write.Done. A write without rows completes after all earlier writes of its owner.
+// protocol.Error and does not call Write.Done. A write without rows completes after all earlier writes of its actor.
 func (w *Writer) Enqueue(write Write) error {
 	q := queuedWrite{Write: write}
 	for _, r := range write.Rows {
@@ -110,7 +110,7 @@ func (w *Writer) Enqueue(write Write) error {
 		err = protocol.ErrTooLarge
 	case totalRows > int64(w.cfg.MaxRows) || totalBytes > int64(w.cfg.MaxBytes):
 		err = errFull
-	case w.laneOf(write.Owner).push(q): // queues the write, unless the lane is closing
+	case w.laneOf(write.Lease).push(q): // queues the write, unless the lane is closing
 		return nil
 	default:
 		err = errClosing
@@ -131,12 +131,12 @@ func (w *Writer) Full() bool {
 	return w.diskFull.isRecent() || w.rows.Load() > int64(w.cfg.MaxRows)*7/8 || w.bytes.Load() > int64(w.cfg.MaxBytes)*7/8
 }
 
-// Flush waits until all writes of owner so far are complete. Like Enqueue, it fails when the Writer is full.
-func (w *Writer) Flush(ctx context.Context, owner persistence.Owner) error {
+// Flush waits until all writes with this lease so far are complete. Like Enqueue, it fails when the Writer is full.
+func (w *Writer) Flush(ctx context.Context, lease persistence.Lease) error {
 	completed := make(chan struct{})
-	err := w.Enqueue(Write{Owner: owner, Done: func(error) { close(completed) }})
+	err := w.Enqueue(Write{Lease: lease, Done: func(error) { close(completed) }})
 	if errors.Is(err, errClosing) {
-		completed = w.laneOf(owner).done // wait instead until the closing lane has completed all its writes
+		completed = w.laneOf(lease).done // wait instead until the closing lane has completed all its writes
 	} else if err != nil {
 		return err
 	}
@@ -144,7 +144,7 @@ func (w *Writer) Flush(ctx context.Context, owner persistence.Owner) error {
 	case <-completed:
 		return nil
 	case <-ctx.Done():
-		return fmt.Errorf("flush %s: %w", owner, ctx.Err())
+		return fmt.Errorf("flush %s: %w", lease, ctx.Err())
 	}
 }
 
@@ -170,7 +170,7 @@ func (w *Writer) Close(ctx context.Context) error {
 }
 
 // laneOf returns the lane of an actor, which is the same for all of its epochs.
-func (w *Writer) laneOf(o persistence.Owner) *lane {
+func (w *Writer) laneOf(o persistence.Lease) *lane {
 	hash := maphash.Comparable(w.hashSeed, [2]string{o.Kind, o.ID})
 	return w.lanes[hash%uint64(len(w.lanes))]
 }
@@ -192,7 +192,7 @@ func (w *Writer) complete(q queuedWrite, err error) {
 		w.counters.abandoned.Add(1)
 	default:
 		w.counters.poisoned.Add(1) // the rows themselves are faulty
-		w.cfg.Log.Error("the database refused rows, which are lost", "owner", q.Owner.String(), "error", err)
+		w.cfg.Log.Error("the database refused rows, which are lost", "owner", q.Lease.String(), "error", err)
 	}
 	if q.Done != nil {
 		defer panics.Log(w.cfg.Log, "reply after a write") // the lane has the rows of other actors too

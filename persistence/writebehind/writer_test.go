@@ -16,14 +16,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The writes of each owner are stored, and complete, in the order of Enqueue.
+// The writes of each actor are stored, and complete, in the order of Enqueue.
 func TestKeepsOrder(t *testing.T) {
 	t.Parallel()
 	db := newEntryDB(t)
 	w := newWriter(t, db, writebehind.Config{MaxBatchRows: 50})
-	const owners, each = 20, 200
+	const leases, each = 20, 200
 	var senders sync.WaitGroup
-	for i := range owners {
+	for i := range leases {
 		o := pgtest.TakeLease(t, db, "channel", fmt.Sprint(i))
 		senders.Go(func() {
 			var got results
@@ -37,18 +37,18 @@ func TestKeepsOrder(t *testing.T) {
 		})
 	}
 	senders.Wait()
-	for i := range owners {
+	for i := range leases {
 		if got := storedNumbers(t, db, fmt.Sprint(i)); !slices.Equal(got, firstNumbers(each)) {
 			t.Errorf("owner %d: stored %v", i, got)
 		}
 	}
 	stats := w.Stats()
-	if stats.Rows != owners*each || stats.QueuedRows != 0 || stats.QueuedBytes != 0 {
+	if stats.Rows != leases*each || stats.QueuedRows != 0 || stats.QueuedBytes != 0 {
 		t.Errorf("stats %+v", stats)
 	}
 }
 
-// Rows of several owners that are queued together need one transaction and one execution.
+// Rows of several actors that are queued together need one transaction and one execution.
 func TestMergesIntoOneCommit(t *testing.T) {
 	t.Parallel()
 	db := newEntryDB(t)
@@ -132,7 +132,7 @@ func TestRefusesWhenFull(t *testing.T) {
 			if !w.Full() {
 				t.Error("the writer does not report that it is full")
 			}
-			err := w.Enqueue(writebehind.Write{Owner: o, Rows: []persistence.Row{newEntry(o, 100)}, Done: func(error) {
+			err := w.Enqueue(writebehind.Write{Lease: o, Rows: []persistence.Row{newEntry(o, 100)}, Done: func(error) {
 				t.Error("Done was called for a refused write")
 			}})
 			if !isRetryable(err) {
@@ -158,7 +158,7 @@ func TestRefusesTooLargeWrite(t *testing.T) {
 	db := newEntryDB(t)
 	w := newWriter(t, db, writebehind.Config{MaxRows: 2})
 	o := pgtest.TakeLease(t, db, "channel", "a")
-	err := w.Enqueue(writebehind.Write{Owner: o, Rows: []persistence.Row{newEntry(o, 0), newEntry(o, 1), newEntry(o, 2)}})
+	err := w.Enqueue(writebehind.Write{Lease: o, Rows: []persistence.Row{newEntry(o, 0), newEntry(o, 1), newEntry(o, 2)}})
 	if !errors.Is(err, protocol.ErrTooLarge) {
 		t.Errorf("error %v, want %v", err, protocol.ErrTooLarge)
 	}
@@ -178,7 +178,7 @@ func TestRefusesWritesWithoutRowsWhenFull(t *testing.T) {
 	if err := w.Flush(t.Context(), o); !isRetryable(err) {
 		t.Errorf("flush: %v, want a retryable error", err)
 	}
-	if err := w.Enqueue(writebehind.Write{Owner: o}); !isRetryable(err) {
+	if err := w.Enqueue(writebehind.Write{Lease: o}); !isRetryable(err) {
 		t.Errorf("a write without rows: %v, want a retryable error", err)
 	}
 	release()
@@ -233,7 +233,7 @@ func TestCloseStoresAll(t *testing.T) {
 	if len(got.errs) != 5000 || got.failed() != nil {
 		t.Errorf("%d completed, failed %v", len(got.errs), got.failed())
 	}
-	err := w.Enqueue(writebehind.Write{Owner: persistence.Owner{Kind: "channel", ID: "a", Epoch: 1}})
+	err := w.Enqueue(writebehind.Write{Lease: persistence.Lease{Kind: "channel", ID: "a", Epoch: 1}})
 	if !protocol.HasCode(err, protocol.CodeUnavailable) {
 		t.Errorf("enqueue after close: %v", err)
 	}

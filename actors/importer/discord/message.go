@@ -230,8 +230,8 @@ func (p *pins) addNotice(pin importer.Pin) {
 	id := string(pin.Message)
 	previous, known := p.notices[id]
 	isOutdated := known && previous.At.After(pin.At)
-	hasNoRoom := !known && len(p.notices) >= maxPins
-	if isOutdated || hasNoRoom {
+	isFull := !known && len(p.notices) >= maxPins
+	if isOutdated || isFull {
 		return
 	}
 	p.notices[id] = pin

@@ -74,7 +74,7 @@ func (r *Recorder) newClip(recordingID protocol.AnyID, part protocol.ReplayRange
 
 // storeClip stores the file before its rows, so that no row refers to a missing file. A periodic job deletes orphaned files.
 func (r *Recorder) storeClip(ctx context.Context, request *protocol.MakeClip) (*protocol.MadeClip, error) {
-	clip, err := r.newClip(request.Session, request.Range)
+	clip, err := r.newClip(request.Recording, request.Range)
 	if err != nil {
 		return nil, err
 	}

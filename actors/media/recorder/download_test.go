@@ -54,11 +54,11 @@ func writeRecording(t *testing.T, dir string) *replay.Buffer {
 func TestDownloads(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	session := protocol.AnyID{1}
+	recordingID := protocol.AnyID{1}
 	r := New(Config{Dir: dir, Log: slog.New(slog.DiscardHandler)})
-	r.recovered[session] = writeRecording(t, r.directory(session))
+	r.recovered[recordingID] = writeRecording(t, r.directory(recordingID))
 	request := func(n byte) *protocol.OpenReplay {
-		return &protocol.OpenReplay{ID: protocol.AnyID{2, n}, Session: session, User: protocol.UserID{n}, Range: protocol.ReplayRange{Last: time.Minute}}
+		return &protocol.OpenReplay{ID: protocol.AnyID{2, n}, Recording: recordingID, User: protocol.UserID{n}, Range: protocol.ReplayRange{Last: time.Minute}}
 	}
 	synctest.Test(t, func(t *testing.T) {
 		open := func(n byte) (id protocol.AnyID, size int64) {
@@ -129,7 +129,7 @@ func TestDownloads(t *testing.T) {
 		if _, err := r.openDownload(request(99)); !errors.Is(err, protocol.ErrReplayCutsFull) {
 			t.Errorf("one download too many: %v", err)
 		}
-		r.deleteDirectory(session)
+		r.deleteDirectory(recordingID)
 		for n := byte(1); n <= maxCuts; n++ {
 			id, size := open(n)
 			if int64(read(id)) != size {

@@ -21,7 +21,7 @@ func (r *Recorder) TakeOverRecordings(ctx context.Context) {
 		return
 	}
 	_ = r.forEachActive(ctx, func(row *persistence.Replay) { // after an error, the next call tries again
-		_, userActorRunsHere := r.node.Owner(string(protocol.KindReplay), row.User.String())
+		_, userActorRunsHere := r.node.Locate(string(protocol.KindReplay), row.User.String())
 		if !userActorRunsHere || r.isMember(row.Node) { // isMember: the recording's node is still in the cluster
 			return
 		}
@@ -84,12 +84,12 @@ func (r *Recorder) stopReadingSegments(id protocol.AnyID) {
 
 // stopEgress ends and deletes a recording that no node imports.
 func (r *Recorder) stopEgress(m *protocol.StopRecording) error {
-	cfg := r.replayConfig(m.Session)
+	cfg := r.replayConfig(m.Recording)
 	if cfg == nil {
 		return errors.New("there is no media server")
 	}
 	if err := replay.StopEgress(cfg, m.EgressID); err != nil {
 		return err
 	}
-	return os.RemoveAll(r.directory(m.Session))
+	return os.RemoveAll(r.directory(m.Recording))
 }

@@ -38,8 +38,8 @@ func (r *Recorder) buffer(id protocol.AnyID) (*replay.Buffer, error) {
 
 // describe returns a recording's length and state.
 func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
-	isRunning := r.findRunning(m.Session) != nil
-	b, err := r.buffer(m.Session)
+	isRunning := r.findRunning(m.Recording) != nil
+	b, err := r.buffer(m.Recording)
 	if err != nil && isRunning { // it is starting
 		return &protocol.Recording{Running: true}, nil
 	}
@@ -60,7 +60,7 @@ func (r *Recorder) describe(m *protocol.AskRecording) (any, error) {
 
 // playlist returns the HLS playlist of a recording; its text is empty while there are no segments.
 func (r *Recorder) playlist(m *protocol.AskReplayList) (any, error) {
-	b, err := r.buffer(m.Session)
+	b, err := r.buffer(m.Recording)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (r *Recorder) playlist(m *protocol.AskReplayList) (any, error) {
 
 // readSegment returns a part of a file that the playlist names.
 func (r *Recorder) readSegment(m *protocol.ReadRecording) (any, error) {
-	b, err := r.buffer(m.Session)
+	b, err := r.buffer(m.Recording)
 	if err != nil {
 		return nil, err
 	}
@@ -116,7 +116,7 @@ func (r *Recorder) openDownload(m *protocol.OpenReplay) (any, error) {
 	if err := checkCutLimits(r.downloads, m.User); err != nil { // refuses a user's second download, or too many in total
 		return nil, err
 	}
-	clip, err := r.newClip(m.Session, m.Range)
+	clip, err := r.newClip(m.Recording, m.Range)
 	if err != nil {
 		return nil, err
 	}

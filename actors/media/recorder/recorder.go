@@ -81,7 +81,7 @@ type recording struct {
 	err      error          // why the start has failed
 }
 
-// backend writes one recording: a *replay.Session or a *replay.Egress.
+// backend writes one recording: a *replay.Participant or a *replay.Egress.
 type backend interface {
 	// Stop ends the recording. If Stop returns an error, the recording continues.
 	Stop() error
@@ -174,12 +174,12 @@ func (r *Recorder) directory(id protocol.AnyID) string { return filepath.Join(r.
 
 // start starts a recording. A repeated request waits for the first start and gets its result.
 func (r *Recorder) start(request *protocol.StartRecording) (any, error) {
-	cfg := r.replayConfig(request.Session)
+	cfg := r.replayConfig(request.Recording)
 	if cfg == nil { // there is no media server yet
 		return nil, protocol.ErrReplayStart
 	}
 	r.mu.Lock()
-	rec := r.running[request.Session]
+	rec := r.running[request.Recording]
 	switch {
 	case rec != nil:
 		r.mu.Unlock()
@@ -190,13 +190,13 @@ func (r *Recorder) start(request *protocol.StartRecording) (any, error) {
 		return nil, protocol.ErrReplayFull
 	}
 	rec = &recording{user: request.User, started: make(chan struct{})}
-	r.running[request.Session] = rec
+	r.running[request.Recording] = rec
 	r.mu.Unlock()
 	err := r.startBackend(rec, cfg, request)
 	rec.err = r.clientStartError(request, err)
 	close(rec.started)
 	if rec.err != nil {
-		r.removeRunning(request.Session)
+		r.removeRunning(request.Recording)
 	}
 	return &protocol.StartedRecording{EgressID: rec.egressID}, rec.err
 }
@@ -209,7 +209,7 @@ func (r *Recorder) clientStartError(m *protocol.StartRecording, err error) error
 	if codec, isCodecError := errors.AsType[replay.CodecError](err); isCodecError {
 		return protocol.BadRequest(protocol.ReasonCodecUnsupported, codec.Error())
 	}
-	r.cfg.Log.Warn("a screen share is not recorded", "session", m.Session.String(), "user", m.User.String(), "error", err)
+	r.cfg.Log.Warn("a screen share is not recorded", "session", m.Recording.String(), "user", m.User.String(), "error", err)
 	return protocol.ErrReplayStart
 }
 
@@ -219,7 +219,7 @@ func (r *Recorder) startBackend(rec *recording, cfg *replay.Config, request *pro
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
 	src := replay.Source{Room: request.Channel.String(), Identity: request.User.String(), Video: request.Video, Audio: request.Audio}
-	onEvent := func(e replay.Event) { r.onEvent(request.Session, e) }
+	onEvent := func(e replay.Event) { r.onEvent(request.Recording, e) }
 	if r.cfg.Egress != nil {
 		e, err := replay.StartEgress(ctx, *cfg, src, onEvent)
 		if err != nil {
@@ -228,31 +228,31 @@ func (r *Recorder) startBackend(rec *recording, cfg *replay.Config, request *pro
 		rec.backend, rec.buffer, rec.egressID = e, e.Buffer, e.ID
 		return nil
 	}
-	session, err := replay.Start(ctx, *cfg, src, onEvent)
+	recordingID, err := replay.Start(ctx, *cfg, src, onEvent)
 	if err != nil {
 		return err
 	}
-	rec.backend, rec.buffer = session, session.Buffer
+	rec.backend, rec.buffer = recordingID, recordingID.Buffer
 	return nil
 }
 
 // replayConfig returns the configuration for a recording. It returns nil while there is no media server.
-func (r *Recorder) replayConfig(session protocol.AnyID) *replay.Config {
+func (r *Recorder) replayConfig(recordingID protocol.AnyID) *replay.Config {
 	media := r.cfg.MediaServer()
 	if media == nil || media.APIURL() == "" {
 		return nil
 	}
 	key, secret := media.Credentials()
-	cfg := &replay.Config{URL: media.APIURL(), Key: key, Secret: secret, Dir: r.directory(session), SegmentLength: r.cfg.SegmentLength, Log: r.cfg.Log}
+	cfg := &replay.Config{URL: media.APIURL(), Key: key, Secret: secret, Dir: r.directory(recordingID), SegmentLength: r.cfg.SegmentLength, Log: r.cfg.Log}
 	if r.cfg.Egress != nil {
-		cfg.EgressDir = path.Join(r.cfg.Egress.Output, session.String())
+		cfg.EgressDir = path.Join(r.cfg.Egress.Output, recordingID.String())
 	}
 	return cfg
 }
 
 // onEvent reports a recording's first segment and its end. It runs on a goroutine of the recording and must not block.
-func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
-	report := &protocol.RecorderReport{Session: session}
+func (r *Recorder) onEvent(recordingID protocol.AnyID, e replay.Event) {
+	report := &protocol.RecorderReport{Recording: recordingID}
 	switch e.Kind {
 	case replay.SegmentAdded:
 		if e.Segment.Number > 1 { // only the first segment, number 1, is reported
@@ -262,7 +262,7 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 	case replay.Failed:
 		report.Error = e.Err.Error()
 		if _, hasPanicked := errors.AsType[*panics.Error](e.Err); hasPanicked {
-			r.cfg.Log.Error("a recording panicked and has ended", "session", session.String(), "error", e.Err)
+			r.cfg.Log.Error("a recording panicked and has ended", "session", recordingID.String(), "error", e.Err)
 			report.Error = protocol.ErrInternal.Message // the user sees this text
 		}
 	case replay.Stopped: // an empty report: the recording has ended and did not fail
@@ -273,20 +273,20 @@ func (r *Recorder) onEvent(session protocol.AnyID, e replay.Event) {
 // sendReport notifies the user's actor that a recording is ready or has ended. It deletes a recording that has ended.
 func (r *Recorder) sendReport(report *protocol.RecorderReport) {
 	defer panics.Log(r.cfg.Log, "report a recording")
-	rec := r.findRunning(report.Session)
+	rec := r.findRunning(report.Recording)
 	if rec == nil { // the user's actor has stopped the recording itself
 		return
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), sendReportTimeout)
 	defer cancel()
 	if _, err := r.node.Ask(ctx, string(protocol.KindReplay), rec.user.String(), report); err != nil {
-		r.cfg.Log.Warn("a user was not notified that a recording is ready or has ended", "session", report.Session.String(), "error", err)
+		r.cfg.Log.Warn("a user was not notified that a recording is ready or has ended", "session", report.Recording.String(), "error", err)
 	}
 	if report.HasFirstSegment { // the recording is ready and continues; every other report means that it has ended
 		return
 	}
-	r.removeRunning(report.Session)
-	r.deleteDirectory(report.Session)
+	r.removeRunning(report.Recording)
+	r.deleteDirectory(report.Recording)
 }
 
 func (r *Recorder) removeRunning(id protocol.AnyID) {
@@ -305,7 +305,7 @@ func (r *Recorder) Close() {
 		all.Go(func() {
 			<-rec.started
 			if ended := rec.backend != nil && rec.backend.Release(); ended {
-				r.sendReport(&protocol.RecorderReport{Session: id}) // the process may exit before onEvent reports
+				r.sendReport(&protocol.RecorderReport{Recording: id}) // the process may exit before onEvent reports
 			}
 		})
 	}
@@ -315,7 +315,7 @@ func (r *Recorder) Close() {
 
 // stop ends a recording and deletes it. With OnlyIfRunning, a recording that is not running gives protocol.ErrNoReplay.
 func (r *Recorder) stop(request *protocol.StopRecording) error {
-	id := request.Session
+	id := request.Recording
 	if request.OnlyIfRunning && r.findRunning(id) == nil {
 		return protocol.ErrNoReplay
 	}

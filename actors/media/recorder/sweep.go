@@ -114,7 +114,7 @@ func (r *Recorder) sweep() error {
 	for _, id := range ended {
 		if r.cfg.Egress != nil && r.findRunning(id) == nil { // this node is not running it, so there is nothing to stop
 			r.deleteDirectory(id)
-		} else if err := r.stop(&protocol.StopRecording{Session: id}); err != nil { // stop also deletes the directory
+		} else if err := r.stop(&protocol.StopRecording{Recording: id}); err != nil { // stop also deletes the directory
 			return err
 		}
 	}
@@ -169,7 +169,7 @@ func (r *Recorder) forEachActive(ctx context.Context, f func(*persistence.Replay
 
 // endThroughActor makes the actor of a user end a recording. If reason is not empty, the recording has failed.
 func (r *Recorder) endThroughActor(ctx context.Context, row *persistence.Replay, reason string) {
-	expire := &protocol.ExpireReplay{Session: row.ID, Reason: reason}
+	expire := &protocol.ExpireReplay{Recording: row.ID, Reason: reason}
 	if _, err := r.node.Ask(ctx, string(protocol.KindReplay), row.User.String(), expire); err != nil {
 		r.cfg.Log.Debug("a recording is ended by a later sweep", "session", row.ID.String(), "error", err)
 	}
@@ -190,7 +190,7 @@ func (r *Recorder) mustEnd(ctx context.Context, row *persistence.Replay, now pro
 		// The node might return with the recording. It is unknown when it left, so count from the start of the recording.
 		return age > keepInterrupted, reasonNodeLeft
 	}
-	recording, err := cluster.ReplyAs[protocol.Recording](r.Ask(ctx, row.Node, &protocol.AskRecording{Session: row.ID}))
+	recording, err := cluster.ReplyAs[protocol.Recording](r.Ask(ctx, row.Node, &protocol.AskRecording{Recording: row.ID}))
 	if errors.Is(err, protocol.ErrNoReplay) {
 		return true, reasonLost
 	}

@@ -60,7 +60,7 @@ func toTicks(d time.Duration) int64 { return int64(d) * 9 / 1e5 } // 90000/1e9 r
 type Buffer struct {
 	dir     string
 	window  int64 // how much is kept, in 1/90000 s
-	hasOpus bool  // true if a Session fills the Buffer and records sound
+	hasOpus bool  // true if a Participant fills the Buffer and records sound
 
 	mu        sync.Mutex
 	segments  []Segment

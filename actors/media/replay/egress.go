@@ -82,7 +82,7 @@ func findScreenShare(ctx context.Context, cfg *Config, src Source) (*livekit.Tra
 		select {
 		case <-ctx.Done():
 			return nil, ErrNoTrack
-		case <-time.After(5 * trackPollInterval): // poll less often than a Session, because each attempt is an API request
+		case <-time.After(5 * trackPollInterval): // poll less often than a Participant, because each attempt is an API request
 		}
 	}
 }

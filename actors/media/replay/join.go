@@ -27,7 +27,7 @@ const (
 var errUnpublished = errors.New("the track was unpublished")
 
 // join joins the room as a hidden participant and returns when video arrives.
-func (s *Session) join(ctx context.Context, cfg Config) error {
+func (s *Participant) join(ctx context.Context, cfg Config) error {
 	ctx, cancel := context.WithTimeout(ctx, joinTimeout)
 	defer cancel()
 	identity := "EG_" + rand.Text() // the same prefix as the hidden participants of LiveKit Egress
@@ -58,7 +58,7 @@ func recorderGrant(room string) *auth.VideoGrant {
 //
 // LiveKit may report a track that was just published as unpublished and then as published again, because the older of
 // two lists of tracks may arrive last. So if the track disappears before video arrives, awaitVideo waits for it again.
-func (s *Session) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTrackPublication) error) error {
+func (s *Participant) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTrackPublication) error) error {
 	for {
 		tracks, err := s.awaitTracks(ctx)
 		if err != nil {
@@ -84,7 +84,7 @@ func (s *Session) awaitVideo(ctx context.Context, subscribe func(*lksdk.RemoteTr
 }
 
 // awaitTracks waits until the tracks of the screen share are published. s.source has their ids.
-func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublication, error) {
+func (s *Participant) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublication, error) {
 	video, err := s.awaitTrack(ctx, s.source.Video, livekit.TrackSource_SCREEN_SHARE, webrtc.MimeTypeH264)
 	if err != nil || s.source.Audio == "" {
 		return []*lksdk.RemoteTrackPublication{video}, err
@@ -95,7 +95,7 @@ func (s *Session) awaitTracks(ctx context.Context) ([]*lksdk.RemoteTrackPublicat
 }
 
 // awaitTrack waits until the participant has published the track id. The track must have the given kind and one of the codecs.
-func (s *Session) awaitTrack(
+func (s *Participant) awaitTrack(
 	ctx context.Context, id string, kind livekit.TrackSource, codecs ...string,
 ) (*lksdk.RemoteTrackPublication, error) {
 	ctx, cancel := context.WithTimeout(ctx, publishTimeout)
@@ -119,7 +119,7 @@ func (s *Session) awaitTrack(
 	}
 }
 
-func (s *Session) publishedTrack(id string) *lksdk.RemoteTrackPublication {
+func (s *Participant) publishedTrack(id string) *lksdk.RemoteTrackPublication {
 	participant := s.room.GetParticipantByIdentity(s.source.Identity)
 	if participant == nil {
 		return nil
@@ -132,7 +132,7 @@ func (s *Session) publishedTrack(id string) *lksdk.RemoteTrackPublication {
 	return nil
 }
 
-func (s *Session) callbacks() *lksdk.RoomCallback {
+func (s *Participant) callbacks() *lksdk.RoomCallback {
 	cb := lksdk.NewRoomCallback()
 	cb.OnTrackSubscribed = s.onTrackSubscribed
 	cb.OnTrackSubscriptionFailed = func(id string, _ *lksdk.RemoteParticipant) {
@@ -165,7 +165,7 @@ func (s *Session) callbacks() *lksdk.RoomCallback {
 
 // onShareEnded runs when the screen share disappears. If no video has arrived yet, awaitVideo waits for the tracks again.
 // Otherwise the recording ends. The recording counts as failed if the recorder has lost its connection.
-func (s *Session) onShareEnded() {
+func (s *Participant) onShareEnded() {
 	switch {
 	case !s.receiving.Load(): // no video yet
 		s.endAwaitVideo(errUnpublished)
@@ -177,7 +177,7 @@ func (s *Session) onShareEnded() {
 }
 
 // endAwaitVideo wakes awaitVideo, which returns err. If err is errUnpublished, awaitVideo waits for the tracks again instead.
-func (s *Session) endAwaitVideo(err error) {
+func (s *Participant) endAwaitVideo(err error) {
 	select {
 	case s.subscribed <- err:
 	default: // there is a result already

@@ -10,8 +10,8 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 )
 
-// joinRoom gives a Session a room with these participants.
-func joinRoom(s *Session, others ...*livekit.ParticipantInfo) {
+// joinRoom gives a Participant a room with these participants.
+func joinRoom(s *Participant, others ...*livekit.ParticipantInfo) {
 	s.room = lksdk.NewRoom(s.callbacks())
 	recorder := &livekit.ParticipantInfo{Sid: "PA_2", Identity: "recorder"}
 	s.room.OnRoomJoined(&livekit.Room{Sid: "RM_1"}, recorder, others, &livekit.ServerInfo{}, nil)
@@ -33,7 +33,7 @@ func TestTrackIsPublishedAgain(t *testing.T) {
 		"unpublished":               {[][]*livekit.ParticipantInfo{sharer(5)}, ErrNoTrack},
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			s := newSession(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
+			s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
 			joinRoom(s, sharer(5, screen)...)
 			subscriptions := 0
 			err := s.awaitVideo(t.Context(), func(*lksdk.RemoteTrackPublication) error {
@@ -60,7 +60,7 @@ func TestSoundWithRedundancy(t *testing.T) {
 		{Sid: "TR_1", Type: livekit.TrackType_VIDEO, Source: livekit.TrackSource_SCREEN_SHARE, MimeType: "video/H264"},
 		{Sid: "TR_2", Type: livekit.TrackType_AUDIO, Source: livekit.TrackSource_SCREEN_SHARE_AUDIO, MimeType: "audio/red"},
 	}}
-	s := newSession(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1", Audio: "TR_2"}, func(Event) {})
+	s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1", Audio: "TR_2"}, func(Event) {})
 	joinRoom(s, sharer)
 	if tracks, err := s.awaitTracks(t.Context()); err != nil || len(tracks) != 2 {
 		t.Errorf("%d tracks, %v", len(tracks), err)
@@ -81,7 +81,7 @@ func TestLostConnectionIsAFailure(t *testing.T) {
 			room.OnParticipantUpdate([]*livekit.ParticipantInfo{{Sid: "PA_1", Identity: "ada", State: livekit.ParticipantInfo_DISCONNECTED}})
 		}, context.Canceled},
 	} {
-		s := newSession(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
+		s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
 		joinRoom(s, sharer)
 		s.receiving.Store(true)
 		row.event(s.room)

@@ -22,7 +22,7 @@ type Config struct {
 	Dir           string        // for the recording; it must not exist
 	EgressDir     string        // path of the same directory for LiveKit Egress; only for StartEgress
 	SegmentLength time.Duration // target length; 0: DefaultSegment
-	Window        time.Duration // a Session keeps only this much of the latest video; 0: DefaultWindow
+	Window        time.Duration // a Participant keeps only this much of the latest video; 0: DefaultWindow
 	Log           *slog.Logger
 }
 
@@ -54,7 +54,7 @@ type Event struct {
 // errDetached ends a recording in this process only: another process will continue it.
 var errDetached = errors.New("another process continues the recording")
 
-// recording is the common part of a Session and an Egress. It owns the Buffer, sends the events and signals the end.
+// recording is the common part of a Participant and an Egress. It owns the Buffer, sends the events and signals the end.
 type recording struct {
 	*Buffer
 	notify func(Event)

@@ -128,9 +128,9 @@ func shareScreen(t *testing.T, url, identity, video, audio string, source liveki
 	return s
 }
 
-// recording is a Session with its events.
+// recording is a Participant with its events.
 type recording struct {
-	*replay.Session
+	*replay.Participant
 	dir    string
 	events chan replay.Event
 }
@@ -145,7 +145,7 @@ func record(t *testing.T, url string, ada *sharer, cfg replay.Config) *recording
 		src.Audio = ada.audio.SID()
 	}
 	var err error
-	if r.Session, err = replay.Start(within(t), cfg, src, func(e replay.Event) { r.events <- e }); err != nil {
+	if r.Participant, err = replay.Start(within(t), cfg, src, func(e replay.Event) { r.events <- e }); err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { r.Release() })

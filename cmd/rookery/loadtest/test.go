@@ -85,11 +85,11 @@ func Run(ctx context.Context, cfg Config) (err error) {
 		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: maxIdleConns, ForceAttemptHTTP2: true,
 	}}
 	defer client.CloseIdleConnections()
-	owner, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, onRateLimited)
+	lease, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, onRateLimited)
 	if err != nil {
 		return err
 	}
-	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
+	t.fixture, err = newFixture(ctx, lease, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
 	defer func() {
 		t.print("Deleting %d test users...", len(t.fixture.users))
 		if clearErr := t.fixture.clear(ctx); clearErr != nil {

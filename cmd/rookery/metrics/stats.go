@@ -29,11 +29,11 @@ type Stats struct {
 	Processors       int     // how many processors the process can use (GOMAXPROCS)
 	ProcessorSeconds float64 // processor time that the process has used since its start; 0: unknown
 
-	Sockets  socket.Stats            // connections of clients
-	Relay    relay.Stats             // events to clients
-	Sessions connection.SessionStats // event streams of clients, including disconnected ones that may resume
-	Cluster  cluster.Stats           // actors and their messages
-	Activity activity.Stats          // what the actors do
+	Sockets  socket.Stats           // connections of clients
+	Relay    relay.Stats            // events to clients
+	Sessions connection.ResumeStats // event streams of clients, including disconnected ones that may resume
+	Cluster  cluster.Stats          // actors and their messages
+	Activity activity.Stats         // what the actors do
 	HTTP     httpapi.Stats
 	Writer   writebehind.Stats     // queue of rows for Postgres
 	Pages    persistence.PageStats // cache of message pages

@@ -54,7 +54,7 @@ type nodeStats struct {
 	Goroutines int
 	Sockets    socket.Stats
 	Relay      relay.Stats
-	Sessions   connection.SessionStats
+	Sessions   connection.ResumeStats
 }
 
 // binary is the path of the server under test: ROOKERY_TEST_BINARY, or one that TestMain builds.

@@ -163,17 +163,17 @@ func TestNative(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
-	owner := stage.newOwner(t)
-	a, b := dialNative(t, nodes[0], owner.Token), dialNative(t, nodes[1], owner.Token)
+	lease := stage.newOwner(t)
+	a, b := dialNative(t, nodes[0], lease.Token), dialNative(t, nodes[1], lease.Token)
 	for _, c := range []*nativeClient{a, b} {
-		c.checkReady(owner)
+		c.checkReady(lease)
 	}
-	checkNativeMessages(t, owner, a, b)
-	a.checkErrorCodes(owner.General)
+	checkNativeMessages(t, lease, a, b)
+	a.checkErrorCodes(lease.General)
 	a.send(map[string]any{"op": "ping"})
 	a.awaitEvent("pong")
 
-	if err := nodes[1].api().WithToken(owner.Token).Call(within(t), "POST", "/api/auth/logout", nil, nil); err != nil {
+	if err := nodes[1].api().WithToken(lease.Token).Call(within(t), "POST", "/api/auth/logout", nil, nil); err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range []*nativeClient{a, b} {

@@ -9,8 +9,8 @@ func TestRoleChangeReachesOpenSockets(t *testing.T) {
 	stage := sharedStage(t)
 	nodes := stage.nodes
 	ctx := within(t)
-	owner := stage.newOwner(t)
-	id, token, err := nodes[0].api().Register(ctx, unique("second"), owner.Invite)
+	lease := stage.newOwner(t)
+	id, token, err := nodes[0].api().Register(ctx, unique("second"), lease.Invite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -30,7 +30,7 @@ func TestRoleChangeReachesOpenSockets(t *testing.T) {
 		}
 	}
 	for _, step := range []struct{ role, want string }{{"OWNER", "ok"}, {"USER", "forbidden"}} {
-		err := nodes[0].api().WithToken(owner.Token).Call(ctx, "PATCH", "/api/users/admin/"+id+"/role", map[string]string{"role": step.role}, nil)
+		err := nodes[0].api().WithToken(lease.Token).Call(ctx, "PATCH", "/api/users/admin/"+id+"/role", map[string]string{"role": step.role}, nil)
 		if err != nil {
 			t.Fatal(err)
 		}

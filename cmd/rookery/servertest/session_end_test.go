@@ -17,9 +17,9 @@ func TestPasswordChangeEndsSessions(t *testing.T) {
 	stage := sharedStage(t)
 	nodes := stage.nodes
 	ctx := within(t)
-	owner := stage.newOwner(t)
+	lease := stage.newOwner(t)
 	name := unique("ada")
-	_, otherToken, err := nodes[0].api().Register(ctx, name, owner.Invite)
+	_, otherToken, err := nodes[0].api().Register(ctx, name, lease.Invite)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestPasswordChangeEndsSessions(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer socket.Close()
-	if _, err := socket.SendMessage(ctx, owner.General, "still here"); err != nil {
+	if _, err := socket.SendMessage(ctx, lease.General, "still here"); err != nil {
 		t.Errorf("the new token can't send a message: %v", err)
 	}
 	changePasswordOverSocket(t, nodes, tokens.AccessToken)

@@ -10,7 +10,7 @@ import (
 
 func TestPanicFailsTheRecording(t *testing.T) {
 	t.Parallel()
-	s := newSession(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
+	s := newParticipant(Config{}, Source{Room: "room", Identity: "ada", Video: "TR_1"}, func(Event) {})
 	s.withMedia(func() { panic("a defect") })
 	if _, ok := errors.AsType[*panics.Error](context.Cause(s.ending)); !ok {
 		t.Errorf("the recording ends with %v", context.Cause(s.ending))

@@ -24,8 +24,8 @@ const (
 
 // session is immutable. When its client resumes it, the new connection takes the session and creates its own value for it.
 type session struct {
-	key              protocol.SessionKey // secret that the client must know
-	socketID         string              // Socket.IO: id that the client sees, which stays the same on later sockets
+	key              protocol.ResumeKey // secret that the client must know
+	socketID         string             // Socket.IO: id that the client sees, which stays the same on later sockets
 	native           bool
 	caller           *protocol.Caller // as it was at the time of the login
 	socket           *socket.Socket   // the relay keeps the events under this socket
@@ -36,16 +36,16 @@ type session struct {
 // sessions holds the sessions of this node.
 type sessions struct {
 	mu           sync.Mutex
-	byKey        map[protocol.SessionKey]*session
+	byKey        map[protocol.ResumeKey]*session
 	parkedByUser map[protocol.UserID][]*session // oldest first
 	parkedCount  int
-	handovers    atomic.Int32                                     // taken sessions whose missed events are not sent yet
-	expired      *lru.Cache[protocol.SessionKey, protocol.UserID] // the latest expired sessions, with their user
+	handovers    atomic.Int32                                    // taken sessions whose missed events are not sent yet
+	expired      *lru.Cache[protocol.ResumeKey, protocol.UserID] // the latest expired sessions, with their user
 }
 
 func (t *sessions) init() {
-	t.byKey, t.parkedByUser = map[protocol.SessionKey]*session{}, map[protocol.UserID][]*session{}
-	t.expired, _ = lru.New[protocol.SessionKey, protocol.UserID](rememberedExpired) // fails only without a size
+	t.byKey, t.parkedByUser = map[protocol.ResumeKey]*session{}, map[protocol.UserID][]*session{}
+	t.expired, _ = lru.New[protocol.ResumeKey, protocol.UserID](rememberedExpired) // fails only without a size
 }
 
 func (t *sessions) add(s *session) {
@@ -126,8 +126,8 @@ func (t *sessions) stillHeld(list []*session) (held []*session, isSending bool) 
 	return slices.DeleteFunc(list, isRemoved), t.handovers.Load() > 0
 }
 
-// SessionStats counts the sessions of a node.
-type SessionStats struct {
+// ResumeStats counts the sessions of a node.
+type ResumeStats struct {
 	Held        int    // all sessions
 	Parked      int    // sessions whose client is not connected
 	Users       int    // users with a connection to this node
@@ -135,21 +135,21 @@ type SessionStats struct {
 }
 
 // Sessions returns the statistics of this node's sessions.
-func (s *Server) Sessions() SessionStats {
-	stats := SessionStats{Users: s.quotas.countOnlineUsers(), RateLimited: s.quotas.refused.Load()}
+func (s *Server) Sessions() ResumeStats {
+	stats := ResumeStats{Users: s.quotas.countOnlineUsers(), RateLimited: s.quotas.refused.Load()}
 	s.sessions.mu.Lock()
 	defer s.sessions.mu.Unlock()
 	stats.Held, stats.Parked = len(s.sessions.byKey), s.sessions.parkedCount
 	return stats
 }
 
-// sessionToken returns the token for resuming. It ends with a dot, because nodes of release 1fa4d355 require one.
-func sessionToken(key protocol.SessionKey) string {
+// resumeToken returns the token for resuming. It ends with a dot, because nodes of release 1fa4d355 require one.
+func resumeToken(key protocol.ResumeKey) string {
 	return base64.RawURLEncoding.EncodeToString(key[:]) + "."
 }
 
-// parseSessionToken returns the key in a session token. It reports false if the token is malformed.
-func parseSessionToken(token string) (key protocol.SessionKey, ok bool) {
+// parseResumeToken returns the key in a session token. It reports false if the token is malformed.
+func parseResumeToken(token string) (key protocol.ResumeKey, ok bool) {
 	secret, _, _ := strings.Cut(token, ".") // tokens of earlier releases have more after the dot
 	if len(secret) != base64.RawURLEncoding.EncodedLen(len(key)) {
 		return key, false
@@ -158,7 +158,7 @@ func parseSessionToken(token string) (key protocol.SessionKey, ok bool) {
 	return key, err == nil
 }
 
-func newSessionKey() (key protocol.SessionKey) {
+func newResumeKey() (key protocol.ResumeKey) {
 	_, _ = rand.Read(key[:]) // never fails
 	return key
 }

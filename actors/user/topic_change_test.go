@@ -13,13 +13,13 @@ func TestMemberJoined(t *testing.T) {
 	w.connect("n1")
 	nest := w.newCommunity("Nest")
 	general := w.newChannel(nest, "general", public)
-	version := w.s.roomsVersion
+	version := w.s.topicsVersion
 	r := w.run(w.s.joinCommunity(w.turn(), &protocol.MemberJoined{Community: nest, Channels: []protocol.ChannelID{general}}))
-	if r.err != nil || w.s.roomsVersion == version {
-		t.Fatalf("version %d, result %+v", w.s.roomsVersion, r)
+	if r.err != nil || w.s.topicsVersion == version {
+		t.Fatalf("version %d, result %+v", w.s.topicsVersion, r)
 	}
 	own := protocol.UserTopic(w.s.user.ID)
-	if room := r.moveSockets[0]; room.SocketsOf != own || !slices.Equal(room.Join, []protocol.Topic{protocol.CommunityTopic(nest), protocol.ChannelTopic(general)}) {
+	if topic := r.moveSockets[0]; topic.SocketsOf != own || !slices.Equal(topic.Join, []protocol.Topic{protocol.CommunityTopic(nest), protocol.ChannelTopic(general)}) {
 		t.Errorf("rooms = %+v", r.moveSockets)
 	}
 	e := r.events[0]
@@ -81,16 +81,16 @@ func TestMemberLeft(t *testing.T) {
 	general := w.newChannel(nest, "general", public)
 	alias := protocol.NewID[protocol.AliasGroupID]()
 	w.activate(w.s.user.ID)
-	version := w.s.roomsVersion
+	version := w.s.topicsVersion
 	w.exec(`DELETE FROM membership WHERE community_id = $1`, nest)
 	r := w.run(w.s.leaveCommunity(w.turn(), &protocol.MemberLeft{
 		Community: nest, Channels: []protocol.ChannelID{general}, Aliases: []protocol.AliasGroupID{alias},
 	}))
-	if r.err != nil || w.s.roomsVersion == version || len(w.s.communities) != 0 || len(r.events) != 0 {
+	if r.err != nil || w.s.topicsVersion == version || len(w.s.communities) != 0 || len(r.events) != 0 {
 		t.Fatalf("communities %v, result %+v", w.s.communities, r)
 	}
 	want := []protocol.Topic{protocol.CommunityTopic(nest), protocol.ChannelTopic(general), protocol.AliasTopic(alias)}
-	if room := r.moveSockets[0]; room.SocketsOf != protocol.UserTopic(w.s.user.ID) || !slices.Equal(room.Leave, want) {
+	if topic := r.moveSockets[0]; topic.SocketsOf != protocol.UserTopic(w.s.user.ID) || !slices.Equal(topic.Leave, want) {
 		t.Errorf("rooms = %+v", r.moveSockets)
 	}
 }
@@ -101,9 +101,9 @@ func TestChannelClosed(t *testing.T) {
 	nest := w.newCommunity("Nest")
 	w.activate(w.s.user.ID)
 	secret := w.newChannel(nest, "secret", private)
-	version := w.s.roomsVersion
+	version := w.s.topicsVersion
 	r := w.run(w.s.leaveChannel(w.turn(), &protocol.ChannelClosed{Community: nest, Channel: secret}))
-	if w.s.roomsVersion == version || !slices.Equal(r.moveSockets[0].Leave, []protocol.Topic{protocol.ChannelTopic(secret)}) {
+	if w.s.topicsVersion == version || !slices.Equal(r.moveSockets[0].Leave, []protocol.Topic{protocol.ChannelTopic(secret)}) {
 		t.Errorf("rooms = %+v", r.moveSockets)
 	}
 	if p := payload[protocol.ChannelDeleted](t, r.events[0]); r.events[0].Name != "channelDeleted" || p.ChannelID != secret || p.CommunityID != nest {
@@ -117,9 +117,9 @@ func TestNotMember(t *testing.T) {
 	nest, barn := w.newCommunity("Nest"), w.newCommunity("Barn")
 	w.activate(w.s.user.ID)
 	w.exec(`UPDATE community SET deleted_at = now() WHERE id = $1`, nest)
-	version := w.s.roomsVersion
+	version := w.s.topicsVersion
 	w.run(w.s.recheckMembership(w.turn(), &protocol.NotMember{Community: nest}))
-	if !slices.Equal(w.s.communities, []protocol.CommunityID{barn}) || w.s.roomsVersion == version {
+	if !slices.Equal(w.s.communities, []protocol.CommunityID{barn}) || w.s.topicsVersion == version {
 		t.Errorf("communities = %v", w.s.communities)
 	}
 	if r := w.run(w.s.recheckMembership(w.turn(), &protocol.NotMember{Community: nest})); len(r.messages) != 0 {

@@ -14,46 +14,46 @@ import (
 // connect connects one socket of each user.
 func (w *world) connect(users ...protocol.Caller) {
 	w.t.Helper()
-	if w.socketRooms == nil {
-		w.socketRooms = map[protocol.UserID]map[protocol.Topic]bool{}
+	if w.socketTopics == nil {
+		w.socketTopics = map[protocol.UserID]map[protocol.Topic]bool{}
 	}
 	for _, u := range users {
-		w.socketRooms[u.UserID] = w.storedRooms(u.UserID)
+		w.socketTopics[u.UserID] = w.storedTopics(u.UserID)
 	}
 }
 
-// storedRooms returns the rooms that a socket would join if it connected now.
-func (w *world) storedRooms(user protocol.UserID) map[protocol.Topic]bool {
+// storedTopics returns the topics that a socket would join if it connected now.
+func (w *world) storedTopics(user protocol.UserID) map[protocol.Topic]bool {
 	w.t.Helper()
-	topics, err := w.db.Topics(w.t.Context(), user)
+	stored, err := w.db.Topics(w.t.Context(), user)
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	rooms := map[protocol.Topic]bool{}
-	for _, t := range topics {
-		rooms[t] = true
+	topics := map[protocol.Topic]bool{}
+	for _, t := range stored {
+		topics[t] = true
 	}
-	return rooms
+	return topics
 }
 
-// applyRooms applies changes of rooms as relays do.
-func (w *world) applyRooms(list ...protocol.MoveSockets) {
+// applyTopics applies changes of topics as relays do.
+func (w *world) applyTopics(list ...protocol.MoveSockets) {
 	for _, m := range list {
-		for u, rooms := range w.socketRooms {
-			if !rooms[m.SocketsOf] || len(m.Only) > 0 && !slices.Contains(m.Only, u) || slices.Contains(m.Except, u) {
+		for u, topics := range w.socketTopics {
+			if !topics[m.SocketsOf] || len(m.Only) > 0 && !slices.Contains(m.Only, u) || slices.Contains(m.Except, u) {
 				continue
 			}
 			for _, t := range m.Join {
-				rooms[t] = true
+				topics[t] = true
 			}
 			for _, t := range m.Leave {
-				delete(rooms, t)
+				delete(topics, t)
 			}
 		}
 	}
 }
 
-// moveByUserActor returns the change of rooms that a user actor publishes upon a message from the
+// moveByUserActor returns the change of topics that a user actor publishes upon a message from the
 // community.
 func moveByUserActor(t *testing.T, a turn.Ask) protocol.MoveSockets {
 	t.Helper()
@@ -61,26 +61,26 @@ func moveByUserActor(t *testing.T, a turn.Ask) protocol.MoveSockets {
 	if err := user.UnmarshalText([]byte(a.ID)); err != nil {
 		t.Fatal(err)
 	}
-	rooms := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
+	move := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
 	switch m := a.Msg.(type) {
 	case *protocol.MemberJoined:
-		rooms.Join = append(channelTopics(m.Channels), protocol.CommunityTopic(m.Community))
+		move.Join = append(channelTopics(m.Channels), protocol.CommunityTopic(m.Community))
 	case *protocol.MemberLeft:
-		rooms.Leave = m.Topics()
+		move.Leave = m.Topics()
 	case *protocol.ChannelOpened:
-		rooms.Join = []protocol.Topic{protocol.ChannelTopic(m.Channel.ID)}
+		move.Join = []protocol.Topic{protocol.ChannelTopic(m.Channel.ID)}
 	case *protocol.ChannelClosed:
-		rooms.Leave = []protocol.Topic{protocol.ChannelTopic(m.Channel)}
+		move.Leave = []protocol.Topic{protocol.ChannelTopic(m.Channel)}
 	}
-	return rooms
+	return move
 }
 
-// checkRooms checks that every socket is in the rooms that it would join if it connected now.
-func (w *world) checkRooms() {
+// checkTopics checks that every socket is in the topics that it would join if it connected now.
+func (w *world) checkTopics() {
 	w.t.Helper()
-	for u, rooms := range w.socketRooms {
-		if want := w.storedRooms(u); !maps.Equal(rooms, want) {
-			w.t.Errorf("%v is in %v, belongs in %v", u, rooms, want)
+	for u, topics := range w.socketTopics {
+		if want := w.storedTopics(u); !maps.Equal(topics, want) {
+			w.t.Errorf("%v is in %v, belongs in %v", u, topics, want)
 		}
 	}
 }
@@ -92,9 +92,9 @@ func (w *world) setInstanceOwner(target protocol.Caller, isOwner bool) {
 	w.run(w.s.updateInstanceOwner(w.turn(protocol.Caller{}), &protocol.OwnerChanged{User: target.UserID, Owner: isOwner}))
 }
 
-// isInRoom reports whether the socket of a user is in the room of a channel.
-func (w *world) isInRoom(target protocol.Caller, c protocol.ChannelID) bool {
-	return w.socketRooms[target.UserID][protocol.ChannelTopic(c)]
+// isInTopic reports whether the socket of a user is in the topic of a channel.
+func (w *world) isInTopic(target protocol.Caller, c protocol.ChannelID) bool {
+	return w.socketTopics[target.UserID][protocol.ChannelTopic(c)]
 }
 
 // actionsWithout returns the actions of a role without one of them.
@@ -102,9 +102,9 @@ func actionsWithout(r protocol.Role, action string) []string {
 	return slices.DeleteFunc(slices.Clone(r.Actions), func(a string) bool { return a == action })
 }
 
-// The sockets of a member leave the rooms of channels when the member loses the right to read, and
+// The sockets of a member leave the topics of channels when the member loses the right to read, and
 // join them when the member gains it again.
-func TestRoomsFollowTheRightToRead(t *testing.T) {
+func TestTopicsFollowTheRightToRead(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	general, secret := w.s.channels[0].ID, w.newChannel(admin, "secret", protocol.ChannelText, private).ID
@@ -134,11 +134,11 @@ func TestRoomsFollowTheRightToRead(t *testing.T) {
 		if r := step.do(); r.err != nil {
 			t.Fatalf("%s: %v", step.name, r.err)
 		}
-		w.checkRooms()
-		if w.isInRoom(mia, general) != step.mia || w.isInRoom(mia, secret) != step.mia || w.isInRoom(otto, general) != step.otto {
-			t.Errorf("%s: mia is in %v, otto in %v", step.name, w.socketRooms[mia.UserID], w.socketRooms[otto.UserID])
+		w.checkTopics()
+		if w.isInTopic(mia, general) != step.mia || w.isInTopic(mia, secret) != step.mia || w.isInTopic(otto, general) != step.otto {
+			t.Errorf("%s: mia is in %v, otto in %v", step.name, w.socketTopics[mia.UserID], w.socketTopics[otto.UserID])
 		}
-		if !w.isInRoom(admin, general) || !w.isInRoom(admin, secret) || !w.isInRoom(olga, general) {
+		if !w.isInTopic(admin, general) || !w.isInTopic(admin, secret) || !w.isInTopic(olga, general) {
 			t.Errorf("%s: a member who may read is not in the room", step.name)
 		}
 		if t.Failed() {
@@ -148,7 +148,7 @@ func TestRoomsFollowTheRightToRead(t *testing.T) {
 }
 
 // Each subtest reverts a change before the channel has acknowledged it. The second change must win.
-func TestRoomsChangeDuringInvalidation(t *testing.T) {
+func TestTopicsChangeDuringInvalidation(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	general := w.s.channels[0].ID
@@ -174,7 +174,7 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 		c := w.newChannel(admin, "news", protocol.ChannelText, private)
 		w.askAccess(c.ID, mia)
 		duringInvalidation(func() {
-			if !w.isInRoom(mia, c.ID) {
+			if !w.isInTopic(mia, c.ID) {
 				t.Error("a member is not in the room of a public channel")
 			}
 			w.update(admin, protocol.UpdateChannel{ID: c.ID, IsPrivate: ptr(true)})
@@ -183,8 +183,8 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 		if r.err != nil || len(r.events) != 0 {
 			t.Errorf("events %v about a channel that is private again, %v", names(r), r.err)
 		}
-		if w.checkRooms(); w.isInRoom(mia, c.ID) || !w.isInRoom(admin, c.ID) {
-			t.Errorf("mia is in %v", w.socketRooms[mia.UserID])
+		if w.checkTopics(); w.isInTopic(mia, c.ID) || !w.isInTopic(admin, c.ID) {
+			t.Errorf("mia is in %v", w.socketTopics[mia.UserID])
 		}
 	})
 	t.Run("added, then removed", func(t *testing.T) {
@@ -194,7 +194,7 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 			w.run(w.s.removeChannelMember(w.turn(admin), protocol.RemoveChannelMember{UserID: mia.UserID, ChannelID: c.ID}))
 		})
 		w.run(w.s.addChannelMember(w.turn(admin), protocol.AddChannelMember{UserID: mia.UserID, ChannelID: c.ID}))
-		w.checkRooms()
+		w.checkTopics()
 	})
 	t.Run("removed, then added", func(t *testing.T) {
 		c := w.newChannel(admin, "secret too", protocol.ChannelText, private)
@@ -202,38 +202,38 @@ func TestRoomsChangeDuringInvalidation(t *testing.T) {
 		w.run(w.s.addChannelMember(w.turn(admin), add))
 		w.askAccess(c.ID, mia)
 		duringInvalidation(func() {
-			if w.isInRoom(mia, c.ID) {
+			if w.isInTopic(mia, c.ID) {
 				t.Error("a removed member stays in the room until the channel has acknowledged")
 			}
 			w.run(w.s.addChannelMember(w.turn(admin), add))
 		})
 		w.run(w.s.removeChannelMember(w.turn(admin), protocol.RemoveChannelMember{UserID: mia.UserID, ChannelID: c.ID}))
-		w.checkRooms()
+		w.checkTopics()
 	})
 	t.Run("kicked, then added", func(t *testing.T) {
 		duringInvalidation(func() {
-			if len(w.socketRooms[mia.UserID]) != 1 {
-				t.Errorf("a kicked member stays in %v until every channel has acknowledged", w.socketRooms[mia.UserID])
+			if len(w.socketTopics[mia.UserID]) != 1 {
+				t.Errorf("a kicked member stays in %v until every channel has acknowledged", w.socketTopics[mia.UserID])
 			}
 			w.add(admin, mia)
 		})
 		if r := w.run(w.s.kickMember(w.turn(admin), protocol.KickMember{CommunityID: w.s.id, UserID: mia.UserID})); r.err != nil {
 			t.Error(r.err)
 		}
-		if w.checkRooms(); !w.isInRoom(mia, general) {
-			t.Errorf("mia is in %v", w.socketRooms[mia.UserID])
+		if w.checkTopics(); !w.isInTopic(mia, general) {
+			t.Errorf("mia is in %v", w.socketTopics[mia.UserID])
 		}
 	})
 	t.Run("added, then kicked", func(t *testing.T) {
 		w.remove(admin, mia)
 		duringInvalidation(func() { w.remove(admin, mia) })
 		w.add(admin, mia)
-		w.checkRooms()
+		w.checkTopics()
 	})
 }
 
-// A change of rooms is one message, however many members there are. It lists only the members who may not read.
-func TestRoomMessages(t *testing.T) {
+// A change of topics is one message, however many members there are. It lists only the members who may not read.
+func TestTopicMessages(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash)
@@ -264,9 +264,9 @@ func TestRoomMessages(t *testing.T) {
 	check("all but one may read", w.updateRole(instanceOwner, member.ID, "", member.Actions...), 0, 1)
 }
 
-// TestRandomChangesOfRooms makes random changes. After every step all sockets must be in the rooms
+// TestRandomChangesOfTopics makes random changes. After every step all sockets must be in the topics
 // that they would join if they connected now.
-func TestRandomChangesOfRooms(t *testing.T) {
+func TestRandomChangesOfTopics(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	instanceOwner := protocol.Caller{UserID: admin.UserID, Owner: true}
@@ -311,7 +311,7 @@ func TestRandomChangesOfRooms(t *testing.T) {
 		case 11:
 			w.setInstanceOwner(target, random.IntN(3) == 0)
 		}
-		if w.checkRooms(); t.Failed() {
+		if w.checkTopics(); t.Failed() {
 			t.Fatalf("after step %d, %d", i, step)
 		}
 	}

@@ -9,11 +9,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// The room of a channel contains the sockets of the members who may access the channel and have the right to read. A
-// socket that connects gets its rooms by the same rule from persistence.DB.Topics. When a right changes, the functions
+// The topic of a channel contains the sockets of the members who may access the channel and have the right to read. A
+// socket that connects gets its topics by the same rule from persistence.DB.Topics. When a right changes, the functions
 // below return which sockets the relays have to move (Outcome.MoveSockets).
 
-// readableChannels returns the channels whose rooms the sockets of a member join.
+// readableChannels returns the channels whose topics the sockets of a member join.
 func (s *State) readableChannels(user protocol.UserID) (ids []protocol.ChannelID) {
 	for _, c := range s.channels {
 		if s.canRead(c, user) {
@@ -38,11 +38,11 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	}
 	couldRead := s.canReadPublic(m.User)
 	s.setInstanceOwner(m.User, m.Owner)
-	return turn.Outcome{MoveSockets: s.updateRooms(m.User, couldRead)}, nil
+	return turn.Outcome{MoveSockets: s.updateTopics(m.User, couldRead)}, nil
 }
 
-// updateRooms returns how a member's sockets must move after a change of rights. couldRead is canReadPublic before it.
-func (s *State) updateRooms(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
+// updateTopics returns how a member's sockets must move after a change of rights. couldRead is canReadPublic before it.
+func (s *State) updateTopics(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
 	if s.canReadPublic(user) == couldRead {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (s *State) nonReaders() []protocol.UserID {
 	return slices.DeleteFunc(slices.Collect(maps.Keys(s.roster.members)), s.canReadPublic)
 }
 
-// removeNonReaders makes the sockets of all members who may not read leave the rooms of all channels.
+// removeNonReaders makes the sockets of all members who may not read leave the topics of all channels.
 func (s *State) removeNonReaders() []protocol.MoveSockets {
 	nonReaders := s.nonReaders()
 	if len(nonReaders) == 0 { // an empty MoveSockets.Only would select all members
@@ -71,8 +71,8 @@ func (s *State) removeNonReaders() []protocol.MoveSockets {
 	}}
 }
 
-// addReadersToRooms adds the sockets of all members who may read to the rooms of the channels that they may access.
-func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
+// addReadersToTopics adds the sockets of all members who may read to the topics of the channels that they may access.
+func (s *State) addReadersToTopics() (list []protocol.MoveSockets) {
 	var public []protocol.ChannelID
 	for _, c := range s.channels {
 		if !c.IsPrivate {
@@ -89,11 +89,11 @@ func (s *State) addReadersToRooms() (list []protocol.MoveSockets) {
 			list = append(list, m)
 		}
 	}
-	return append(list, s.addReadersToPublicRooms(public...)...)
+	return append(list, s.addReadersToPublicTopics(public...)...)
 }
 
-// addReadersToPublicRooms adds the sockets of all members who may read to the rooms of the given public channels.
-func (s *State) addReadersToPublicRooms(channels ...protocol.ChannelID) []protocol.MoveSockets {
+// addReadersToPublicTopics adds the sockets of all members who may read to the topics of the given public channels.
+func (s *State) addReadersToPublicTopics(channels ...protocol.ChannelID) []protocol.MoveSockets {
 	return []protocol.MoveSockets{{
 		SocketsOf: protocol.CommunityTopic(s.id), Except: s.nonReaders(), Join: channelTopics(channels),
 	}}
@@ -107,19 +107,19 @@ func channelTopics(ids []protocol.ChannelID) []protocol.Topic {
 	return topics
 }
 
-// redeliver invalidates all cached rights and corrects the rooms of all sockets. Package turn calls it if a stored
+// redeliver invalidates all cached rights and corrects the topics of all sockets. Package turn calls it if a stored
 // change was not acknowledged. It covers all users, because Postgres does not store who lost which rights.
 func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.ChannelID, error) {
 		return s.db.DeletedChannels(ctx, s.id) // their actors may have missed the deletion
 	}, func(t turn.Turn, deleted []protocol.ChannelID) (turn.Outcome, error) {
 		channels := slices.Concat(deleted, s.channelIDs())
-		// Add sockets last: addReadersToRooms takes them from the community's room, which former members must leave first.
+		// Add sockets last: addReadersToTopics takes them from the community's topic, which former members must leave first.
 		afterChannelsAnswered := func(_ turn.Turn, err error) (turn.Outcome, error) {
 			if err != nil { // the next redelivery adds them
 				return turn.Outcome{}, err
 			}
-			return turn.Outcome{MoveSockets: s.addReadersToRooms()}, nil
+			return turn.Outcome{MoveSockets: s.addReadersToTopics()}, nil
 		}
 		out, err := s.invalidateAccessIn(t, channels, allUsers, afterChannelsAnswered)
 		out.RemoveSockets = append(s.removeOutsiders(deleted), out.RemoveSockets...)
@@ -128,24 +128,24 @@ func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
 	})
 }
 
-// removeOutsiders removes sockets from the rooms of channels that their users may not access, and the sockets of
-// non-members from the room of the community. It empties the rooms of the deleted channels.
+// removeOutsiders removes sockets from the topics of channels that their users may not access, and the sockets of
+// non-members from the topic of the community. It empties the topics of the deleted channels.
 func (s *State) removeOutsiders(deleted []protocol.ChannelID) (list []protocol.RemoveSockets) {
 	removeNonMembers := protocol.RemoveSockets{
 		Topics: []protocol.Topic{protocol.CommunityTopic(s.id)}, Keep: slices.Collect(maps.Keys(s.roster.members)),
 	}
 	for _, c := range s.channels {
-		room := protocol.ChannelTopic(c.ID)
+		topic := protocol.ChannelTopic(c.ID)
 		if !c.IsPrivate {
-			// Only sockets that stay in the community's room stay in PublicChannels. That is faster than adding the room to
-			// Topics, where relays would check the list of members again for each room.
-			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, room)
+			// Only sockets that stay in the community's topic stay in PublicChannels. That is faster than adding the topic to
+			// Topics, where relays would check the list of members again for each topic.
+			removeNonMembers.PublicChannels = append(removeNonMembers.PublicChannels, topic)
 			continue
 		}
 		// A private channel may list instance owners who are not members of the community. Their sockets must leave, too.
 		isOutsider := func(u protocol.UserID) bool { return !s.roster.has(u) }
 		keep := slices.DeleteFunc(slices.Collect(maps.Keys(s.privateMembers[c.ID])), isOutsider)
-		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{room}, Keep: keep})
+		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{topic}, Keep: keep})
 	}
 	for _, c := range deleted {
 		list = append(list, protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c)}})

@@ -11,7 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// model is a simple version of rooms: the topics of each socket.
+// model is a simple version of audiences: the topics of each socket.
 type model map[*socket.Socket]map[protocol.Topic]bool
 
 func (m model) members(t protocol.Topic) map[*socket.Socket]bool {
@@ -24,12 +24,12 @@ func (m model) members(t protocol.Topic) map[*socket.Socket]bool {
 	return in
 }
 
-// TestRoomsAgainstModel applies random changes to rooms and to the model. After each change it compares the members,
-// and the indexes of members and joined rooms.
-func TestRoomsAgainstModel(t *testing.T) {
+// TestAudiencesAgainstModel applies random changes to audiences and to the model. After each change it compares the members,
+// and the indexes of members and joined audiences.
+func TestAudiencesAgainstModel(t *testing.T) {
 	const topicCount = 8
 	rapid.Check(t, func(t *rapid.T) {
-		rs, want := newRooms(), model{}
+		rs, want := newAudiences(), model{}
 		sockets := make([]*socket.Socket, 6)
 		for i := range sockets {
 			sockets[i] = new(socket.Socket)
@@ -121,7 +121,7 @@ func TestRoomsAgainstModel(t *testing.T) {
 						continue
 					}
 					for i, m := range r.members {
-						if p := m.subscriber.joined[m.joinedIndex]; p.room != r || p.memberIndex != uint32(i) {
+						if p := m.subscriber.joined[m.joinedIndex]; p.audience != r || p.memberIndex != uint32(i) {
 							t.Fatalf("topic %d: the joined room of member %d has another index", id, i)
 						}
 					}

@@ -1,4 +1,4 @@
-package replaysession
+package recording
 
 import (
 	"context"
@@ -43,7 +43,7 @@ func (s *State) begin(t turn.Turn, request *protocol.BeginReplay) (turn.Outcome,
 			return protocol.ErrReplayFull
 		}
 		err = s.startRecorder(ctx, &recording, &protocol.StartRecording{
-			Session: recording.ID, User: s.user, Channel: request.Channel, Video: request.Video, Audio: request.Audio,
+			Recording: recording.ID, User: s.user, Channel: request.Channel, Video: request.Video, Audio: request.Audio,
 		})
 		if err != nil {
 			return s.undoStart(ctx, t.Now, &recording, err)
@@ -126,7 +126,7 @@ func (s *State) awaitUser(ctx context.Context, channel protocol.ChannelID) error
 
 // undoStart stops a recording whose start failed, and marks its row as ended. It returns the error for the client.
 func (s *State) undoStart(ctx context.Context, now protocol.Instant, recording *persistence.Replay, cause error) error {
-	m := &protocol.StopRecording{Session: recording.ID, EgressID: recording.EgressID}
+	m := &protocol.StopRecording{Recording: recording.ID, EgressID: recording.EgressID}
 	stopErr := s.cfg.Recorders.Stop(ctx, recording.Node, m)
 	_, endErr := s.db.EndReplay(ctx, recording.ID, cause.Error() /* failure */, now)
 	if err := errors.Join(stopErr, endErr); err != nil {
@@ -154,7 +154,7 @@ func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOpt
 		return nil, err
 	}
 	err = s.cfg.Recorders.Stop(ctx, recording.Node, &protocol.StopRecording{
-		Session: recording.ID, EgressID: recording.EgressID, OnlyIfRunning: e.onlyRunning,
+		Recording: recording.ID, EgressID: recording.EgressID, OnlyIfRunning: e.onlyRunning,
 	})
 	switch {
 	case e.onlyRunning && errors.Is(err, protocol.ErrNoReplay): // the recorder is not running, so the row stays as it is
@@ -168,7 +168,7 @@ func (s *State) endRecording(ctx context.Context, now protocol.Instant, e endOpt
 
 func anyRecording(*persistence.Replay) bool { return true }
 
-// stop ends the recording at the request of the user. Despite its name, turn.AwaitResult may also write.
+// stop ends the recording at the request of the user.
 func (s *State) stop(t turn.Turn, _ protocol.None) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		return s.endRecording(ctx, t.Now, endOptions{matches: anyRecording})
@@ -192,7 +192,7 @@ func (s *State) endAfterUserLeft(t turn.Turn, m *protocol.UserLeftCall) (turn.Ou
 // expire ends a recording that has exceeded the maximum time, or whose recorder has failed (m.Reason).
 func (s *State) expire(t turn.Turn, m *protocol.ExpireReplay) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
-		isExpired := func(recording *persistence.Replay) bool { return recording.ID == m.Session }
+		isExpired := func(recording *persistence.Replay) bool { return recording.ID == m.Recording }
 		return s.endRecording(ctx, t.Now, endOptions{matches: isExpired, failure: m.Reason})
 	}, s.publishEnd(m.Reason))
 }
@@ -201,13 +201,13 @@ func (s *State) expire(t turn.Turn, m *protocol.ExpireReplay) (turn.Outcome, err
 func (s *State) recorderReported(t turn.Turn, m *protocol.RecorderReport) (turn.Outcome, error) {
 	if !m.HasFirstSegment { // the recording has ended
 		return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
-			return s.db.EndReplay(ctx, m.Session, m.Error, t.Now)
+			return s.db.EndReplay(ctx, m.Recording, m.Error, t.Now)
 		}, s.publishEnd(m.Error))
 	}
 	return turn.AwaitResult(func(ctx context.Context) (*persistence.Replay, error) {
 		return s.db.ActiveReplay(ctx, s.user)
 	}, func(_ turn.Turn, recording *persistence.Replay) (turn.Outcome, error) {
-		if recording == nil || recording.ID != m.Session { // the recording has ended in the meantime
+		if recording == nil || recording.ID != m.Recording { // the recording has ended in the meantime
 			return turn.Outcome{}, nil
 		}
 		ready := protocol.ReplayReady{SessionID: recording.ID, ChannelID: recording.Channel}

@@ -11,9 +11,9 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 )
 
-// checkDataOwner returns an error if the server cannot use the data directory, or something that it needs in there,
+// checkDataOwnership returns an error if the server cannot use the data directory, or something that it needs in there,
 // because another system user owns it. This happens when root restores the data of a server that does not run as root.
-func checkDataOwner(cfg *config) error {
+func checkDataOwnership(cfg *config) error {
 	paths := []string{cfg.data, filepath.Join(cfg.data, secretsFile)}
 	if cfg.databaseURL == "" {
 		postgres := filepath.Join(cfg.data, postgresDir)
@@ -21,12 +21,12 @@ func checkDataOwner(cfg *config) error {
 		paths = append(paths, postgres)
 		paths = append(paths, inside...)
 	}
-	return checkOwner(cfg.data, paths)
+	return checkOwnership(cfg.data, paths)
 }
 
-// checkFilesOwner is like checkDataOwner, for the directory of uploaded files. It checks all folders, but only one file
+// checkFilesOwnership is like checkDataOwnership, for the directory of uploaded files. It checks all folders, but only one file
 // in each, because checking all files would delay the start.
-func checkFilesOwner(cfg *config) error {
+func checkFilesOwnership(cfg *config) error {
 	dir := cfg.blobConfig().Dir
 	paths := []string{dir}
 	folders, _ := filepath.Glob(filepath.Join(dir, "*"))
@@ -40,12 +40,12 @@ func checkFilesOwner(cfg *config) error {
 			}
 		}
 	}
-	return checkOwner(dir, paths)
+	return checkOwnership(dir, paths)
 }
 
-// checkOwner returns an error for the first path that belongs to another system user and that this process cannot access.
+// checkOwnership returns an error for the first path that belongs to another system user and that this process cannot access.
 // The error asks the operator to run chown on dir.
-func checkOwner(dir string, paths []string) error {
+func checkOwnership(dir string, paths []string) error {
 	const read, readWriteEnter = 4, 7 // the permission bits r-- and rwx
 	for _, path := range paths {
 		info, err := os.Stat(path)

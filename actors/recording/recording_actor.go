@@ -1,4 +1,4 @@
-package replaysession
+package recording
 
 import (
 	"context"

@@ -8,11 +8,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// room holds the subscribers of one topic in one shard.
-type room struct {
+// audience holds the subscribers of one topic in one shard.
+type audience struct {
 	topic   protocol.Topic
 	members []member
-	stamp   uint64 // see rooms.newStamp
+	stamp   uint64 // see audiences.newStamp
 
 	recent             []*delivery      // latest events of the topic, oldest first, see history.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent
@@ -20,76 +20,76 @@ type room struct {
 	repairedUpTo       uint64           // position at the last failover, so that the next one withdraws no message twice
 }
 
-// member is an entry in a room, and joinedRoom the matching entry in the subscriber. Each has the index of the other,
-// so that leaving a room takes constant time.
+// member is an entry in an audience, and joinedAudience the matching entry in the subscriber. Each has the index of the other,
+// so that leaving an audience takes constant time.
 type member struct {
 	subscriber  *subscriber
 	joinedIndex uint32 // in subscriber.joined
 }
 
-type joinedRoom struct {
-	room        *room
+type joinedAudience struct {
+	audience    *audience
 	after       uint64 // position of the last event before the subscriber joined
-	memberIndex uint32 // in room.members
+	memberIndex uint32 // in audience.members
 }
 
-// rooms are the rooms of a shard. Only the shard uses them, except for hasSubscribers, which the front calls.
-type rooms struct {
-	mu           sync.RWMutex             // guards byTopic; the shard is the only writer, so it reads without the lock
-	byTopic      map[protocol.Topic]*room // has no empty rooms
+// audiences are the audiences of a shard. Only the shard uses them, except for hasSubscribers, which the front calls.
+type audiences struct {
+	mu           sync.RWMutex                 // guards byTopic; the shard is the only writer, so it reads without the lock
+	byTopic      map[protocol.Topic]*audience // has no empty audiences
 	subscribers  map[*socket.Socket]*subscriber
 	lastPosition uint64 // position of the last event that the shard has delivered
 	lastStamp    uint64 // see newStamp
 }
 
-// newStamp returns a value that no room and no subscriber has as its stamp. A method tags rooms or subscribers with
+// newStamp returns a value that no audience and no subscriber has as its stamp. A method tags audiences or subscribers with
 // the value to recognize them later. That is cheaper than collecting them in a map.
-func (rs *rooms) newStamp() uint64 {
+func (rs *audiences) newStamp() uint64 {
 	rs.lastStamp++
 	return rs.lastStamp
 }
 
-func newRooms() *rooms {
-	return &rooms{byTopic: map[protocol.Topic]*room{}, subscribers: map[*socket.Socket]*subscriber{}}
+func newAudiences() *audiences {
+	return &audiences{byTopic: map[protocol.Topic]*audience{}, subscribers: map[*socket.Socket]*subscriber{}}
 }
 
-func (rs *rooms) clear() {
+func (rs *audiences) clear() {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	clear(rs.byTopic)
 	clear(rs.subscribers)
 }
 
-func (rs *rooms) hasSubscribers(topics []protocol.Topic) bool {
+func (rs *audiences) hasSubscribers(topics []protocol.Topic) bool {
 	rs.mu.RLock()
 	defer rs.mu.RUnlock()
 	return slices.ContainsFunc(topics, func(t protocol.Topic) bool { return rs.byTopic[t] != nil })
 }
 
-// join adds a subscriber to a room, which must not contain the subscriber yet.
-func (rs *rooms) join(s *subscriber, r *room) {
-	s.joined = append(s.joined, joinedRoom{room: r, after: rs.lastPosition, memberIndex: uint32(len(r.members))})
+// join adds a subscriber to an audience, which must not contain the subscriber yet.
+func (rs *audiences) join(s *subscriber, r *audience) {
+	s.joined = append(s.joined, joinedAudience{audience: r, after: rs.lastPosition, memberIndex: uint32(len(r.members))})
 	r.members = append(r.members, member{subscriber: s, joinedIndex: uint32(len(s.joined) - 1)})
 }
 
-// leave removes a subscriber from the room of s.joined[i]. The last room of s.joined moves to index i.
-// s.endedStays records from which position to which the subscriber was in the room.
-func (rs *rooms) leave(s *subscriber, i uint32) {
+// leave removes a subscriber from the audience of s.joined[i]. The last audience of s.joined moves to index i.
+// s.endedStays records from which position to which the subscriber was in the audience.
+func (rs *audiences) leave(s *subscriber, i uint32) {
 	left := s.joined[i]
-	s.endedStays = append(s.endedStays, stay{room: left.room, after: left.after, upTo: rs.lastPosition})
-	rs.removeMember(left.room, left.memberIndex)
+	s.endedStays = append(s.endedStays, stay{audience: left.audience, after: left.after, upTo: rs.lastPosition})
+	rs.removeMember(left.audience, left.memberIndex)
 	last := uint32(len(s.joined) - 1)
 	if i != last {
 		moved := s.joined[last]
 		s.joined[i] = moved
-		moved.room.members[moved.memberIndex].joinedIndex = i
+		moved.audience.members[moved.memberIndex].joinedIndex = i
 	}
-	s.joined[last] = joinedRoom{}
+	s.joined[last] = joinedAudience{}
 	s.joined = s.joined[:last]
 }
 
-// removeMember removes r.members[i]. The last member moves to index i. A room without members is deleted.
-func (rs *rooms) removeMember(r *room, i uint32) {
+// removeMember removes r.members[i]. The last member moves to index i. An audience without members is deleted.
+func (rs *audiences) removeMember(r *audience, i uint32) {
 	last := uint32(len(r.members) - 1)
 	if i != last {
 		moved := r.members[last]
@@ -105,11 +105,11 @@ func (rs *rooms) removeMember(r *room, i uint32) {
 	}
 }
 
-// room returns the room of a topic and creates it if necessary. The caller must add a member to a new room.
-func (rs *rooms) room(t protocol.Topic) *room {
+// audience returns the audience of a topic and creates it if necessary. The caller must add a member to a new audience.
+func (rs *audiences) audience(t protocol.Topic) *audience {
 	r := rs.byTopic[t]
 	if r == nil {
-		r = &room{topic: t}
+		r = &audience{topic: t}
 		rs.mu.Lock()
 		rs.byTopic[t] = r
 		rs.mu.Unlock()
@@ -117,45 +117,45 @@ func (rs *rooms) room(t protocol.Topic) *room {
 	return r
 }
 
-// setTopics makes the topics the only rooms of a subscriber.
-func (rs *rooms) setTopics(s *subscriber, topics []protocol.Topic) {
+// setTopics makes the topics the only audiences of a subscriber.
+func (rs *audiences) setTopics(s *subscriber, topics []protocol.Topic) {
 	joinedBefore, wanted := rs.newStamp(), rs.newStamp()
 	for i := range s.joined {
-		s.joined[i].room.stamp = joinedBefore
+		s.joined[i].audience.stamp = joinedBefore
 	}
 	if s.joined == nil {
-		s.joined = make([]joinedRoom, 0, len(topics))
+		s.joined = make([]joinedAudience, 0, len(topics))
 	}
 	for _, t := range topics {
-		r := rs.room(t)
+		r := rs.audience(t)
 		if isDuplicateTopic := r.stamp == wanted; !isDuplicateTopic && r.stamp != joinedBefore {
 			rs.join(s, r)
 		}
 		r.stamp = wanted
 	}
 	for i := len(s.joined) - 1; i >= 0; i-- {
-		if s.joined[i].room.stamp != wanted {
+		if s.joined[i].audience.stamp != wanted {
 			rs.leave(s, uint32(i))
 		}
 	}
 }
 
-// remove takes a subscriber out of all its rooms and out of the shard.
-func (rs *rooms) remove(s *subscriber) {
+// remove takes a subscriber out of all its audiences and out of the shard.
+func (rs *audiences) remove(s *subscriber) {
 	for i := len(s.joined) - 1; i >= 0; i-- {
 		rs.leave(s, uint32(i))
 	}
 	delete(rs.subscribers, s.socket)
 }
 
-func (rs *rooms) move(m *protocol.MoveSockets) {
+func (rs *audiences) move(m *protocol.MoveSockets) {
 	list := rs.selectMoving(m)
 	rs.joinAll(list, m.Join)
 	rs.leaveAll(list, m.Leave)
 }
 
 // selectMoving returns the subscribers of m.SocketsOf whose user is in m.Only (empty: any user) and not in m.Except.
-func (rs *rooms) selectMoving(m *protocol.MoveSockets) []*subscriber {
+func (rs *audiences) selectMoving(m *protocol.MoveSockets) []*subscriber {
 	r := rs.byTopic[m.SocketsOf]
 	if r == nil {
 		return nil
@@ -179,18 +179,18 @@ func setOf(users []protocol.UserID) map[protocol.UserID]bool {
 	return set
 }
 
-// joinAll adds each subscriber to those rooms of the topics that it is not in yet.
-func (rs *rooms) joinAll(list []*subscriber, topics []protocol.Topic) {
+// joinAll adds each subscriber to those audiences of the topics that it is not in yet.
+func (rs *audiences) joinAll(list []*subscriber, topics []protocol.Topic) {
 	if len(topics) == 0 {
 		return
 	}
 	for _, s := range list {
 		joined := rs.newStamp()
 		for i := range s.joined {
-			s.joined[i].room.stamp = joined
+			s.joined[i].audience.stamp = joined
 		}
 		for _, t := range topics {
-			if r := rs.room(t); r.stamp != joined {
+			if r := rs.audience(t); r.stamp != joined {
 				r.stamp = joined
 				rs.join(s, r)
 			}
@@ -198,7 +198,7 @@ func (rs *rooms) joinAll(list []*subscriber, topics []protocol.Topic) {
 	}
 }
 
-func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
+func (rs *audiences) leaveAll(list []*subscriber, topics []protocol.Topic) {
 	if len(topics) == 0 {
 		return
 	}
@@ -209,21 +209,21 @@ func (rs *rooms) leaveAll(list []*subscriber, topics []protocol.Topic) {
 		}
 	}
 	for _, s := range list {
-		for i := len(s.joined) - 1; i >= 0; i-- { // backwards: leave fills the gap with a later room
-			if s.joined[i].room.stamp == toLeave {
+		for i := len(s.joined) - 1; i >= 0; i-- { // backwards: leave fills the gap with a later audience
+			if s.joined[i].audience.stamp == toLeave {
 				rs.leave(s, uint32(i))
 			}
 		}
 	}
 }
 
-func (rs *rooms) removeAllExcept(t protocol.Topic, usersWhoStay []protocol.UserID) {
+func (rs *audiences) removeAllExcept(t protocol.Topic, usersWhoStay []protocol.UserID) {
 	kept := setOf(usersWhoStay)
 	rs.leaveIf(t, func(s *subscriber) bool { return !kept[s.caller.UserID] })
 }
 
-// removeOutsiders removes subscribers from the rooms of the topics, unless they are also in the community's room.
-func (rs *rooms) removeOutsiders(topics []protocol.Topic, community protocol.Topic) {
+// removeOutsiders removes subscribers from the audiences of the topics, unless they are also in the community's audience.
+func (rs *audiences) removeOutsiders(topics []protocol.Topic, community protocol.Topic) {
 	inside := rs.newStamp()
 	if r := rs.byTopic[community]; r != nil {
 		for i := range r.members {
@@ -235,7 +235,7 @@ func (rs *rooms) removeOutsiders(topics []protocol.Topic, community protocol.Top
 	}
 }
 
-func (rs *rooms) leaveIf(t protocol.Topic, mustLeave func(*subscriber) bool) {
+func (rs *audiences) leaveIf(t protocol.Topic, mustLeave func(*subscriber) bool) {
 	r := rs.byTopic[t]
 	if r == nil {
 		return
@@ -247,8 +247,8 @@ func (rs *rooms) leaveIf(t protocol.Topic, mustLeave func(*subscriber) bool) {
 	}
 }
 
-// eachSubscriber calls visit once for every subscriber that is in at least one of the rooms.
-func (rs *rooms) eachSubscriber(topics []protocol.Topic, visit func(*subscriber)) {
+// eachSubscriber calls visit once for every subscriber that is in at least one of the audiences.
+func (rs *audiences) eachSubscriber(topics []protocol.Topic, visit func(*subscriber)) {
 	if len(topics) == 1 {
 		if r := rs.byTopic[topics[0]]; r != nil {
 			for i := range r.members {

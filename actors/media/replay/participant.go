@@ -38,8 +38,8 @@ func (e CodecError) Error() string {
 	return "screen shares of codec " + e.Mime + " can't be recorded: share from Chrome, Edge or Safari, or from Firefox on Windows or macOS"
 }
 
-// Session is a recording that this process makes as a hidden participant of the room.
-type Session struct {
+// Participant is a recording that this process makes as a hidden participant of the room.
+type Participant struct {
 	recording // provides s.Buffer and s.finish. To end the recording, s.finish cancels the context s.ending.
 	source    Source
 	room      *lksdk.Room
@@ -58,11 +58,11 @@ type Session struct {
 }
 
 // Start begins a recording and returns when video arrives. It calls notify on another goroutine; notify must not block.
-func Start(ctx context.Context, cfg Config, src Source, notify func(Event)) (*Session, error) {
+func Start(ctx context.Context, cfg Config, src Source, notify func(Event)) (*Participant, error) {
 	if err := os.Mkdir(cfg.Dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory of a recording: %w", err)
 	}
-	s := newSession(cfg, src, notify)
+	s := newParticipant(cfg, src, notify)
 	if err := s.join(ctx, cfg); err != nil {
 		if s.room != nil {
 			s.room.Disconnect()
@@ -75,8 +75,8 @@ func Start(ctx context.Context, cfg Config, src Source, notify func(Event)) (*Se
 	return s, nil
 }
 
-func newSession(cfg Config, src Source, notify func(Event)) *Session {
-	s := &Session{
+func newParticipant(cfg Config, src Source, notify func(Event)) *Participant {
+	s := &Participant{
 		recording: newRecording(newBuffer(cfg.Dir, cmp.Or(cfg.Window, DefaultWindow)), notify),
 		source:    src, subscribed: make(chan error, 1), pending: make(chan pendingSegment, maxPendingSegments),
 		depacketizer: fmp4.Depacketizer{MaxSize: maxFrameSize},
@@ -87,17 +87,17 @@ func newSession(cfg Config, src Source, notify func(Event)) *Session {
 }
 
 // Stop ends the recording. It returns when the last segment is written and the room is left. It never fails.
-func (s *Session) Stop() error {
+func (s *Participant) Stop() error {
 	s.finish(nil /* not failed */)
 	<-s.finished
 	return nil
 }
 
-// Release is for a shutdown. Unlike an Egress, a Session cannot outlive its process, so Release stops it and returns true.
-func (s *Session) Release() (ended bool) { return s.Stop() == nil }
+// Release is for a shutdown. Unlike an Egress, a Participant cannot outlive its process, so Release stops it and returns true.
+func (s *Participant) Release() (ended bool) { return s.Stop() == nil }
 
 // onTrackSubscribed starts to read a track. For the video track, it also wakes Start, which waits in awaitVideo.
-func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.RemoteTrackPublication, sharer *lksdk.RemoteParticipant) {
+func (s *Participant) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.RemoteTrackPublication, sharer *lksdk.RemoteParticipant) {
 	switch pub.SID() { // the id of the track
 	case s.source.Video:
 		s.mediaMu.Lock()
@@ -121,7 +121,7 @@ func (s *Session) onTrackSubscribed(track *webrtc.TrackRemote, pub *lksdk.Remote
 }
 
 // readPackets passes the packets of a track to onPacket, in order, and returns when the track ends.
-func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Packet, afterGap bool)) {
+func (s *Participant) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Packet, afterGap bool)) {
 	var reorderer reorderBuffer
 	s.failOnPanic(func() {
 		for {
@@ -139,14 +139,14 @@ func (s *Session) readPackets(track *webrtc.TrackRemote, onPacket func(p *rtp.Pa
 }
 
 // withMedia runs f while it holds mediaMu. If f panics, the recording fails.
-func (s *Session) withMedia(f func()) {
+func (s *Participant) withMedia(f func()) {
 	s.mediaMu.Lock()
 	defer s.mediaMu.Unlock()
 	s.failOnPanic(f)
 }
 
 // onVideoPacket adds a packet of video. afterGap means that packets before it are missing.
-func (s *Session) onVideoPacket(p *rtp.Packet, afterGap bool) {
+func (s *Participant) onVideoPacket(p *rtp.Packet, afterGap bool) {
 	if afterGap {
 		s.depacketizer.PacketsLost()
 	}
@@ -154,7 +154,7 @@ func (s *Session) onVideoPacket(p *rtp.Packet, afterGap bool) {
 }
 
 // addFrame passes the depacketizer's result on. f is nil if no frame is complete yet.
-func (s *Session) addFrame(f *fmp4.Frame, frameLost bool) {
+func (s *Participant) addFrame(f *fmp4.Frame, frameLost bool) {
 	if frameLost {
 		s.segmenter.framesLost()
 	}
@@ -164,7 +164,7 @@ func (s *Session) addFrame(f *fmp4.Frame, frameLost bool) {
 }
 
 // onRTCP handles sender reports, which map a track's timestamps to the sender's wall clock. They align audio to video.
-func (s *Session) onRTCP(packet rtcp.Packet) {
+func (s *Participant) onRTCP(packet rtcp.Packet) {
 	sr, ok := packet.(*rtcp.SenderReport)
 	if !ok {
 		return
@@ -180,7 +180,7 @@ func (s *Session) onRTCP(packet rtcp.Packet) {
 }
 
 // pause ends the current segment, because no frames will arrive for some time.
-func (s *Session) pause() {
+func (s *Participant) pause() {
 	s.withMedia(func() {
 		s.addFrame(s.depacketizer.Flush())
 		s.segmenter.pause(time.Now())
@@ -188,7 +188,7 @@ func (s *Session) pause() {
 }
 
 // queueSegment passes a segment to writeSegments. The caller holds mediaMu, so it must not wait for the disk.
-func (s *Session) queueSegment(p pendingSegment) {
+func (s *Participant) queueSegment(p pendingSegment) {
 	select {
 	case s.pending <- p:
 	default:
@@ -197,7 +197,7 @@ func (s *Session) queueSegment(p pendingSegment) {
 }
 
 // supervise requests key frames. When the recording must end, it ends the last segment and leaves the room.
-func (s *Session) supervise() {
+func (s *Participant) supervise() {
 	tick := time.NewTicker(keyFrameCheckInterval)
 	defer tick.Stop()
 	for {
@@ -219,7 +219,7 @@ func (s *Session) supervise() {
 }
 
 // writeSegments writes pending segments. It sends an Event for each one, and a last Event when the recording has ended.
-func (s *Session) writeSegments() {
+func (s *Participant) writeSegments() {
 	for p := range s.pending {
 		s.failOnPanic(func() {
 			if err := s.addSegment(&p); err != nil {

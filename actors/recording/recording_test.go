@@ -1,4 +1,4 @@
-package replaysession
+package recording
 
 import (
 	"cmp"
@@ -280,12 +280,12 @@ func TestEndOfRecording(t *testing.T) {
 		"user left after the node failed":     {msg: protocol.UserLeftCall{Channel: lounge}, stopErr: protocol.ErrNoReplay, row: "active"},
 		"maximum time":                        {msg: protocol.ExpireReplay{}, events: "replayBufferStopped", row: "stopped"},
 		"recorder lost":                       {msg: protocol.ExpireReplay{Reason: "lost"}, events: "replayBufferFailed lost", row: "failed: lost"},
-		"maximum time of another recording":   {msg: protocol.ExpireReplay{Session: other, Reason: "lost"}, row: "active"},
+		"maximum time of another recording":   {msg: protocol.ExpireReplay{Recording: other, Reason: "lost"}, row: "active"},
 		"cannot be stopped":                   {msg: protocol.ExpireReplay{}, stopErr: errors.New("away"), row: "active", want: errStop},
 		"screen share ended":                  {msg: protocol.RecorderReport{}, events: "replayBufferStopped", row: "stopped"},
 		"the recorder failed":                 {msg: protocol.RecorderReport{Error: "disk"}, events: "replayBufferFailed disk", row: "failed: disk"},
 		"first segment":                       {msg: protocol.RecorderReport{HasFirstSegment: true}, events: "egressSegmentsReady", row: "active"},
-		"first segment of an older recording": {msg: protocol.RecorderReport{Session: other, HasFirstSegment: true}, row: "active"},
+		"first segment of an older recording": {msg: protocol.RecorderReport{Recording: other, HasFirstSegment: true}, row: "active"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -301,10 +301,10 @@ func TestEndOfRecording(t *testing.T) {
 				case protocol.UserLeftCall:
 					_, events, err = w.complete(w.endAfterUserLeft(at, &m))
 				case protocol.ExpireReplay:
-					m.Session = cmp.Or(m.Session, s.SessionID)
+					m.Recording = cmp.Or(m.Recording, s.SessionID)
 					_, events, err = w.complete(w.expire(at, &m))
 				case protocol.RecorderReport:
-					m.Session = cmp.Or(m.Session, s.SessionID)
+					m.Recording = cmp.Or(m.Recording, s.SessionID)
 					_, events, err = w.complete(w.recorderReported(at, &m))
 				}
 				return events, err
