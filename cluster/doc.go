@@ -3,8 +3,8 @@
 //
 // # Terms
 //
-//   - A virtual actor has a kind and an id. Its owner, one of the members, starts it with the first message.
-//   - An activation is a running virtual actor. To release it means to ask it to save its state and to stop.
+//   - A virtual actor has a kind and an id. Its node, one of the members, starts it with the first message.
+//   - To release an activation means to ask it to save its state and to stop.
 //   - A named actor (Node.Spawn) runs on the node that started it. Other nodes reach it by node id and name.
 //   - A hostedActor is an activation or a named actor on this node.
 //   - A view is the list of members as one node knows it. The topology is the present view and the recent views.
@@ -15,14 +15,14 @@
 //   - A node admits a peer to its view when it reaches the peer over both gossip and remoting. When gossip loses a
 //     member, the node declares it dead as soon as its process has ended, or after five seconds at the latest. A node
 //     that was declared dead but still runs must rejoin under a new id.
-//   - A draining member owns no actors, because it is about to leave or has not joined completely.
+//   - A draining member runs no actors, because it is about to leave or has not joined completely.
 //   - An ask is a message whose sender waits for the answer. A signal is a control message that this package sends
 //     to another node. Both travel in a wirepb.Envelope, like every message between nodes.
 //   - A recovery follows when messages to named actors were lost: the node calls its OnLoss functions.
 //
 // The path of an ask to a virtual actor on another node, and of its answer:
 //
-//	asking node                             owner
+//	asking node                             actor's node
 //	Ask ─ view ─ peerQueue ─ remoting ───► inboundEndpoint ─ activations ─ actor
 //	 ▲                                                                       │
 //	 └─────────────────────── answer, found by request id ◄──────────────────┘
@@ -46,7 +46,7 @@
 //
 // # Design
 //
-//   - The receiving node checks that it owns the actor. So a sender with an outdated view cannot start it on the wrong node.
+//   - The receiving node checks that it runs the actor. So a sender with an outdated view cannot start it on the wrong node.
 //   - There is no quorum: with two nodes, one node could not continue after the other has failed. So both sides of a
 //     network partition continue, and the smaller one rejoins when the partition ends.
 //

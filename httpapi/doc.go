@@ -7,20 +7,12 @@
 //
 // # Terms
 //
-//   - An instance is an installation of Rookery: one or more nodes that share a Postgres database. The operator starts
-//     and configures the nodes. Instance owners are users with all permissions.
-//   - An operation is a function that clients can call, such as channel.update. Most run in the actor that owns the
-//     data.
-//   - A session is one login of a user on one device. A login operation issues or revokes its tokens, see package
-//     login.
-//   - A grant is an operation's reply that allows the caller to read or upload a file. This package then sends or
-//     stores the bytes.
 //   - The storage, a directory or a bucket, has the content of files. Postgres has a row for each file.
 //   - A signed link is the URL of a file for one user. It works without a token until it expires.
 //   - An exchange, x in the code, is an HTTP request and its response. It embeds an operation.Call. x.Caller is the user
 //     who calls; zero if nobody is logged in. x.s is the Server, x.r the request and x.w the response writer.
 //   - clientErr in the code is a *protocol.Error: an error that the client may see. Other errors are logged, and the
-//     client learns only that the request failed. errors.Is compares only the Code of two such errors.
+//     client learns only that the request failed.
 //   - The network of a client is its IPv4 address, or the first half of its IPv6 address.
 //
 // # A request
@@ -53,7 +45,6 @@
 //
 //   - The router is our own, because existing clients need more than http.ServeMux offers: letter case does not matter,
 //     one trailing slash is ignored, and a wrong method gets 404 and not 405.
-//   - Ids that clients see, such as protocol.NewRandomID[protocol.FileID](), are random. The type parameter
-//     struct{} has no meaning. A protocol.AnyID names something that has no id type of its own, such as a token.
+//   - Ids that clients see here, such as those of files, are random.
 //   - Package actors is not imported. The main package connects the two through Config.
 package httpapi

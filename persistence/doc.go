@@ -6,19 +6,9 @@
 //
 // # Terms
 //
-//   - The instance is the whole installation. Instance owners are users with the role OWNER.
-//   - An actor keeps one user, community, channel or group in memory and handles its changes. A running actor is an
-//     activation. A command is a request to an actor. Repeating a command that is already stored gives ErrAlreadyDone.
-//   - A group is a conversation of two or more users by direct messages. An alias group is a list of members that a
-//     message can mention by one name. A place, or conversation, is a channel or a group.
-//   - The seq of a message is its position in its place, starting at 1. Spans are the parts of its text, such as a mention.
 //   - A thread is a message with its replies. Deleting that message deletes the thread, which hides the replies.
-//   - A read receipt says up to which seq a user has read a place. An unstored receipt may not be in the database yet.
-//     An unread mark makes the last read messages count as unread again, without moving the receipt.
-//   - A notice is a message whose notifications are not all created yet. Withdrawing a notification deletes it and
-//     updates the unread count on the user's devices. The topic of an event says whose sockets receive the event.
-//   - A session lasts from login to logout. The next login in the same browser replaces the session.
-//   - A placeholder is an imported user without an account, who can claim it.
+//   - An unread mark makes the last read messages count as unread again, without moving the receipt.
+//   - Withdrawing a notification deletes it and updates the unread count on the user's devices.
 //   - A folded name is a name in lower case and without accents, for searching (package fulltext).
 //   - Rows with deleted_at are marked as deleted: clients do not see them, and the job PurgeDeleted deletes them later.
 //     An account that is being deleted has leaving_at or, while its messages are deleted first, erasing_at.
@@ -39,16 +29,16 @@
 //
 // # Who may write
 //
-// The Owner of an actor is the activation that took its lease last. Each takeover raises the epoch of the lease. A write
-// checks the epoch and locks the lease until the commit. So an old owner cannot write any more, and the new owner loads
-// everything that was committed. Functions without an Owner lock the rows that they change instead. An owner writes with
+// Only the activation that took an actor's Lease last may write. Each takeover raises the epoch. A write checks the epoch
+// and locks the lease until the commit. So an old activation cannot write anymore, and the new one loads everything that
+// was committed. Functions without a Lease lock the rows that they change instead. An activation writes with
 //
 //   - DB.Fenced, fencedTx, fencedBatch or fencedExec, which run one transaction and return its result, or with
 //   - writebehind.Writer, which queues the Rows of many actors. A Statement stores many Rows at once, but no two with
 //     the same Key. Inserts with a lower Stage run first. A Statement may run twice, and must allow for deleted rows.
 //
-// A change that other nodes must acknowledge, such as a lost right, has a number (Owner.Change). The number stays in the
-// database until they all have acknowledged it, so that the next owner can publish the change again after a crash.
+// A change that other nodes must acknowledge, such as a lost right, has a number (Lease.Change). The number stays in the
+// database until they all have acknowledged it, so that the next activation can publish the change again after a crash.
 // Such an outbox exists for changes, for deleted files and for deleted accounts. Nodes of the previous release write and
 // read all three, so jobs could only be a second path beside them.
 //

@@ -16,31 +16,18 @@
 // KeyNew a new one. Resource says where the Permission is needed, Status is the HTTP status of a success, and Rate selects
 // rate limits. Event is the name in Socket.IO, where AckHasReply puts the reply into the acknowledgement.
 //
+// DefineGranted[ListBans, TimedGrant, []Ban] names a request, the grant with which the actor replies, and what clients get.
+// DefineEvent defines an event with the type of its payload, and reason.go has the reasons of errors.
+//
 // In an update request, an absent or null field leaves the stored value unchanged; only in a Patch does null remove it.
 //
 // A feature's file, such as member.go, has what clients see. The file beside it, member_node.go, has the grants and the other
 // messages that only actors and nodes send each other. "The answer is *Done" names the reply to such a message.
 // Nodes of two releases run side by side during an upgrade, so json names and the names in wireTypes never change.
 //
-// # Terms
-//
-//   - An instance is an installation of Rookery: nodes that share a Postgres database. Instance owners are users with the
-//     role OWNER. Existing clients are those of Semaphore Chat, another chat server. Native clients use package rookeryws.
-//   - An edge is where a request arrives: the HTTP server or a websocket connection. A SessionID identifies a login.
-//   - An actor handles the requests for one thing, such as a channel. It is the owner of that thing's data, which no other
-//     actor may change. The epoch grows with each new owner.
-//   - A grant is an owner's reply which allows the edge to read data from Postgres for the caller. DefineGranted[ListBans,
-//     TimedGrant, []Ban] names the request, the grant and what clients get. A continuation token leads to the next page.
-//   - A place is a channel or a direct message group. It has a conversation, whose events are a stream. The seq of a
-//     message is its position there, from 1. The rev counts the changes of messages, such as edits.
-//   - An alias group is a named group of community members, whom a message can mention by this name.
-//   - A topic, or room, is a set of sockets that receive the same events. The relay of a node delivers events to them.
-//   - The media server is LiveKit, which carries calls. A replay is a recording of a screen share, made by the recorder of a
-//     node or by the program LiveKit Egress.
-//
 // # Tags
 //
-// The tag json names a field for clients and other nodes, and cbor only for other nodes. Despite their names, avatarUrl and
+// The tag json names a field for clients and other nodes, and cbor only for other nodes. The API's avatarUrl and
 // bannerUrl hold file ids. The tags path and query name a REST parameter. The tags enum and required are documentation.
 // The tag rule lists the edge's checks, which rule.go explains. In max=50|Too long, the rule max has the argument 50 and
 // its own error message. In a rule such as queryInt=50, the argument is the default value of a query parameter.
@@ -48,12 +35,12 @@
 // # Concurrency
 //
 // A value must not be changed after it was sent to an actor, because a send within one node passes the value itself.
-// Define fills its tables while the program initialises its packages. Afterwards they are only read.
+// Define fills its tables while the program initializes its packages. Afterwards they are only read.
 //
 // # Reasons
 //
 //   - A failed validation travels with the command, see Command.Invalid. Only callers with the permission may see the
-//     error, and only the owner can check the permission.
+//     error, and only the actor can check the permission.
 //   - The edge chooses the ids of commands and of new rows. So a repeated request finds the result of the first one, also
 //     when another node has taken over the actor.
 //   - Instants are whole milliseconds, as clients see them. So equal instants still compare equal after a round trip.

@@ -8,13 +8,7 @@
 // community what the user may do here, and the channel caches the answer (protocol.Access). When permissions change,
 // the community sends AccessChanged. The change takes effect as soon as the channel has acknowledged this message.
 //
-// Instance owners administer the whole server (Caller.Owner). They may do everything in every channel.
-//
-// # Handlers
-//
-// A handler runs in a turn: the actor handles one message at a time, and only turns touch the state. It returns a
-// turn.Outcome, which package turn executes: the caller gets Reply. Asks are requests to other actors. OnAnswers
-// gets their answers in a new turn, and returns the outcome with the reply.
+// Package rules decides what that answer is.
 //
 // # Reasons
 //

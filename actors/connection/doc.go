@@ -1,29 +1,20 @@
-// Package connection runs one actor per websocket. It logs the user in, subscribes to the user's rooms, runs the
+// Package connection runs one actor per websocket. It logs the user in, subscribes to the user's topics, runs the
 // operations that the client requests, and answers. There are two codecs: socketio.go and native.go.
 //
 // request.go shows the path of a request. Events bypass the connection: package relay sends them to the sockets.
 //
 // # Terms
 //
-//   - A login begins when the user enters a password. Its id is protocol.Caller.Session. On each new socket, the client
-//     sends the token of its login: in the packet CONNECT of Socket.IO, or in hello of the native protocol.
-//   - A session is the series of events that one client receives. It begins with the greeting: the answer to CONNECT in
+//   - A session, in this package, is a socket session. It begins with the greeting: the answer to CONNECT in
 //     Socket.IO, the event "ready" in the native protocol. Unnumbered events are outside of it and can get lost.
-//   - A client resumes its session when it continues it on another socket. Until then the session is parked. The client
-//     names its last event by the offset in Socket.IO, and by the number in the native protocol.
-//   - The rooms of a user are topics, such as the user's channels. All sockets of the user receive the events of these
-//     topics. The user actor knows the rooms. Their version changes when the rooms do.
+//   - To resume, a client names its last event by the offset in Socket.IO, and by the number in the native protocol.
+//   - All sockets of a user have the same topics. The user actor knows them, and their version changes when they do.
 //   - An account revision changes whenever the rights or logins of a user may have changed.
-//   - A stream is the series of events of one conversation (a channel or a direct message group). Its owner is the
-//     actor of the conversation.
 //   - A window is the part of a community's member list that a native client shows. A roster is such a list in groups,
 //     by presence and role. Other lists have the order of joining.
 //   - In a quiet community, so many members are online that it publishes no events about their presence.
 //   - A focused session gets only counts of the messages in channels that its client does not show.
 //   - The backlog of a connection is its unfinished frames and requests. If it is too large, the socket is not read.
-//
-// socket.Now is a clock that counts nanoseconds. The Append functions of packages socketio and rookeryws append a frame to
-// a buffer, which may be nil. The type parameter in protocol.NewRandomID[protocol.AnyID] and ParseID[protocol.AnyID] has no meaning.
 //
 // # Concurrency
 //
@@ -43,7 +34,7 @@
 //  2. Her client connects to another node and names its session. The new connection asks all nodes for it (resume.go).
 //  3. The old node hands over the session with the events that she missed, once and only to the same login.
 //
-// If the old node has failed, the new one rebuilds the session of a native client from the owners of its conversations
+// If the old node has failed, the new one rebuilds the session of a native client from the actors of its conversations
 // (rebuild.go). A node that drains waits a few seconds until other nodes have taken its sessions (drain.go).
 //
 // # What it does not do

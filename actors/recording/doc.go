@@ -1,9 +1,9 @@
-// Package replaysession contains the actor that owns a user's recording. While a user shares the screen in a call, a
+// Package recording contains the actor that owns a user's recording. While a user shares the screen in a call, a
 // recorder can keep the last minutes, from which the user makes clips. A user has at most one recording.
 //
 // The actor checks that the recording is allowed, and makes a recorder start and stop it. It notifies the user's devices when
 // the first segment (a few seconds of video) is ready and when the recording ends. The recording's row (persistence.Replay) is
-// in Postgres, and its segments are on the disk of the node that records. Messages call the recording's id its session.
+// in Postgres, and its segments are on the disk of the node that records.
 //
 // # A recording
 //
@@ -13,11 +13,10 @@
 //  3. It ends the user's earlier recording, inserts a row, and makes the recorder of that node start.
 //  4. The recording ends when the user stops it, leaves the call or stops sharing. It also ends at a time limit, or on failure.
 //
-// # Handlers
+// # Concurrency
 //
-// Handlers return turn.Await or turn.AwaitResult with two functions. The first does the work on its own goroutine. If it
-// succeeds, the second returns the turn.Outcome: the reply, and events for the user's devices. All handlers are turn.Structural,
-// so only one runs at a time for each user. A recorder's report therefore waits until the handler that starts it is done.
+// All handlers are turn.Structural, so only one runs at a time for each user. A recorder's report therefore waits until the
+// handler that starts it is done.
 //
 // # What it does not do
 //
@@ -33,4 +32,4 @@
 //     imports them, and regularly asks Egress whether the recording has ended. If that node fails, another takes over.
 //   - Clients give the times of a clip as their player shows them, relative to the start of the playlist that the
 //     server last sent them. So the server remembers that start.
-package replaysession
+package recording

@@ -1,7 +1,7 @@
 // Package relay delivers the events of actors to the clients that are connected to a node. Each node has one relay: an
 // actor named "relay", called the front, and several shards below it.
 //
-//	owner of a topic, on any node
+//	actor, on any node
 //	   | Fanout (an event), MoveSockets, RemoveSockets, CloseSockets      one message per node, in order
 //	   v
 //	front ("relay")   which shards have subscribers of the topic?
@@ -11,17 +11,13 @@
 //
 // # Terms
 //
-//   - topic: a set of clients that receive the same events, such as the readers of a channel. Its owner is the actor
-//     that decides who belongs to it, such as the actor of the channel.
 //   - subscriber: a client's socket that receives the events of topics. All sockets of a user are in the same shard.
-//   - room: the subscribers of one topic in one shard.
 //   - connection: the actor that belongs to a client's socket. It may watch the member lists of communities (watch.go).
-//   - session: what a client resumes when it reconnects. Each reconnect gives the session a new socket.
+//   - session: a socket session. Each reconnect gives the session a new socket.
 //   - parked subscriber: its socket is closed, and its session may resume.
 //   - frame: an event in the form in which sockets send it. greeting: the first data that the client receives.
-//   - stream: the events of a conversation, which is a channel or a direct message group.
 //   - focused mode: a session in this mode receives messages only of the channels that its client shows (focus.go).
-//   - failover: another actor replaces the failed owner of a stream (failover.go).
+//   - failover: another actor replaces the failed activation of a stream (failover.go).
 //   - mark: the number of the last event that a session has received, in a stream or from one actor.
 //
 // An event has several numbers:
@@ -31,24 +27,23 @@
 //   - number: counts the events of a session. A client of the native protocol sends it back.
 //   - serial: counts the events of the actor that published them. It is the same on all nodes.
 //   - seq and rev: count the messages of a stream, and the changes to them. Other events have the value 0. After a
-//     failover the next owner can reuse a seq or rev, so they are compared together with the epoch.
-//   - epoch: increases when a stream gets a new owner.
+//     failover the next activation can reuse a seq or rev, so they are compared together with the epoch.
 //
 // # From subscription to resumption
 //
-//  1. Subscribe puts the socket into its rooms. From now on it misses no event.
+//  1. Subscribe puts the socket into its audiences. From now on it misses no event.
 //  2. The shard holds events back until Open sends the greeting. The held events follow the greeting.
-//  3. The connection breaks, and Park keeps the subscriber in its rooms.
-//  4. The client reconnects. TakeSession returns the events that it has not received and removes the subscriber.
+//  3. The connection breaks, and Park keeps the subscriber in its audiences.
+//  4. The client reconnects. TakeSocketSession returns the events that it has not received and removes the subscriber.
 //  5. Open starts the new socket with these events.
 //
-// Recent events stay in memory, once per shard and room (history.go). A session moves to another node only when its
-// last events have arrived (barrier.go). After the failure of an owner the relay withdraws messages that the owner
+// Recent events stay in memory, once per shard and audience (history.go). A session moves to another node only when its
+// last events have arrived (barrier.go). After the failure of an activation the relay withdraws messages that the activation
 // published but did not store (failover.go). A relay that may have lost events aborts all its sockets: the clients
 // reconnect and fetch the current state.
 //
 // A conversation sends its events to every node. Leaving out nodes without readers saves at most 4 % on three nodes, and
-// each login would have to wait until the owners know its node.
+// each login would have to wait until the conversations know its node.
 //
 // # Concurrency
 //

@@ -13,7 +13,6 @@
 //
 // # Terms
 //
-//   - The relay delivers events to the sockets of this node. A connection actor answers the requests of one client.
 //   - The peer is the client at the other end of a connection.
 //   - The reading goroutine of a socket reads it and calls its handler. Many sockets share an epoll loop for this.
 //   - The stash of a paused socket holds the bytes that the socket has read but not yet processed.

@@ -1,17 +1,6 @@
 // Package turn runs the requests of virtual actors. All kinds of actors share it: a kind supplies its state, a way to
 // load it, and one handler for each type of request. Package cluster decides on which node an actor runs.
 //
-// # Terms
-//
-//   - activation: an actor while it is in memory. The first request starts it.
-//   - lease: the right to store rows. Each activation takes it over from the actor's previous activation. The number
-//     of the lease, called the epoch, increases with each takeover.
-//   - command: a request of a client, with an id that stays the same when the request is retried. All other requests
-//     are messages between actors.
-//   - verdict: the decision whether the caller may use an operation. Some actors must ask another actor first.
-//   - relay: the actor on each node that delivers events to the websockets there. Sockets that receive the same events
-//     are in a room. See package relay.
-//
 // # Turns
 //
 // A turn is the processing of one request by the goroutine of the actor:
@@ -28,10 +17,10 @@
 // state. The relays deliver the event while package writebehind stores the row. After the commit, alice gets her reply.
 // If Postgres refuses the row, Outcome.OnRefused removes the message again.
 //
-// A structural handler stores first. Example: alice creates a channel. The handler returns Task, which runs
-// on its own goroutine and inserts the channel. The function that Task returns then runs as a turn and adds
-// the channel to the state. Other structural requests of this actor wait until then, in order; hot requests do
-// not.
+// A structural handler stores first. Example: alice creates a channel. The handler returns a Task, which runs
+// on its own goroutine and inserts the channel. The function that the Task returns then runs as a turn and adds
+// the channel to the state. That turn has no Caller. Other structural requests of this actor wait until then, in order, so
+// what a handler has checked remains true. Hot requests do not wait.
 //
 // # Repeated commands
 //
@@ -52,6 +41,6 @@
 //
 // # Concurrency
 //
-// Only the goroutine of the actor touches the state, and it never waits. Loading and Task run on their own
+// Only the goroutine of the actor touches the state, and it never waits. Loading and Tasks run on their own
 // goroutines. Their results, and the answers of other actors, arrive through the mailbox.
 package turn

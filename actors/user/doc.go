@@ -1,29 +1,16 @@
 // Package user contains the actor of a user, which knows the user's sockets on all nodes, and so whether the user is online.
 //
-// The actor replies to a new socket with the rooms that it joins (protocol.Connect), changes the rooms of connected
+// The actor replies to a new socket with the topics that it joins (protocol.Connect), changes the topics of connected
 // sockets when a community admits or removes the user, publishes events for the user's own devices, publishes presence,
 // and closes the sockets of logins that end. It also handles the operations on the user's own data: profile, settings,
 // friends, notifications, read messages.
 //
-// # Turns
-//
-// Package turn runs the actor. A turn is one call of a handler, which returns a turn.Outcome. Its fields say what
-// happens next. Task reads or writes Postgres on a goroutine of its own; turn.Await, turn.AwaitResult and
-// turn.AwaitReply return an Outcome with a Task. Asks are requests to other actors. The function that follows
-// Task or Asks runs in a new turn without a Caller, and returns the next Outcome. Messages are sent to other actors
-// and not answered. Timers are sent to this actor. Events go to the nodes with sockets of the user, or to all nodes if
-// ToAllNodes is set. A handler marked Structural waits until the previous such handler and its Task have finished.
-// Turn.Owner identifies the writing actor and command to Postgres. Caller.Owner is unrelated: the user owns the instance.
-//
 // # Terms
 //
-//   - A room is the set of sockets that receive the events of a topic, such as a channel.
-//   - A group is a direct message group. A place is a channel or a group. An alias group is a user list for mentions.
 //   - Presence is whether a user is online. The node of a socket sends heartbeats, which register the socket again.
 //   - A client is idle while the user is away from the screen, and active otherwise.
-//   - A parked socket has lost its client, which may connect again and resume the session.
-//   - An activation is the actor from its loading on a node until it stops. After a failover a new activation knows no
-//     sockets. It is settled after 90 s (deadAfter), when all sockets have had time to register.
+//   - After a failover a new activation knows no sockets. It is settled after 90 s (deadAfter), when all sockets have had
+//     time to register.
 //
 // # A user goes offline
 //
@@ -33,13 +20,14 @@
 //     news to it, and whether so few members are online that it publishes the presence of each.
 //  3. The actor publishes one event, userOffline, to these communities, to Ada's friends and to her groups.
 //
+// Events go only to the nodes with sockets of the user, unless the outcome has ToAllNodes.
 // An activation that is not settled sends events to all nodes. It may learn that a socket has closed before any client
 // has registered. It then waits until it is settled to publish the user as offline: other sockets may still register.
 //
 // # Concurrency
 //
-// Only turns touch State. The rooms of a new socket are read during a Task. If the rooms change during it,
-// State.roomsVersion rises, and the actor reads them again.
+// Only turns touch State. The topics of a new socket are read during a Task. If the topics change during it,
+// State.topicsVersion rises, and the actor reads them again.
 //
 // # What it does not do
 //

@@ -38,9 +38,7 @@
 //
 // # Concurrency
 //
-// Package turn runs the actor. A handler gets a message, changes the State and returns a turn.Outcome with the reply,
-// events and timers. It must not wait. Slow work runs on another goroutine (turn.Await, Outcome.Task), on a copy
-// of the state, and its result comes back as another turn. Only one reconciliation runs at a time.
+// Tasks work on a copy of the state. Only one reconciliation runs at a time.
 //
 // # Decisions
 //

@@ -2,7 +2,7 @@
 // spans, on as many nodes as it passes:
 //
 //	message.send          the edge that received the request
-//	└─ channel            the actor that owns the channel, until it replies
+//	└─ channel            the actor that runs the channel, until it replies
 //	   ├─ commit          from the write queue to the answer of Postgres
 //	   ├─ deliver         the relay of a node writes the event to sockets
 //	   └─ deliver         the relay of another node does the same

@@ -1,25 +1,24 @@
 // Package writebehind stores rows in Postgres without making actors wait: an actor calls Writer.Enqueue, which returns
-// at once, and a callback receives the result. The owner of a row is the running instance of an actor that writes it.
-// An owner may write only while it holds the actor's lease. The lease's epoch is a number that rises with each takeover.
+// at once, and a callback receives the result. Rows are stored only while the activation holds its persistence.Lease.
 //
 // # How a row is stored
 //
-//  1. Enqueue puts the write, which is one or more rows of one owner, into the queue of a lane. All writes of one owner
+//  1. Enqueue puts the write, which is one or more rows of one actor, into the queue of a lane. All writes of one actor
 //     use the same lane, so their order is kept. There are at most four lanes.
-//  2. The lane takes many writes, of any owners, as one batch.
+//  2. The lane takes many writes, of any actors, as one batch.
 //  3. plan merges the rows of the batch into few executions of statements: one INSERT of a thousand messages instead of
-//     a thousand INSERTs. Each statement has a stage. An owner's inserts (stage 1 and up) may be reordered by stage;
+//     a thousand INSERTs. Each statement has a stage. An actor's inserts (stage 1 and up) may be reordered by stage;
 //     rows of stage 0 keep their place. Two rows with the same key need two executions.
-//  4. The lane sends one transaction in one round trip: the check of the owners' leases and the executions.
+//  4. The lane sends one transaction in one round trip: the check of the actors' leases and the executions.
 //  5. Each Write.Done receives its result.
 //
 // # What can go wrong
 //
-//   - An owner lost its lease: the lane refuses its writes with persistence.ErrFenced and sends the rest again.
+//   - An actor lost its lease: the lane refuses its writes with persistence.ErrFenced and sends the rest again.
 //   - Postgres refuses a row: the lane halves the batch until the faulty write is alone, and refuses only that one.
 //   - Postgres cannot be reached: the lane retries until it can. The queue grows up to Config.MaxRows and
 //     Config.MaxBytes; then Enqueue refuses new writes.
-//   - The disk of the database is full: writes that their owner can undo fail at once, because senders wait for them,
+//   - The disk of the database is full: writes that their actor can undo fail at once, because senders wait for them,
 //     and Writer.Full makes actors refuse new ones. See diskfull.go.
 //   - The connection breaks before the answer to COMMIT arrives: the rows may be stored or not. The lane ends the lost
 //     session on the server, so that it cannot commit later, and sends the batch again. Statements must be idempotent: see
@@ -28,8 +27,8 @@
 // # Concurrency
 //
 // A Writer is safe for concurrent use, and Enqueue never blocks. Each lane has one goroutine and one connection of the
-// pool. Write.Done runs on the lane's goroutine and must not block. For one owner the results arrive in the order of
-// Enqueue, except that writes of an owner that lost its lease may be refused before earlier writes of other epochs
+// pool. Write.Done runs on the lane's goroutine and must not block. For one actor the results arrive in the order of
+// Enqueue, except that writes of an actor that lost its lease may be refused before earlier writes of other epochs
 // complete. Rows must not change after Enqueue. Close the Writer before the persistence.DB.
 //
 // # Reasons
@@ -37,6 +36,6 @@
 //   - A lane waits for as many rows as its last batch had, but at most as long as the last transaction took and at most
 //     5 ms. So latency is low when little happens, and batches grow with the load.
 //   - The lane halves a batch only after an error. A savepoint for each write would always cost time.
-//   - The check of the leases is part of the transaction, so that an old owner that was paused cannot store anything
-//     after the new owner has loaded its state.
+//   - The check of the leases is part of the transaction, so that an old activation that was paused cannot store anything
+//     after the new activation has loaded its state.
 package writebehind

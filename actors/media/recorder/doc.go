@@ -1,7 +1,7 @@
 // Package recorder manages the recordings of screen shares on a node, and cuts clips from them.
 //
 // Each node has one Recorder. It starts and stops recordings, which are written by package replay or by LiveKit Egress (a
-// separate server). It reports to the user's actor (package replaysession) when a recording is ready or has ended. It also
+// separate server). It reports to the user's actor (package recording) when a recording is ready or has ended. It also
 // serves segments, and cuts parts out of recordings: a download is sent to the user, and a clip is stored. Actors and the
 // HTTP server call the Recorder of their own node, which forwards each request to the node that has the recording.
 //

@@ -1,8 +1,8 @@
 // Package replay records a screen share into a rolling buffer, from which clips are cut.
 //
-// Start returns a Session, which joins the room of a call as a hidden participant. It writes H.264 and Opus unchanged into
+// Start returns a Participant, which joins the room of a call as a hidden participant. It writes H.264 and Opus unchanged into
 // segments of a few seconds. That costs little processor time, but other codecs are refused with a CodecError, and a new
-// segment must wait for a key frame (a frame that can be decoded on its own), which the Session requests from the sender.
+// segment must wait for a key frame (a frame that can be decoded on its own), which the Participant requests from the sender.
 //
 // StartEgress uses LiveKit Egress, a recording server that some operators run next to LiveKit. It re-encodes, so it accepts
 // any codec, but needs about two cores per recording. The type Egress imports the MPEG-TS segments that this server writes.
@@ -12,7 +12,7 @@
 //
 // # Concurrency
 //
-// A Session, an Egress and a Buffer are safe for concurrent use. A Session has a goroutine for each track and one that
+// A Participant, an Egress and a Buffer are safe for concurrent use. A Participant has a goroutine for each track and one that
 // writes segments and calls the callback of Start, which therefore must not block. If the disk falls behind by some
 // segments, the recording fails, so that memory is bounded.
 //
