@@ -1,0 +1,62 @@
+package protocol
+
+import (
+	"cmp"
+	"os"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// Nodes of the previous release send the types and keys in this file. A reply type has the name of the first operation
+// that uses it, so even moving a Define or renaming a file can change a name.
+const releasedWireTypes = "testdata/wire-1fa4d355.txt"
+
+func TestWireTypesKeepTheirNames(t *testing.T) {
+	// Nodes of that release do not need these.
+	retired := []string{
+		"egressEnded", "graft", "notificationsRead", "reloadCommunity", "accountChanged:f", "onlineMembers:f",
+		"fanout:o", "fanout:o.k", "fanout:o.i", "prune:n", "prune:l", "prune:l.f", "prune:l.n", "syncRooms:v", "syncRooms:r",
+	}
+	text, err := os.ReadFile(releasedWireTypes)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for line := range strings.Lines(string(text)) {
+		words := strings.Fields(line)
+		name, keys := words[0], words[1:]
+		typ, isKnown := WireTypes()[name]
+		if isKnown == slices.Contains(retired, name) {
+			t.Errorf("the type %s is known: %v", name, isKnown)
+		}
+		if !isKnown {
+			continue
+		}
+		present := wireKeys(typ, "", 0)
+		for _, key := range keys {
+			if !slices.Contains(present, key) && !slices.Contains(retired, name+":"+key) {
+				t.Errorf("the type %s, now %v, has lost the key %s", name, typ, key)
+			}
+		}
+	}
+}
+
+// wireKeys returns the keys with which nodes encode a type, and those of the structs in it, such as "Req.name".
+func wireKeys(typ reflect.Type, prefix string, depth int) (keys []string) {
+	for typ.Kind() == reflect.Pointer || typ.Kind() == reflect.Slice || typ.Kind() == reflect.Map {
+		typ = typ.Elem()
+	}
+	if typ.Kind() != reflect.Struct || depth == 2 {
+		return nil
+	}
+	for _, f := range reflect.VisibleFields(typ) {
+		key, _, _ := strings.Cut(cmp.Or(f.Tag.Get("cbor"), f.Tag.Get("json")), ",")
+		if !f.IsExported() || key == "-" || f.Anonymous && key == "" {
+			continue
+		}
+		key = prefix + cmp.Or(key, f.Name)
+		keys = append(append(keys, key), wireKeys(f.Type, key+".", depth+1)...)
+	}
+	return keys
+}
