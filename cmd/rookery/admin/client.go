@@ -49,7 +49,7 @@ func connect(ctx context.Context, dir string) (*client, error) {
 func connectAsOwner(ctx context.Context, dir string) (*client, error) {
 	c, err := connect(ctx, dir)
 	if err == nil && c.Token == "" {
-		err = fmt.Errorf("this server has no owner yet: start the server, open %s and create the first",
+		err = fmt.Errorf("this server has no owner yet: with the server running, create one at %s",
 			cmp.Or(c.SetupLink, c.URL))
 	}
 	return c, err

@@ -79,7 +79,7 @@ func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 	for i := range nodes {
 		n := &nodes[i]
 		if n.RunsDatabase && len(nodes) > 1 {
-			fmt.Fprintf(out, "\nNode %s runs the database. No node works while it is stopped.\n", nodeLabel(nodes, n))
+			fmt.Fprintf(out, "\nNode %s runs the database. Stopping it takes down the whole cluster.\n", nodeLabel(nodes, n))
 		}
 		if n.StorageProblem != "" {
 			fmt.Fprintf(out, "\nNode %s can't serve all files: %s.\n", nodeLabel(nodes, n), n.StorageProblem)
@@ -103,11 +103,11 @@ func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command
 		return err
 	}
 	label := nodeLabel(nodes, n)
-	question := "Move all clients and actors of node " + label + " to other nodes? It takes none again until it is restarted."
+	question := "Move all clients and actors of node " + label + " to other nodes? It won't accept any until it restarts."
 	next := ": you can stop it. Calls on its media server last until then."
 	if n.RunsDatabase {
-		question += " It runs the database, so no node works during that restart."
-		next = ". Keep it running: it runs the database, and no node works while it is stopped."
+		question += " It runs the database, so restarting it takes down the whole cluster."
+		next = ". Keep it running: it runs the database, so stopping it takes down the whole cluster."
 	}
 	if err := confirm(command, question); err != nil {
 		return err

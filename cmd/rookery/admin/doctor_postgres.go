@@ -39,7 +39,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		e.problem(subject, "see the Postgres log", "%s", firstLine(err))
 		return
 	}
-	e.ok(subject, "version %s answers", d.Version)
+	e.ok(subject, "version %s is running", d.Version)
 	e.checkWrites(ctx, db, &d)
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
@@ -89,7 +89,7 @@ func (e *examination) checkWrites(ctx context.Context, db *persistence.DB, d *pe
 
 // checkRights checks the privileges of the Postgres role in --database-url, and the collation of the database.
 func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *persistence.Diagnosis) {
-	const subject = "rights"
+	const subject = "privileges"
 	switch grants, err := db.MissingGrants(ctx); {
 	case err != nil:
 		e.problem(subject, "see the Postgres log", "%s", firstLine(err))
@@ -103,7 +103,7 @@ func (e *examination) checkRights(ctx context.Context, db *persistence.DB, d *pe
 		e.ok(subject, "the role can write and migrate the database")
 	}
 	if d.FoldsCase {
-		e.ok("collation", "the database knows upper and lower case in all scripts")
+		e.ok("collation", "case-insensitive matching works in all scripts")
 	} else {
 		e.note("collation", "create the database with LC_CTYPE 'C.UTF-8' and restore a backup into it",
 			"the database knows upper and lower case only of A to Z, so names with accents are sorted behind others")
@@ -117,7 +117,7 @@ func (e *examination) checkConnections(perNode int, d *persistence.Diagnosis) {
 	nodes := max(1, len(e.nodes)) // e.nodes is empty if the server is stopped
 	needed := nodes * perNode
 	const minPerNode = 5 // a server refuses to start with fewer
-	remedy := fmt.Sprintf("raise max_connections of Postgres, or add ?pool_max_conns=%d to --database-url",
+	remedy := fmt.Sprintf("raise max_connections in Postgres, or add ?pool_max_conns=%d to --database-url",
 		max(minPerNode, d.MaxConnections/nodes))
 	switch {
 	case needed > d.MaxConnections:

@@ -252,7 +252,7 @@ func askAndSetPassword(ctx context.Context, c *client, u protocol.AdminUser, com
 // warnIfLocalURL prints a warning if the server has no public URL: its links might not work on other machines.
 func (c *client) warnIfLocalURL(out io.Writer) {
 	if c.Settings.PublicURL == "" {
-		fmt.Fprintln(out, "The link begins with the address of this machine, because --public-url is not set.")
+		fmt.Fprintln(out, "The link uses this machine's address because --public-url is not set.")
 	}
 }
 
