@@ -1,4 +1,4 @@
-import { computed, effect } from "@preact/signals";
+import { computed, effect, signal } from "@preact/signals";
 import { connectionState } from "../wire/connection";
 import { deleteStoredFiles } from "./file-store";
 import { me } from "./me";
@@ -7,24 +7,27 @@ import { me } from "./me";
 // well.
 const storageKey = "keeper";
 
-/** Whether the stored messages and files can be sent: the client is online, and their author is logged in. */
-export const canSend = computed(
-  () => connectionState.value === "online" && me.value?.id === localStorage.getItem(storageKey),
-);
+/** Whose data this page has loaded. It never becomes another user, because the data stays in memory until a reload. */
+const author = signal(localStorage.getItem(storageKey));
 
-// When another user logs in, the data of the previous one is deleted.
+/** Whether the stored messages and files can be sent: the client is online, and their author is logged in. */
+export const canSend = computed(() => connectionState.value === "online" && me.value?.id === author.value);
+
+// When another user logs in, here or in another tab, the data of the previous one is deleted.
 effect(() => {
   const userId = me.value?.id;
+  if (!userId || userId === author.peek()) return;
   const previousUser = localStorage.getItem(storageKey);
-  if (!userId || userId === previousUser) return;
   localStorage.setItem(storageKey, userId);
-  if (!previousUser) return;
-  for (const key of Object.keys(localStorage))
-    if (key === "outbox" || key === "uploads" || key.startsWith("draft:") || key.startsWith("unread:"))
-      localStorage.removeItem(key);
-  deleteStoredFiles()
-    .catch(() => undefined) // there are none
-    .finally(() => location.reload()); // the page has loaded data of the previous user
+  if (previousUser && previousUser !== userId) {
+    for (const key of Object.keys(localStorage))
+      if (key === "outbox" || key === "uploads" || key.startsWith("draft:") || key.startsWith("unread:"))
+        localStorage.removeItem(key);
+    deleteStoredFiles()
+      .catch(() => undefined) // there are none
+      .finally(() => location.reload());
+  } else if (author.peek()) location.reload();
+  else author.value = userId;
 });
 
 /**
