@@ -127,7 +127,7 @@ func TestJoinedWithoutOthers(t *testing.T) {
 // When a node restarts with another release, gossip has both its ids for a while.
 func TestLatestNodeAtAddressDecidesAboutTLS(t *testing.T) {
 	at := func(id string, port int, hasTLS bool) memberlist.Node {
-		meta, _ := json.Marshal(gossipMeta{Host: "127.0.0.1", Port: port, TLS: hasTLS})
+		meta, _ := json.Marshal(gossipMeta{Name: id, Host: "127.0.0.1", Port: port, TLS: hasTLS})
 		return memberlist.Node{Name: id, Meta: meta}
 	}
 	g := &membership{node: &Node{}, host: "127.0.0.1", advertisedRemotingPort: 1}
