@@ -114,7 +114,7 @@ func welcomeText(instanceName string) string {
 		"A few things to start with:\n" +
 		"• Invite people with the button next to the community name\n" +
 		"• Add channels for what you talk about\n" +
-		"• Assign roles to those who help you run it\n" +
+		"• Assign roles to your moderators\n" +
 		"• Say hello in voice-chat"
 }
 

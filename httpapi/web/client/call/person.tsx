@@ -42,7 +42,7 @@ export function PersonMenu({ user, anchor, onClose }: Props) {
           max={200}
           step={5}
           value={Math.round(volumeOf(user.id) * 100)}
-          format={(percent) => `${percent} %`}
+          format={(percent) => `${percent}%`}
           onInput={(percent) => setVolume(user.id, percent / 100)}
         />
       </div>

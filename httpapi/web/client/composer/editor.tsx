@@ -1,6 +1,7 @@
 import type { ComponentChildren, Ref } from "preact";
-import { useEffect, useId, useImperativeHandle, useRef, useState } from "preact/hooks";
+import { useEffect, useImperativeHandle, useRef, useState } from "preact/hooks";
 import { toast } from "../parts/toast";
+import { useId } from "../parts/use-id";
 import type { Conversation } from "../state/conversation";
 import { mentionsIn, plainText, spansOf } from "../state/draft";
 import { mentionedIn } from "../state/suggestion";

@@ -1,7 +1,8 @@
 import { Search } from "lucide";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
+import { useId } from "../parts/use-id";
 import { useLoad, useSettled } from "../parts/use-load";
 import { panel } from "../state/panel";
 import { route } from "../state/route";

@@ -1,6 +1,6 @@
 import type { IconNode } from "lucide";
-import { useId } from "preact/hooks";
 import { Icon } from "../parts/icon";
+import { useId } from "../parts/use-id";
 import * as css from "./cards.module.css";
 
 interface Props<T> {

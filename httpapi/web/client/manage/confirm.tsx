@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
+import { reveal } from "../parts/reveal";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
@@ -49,7 +50,7 @@ export default function Confirm({ title, note, button, action, typed, onClose }:
           />
         )}
         {error && (
-          <p class={css.error} role="alert">
+          <p class={css.error} role="alert" ref={reveal}>
             {error}
           </p>
         )}

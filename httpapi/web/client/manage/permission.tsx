@@ -1,6 +1,6 @@
-import { useId } from "preact/hooks";
 import { Row } from "../parts/rows";
 import { Switch } from "../parts/switch";
+import { useId } from "../parts/use-id";
 import { manage } from "../text/managing";
 import type { Action } from "../wire/types";
 import * as page from "./page.module.css";

@@ -17,6 +17,7 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { reveal } from "../parts/reveal";
 import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { mayInCommunity } from "../state/permission";
@@ -123,7 +124,7 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
           <Effects kind={kind} name={name} seconds={seconds} />
         </div>
         {error && (
-          <p class={css.error} role="alert">
+          <p class={css.error} role="alert" ref={reveal}>
             {error}
           </p>
         )}

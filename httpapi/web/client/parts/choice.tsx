@@ -1,7 +1,7 @@
 import type { IconNode } from "lucide";
-import { useId } from "preact/hooks";
 import * as css from "./choice.module.css";
 import { Icon } from "./icon";
+import { useId } from "./use-id";
 
 interface Props<T extends string> {
   label: string;

@@ -1,6 +1,6 @@
 import type { ComponentChildren, InputHTMLAttributes, TextareaHTMLAttributes } from "preact";
-import { useId } from "preact/hooks";
 import * as css from "./field.module.css";
+import { useId } from "./use-id";
 
 interface CommonProps {
   label: string;

@@ -1,8 +1,8 @@
 import { ChevronDown } from "lucide";
-import { useId } from "preact/hooks";
 import { Field } from "./field";
 import { Icon } from "./icon";
 import * as css from "./select.module.css";
+import { useId } from "./use-id";
 
 interface Props<T extends string> {
   options: readonly { value: T; name: string }[];

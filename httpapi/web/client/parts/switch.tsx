@@ -1,6 +1,6 @@
-import { useId } from "preact/hooks";
 import { Row } from "./rows";
 import * as css from "./switch.module.css";
+import { useId } from "./use-id";
 
 interface Props {
   label: string;

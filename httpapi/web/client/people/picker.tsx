@@ -1,8 +1,9 @@
 import { Check, X } from "lucide";
-import { useEffect, useId, useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { useId } from "../parts/use-id";
 import { isBlocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
 import { nameOf, userOf } from "../state/user";

@@ -63,7 +63,7 @@ let minuteTimer = 0;
 export function ago(time: string): string {
   minute.value; // subscribes the component
   const seconds = (Date.parse(time) - Date.now()) / 1000;
-  const [unit, size] = units.find(([, size]) => Math.abs(seconds) >= size) ?? ["minute", 60];
+  const [unit, size] = units.find(([, size]) => Math.abs(seconds) >= size) ?? ["second", Number.POSITIVE_INFINITY]; // "now"
   return new Intl.RelativeTimeFormat(locale(), { style: "short", numeric: "auto" }).format(
     Math.round(seconds / size),
     unit,

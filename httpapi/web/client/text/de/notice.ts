@@ -14,7 +14,7 @@ export const notice: Texts["notice"] = {
   emptyText: "Erwähnungen, Antworten und Direktnachrichten kommen hier an. Gerade wartet nichts auf dich.",
   quietHours: "Ruhezeit",
   hours: (from, to) => `${from} bis ${to}, jeden Tag`,
-  quietNote: "Benachrichtigungen warten ohne Ton im Eingang.",
+  quietNote: "In dieser Zeit warten Benachrichtigungen ohne Ton im Eingang.",
   quietDaily: "Zu bestimmten Stunden kein Ton und kein Push",
   melody: "Melodie",
   from: "Von",

@@ -66,7 +66,7 @@ export const people: Texts["people"] = {
   youAre: (name) => `Andere finden dich als ${name}.`,
   ask: "Anfragen",
   noSuchName: (name) => `Niemand heißt genau „${name}“. Frag nach dem genauen Namen.`,
-  noRequests: (name) => `${name} kannst du nicht fragen.`,
+  noRequests: (name) => `Du kannst ${name} keine Freundschaftsanfrage senden.`,
   thatIsYou: "Das bist du selbst.",
   wantToBeFriends: "Möchten befreundet sein",
   accept: "Annehmen",

@@ -29,7 +29,7 @@ export const console = {
     community: "Communities",
     dm: "Direct messages",
     user: "Users",
-    voiceroom: "Voice rooms",
+    voiceroom: "Calls",
     replay: "Replays",
     instance: "Server settings",
   } as Record<string, string>,

@@ -13,7 +13,7 @@ export const notice = {
   emptyText: "Mentions, replies and DMs will show up here.",
   quietHours: "Quiet hours",
   hours: (from: string, to: string) => `${from} to ${to}, every day`,
-  quietNote: "Notifications go to your inbox silently.",
+  quietNote: "During quiet hours, notifications go to your inbox silently.",
   quietDaily: "Pause sounds and push notifications on a schedule",
   melody: "Notification sound",
   from: "From",

@@ -1,0 +1,1 @@
+var l=e=>e?.scrollIntoView({block:"center"});export{l as a};

@@ -1,1 +1,0 @@
-import{gj as a,hj as t}from"/assets/chunk-BY6HGBWU.js";var{managing:m}=await(t==="de"?import("/assets/managing-BJMFJXQX.js"):import("/assets/managing-YAE5GXQ5.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-DTPHJ24V.js";import{b as t}from"/assets/chunk-WC6IU4EZ.js";import{b as n}from"/assets/chunk-6A6PL2NP.js";import{Tb as e}from"/assets/chunk-BY6HGBWU.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

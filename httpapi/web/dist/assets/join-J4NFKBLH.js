@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-7344SVDV.js";import"/assets/chunk-U2E7ZHY3.js";import"/assets/chunk-RCLWRHED.js";import"/assets/chunk-5NJYPM6W.js";import"/assets/chunk-YT7YPYA3.js";import"/assets/chunk-XSCICYM7.js";import{fj as c}from"/assets/chunk-BY6HGBWU.js";import"/assets/chunk-JNWLDPM6.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-KYFAFNKU.js";import"/assets/chunk-5GE6U6ZT.js";import"/assets/chunk-DTPHJ24V.js";import"/assets/chunk-6A6PL2NP.js";import{fj as d}from"/assets/chunk-BY6HGBWU.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

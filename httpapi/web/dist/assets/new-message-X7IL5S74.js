@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-W7XJUNEV.js";import"/assets/chunk-IDMC4CUJ.js";import"/assets/chunk-XSCICYM7.js";import{fj as c}from"/assets/chunk-BY6HGBWU.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

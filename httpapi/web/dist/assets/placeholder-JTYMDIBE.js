@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-3TRCYU6D.js";import"/assets/chunk-VO5UADGL.js";import"/assets/chunk-DTPHJ24V.js";import"/assets/chunk-XSCICYM7.js";import{fj as b}from"/assets/chunk-BY6HGBWU.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-LATR7GXE.js";import"/assets/chunk-RCLWRHED.js";import"/assets/chunk-5NJYPM6W.js";import"/assets/chunk-DTPHJ24V.js";import"/assets/chunk-YT7YPYA3.js";import"/assets/chunk-XSCICYM7.js";import{fj as b}from"/assets/chunk-BY6HGBWU.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
