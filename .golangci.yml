@@ -60,6 +60,8 @@ linters:
       - path: ^cmd/
         linters: [errcheck]
         source: 'fmt\.Fprint' # a terminal that is gone can't be told
+      - linters: [errcheck]
+        source: 'fmt\.Fprintf?\((hash|sum),' # writing to a hash never fails
       - path: ^protocol/id\.go$
         linters: [revive]
         text: exported type \w+ID should be of the form # one comment says what all the ids are

@@ -141,7 +141,7 @@ var (
 	EventReadReceiptUpdated = DefineEvent[ReadReceiptUpdated]("readReceiptUpdated")
 	EventUnreadUpdated      = DefineEvent[Unread]("unreadUpdated")
 	// EventPeerReadUpdated is readReceiptUpdated with the added fields that the other members of a group get.
-	EventPeerReadUpdated = EventType[PeerReadUpdated]{Name: EventReadReceiptUpdated.Name}
+	EventPeerReadUpdated = EventType[PeerReadUpdated](EventReadReceiptUpdated)
 )
 
 // Payloads of the event "readReceiptUpdated".

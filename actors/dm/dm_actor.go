@@ -74,7 +74,7 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 	if err != nil {
 		return nil, err
 	}
-	call := conversation.Call{VoiceRoom: protocol.AnyID(id), MayBeRunning: group != nil && group.HasCall}
+	call := conversation.Call{VoiceRoom: id, MayBeRunning: group != nil && group.HasCall}
 	s := &State{id: protocol.GroupID(id), db: env.DB, group: group, call: call}
 	s.conversation = conversation.New(env, t, protocol.InGroup(s.id), s /* as conversation.Rules */, messages)
 	return s, nil

@@ -166,7 +166,7 @@ func (s *Store) Repaired(location string, kind Kind, change string) {
 // detail writes a line about one record to s.details.
 func (s *Store) detail(what string, kind Kind, location, why string) {
 	if s.details != nil {
-		fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, Printable(location), Printable(why))
+		_, _ = fmt.Fprintf(s.details, "%s\t%s\t%s\t%s\n", what, kind, Printable(location), Printable(why))
 	}
 }
 

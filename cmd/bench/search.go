@@ -161,7 +161,7 @@ func (s *setup) insertSearchMessages(ctx context.Context) (private string) {
 			text := sentence(random) + suffix
 			id := protocol.NewID[protocol.AnyID]() // a UUID for both the message and its only span
 			spans := protocol.AppendSpans(nil, []protocol.Span{{
-				ID: protocol.AnyID(id), MessageID: protocol.MessageID(id), Type: protocol.SpanPlaintext, Text: &text,
+				ID: id, MessageID: protocol.MessageID(id), Type: protocol.SpanPlaintext, Text: &text,
 			}})
 			return []any{id.String(), c, lastSeq[c], author.id, sentAt(i), 0, text, string(spans)}
 		})
