@@ -318,27 +318,26 @@ func TestFocus(t *testing.T) {
 	notify(first, protocol.NoticeUserMention)
 	c = dial(t, node, "/ws", nil)
 	c.send(fmt.Sprintf(`{"op":"hello","d":{"token":%q,"mode":"focused","focus":["%s"],"resume":{"session":%q,"n":5}}}`, token(u), second, session))
-	if got := c.next(); !strings.HasSuffix(got, `"replayed":5}}`) {
+	if got := c.next(); !strings.HasSuffix(got, `"replayed":4}}`) { // without the typing indicator
 		t.Error(got)
 	}
-	c.expect(`{"n":6,"ev":"userTyping","d":{}}`)
-	c.expect(newMessage(7, second, 4, `"missed"`))
-	c.expect(fmt.Sprintf(`{"n":8,"ev":"unread","ch":"channel:%s","d":{"lastSeq":2,"unread":1,"mentions":0}}`, first))
-	expectNotification(9)
-	c.expect(fmt.Sprintf(`{"n":10,"ev":"unread","ch":"channel:%s","d":{"lastSeq":3,"unread":2,"mentions":1}}`, first))
+	c.expect(newMessage(6, second, 4, `"missed"`))
+	c.expect(fmt.Sprintf(`{"n":7,"ev":"unread","ch":"channel:%s","d":{"lastSeq":2,"unread":1,"mentions":0}}`, first))
+	expectNotification(8)
+	c.expect(fmt.Sprintf(`{"n":9,"ev":"unread","ch":"channel:%s","d":{"lastSeq":3,"unread":2,"mentions":1}}`, first))
 	env.publish(message(first, 4, writtenBy(other))) // the counts continue
-	c.expect(fmt.Sprintf(`{"n":11,"ev":"unread","ch":"channel:%s","d":{"lastSeq":4,"unread":3,"mentions":1}}`, first))
+	c.expect(fmt.Sprintf(`{"n":10,"ev":"unread","ch":"channel:%s","d":{"lastSeq":4,"unread":3,"mentions":1}}`, first))
 	// A reply in a thread does not count as unread, but it can contain a mention.
 	reply := message(first, 5, writtenBy(other))
 	reply.Name = "newThreadReply"
 	env.publish(reply)
 	notify(first, protocol.NoticeUserMention)
-	expectNotification(12)
-	c.expect(fmt.Sprintf(`{"n":13,"ev":"unread","ch":"channel:%s","d":{"lastSeq":5,"unread":3,"mentions":2}}`, first))
+	expectNotification(11)
+	c.expect(fmt.Sprintf(`{"n":12,"ev":"unread","ch":"channel:%s","d":{"lastSeq":5,"unread":3,"mentions":2}}`, first))
 	env.publish(message(first, 6, writtenBy(other)))
 	notify(first, protocol.NoticeChannelMessage) // no mention
-	expectNotification(14)
-	c.expect(fmt.Sprintf(`{"n":15,"ev":"unread","ch":"channel:%s","d":{"lastSeq":6,"unread":4,"mentions":2}}`, first))
+	expectNotification(13)
+	c.expect(fmt.Sprintf(`{"n":14,"ev":"unread","ch":"channel:%s","d":{"lastSeq":6,"unread":4,"mentions":2}}`, first))
 	c.send(`{"id":2,"op":"focus","d":{"channels":["nonsense"]}}`)
 	if got := c.next(); !strings.HasPrefix(got, `{"id":2,"err":`) {
 		t.Error(got)

@@ -1,19 +1,35 @@
 package conversation
 
 import (
+	"maps"
+
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// maxTyping is how many users of a conversation are published as typing at a time. Each event goes to every reader, so
+// without a cap the cost grows with the square of the users. Clients name only a few of them anyway.
+const maxTyping = 5
+
+// Times in ms.
 const (
-	typingRepeatAfter = protocol.Instant(500) // ms; an unchanged state is not published again sooner
-	maxTyping         = 1024                  // users in s.typing; a full map is cleared, which at worst repeats an event
+	typingRepeatAfter = protocol.Instant(500)  // an unchanged state is not published again sooner
+	typingExpiry      = protocol.Instant(8000) // clients hide an indicator that is not repeated within this time
+	stoppedExpiry     = protocol.Instant(1000) // a user who has stopped still counts for maxTyping, which limits the rate
 )
 
 // typingState is what was last published about whether a user is typing.
 type typingState struct {
 	active bool
 	at     protocol.Instant
+}
+
+func (s typingState) hasExpired(now protocol.Instant) bool {
+	expiry := stoppedExpiry
+	if s.active {
+		expiry = typingExpiry
+	}
+	return now-s.at >= expiry || now < s.at // the clock may have been set back
 }
 
 // publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
@@ -23,12 +39,13 @@ func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, er
 	if s.isDeleted() || s.rules.CheckChange(t) != nil {
 		return turn.Outcome{}, nil //nolint:nilerr // nobody waits for a reply
 	}
+	maps.DeleteFunc(s.typing, func(_ protocol.UserID, state typingState) bool { return state.hasExpired(t.Now) })
 	last, isKnown := s.typing[m.User]
 	if isKnown && last.active == m.Active && t.Now-last.at < typingRepeatAfter {
 		return turn.Outcome{}, nil
 	}
-	if len(s.typing) >= maxTyping {
-		clear(s.typing)
+	if !isKnown && len(s.typing) >= maxTyping {
+		return turn.Outcome{}, nil
 	}
 	s.typing[m.User] = typingState{m.Active, t.Now}
 	event := protocol.EventUserTyping.With(protocol.UserTyping{

@@ -66,14 +66,22 @@ func TestTyping(t *testing.T) {
 	}
 }
 
-func TestTypingUsersAreLimited(t *testing.T) {
+func TestTypingIsCapped(t *testing.T) {
 	s := stateWithoutDB()
-	for i := range 3 * maxTyping {
-		if _, err := s.publishTyping(turn.Turn{Now: 20_000}, &protocol.Typing{User: protocol.UserID{byte(i), byte(i >> 8), 1}, Active: true}); err != nil {
-			t.Fatal(err)
+	for i, c := range []struct {
+		at                protocol.Instant
+		user              byte
+		active, published bool
+	}{
+		{0, 1, true, true}, {0, 2, true, true}, {0, 3, true, true}, {0, 4, true, true}, {0, 5, true, true},
+		{1, 6, true, false}, {2, 6, false, false}, // no one has seen this user start
+		{3000, 1, true, true}, {3000, 2, false, true}, // the five go on
+		{3999, 6, true, false}, {4000, 6, true, true}, // a second after user 2 has stopped
+		{7999, 7, true, false}, {8000, 7, true, true}, // users 3 to 5 have expired
+	} {
+		out, err := s.publishTyping(turn.Turn{Now: 10_000 + c.at}, &protocol.Typing{User: protocol.UserID{c.user, 1}, Active: c.active})
+		if published := len(out.Events) > 0; err != nil || published != c.published {
+			t.Errorf("step %d, %+v: published %v, error %v", i, c, published, err)
 		}
-	}
-	if len(s.typing) > maxTyping {
-		t.Errorf("%d users", len(s.typing))
 	}
 }

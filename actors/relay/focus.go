@@ -69,7 +69,7 @@ func (fs *focusState) dropOldest(n int) {
 
 // lastSent returns the last n events of the session. complete is false when fewer are in memory.
 func (fs *focusState) lastSent(n int64) (list []protocol.MissedEvent, complete bool) {
-	if n < 0 || n > int64(len(fs.sent)) {
+	if n > int64(len(fs.sent)) {
 		return nil, false
 	}
 	for _, f := range fs.sent[len(fs.sent)-int(n):] {
@@ -260,7 +260,7 @@ func (s *shard) acknowledge(sock *socket.Socket, number int64) {
 	if sub == nil || sub.focus == nil {
 		return
 	}
-	lastDropped := sub.lastNumber - int64(len(sub.focus.sent)) // 7 if focus.sent holds the events 8, 9 and 10
-	lastAcknowledged := min(max(number, lastDropped), sub.lastNumber)
-	sub.focus.dropOldest(int(lastAcknowledged - lastDropped))
+	if unacknowledged, isKnown := sub.keptAfter(min(number, sub.lastNumber)); isKnown {
+		sub.focus.dropOldest(max(len(sub.focus.sent)-int(unacknowledged), 0))
+	}
 }

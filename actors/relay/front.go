@@ -247,6 +247,7 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
 		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
+		isTyping: m.Name == protocol.EventUserTyping.Name,
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
 	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {

@@ -28,7 +28,7 @@ func (d *delivery) size() int { return deliveryOverhead + len(d.frame.Event().Pa
 // addToHistory records the position of an event. It also adds the event to the history, unless resumption is turned off.
 func (s *shard) addToHistory(d *delivery) {
 	s.audiences.lastPosition = d.position
-	if s.relay.cfg.ResumeWindow < 0 {
+	if s.relay.cfg.ResumeWindow < 0 || d.isTyping {
 		return
 	}
 	for _, t := range d.topics {

@@ -121,8 +121,9 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	switch {
 	case request.Native && sub.focus != nil:
 		s.sendDueUnread(sub, socket.Now()) // sends the pending unread counts, so that they are among the missed events
-		missedCount := sub.lastNumber - request.LastEvent
-		taken.Events, complete = sub.focus.lastSent(missedCount)
+		if missedCount, isKnown := sub.keptAfter(request.LastEvent); isKnown {
+			taken.Events, complete = sub.focus.lastSent(missedCount)
+		}
 	case request.Native:
 		taken.Events, complete = sub.missedAfterNumber(request.LastEvent)
 	default:
@@ -136,7 +137,7 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	if mayLackEvents || len(taken.Events) > maxMissedEvents || bytes > maxMissedBytes {
 		return &protocol.SocketSessionTaken{Fate: protocol.ResumeOverflow}
 	}
-	taken.LastEvent = sub.lastNumber
+	taken.LastEvent = request.LastEvent + int64(len(taken.Events)) // reuses the numbers of missed typing indicators
 	taken.Marks, taken.Newest = sub.serialMarks(), sub.newestMessages()
 	if r := sub.resumption; r != nil { // the next node may still receive events up to these marks, and must skip them
 		taken.Seqs, taken.Revs = r.lastSeqs, r.lastRevs
@@ -147,15 +148,11 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	return taken
 }
 
-// lifetimes limits how long certain events are useful. After a late reconnect, a client must not ring for an old call.
-var lifetimes = map[string]time.Duration{
-	protocol.EventDMVoiceCallStarted.Name: 30 * time.Second,
-	protocol.EventUserTyping.Name:         8 * time.Second,
-}
+// ringTime is how long the event about a new call is useful. After a late reconnect, a client must not ring for an old call.
+const ringTime = 30 * time.Second
 
 func (d *delivery) isOutdated(now int64) bool {
-	lifetime, isLimited := lifetimes[d.name]
-	return isLimited && now-d.at > int64(lifetime)
+	return d.name == protocol.EventDMVoiceCallStarted.Name && now-d.at > int64(ringTime)
 }
 
 // missedAfterOffset returns what a Socket.IO client has missed after the event with an offset. An empty offset means
@@ -210,7 +207,10 @@ func (s *subscriber) missedAfterNumber(n int64) (list []protocol.MissedEvent, co
 		}
 		list = r.missed[int64(len(r.missed))-greetingCount:]
 	}
-	laterCount := s.lastNumber - max(n, lastOfGreeting)
+	laterCount, isKnown := s.keptAfter(max(n, lastOfGreeting))
+	if !isKnown {
+		return nil, false
+	}
 	if laterCount == 0 {
 		return list, true
 	}

@@ -34,9 +34,14 @@ func (c *client) reconnect(topics ...protocol.Topic) *client {
 // take parks the client and takes its session. Offset is that of the last event that the client has received.
 func (c *client) take(offset string) *protocol.SocketSessionTaken {
 	c.t.Helper()
+	return c.takeWith(&protocol.TakeSocketSession{Offset: offset})
+}
+
+func (c *client) takeWith(request *protocol.TakeSocketSession) *protocol.SocketSessionTaken {
+	c.t.Helper()
 	done := make(chan *protocol.SocketSessionTaken, 1)
 	c.node.relay.Park(c.socket, c.caller)
-	c.node.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{Offset: offset}, func(taken *protocol.SocketSessionTaken) { done <- taken })
+	c.node.relay.TakeSocketSession(c.socket, c.caller, request, func(taken *protocol.SocketSessionTaken) { done <- taken })
 	select {
 	case taken := <-done:
 		return taken
@@ -235,16 +240,16 @@ func TestExpiredEventOfFormerAudience(t *testing.T) {
 	}
 }
 
-// A client that reconnects late receives no call that has ended and no old typing indicator.
+// A client that reconnects late receives no call that has ended.
 func TestShortLivedEvents(t *testing.T) {
 	rs := newAudiences()
 	s := &subscriber{caller: &protocol.Caller{}, connID: protocol.ConnID{1}}
 	r := rs.audience(newChannel())
 	rs.join(s, r)
-	for i, name := range []string{"dmVoiceCallStarted", "userTyping", "newMessage"} {
+	for i, name := range []string{"dmVoiceCallStarted", "newMessage"} {
 		r.recent = append(r.recent, &delivery{name: name, frame: socket.NewFrame(socket.Event{Name: name}), position: uint64(i + 1)})
 	}
-	for after, want := range map[time.Duration]int{time.Second: 3, 20 * time.Second: 2, time.Minute: 1} {
+	for after, want := range map[time.Duration]int{20 * time.Second: 2, time.Minute: 1} {
 		list, complete := s.missedAfterOffset("", "node", int64(after))
 		if !complete || len(list) != want || list[want-1].Name != "newMessage" {
 			t.Errorf("after %v: %v, complete %v", after, list, complete)

@@ -32,6 +32,7 @@ type shard struct {
 // delivery is one event on its way through the shards.
 type delivery struct {
 	name           string
+	isTyping       bool          // not kept for resumption, see typing.go
 	frame          *socket.Frame // the event, encoded once for all receivers
 	topics         []protocol.Topic
 	exceptConn     protocol.ConnID // does not receive the event
@@ -122,10 +123,14 @@ func (s *shard) deliver(d *delivery) {
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return
+		case d.isTyping && (!sub.greeted || sub.parked):
+			return
 		case !sub.greeted:
 			s.holdBack(sub, d)
 		case sub.focus != nil && !s.passesFocus(sub, d, now): // out of focus: at most an unread count is sent
 			return
+		case d.isTyping:
+			s.pushTyping(sub, d.frame, now)
 		case sub.connID == d.authorConn:
 			s.pushWithAnswer(sub, d.frame, now)
 		default:
@@ -228,15 +233,6 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Socke
 		}
 	}
 	sub.heldBack = nil
-}
-
-// typing forwards a typing indicator to the actor of the topic, which publishes it.
-func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
-	sub := s.audiences.subscribers[sock]
-	if place := topic.Place(); !place.IsZero() && sub != nil && sub.isIn(topic) {
-		m := &protocol.Typing{User: sub.caller.UserID, Conn: sub.caller.Conn, Active: active}
-		s.relay.node.Send(string(place.Kind()), place.ID().String(), m)
-	}
 }
 
 // closeSockets forwards m to the user's connections whose login is in m.Logins. They close their sockets.

@@ -26,6 +26,7 @@ type subscriber struct {
 
 	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller
+	typingNumbers *numberSet       // which of its events were typing indicators; nil: none
 	watch         []watched        // communities that the connection watches
 	heldBack      []*delivery      // events that wait for the greeting
 	startPosition uint64           // position of the last event before it subscribed

@@ -131,7 +131,8 @@
 //   - rev counts the changes of messages within an epoch: edits, deletions, reactions, pins and threads. A new message
 //     carries the rev of the stream's latest change, or none if there was no change.
 //
-// Typing indicators and read receipts have neither ep, seq nor rev.
+// Typing indicators and read receipts have neither ep, seq nor rev. The server publishes userTyping for at most five
+// users of a stream at a time. An indicator expires after 8 seconds, so repeat typing.start while the user types.
 //
 // Example: the client has seq 42 and receives seq 45. It fetches the messages in between with message.list:
 // "continuationToken" is 42 and "direction" is "newer". Each page has the newest message first. A client does the same
@@ -266,9 +267,9 @@
 //	C {"op":"hello","d":{"token":"..","resume":{"session":"s_..","n":4711,"at":{"channel:<id>":[3,42,18,3]}}}}
 //	S {"ev":"resumed","d":{"session":"s_..","replayed":17}}
 //
-// The missed events follow in order, each exactly once, and n continues. The session id in "resumed" may be a new one,
-// so use it for the next resume. The token must belong to the same login. The server closes the old socket if it is
-// still open.
+// The missed events follow in order, each exactly once, and n continues from the number in the hello. Typing indicators
+// are left out. The session id in "resumed" may be a new one, so use it for the next resume. The token must belong to
+// the same login. The server closes the old socket if it is still open.
 //
 // A session ends when the client closes with code 1000, or the server with code 4004. After any
 // other disconnect, the client can resume within resumeMs. The user is offline ten seconds after
