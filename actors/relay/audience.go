@@ -14,7 +14,7 @@ type audience struct {
 	members []member
 	stamp   uint64 // see audiences.newStamp
 
-	recent             []*delivery      // latest events of the topic, oldest first, see history.go
+	recent             []*delivery      // latest events of the topic, oldest first, see recent.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent
 	newestBeforeRecent protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
 	repairedUpTo       uint64           // position at the last failover, so that the next one withdraws no message twice
@@ -35,8 +35,9 @@ type joinedAudience struct {
 
 // audiences are the audiences of a shard. Only the shard uses them, except for hasSubscribers, which the front calls.
 type audiences struct {
-	mu           sync.RWMutex                 // guards byTopic; the shard is the only writer, so it reads without the lock
-	byTopic      map[protocol.Topic]*audience // has no empty audiences
+	mu           sync.RWMutex                   // guards byTopic; the shard is the only writer, so it reads without the lock
+	byTopic      map[protocol.Topic]*audience   // has no empty audiences
+	deleted      map[protocol.Topic][]*audience // those that still have recent events, which former members may have missed
 	subscribers  map[*socket.Socket]*subscriber
 	lastPosition uint64 // position of the last event that the shard has delivered
 	lastStamp    uint64 // see newStamp
@@ -50,13 +51,16 @@ func (rs *audiences) newStamp() uint64 {
 }
 
 func newAudiences() *audiences {
-	return &audiences{byTopic: map[protocol.Topic]*audience{}, subscribers: map[*socket.Socket]*subscriber{}}
+	return &audiences{
+		byTopic: map[protocol.Topic]*audience{}, deleted: map[protocol.Topic][]*audience{}, subscribers: map[*socket.Socket]*subscriber{},
+	}
 }
 
 func (rs *audiences) clear() {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
 	clear(rs.byTopic)
+	clear(rs.deleted)
 	clear(rs.subscribers)
 }
 
@@ -102,6 +106,9 @@ func (rs *audiences) removeMember(r *audience, i uint32) {
 		rs.mu.Lock()
 		delete(rs.byTopic, r.topic)
 		rs.mu.Unlock()
+		if len(r.recent) > 0 {
+			rs.deleted[r.topic] = append(rs.deleted[r.topic], r)
+		}
 	}
 }
 

@@ -37,7 +37,7 @@
 //  4. The client reconnects. TakeSocketSession returns the events that it has not received and removes the subscriber.
 //  5. Open starts the new socket with these events.
 //
-// Recent events stay in memory, once per shard and audience (history.go). A session moves to another node only when its
+// Recent events stay in memory, once per node (history.go). A session moves to another node only when its
 // last events have arrived (barrier.go). After the failure of an activation the relay withdraws messages that the activation
 // published but did not store (failover.go). A relay that may have lost events aborts all its sockets: the clients
 // reconnect and fetch the current state.

@@ -24,7 +24,7 @@ func TestNewestMessageAfterFailover(t *testing.T) {
 	for _, e := range []socket.Event{{Epoch: 1, Seq: 6}, {Epoch: 2, Seq: 4}, {Epoch: 2, Rev: 1}} {
 		d := &delivery{frame: socket.NewFrame(e)}
 		r.recent = append(r.recent, d)
-		r.expire(d)
+		r.expireUpTo(d.position)
 	}
 	if want := (protocol.SeqMark{Epoch: 2, Seq: 4}); r.newestMessage() != want {
 		t.Errorf("%+v", r.newestBeforeRecent)

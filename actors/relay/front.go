@@ -19,6 +19,7 @@ type front struct {
 	relay              *Relay
 	ctx                actor.Context // of the current message
 	shards             []*shardRef
+	history            history
 	failovers          map[protocol.Topic]*failover // by stream
 	queuedForFailovers int                          // messages in the queues of all failovers
 	nodeTag            string                       // names this node in the offsets of events
@@ -52,8 +53,11 @@ func (f *front) Receive(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case *actor.Started:
 		f.start()
+		f.startSweepTimer()
 	case *reset:
 		f.reset()
+	case *sweepTimer:
+		f.sweep()
 
 	// From the actors of topics, and from package notice, which creates notifications.
 	case *protocol.Fanout:
@@ -95,6 +99,7 @@ func (f *front) Receive(ctx actor.Context) {
 	case *missedMessages:
 		f.deliverMissed(m)
 	}
+	f.limitHistory()
 	f.ctx = nil // valid only while the message is handled
 }
 
@@ -102,6 +107,7 @@ func (f *front) start() {
 	f.nodeTag = protocol.NodeTag(f.relay.node.ID())
 	f.failovers, f.queuedForFailovers = map[protocol.Topic]*failover{}, 0
 	f.barrier = barrier{round: f.barrier.round, sockets: map[*socket.Socket]bool{}} // a reset must not reuse round numbers
+	f.history = history{byTopic: map[protocol.Topic]*topicHistory{}}
 	f.shards = make([]*shardRef, f.relay.cfg.Shards)
 	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
 	self := f.ctx.Self()
@@ -141,6 +147,13 @@ func (f *front) shardOf(u protocol.UserID) *shardRef {
 }
 
 func (f *front) sendToShardOf(u protocol.UserID, msg any) { f.ctx.Send(f.shardOf(u).pid, msg) }
+
+func (f *front) onAllShards(run func(*shard)) {
+	task := &shardTask{run: run}
+	for _, s := range f.shards {
+		f.ctx.Send(s.pid, task)
+	}
+}
 
 // handlePublished handles an event or a change of audiences, or queues it during a failover of the conversation.
 func (f *front) handlePublished(msg any) {
@@ -242,7 +255,7 @@ func (f *front) sendToUserOnce(user protocol.UserID, id uint64, event func() pro
 	}))
 }
 
-// newDelivery prepares an event for the shards, and gives it the next position.
+// newDelivery prepares an event for the shards, gives it the next position, and adds it to the history.
 func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
 		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
@@ -255,7 +268,11 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	}
 	if f.relay.cfg.ResumeWindow >= 0 { // a negative value means that sessions cannot resume
 		ev.Offset = protocol.JoinOffset(d.position, f.nodeTag)
+		d.isKept = !d.isTyping
 	}
 	d.frame = socket.NewFrame(ev)
+	if d.isKept {
+		f.history.add(d)
+	}
 	return d
 }

@@ -1,6 +1,8 @@
 package relay
 
 import (
+	"container/heap"
+	"maps"
 	"slices"
 	"time"
 
@@ -8,67 +10,106 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// history holds the latest events that a shard has delivered, so that interrupted sessions can resume. Each event is in
-// the history once, and in the recent events of each of its audiences. The shard keeps no events per subscriber: the
-// methods of subscriber find out which events a subscriber has received.
+// history holds the latest events of the node, so that interrupted sessions can resume. It belongs to the front, and
+// decides when events expire. An event counts once, however many shards have it among their recent events (recent.go).
 type history struct {
-	all          []*delivery // oldest first
-	firstEncoded int         // index in all; the events before it have dropped their encoded bytes, see encodedTime
-	bytes        int         // sum of delivery.size
+	byTopic map[protocol.Topic]*topicHistory // has no empty ones
+	bytes   int                              // sum of delivery.size
 }
 
-// deliveryOverhead is roughly what an event needs in memory besides its payload, in bytes.
-const deliveryOverhead = 400
-
-// encodedTime is how long an event keeps the bytes that sockets send. Sessions that resume later encode it again.
-const encodedTime = time.Second
-
-func (d *delivery) size() int { return deliveryOverhead + len(d.frame.Event().Payload) }
-
-// addToHistory records the position of an event. It also adds the event to the history, unless resumption is turned off.
-func (s *shard) addToHistory(d *delivery) {
-	s.audiences.lastPosition = d.position
-	if s.relay.cfg.ResumeWindow < 0 || d.isTyping {
-		return
-	}
-	for _, t := range d.topics {
-		if r := s.audiences.byTopic[t]; r != nil {
-			r.recent = append(r.recent, d)
-		}
-	}
-	s.history.all = append(s.history.all, d)
-	s.history.bytes += d.size()
-	s.expireDeliveries(d.at)
-	s.startSweepTimer()
+// topicHistory holds the latest events of one topic.
+type topicHistory struct {
+	topic  protocol.Topic
+	events []*delivery // oldest first
+	bytes  int         // sum of delivery.size; an event of several topics counts in each
 }
 
-// expireDeliveries removes events that are older than Config.ResumeWindow, and the oldest ones if there are too many.
-// It also drops the encoded forms of events that are older than encodedTime.
-func (s *shard) expireDeliveries(now int64) {
-	history, cfg := &s.history, &s.relay.cfg
-	for _, d := range history.all[history.firstEncoded:] {
-		if d.at >= now-int64(encodedTime) {
-			break
+// expiry has the position of the last event that has expired, by topic. Shards share it and must not change it.
+type expiry map[protocol.Topic]uint64
+
+// What an event needs in memory besides its payload, roughly, in bytes.
+const (
+	deliveryOverhead = 400
+	topicOverhead    = 100 // for each topic after the first
+)
+
+func (d *delivery) size() int {
+	return deliveryOverhead + topicOverhead*(len(d.topics)-1) + len(d.frame.Event().Payload)
+}
+
+func (h *history) add(d *delivery) {
+	for _, topic := range d.topics {
+		t := h.byTopic[topic]
+		if t == nil {
+			t = &topicHistory{topic: topic}
+			h.byTopic[topic] = t
 		}
-		d.frame.DropEncoded()
-		history.firstEncoded++
+		if d.keptInTopics == 0 {
+			h.bytes += d.size()
+		}
+		d.keptInTopics++
+		t.events, t.bytes = append(t.events, d), t.bytes+d.size()
 	}
-	maxBytes, maxEvents := cfg.MaxHistoryBytes/cfg.Shards, maxHistory/cfg.Shards
-	for len(history.all) > 0 {
-		d := history.all[0]
-		isWithinLimits := history.bytes <= maxBytes && len(history.all) <= maxEvents
-		if isRecent := d.at >= now-int64(cfg.ResumeWindow); isRecent && isWithinLimits {
-			break
-		}
-		history.all = withoutFirst(history.all)
-		history.firstEncoded = max(history.firstEncoded-1, 0)
-		history.bytes -= d.size()
-		for _, t := range d.topics {
-			if r := s.audiences.byTopic[t]; r != nil {
-				r.expire(d)
-			}
+}
+
+// expireOldest removes the oldest event of a topic, and records that in expired.
+func (h *history) expireOldest(t *topicHistory, expired expiry) {
+	d := t.events[0]
+	expired[t.topic] = d.position
+	t.events, t.bytes = withoutFirst(t.events), t.bytes-d.size()
+	if len(t.events) == 0 {
+		delete(h.byTopic, t.topic)
+	}
+	if d.keptInTopics--; d.keptInTopics == 0 {
+		h.bytes -= d.size()
+	}
+}
+
+// expireBefore removes the events from before a time.
+func (h *history) expireBefore(at int64) expiry {
+	expired := expiry{}
+	for _, t := range h.byTopic {
+		for len(t.events) > 0 && t.events[0].at < at {
+			h.expireOldest(t, expired)
 		}
 	}
+	return expired
+}
+
+// shrinkTo removes events until the rest fits into maxBytes. It always takes the oldest event of the largest topic, so
+// that a busy channel does not end the sessions of users who are not in it.
+func (h *history) shrinkTo(maxBytes int) expiry {
+	expired := expiry{}
+	topics := largestFirst(slices.Collect(maps.Values(h.byTopic)))
+	heap.Init(&topics)
+	for h.bytes > maxBytes {
+		h.expireOldest(topics[0], expired)
+		heap.Fix(&topics, 0)
+	}
+	return expired
+}
+
+// oldestPosition returns the position of the oldest event, or next if there is none.
+func (h *history) oldestPosition(next uint64) uint64 {
+	oldest := next
+	for _, t := range h.byTopic {
+		oldest = min(oldest, t.events[0].position)
+	}
+	return oldest
+}
+
+// largestFirst implements heap.Interface.
+type largestFirst []*topicHistory
+
+func (l largestFirst) Len() int           { return len(l) }
+func (l largestFirst) Less(i, j int) bool { return l[i].bytes > l[j].bytes }
+func (l largestFirst) Swap(i, j int)      { l[i], l[j] = l[j], l[i] }
+func (l *largestFirst) Push(t any)        { *l = append(*l, t.(*topicHistory)) }
+
+func (l *largestFirst) Pop() any {
+	last := (*l)[len(*l)-1]
+	*l = (*l)[:len(*l)-1]
+	return last
 }
 
 // withoutFirst removes the first event, and the pointer to it, so that its memory can be freed.
@@ -80,63 +121,33 @@ func withoutFirst[T any](list []*T) []*T {
 	return list[1:]
 }
 
-// expire removes an event from the recent events of the audience, if it is there. An audience created after the event lacks it.
-func (r *audience) expire(d *delivery) {
-	if len(r.recent) > 0 && r.recent[0] == d {
-		r.recent = withoutFirst(r.recent)
-		r.expiredUpTo = d.position
-		r.newestBeforeRecent = newerMessage(r.newestBeforeRecent, d.frame.Event())
+// limitHistory enforces Config.MaxHistoryBytes. It frees a sixteenth more, because finding the largest topics takes a
+// pass over all of them. Call it only when the shards have been sent all events of the history.
+func (f *front) limitHistory() {
+	if limit := f.relay.cfg.MaxHistoryBytes; f.history.bytes > limit {
+		expired := f.history.shrinkTo(limit - limit/16)
+		f.onAllShards(func(s *shard) { s.audiences.expire(expired) })
 	}
 }
 
-// newerMessage returns the message of an event if it is newer than m, otherwise m. It compares the epochs first,
-// because the next activation uses the seqs of withdrawn messages again.
-func newerMessage(m protocol.SeqMark, ev socket.Event) protocol.SeqMark {
-	isNewer := ev.Epoch > m.Epoch || (ev.Epoch == m.Epoch && ev.Seq > m.Seq)
-	if isMessage := ev.Seq != 0; isMessage && isNewer {
-		return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
-	}
-	return m
-}
+// sweepTimer is the message that makes the front sweep.
+type sweepTimer struct{}
 
-// newestMessage returns the newest message that the audience has received, or zero when the audience does not know one.
-func (r *audience) newestMessage() protocol.SeqMark {
-	for _, d := range slices.Backward(r.recent) {
-		if ev := d.frame.Event(); ev.Seq != 0 {
-			return protocol.SeqMark{Epoch: ev.Epoch, Seq: ev.Seq}
-		}
-	}
-	return r.newestBeforeRecent
-}
-
-// seedNewestMessage is called with the last messages that a resumed session has received. An audience that knows no message yet
-// takes the one of its stream as its newest. A failover needs it, because it resends the stored messages after the newest.
-func (r *audience) seedNewestMessage(lastByStream map[string]protocol.SeqMark) {
-	if len(lastByStream) > 0 && r.newestMessage().Seq == 0 {
-		r.newestBeforeRecent = lastByStream[r.topic.String()]
+func (f *front) startSweepTimer() {
+	if window := f.relay.cfg.ResumeWindow; window >= 0 {
+		root, self := f.ctx.ActorSystem().Root, f.ctx.Self()
+		interval := max(window/8, time.Second) // an event can outlive the window by this much
+		time.AfterFunc(interval, func() { root.Send(self, &sweepTimer{}) })
 	}
 }
 
-func (s *shard) startSweepTimer() {
-	interval := max(s.relay.cfg.ResumeWindow/8, time.Second)  // an event can outlive ResumeWindow by this much
-	s.startTimer(&s.sweepTimerRuns, interval, (*shard).sweep) // does nothing if the timer already runs
-}
-
-// sweep expires events even when no new events arrive. It also frees what subscribers remember about expired events.
-func (s *shard) sweep() {
-	now := socket.Now()
-	s.expireDeliveries(now)
-	oldestPosition := s.audiences.lastPosition + 1 // no event is in memory
-	if len(s.history.all) > 0 {
-		oldestPosition = s.history.all[0].position
-	}
-	for _, sub := range s.audiences.subscribers {
-		sub.dropStaysEndedBefore(oldestPosition) // a stay is the range of positions during which sub was in an audience
-		if resumed := sub.resumption; resumed != nil && resumed.at < now-int64(s.relay.cfg.ResumeWindow) {
-			s.dropMissed(resumed) // the session resumed long ago: free its missed events
-			// These maps say what the session had received before it resumed, so that the shard sends no duplicates.
-			resumed.lastSerials, resumed.lastSeqs, resumed.lastRevs, resumed.newestMessages = nil, nil, nil, nil
-		}
-	}
-	s.startSweepTimer()
+// sweep expires the events that are older than Config.ResumeWindow.
+func (f *front) sweep() {
+	expired := f.history.expireBefore(socket.Now() - int64(f.relay.cfg.ResumeWindow))
+	oldest := f.history.oldestPosition(f.relay.lastPosition.Load() + 1)
+	f.onAllShards(func(s *shard) {
+		s.audiences.expire(expired)
+		s.sweep(oldest)
+	})
+	f.startSweepTimer()
 }

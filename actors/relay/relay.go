@@ -28,13 +28,13 @@ type Config struct {
 	// How long an event stays in memory for sessions that may resume. A negative value turns resumption off. The
 	// default, 205 s, is 85 s for the node to notice a dead connection, plus two minutes for the client to return.
 	ResumeWindow time.Duration
-	// Memory limit for the events kept for resumption. Beyond it, the oldest events expire early. Default 64 MiB.
+	// Memory limit for the events kept for resumption. Beyond it, the oldest events of the largest topics expire early.
+	// The same limit applies, separately, to the missed events that resumed sessions keep. Default 64 MiB.
 	MaxHistoryBytes int
 }
 
 const (
 	flushInterval = 4 * time.Millisecond // frames for one socket within this time are written together
-	maxHistory    = 1 << 17              // events that the node keeps for sessions that may resume
 
 	// A session cannot resume if its missed events exceed one of these limits.
 	maxMissedEvents = 2048
@@ -61,6 +61,8 @@ type Relay struct {
 
 	deliveries      atomic.Uint64 // see Stats
 	sockets, parked atomic.Int64  // see Stats
+
+	missedEventBytes atomic.Int64 // sum of resumption.bytes in all shards
 
 	moves        atomic.Uint64 // see Moves
 	lastPosition atomic.Uint64 // position of the latest event; kept here so that it survives a restart of the front

@@ -12,7 +12,7 @@ type resumption struct {
 	at          int64                  // socket.Now() when the session resumed
 	startOffset string                 // offset of the last event before those in missed
 	missed      []protocol.MissedEvent // sent with the greeting; kept in case the client has to resume again
-	bytes       int                    // size of missed
+	bytes       int64                  // size of missed
 	lastNumber  int64                  // number of the last missed event
 	droppedAt   uint64                 // the shard's position when it dropped missed to save memory; 0: it did not
 
@@ -73,7 +73,7 @@ func (s *shard) dropMissed(r *resumption) {
 	if n := len(r.missed); n > 0 {
 		r.startOffset, r.missed = r.missed[n-1].Offset, nil
 	}
-	s.missedEventBytes -= r.bytes // missedEventBytes is the sum of resumption.bytes in this shard
+	s.relay.missedEventBytes.Add(-r.bytes)
 	r.bytes = 0
 }
 
@@ -91,14 +91,14 @@ func (s *shard) remove(sub *subscriber) {
 	delete(s.updatesDue, sub)
 }
 
-// removeFromStats subtracts a subscriber from the figures of Stats, and its missed events from s.missedEventBytes.
+// removeFromStats subtracts a subscriber from the figures of Stats, and its missed events from Relay.missedEventBytes.
 func (s *shard) removeFromStats(sub *subscriber) {
 	s.relay.sockets.Add(-1)
 	if sub.parked {
 		s.relay.parked.Add(-1)
 	}
 	if sub.resumption != nil {
-		s.missedEventBytes -= sub.resumption.bytes
+		s.relay.missedEventBytes.Add(-sub.resumption.bytes)
 	}
 }
 
@@ -249,7 +249,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SocketSessionTaken, now 
 	frames := make([]*socket.Frame, len(taken.Events))
 	for i := range taken.Events {
 		e := &taken.Events[i]
-		resumed.bytes += deliveryOverhead + len(e.Payload) // estimates the memory that the event needs
+		resumed.bytes += int64(deliveryOverhead + len(e.Payload)) // estimates the memory that the event needs
 		frames[i] = socket.NewFrame(socket.Event{
 			Name: e.Name, Payload: e.Payload, Stream: e.Stream, Epoch: e.Epoch, Seq: e.Seq, Rev: e.Rev, Offset: e.Offset,
 		})
@@ -260,8 +260,7 @@ func (s *shard) resume(sub *subscriber, taken *protocol.SocketSessionTaken, now 
 	if !sub.parked {
 		sub.socket.PushAll(frames, sub.lastNumber, now)
 	}
-	s.missedEventBytes += resumed.bytes
-	if s.missedEventBytes > s.relay.cfg.MaxHistoryBytes/s.relay.cfg.Shards { // this shard's share of the memory limit
+	if s.relay.missedEventBytes.Add(resumed.bytes) > int64(s.relay.cfg.MaxHistoryBytes) {
 		s.dropMissed(resumed)
 		resumed.droppedAt = s.audiences.lastPosition
 	}

@@ -227,8 +227,9 @@ func TestExpiredEventOfFormerAudience(t *testing.T) {
 		if s.hasExpiredAfter(4) {
 			t.Errorf("room survives %v: the session could not resume after event 4, although event 5 is in memory", audienceSurvives)
 		}
-		if audienceSurvives {
-			r.expire(d)
+		rs.expire(expiry{r.topic: 5})
+		if len(r.recent) > 0 || len(rs.deleted) > 0 {
+			t.Errorf("audience survives %v: the expired event is still in memory", audienceSurvives)
 		}
 		s.dropStaysEndedBefore(20)
 		if !s.hasExpiredAfter(4) {

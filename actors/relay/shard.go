@@ -12,12 +12,11 @@ import (
 
 // shard is the actor that holds some of the node's subscribers and writes to their sockets.
 type shard struct {
-	relay            *Relay
-	ref              *shardRef // what the front knows of this shard
-	front            *actor.PID
-	audiences        *audiences // the same as ref.audiences
-	history          history
-	missedEventBytes int // size of the missed events that the shard keeps for resumed sessions
+	relay     *Relay
+	ref       *shardRef // what the front knows of this shard
+	front     *actor.PID
+	audiences *audiences  // the same as ref.audiences
+	encoded   []*delivery // recent events that still have their encoded forms, oldest first
 
 	self *actor.PID
 	root *actor.RootContext // sends messages to actors, also from the goroutines of timers
@@ -26,13 +25,15 @@ type shard struct {
 	awaitingAnswer []*socket.Socket     // sockets whose events wait for the answer to the client's own request
 	updatesDue     map[*subscriber]bool // subscribers who still have to get new unread counts or member list changes
 
-	flushTimerRuns, answerTimerRuns, updateTimerRuns, sweepTimerRuns bool // whether each timer is running
+	flushTimerRuns, answerTimerRuns, updateTimerRuns bool // whether each timer is running
 }
 
 // delivery is one event on its way through the shards.
 type delivery struct {
 	name           string
-	isTyping       bool          // not kept for resumption, see typing.go
+	isTyping       bool          // see typing.go
+	isKept         bool          // in the history, for sessions that resume
+	keptInTopics   int32         // topics of the history that still have it; only the front uses this field
 	frame          *socket.Frame // the event, encoded once for all receivers
 	topics         []protocol.Topic
 	exceptConn     protocol.ConnID // does not receive the event
@@ -145,7 +146,7 @@ func (s *shard) deliver(d *delivery) {
 	s.relay.deliveries.Add(delivered)
 	span.SetNumber("sockets", int(delivered))
 	span.End(nil) // without an error
-	s.addToHistory(d)
+	s.addToRecent(d)
 }
 
 // push sends a subscriber its next event. The frame may wait until writePushed runs.

@@ -92,7 +92,7 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	if err := s.recorder.Join(n); err != nil { // lets other nodes reach this node's recorder
 		return err
 	}
-	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow()})
+	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow(), MaxHistoryBytes: s.cfg.resumeMemory << 20})
 	return err
 }
 

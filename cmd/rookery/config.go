@@ -28,6 +28,7 @@ type config struct {
 	profileListen string // host:port
 	monitoring    monitoringConfig
 	resumeWindow  time.Duration // 0: clients cannot resume
+	resumeMemory  int           // MiB
 
 	nodeName         string
 	clusterListen    string // host:port; empty: a single node
@@ -128,6 +129,8 @@ func (c *config) define(s *settings.Set) {
 		"maximum `rows` waiting to be written to Postgres before clients get errors and must retry")
 	s.Duration(&c.resumeWindow, "resume-window", "ROOKERY_RESUME_WINDOW", 2*time.Minute,
 		"`time` a disconnected client has to reconnect without missing events; 0 disables")
+	s.Int(&c.resumeMemory, "resume-memory", "ROOKERY_RESUME_MEMORY", 64,
+		"`MiB` of recent events that each node keeps for clients that reconnect; the busiest channels lose theirs first")
 	s.Bool(&c.debugPanel, "debug-panel", "ADMIN_DEBUG_PANEL", false,
 		"let server owners send events through /api/debug")
 	s.Bool(&c.privatePush, "push-private", "ROOKERY_PUSH_PRIVATE", false,

@@ -151,6 +151,9 @@ func (c *config) checkClients() error {
 	if c.resumeWindow < 0 || c.resumeWindow > time.Hour {
 		return errors.New("--resume-window must be from 0 to 1h")
 	}
+	if c.resumeMemory < 1 || c.resumeMemory > 65536 {
+		return errors.New("--resume-memory must be from 1 to 65536 (MiB)")
+	}
 	return nil
 }
 

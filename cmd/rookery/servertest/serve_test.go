@@ -47,6 +47,7 @@ func TestRefusesToStart(t *testing.T) {
 		{"duration without a unit", "-resume-window", []string{"--resume-window", "5"}},
 		{"no certificate", "read the certificate", []string{"--tls-cert", file + "/x", "--tls-key", file, "--public-url", "https://chat.example.com"}},
 		{"no such flag", "--help", []string{"--resume", "5m"}},
+		{"resume memory", "--resume-memory", []string{"--resume-memory", "0"}},
 		{"write queue", "--write-queue", []string{"--write-queue", "-5"}},
 		{"origin without https", "--cors-origin", []string{"--cors-origin", "https://a.example.com, chat.example.com"}},
 		{"origin with a path", "--cors-origin", []string{"--cors-origin", "https://chat.example.com/"}},
