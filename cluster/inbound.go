@@ -19,6 +19,9 @@ type inboundEndpoint struct{ node *Node }
 func (e *inboundEndpoint) SendUserMessage(target *actor.PID, message any) {
 	_, content, sender := actor.UnwrapEnvelope(message)
 	env, isEnvelope := content.(*wirepb.Envelope)
+	if isEnvelope {
+		e.node.counters.fromPeers.add(env)
+	}
 	switch {
 	case target.GetRequestId() != 0:
 		e.handleAnswer(target.RequestId, env)

@@ -36,8 +36,7 @@ var statusSignals = []string{
 // enqueue passes an envelope to remoting, which writes it to another node. It fails if the envelope is too large or the
 // queue to that node is full. Urgent envelopes (answers and signals) may fill the queue further. replyTo gets any answer.
 func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor.PID, urgent bool) error {
-	const overhead = 64 // estimated bytes of the envelope's other fields
-	size := int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
+	size := envelopeSize(env)
 	if size > maxMessage {
 		n.counters.dropped.Add(1)
 		n.log.Error("a message is too large to send to another node and was dropped",
@@ -48,8 +47,15 @@ func (n *Node) enqueue(receiver *actor.PID, env *wirepb.Envelope, replyTo *actor
 	if !q.reserve(size, urgent) {
 		return protocol.ErrUnavailable
 	}
+	n.counters.toPeers.add(env)
 	n.system.Root.RequestWithCustomSender(receiver, &queuedEnvelope{envelope: env, queue: q, size: size}, replyTo)
 	return nil
+}
+
+// envelopeSize estimates the bytes of an envelope on the network.
+func envelopeSize(env *wirepb.Envelope) int64 {
+	const overhead = 64 // the envelope's other fields, and those of remoting
+	return int64(len(env.Body) + len(env.Type) + len(env.Kind) + len(env.Id) + overhead)
 }
 
 // answerAddress returns where other nodes send the answer to a request of this node.

@@ -5,6 +5,7 @@ import (
 	"sync/atomic"
 
 	"github.com/rookery-chat/rookery/protocol/histogram"
+	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
 // counterMap has a counter for each key. It is safe for concurrent use.
@@ -21,9 +22,34 @@ func (m *counterMap) counter(key any) *atomic.Int64 {
 // counters are the values from which a node makes its Stats.
 type counters struct {
 	asks, retries, dropped, rejoins atomic.Int64
+	toPeers, fromPeers              trafficCounter
 
 	received    atomic.Uint64        // asks that this node put into mailboxes
 	mailboxWait *histogram.Histogram // how long every 16th of these asks waited there
+}
+
+// Traffic is what a node has sent to other nodes, or received from them. It leaves out gossip.
+type Traffic struct {
+	Messages int64 // of all types, including asks, answers and events
+	Events   int64 // messages with an event for the clients of the receiving node
+	Bytes    int64 // estimated size of all messages, without TLS and TCP
+}
+
+// eventType is the Envelope.Type of a *protocol.Fanout.
+const eventType = "*fanout"
+
+type trafficCounter struct{ messages, events, bytes atomic.Int64 }
+
+func (c *trafficCounter) add(env *wirepb.Envelope) {
+	c.messages.Add(1)
+	c.bytes.Add(envelopeSize(env))
+	if env.Type == eventType {
+		c.events.Add(1)
+	}
+}
+
+func (c *trafficCounter) load() Traffic {
+	return Traffic{Messages: c.messages.Load(), Events: c.events.Load(), Bytes: c.bytes.Load()}
 }
 
 // Stats are the numbers of a node. Activations is the present value; the others count since the start.
@@ -32,6 +58,8 @@ type Stats struct {
 	Retries     int64              // messages that were sent again for the same ask
 	Dropped     int64              // messages that had no receiver, found the queue to a node full, or could not be encoded
 	Rejoins     int64              // how often this node was declared dead and joined again
+	Sent        Traffic            // to other nodes
+	Received    Traffic            // from other nodes
 	Activations map[string]int64   // by kind
 	MailboxWait histogram.Snapshot // how long asks waited in mailboxes, in nanoseconds; every 16th ask is measured
 }
@@ -41,6 +69,7 @@ func (n *Node) Stats() Stats {
 	c := &n.counters
 	s := Stats{
 		Asks: c.asks.Load(), Retries: c.retries.Load(), Dropped: c.dropped.Load(), Rejoins: c.rejoins.Load(),
+		Sent: c.toPeers.load(), Received: c.fromPeers.load(),
 		Activations: map[string]int64{}, MailboxWait: c.mailboxWait.Snapshot(),
 	}
 	for name, k := range n.kinds {

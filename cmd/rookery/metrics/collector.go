@@ -70,6 +70,7 @@ type family struct {
 }
 
 func (s *Stats) families() []family {
+	sent, received := s.Cluster.Sent, s.Cluster.Received
 	return []family{
 		{"build_info", "Version of the server; the value is 1.", "version", prometheus.GaugeValue,
 			map[string]float64{s.Version: 1}},
@@ -79,7 +80,17 @@ func (s *Stats) families() []family {
 		{"rate_limited_total", "What rate limits refused: HTTP requests, or events over sockets.", "source",
 			prometheus.CounterValue,
 			map[string]float64{"http": float64(s.HTTP.RateLimited), "socket": float64(s.Sessions.RateLimited)}},
+		{"cluster_messages_total", "Messages to and from other nodes: requests, replies and events.", "direction",
+			prometheus.CounterValue, byDirection(sent.Messages, received.Messages)},
+		{"cluster_events_total", "Events for clients that went to or came from other nodes.", "direction",
+			prometheus.CounterValue, byDirection(sent.Events, received.Events)},
+		{"cluster_bytes_total", "Size of the messages to and from other nodes, without gossip, TLS and TCP.", "direction",
+			prometheus.CounterValue, byDirection(sent.Bytes, received.Bytes)},
 	}
+}
+
+func byDirection(sent, received int64) map[string]float64 {
+	return map[string]float64{"sent": float64(sent), "received": float64(received)}
 }
 
 // distribution is a metric with a histogram.
