@@ -8,13 +8,14 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
 )
 
 const (
 	// minRetryPause is the shortest pause after a request that a rate limit refused. The server may demand a longer one.
 	minRetryPause = time.Second
 	// requestTimeout limits one attempt of a request. The pauses between attempts do not count.
-	requestTimeout = 15 * time.Second
+	requestTimeout = crowd.Timeout
 )
 
 // account is a user of the server under test. It logs in again when its access token has expired.
@@ -83,7 +84,7 @@ func (a *account) retryLimited(ctx context.Context, request func(context.Context
 		if refused, ok := errors.AsType[*load.StatusError](err); ok {
 			wait = max(wait, refused.RetryAfter)
 		}
-		if err := pause(ctx, wait); err != nil {
+		if err := crowd.Pause(ctx, wait); err != nil {
 			return err
 		}
 	}
@@ -92,16 +93,4 @@ func (a *account) retryLimited(ctx context.Context, request func(context.Context
 func hasStatus(err error, status int) bool {
 	refused, ok := errors.AsType[*load.StatusError](err)
 	return ok && refused.Status == status
-}
-
-// pause waits for d. If ctx ends first, it returns the error of ctx.
-func pause(ctx context.Context, d time.Duration) error {
-	timer := time.NewTimer(d)
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return nil
-	case <-ctx.Done():
-		return ctx.Err()
-	}
 }

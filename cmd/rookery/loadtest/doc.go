@@ -1,5 +1,5 @@
-// Package loadtest finds out how many users a server can handle. It adds simulated users who connect, read, type and
-// send messages. The test runs in rounds: each round adds users and then measures their latencies. When the latency
+// Package loadtest finds out how many users a server can handle. It adds simulated users of the web client (package
+// crowd). The test runs in rounds: each round adds users and then measures their latencies. When the latency
 // exceeds a limit, the test reports the number of users of the last good round.
 //
 // All users are members of one new community and read the same channel. So the number of deliveries grows with the
@@ -14,6 +14,6 @@
 //
 // # Concurrency
 //
-// Each user has two goroutines: one acts, and the other reads the user's socket. All users share the latency
-// histograms. The memory that a user needs does not grow with the duration of the test.
+// Each user has two goroutines: one acts, and the other reads the user's socket. All users share one
+// crowd.Crowd. The memory that a user needs does not grow with the duration of the test.
 package loadtest

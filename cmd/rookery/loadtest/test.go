@@ -9,11 +9,13 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
 )
 
 // MaxUsers is the largest Config.MaxUsers. Each user needs an outgoing port, and a machine has about 28,000 such ports
@@ -23,8 +25,11 @@ const MaxUsers = 20_000
 const (
 	firstUsers   = 10  // users in the first round, and the smallest increase between rounds
 	maxIdleConns = 100 // idle connections that stay open for the next requests
-	// minMeasureTime is the shortest measurement of a round.
-	minMeasureTime = 10 * time.Second
+	// measureTime is the measurement of a round. It doesn't depend on Config.Interval, because the users send at their
+	// full rate from the start.
+	measureTime = 10 * time.Second
+	pageLoads   = 10 // in each measurement
+	minInterval = 2 * time.Second
 	// settleTime is the pause between adding users and measuring.
 	settleTime = 3 * time.Second
 )
@@ -52,9 +57,8 @@ func (c *Config) Check() error {
 		return fmt.Errorf("--max-users must be from %d to %d", firstUsers, MaxUsers)
 	case c.MaxLatency < time.Millisecond || c.MaxLatency > requestTimeout:
 		return fmt.Errorf("--max-latency must be from 1ms to %s", requestTimeout)
-	case c.Interval < 2*typingTime || c.Interval > time.Hour:
-		// A user's random pause can be as short as half the interval, and the time for typing must fit into that pause.
-		return fmt.Errorf("--interval must be from %s to 1h", 2*typingTime)
+	case c.Interval < minInterval || c.Interval > time.Hour:
+		return fmt.Errorf("--interval must be from %s to 1h", minInterval)
 	}
 	return nil
 }
@@ -67,16 +71,16 @@ func isHTTPOrigin(u *url.URL) bool {
 
 // test is a running test.
 type test struct {
-	cfg       Config
-	fixture   *fixture
-	latencies latencies
-	begin     time.Time      // each message contains its send time, as nanoseconds since begin
-	running   sync.WaitGroup // counts the users for whom user.run is running
+	cfg     Config
+	fixture *fixture
+	crowd   *crowd.Crowd
+	newest  atomic.Pointer[crowd.Person] // the user who connected last
+	running sync.WaitGroup               // counts the connected users
 }
 
 // Run runs a load test, which stops early if ctx ends. Run always deletes what it has created on the server.
 func Run(ctx context.Context, cfg Config) (err error) {
-	t := &test{cfg: cfg, begin: time.Now()}
+	t := &test{cfg: cfg, crowd: crowd.New(cfg.URL)}
 	onRateLimited := sync.OnceFunc(func() { // runs when a rate limit first refuses a request
 		t.print("Rate limits are slowing the test down. For load tests, start the server with --rate-limits off.")
 	})
@@ -85,11 +89,11 @@ func Run(ctx context.Context, cfg Config) (err error) {
 		Proxy: http.ProxyFromEnvironment, MaxIdleConnsPerHost: maxIdleConns, ForceAttemptHTTP2: true,
 	}}
 	defer client.CloseIdleConnections()
-	lease, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, onRateLimited)
+	owner, err := logInOwner(ctx, load.API{Base: cfg.URL, Password: cfg.Password, HTTP: client}, cfg.Owner, onRateLimited)
 	if err != nil {
 		return err
 	}
-	t.fixture, err = newFixture(ctx, lease, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
+	t.fixture, err = newFixture(ctx, owner, cfg.MaxUsers) // not nil even after an error, so that it can be cleared
 	defer func() {
 		t.print("Deleting %d test users...", len(t.fixture.users))
 		if clearErr := t.fixture.clear(ctx); clearErr != nil {
@@ -146,7 +150,7 @@ func (t *test) grow(ctx context.Context, add func(ctx context.Context, newUsers 
 }
 
 // nextUsers returns the number of users for the next round: 25 % more than in the last good round. While the worst latency
-// is below half of the limit, it adds 50 % to save time, because each round takes about half a minute.
+// is below half of the limit, it adds 50 % to save time, because each round takes about 15 seconds.
 func (t *test) nextUsers(good result) int {
 	more := good.users / 4
 	if good.worst() < t.cfg.MaxLatency/2 {
@@ -185,12 +189,18 @@ func (t *test) add(ctx context.Context, n int) error {
 			if err != nil {
 				return err
 			}
-			u, err := t.connect(addCtx, account)
+			person, err := t.crowd.Open(addCtx, crowd.Visit{
+				Token: account.accessToken(), User: account.id, Community: t.fixture.community, Channel: t.fixture.channel,
+			})
 			if err != nil {
-				return err
+				return fmt.Errorf("connect %s: %w", account.name, err)
 			}
-			t.running.Go(func() { u.run(ctx) })
-			return nil
+			t.newest.Store(person)
+			t.running.Go(func() {
+				defer person.Close()
+				person.Chat(ctx, t.cfg.Interval)
+			})
+			return person.ShowMembers()
 		})
 	}
 	return group.Wait()
@@ -198,17 +208,21 @@ func (t *test) add(ctx context.Context, n int) error {
 
 // measure collects the latencies of one round and prints them as a row of the table. users only labels the result.
 func (t *test) measure(ctx context.Context, users int) (result, error) {
-	if err := pause(ctx, settleTime); err != nil {
+	if err := crowd.Pause(ctx, settleTime); err != nil {
 		return result{}, err
 	}
-	t.latencies.take(users) // discards the latencies so far, which were measured while users were added
-	// Two intervals are long enough for every user to send a message.
-	if err := pause(ctx, max(minMeasureTime, 2*t.cfg.Interval)); err != nil {
-		return result{}, err
+	t.crowd.TakeReport() // discards the latencies so far, which were measured while users were added
+	// Users load pages only when they connect, and with a long interval no message may be due. So one user does both.
+	person := t.newest.Load()
+	_ = person.Say(ctx, 0 /* typing time */) // the report counts failures
+	for i, end := 0, time.Now().Add(measureTime); i < pageLoads && time.Now().Before(end); i++ {
+		_ = person.LoadPage()
+		if err := crowd.Pause(ctx, time.Until(end)/time.Duration(pageLoads-i)); err != nil {
+			return result{}, err
+		}
 	}
-	r := t.latencies.take(users)
-	toDeliver, toStore, toLoadPage := r.waits[arrival], r.waits[storage], r.waits[history] // 99th percentiles
-	t.print("%8d %12s %12s %12s", users, milliseconds(toDeliver), milliseconds(toStore), milliseconds(toLoadPage))
+	r := newResult(users, t.crowd.TakeReport())
+	t.print("%8d %12s %12s %12s", users, milliseconds(r.delivery), milliseconds(r.storage), milliseconds(r.pageLoad))
 	return r, nil
 }
 

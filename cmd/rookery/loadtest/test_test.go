@@ -36,7 +36,7 @@ func TestLimit(t *testing.T) {
 			if users != present {
 				t.Errorf("%s: %d users are measured, but there are %d", name, users, present)
 			}
-			return result{users: users, waits: [kinds]time.Duration{storage: time.Duration(users) * 10 * time.Millisecond}}, nil
+			return result{users: users, storage: time.Duration(users) * 10 * time.Millisecond}, nil
 		}
 		if err := test.grow(t.Context(), add, measure); err != nil {
 			t.Errorf("%s: %v", name, err)

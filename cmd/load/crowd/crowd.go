@@ -1,0 +1,78 @@
+package crowd
+
+import (
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/rookery-chat/rookery/cmd/load"
+)
+
+// Timeout is how long a person waits for a connection or a reply.
+const Timeout = 15 * time.Second
+
+// Crowd is the people on one node.
+type Crowd struct {
+	// OnRequest, if set, is called with each frame that a person sends. Set it before the first Open.
+	OnRequest func(frame []byte)
+
+	socketURL string
+	began     time.Time // each message contains its send time, as nanoseconds since began
+
+	mu     sync.Mutex
+	report Report
+}
+
+// New returns a crowd without people for the server at origin, such as https://chat.example.com.
+func New(origin string) *Crowd {
+	return &Crowd{socketURL: "ws" + strings.TrimPrefix(origin, "http") + "/ws", began: time.Now()}
+}
+
+// Report is what the people of a crowd have experienced.
+type Report struct {
+	Delivery load.Histogram // from sending a message until a person receives it
+	Storage  load.Histogram // from sending a message until the server has stored it; one value for each message
+	PageLoad load.Histogram // from requesting a page of messages until the reply
+
+	Requests     map[string]int // by operation
+	Failed       int            // requests that failed, and connections that ended
+	FirstFailure error
+}
+
+// TakeReport returns what has happened since the previous call.
+func (c *Crowd) TakeReport() *Report {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	report := c.report
+	c.report = Report{}
+	return &report
+}
+
+// recordWait adds the time since start to one of the histograms of c.report.
+func (c *Crowd) recordWait(waits *load.Histogram, start time.Time) {
+	wait := time.Since(start)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	waits.Add(wait.Nanoseconds())
+}
+
+func (c *Crowd) recordRequest(op string, frame []byte) {
+	if c.OnRequest != nil {
+		c.OnRequest(frame)
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.report.Requests == nil {
+		c.report.Requests = map[string]int{}
+	}
+	c.report.Requests[op]++
+}
+
+func (c *Crowd) recordFailure(err error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.report.Failed++
+	if c.report.FirstFailure == nil {
+		c.report.FirstFailure = err
+	}
+}

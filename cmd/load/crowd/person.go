@@ -1,0 +1,285 @@
+package crowd
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+)
+
+const (
+	pageSize   = 50 // messages
+	listedRows = 50 // members
+
+	messageLength = 130 // characters
+	// sentMark begins the text of each message. The send time follows it, see Crowd.began.
+	sentMark = "load test "
+)
+
+// Visit says who opens which channel.
+type Visit struct {
+	Token                    string // access token
+	User, Community, Channel string // ids
+}
+
+// Person is a user with the web client in a browser tab, which shows the end of one channel.
+type Person struct {
+	crowd  *Crowd
+	visit  Visit
+	socket *socket
+
+	// Requests that follow from events.
+	receipts, userLookups throttle
+
+	mu           sync.Mutex
+	hidden       bool
+	showsMembers bool
+	turnedUnread bool            // the channel, while the tab was hidden
+	newest, read string          // ids of the channel's newest message, and of the last one that was marked as read
+	knownUsers   map[string]bool // by id; includes missingUsers
+	missingUsers []string        // authors whose profiles are not requested yet
+}
+
+// Open opens the client, and returns when it has loaded the channel. The caller must call Close.
+func (c *Crowd) Open(ctx context.Context, v Visit) (*Person, error) {
+	s, err := c.dial(ctx, fields{
+		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel},
+		"reactions": "counts", "figures": false, "client": fields{"name": "rookery-load", "version": "1"},
+	})
+	if err != nil {
+		return nil, err
+	}
+	p := &Person{crowd: c, visit: v, socket: s, knownUsers: map[string]bool{}}
+	p.receipts = throttle{delay: 250 * time.Millisecond, interval: time.Second, run: p.markRead}
+	p.userLookups = throttle{delay: 10 * time.Millisecond, interval: 250 * time.Millisecond, run: p.lookUpUsers}
+	go s.read(p.handleEvent)
+	if err := p.loadFirstScreen(); err != nil {
+		p.Close()
+		return nil, err
+	}
+	return p, nil
+}
+
+func (p *Person) loadFirstScreen() error {
+	v := p.visit
+	p.focus([]string{v.Channel})
+	var requests errgroup.Group
+	for op, d := range map[string]fields{
+		"start.get":                {"communityId": v.Community},
+		"instance.public":          {},
+		"block.list":               {},
+		"notification.count":       {},
+		"appearance.get":           {},
+		"role.mineOfInstance":      {},
+		"role.mine":                {"communityId": v.Community},
+		"moderation.timeoutStatus": {"communityId": v.Community, "userId": v.User},
+		"presence.multi":           {"userIds": v.User},
+	} {
+		requests.Go(func() error {
+			_, err := p.socket.request(op, d)
+			return err
+		})
+	}
+	if err := requests.Wait(); err != nil {
+		return err
+	}
+	return p.LoadPage()
+}
+
+func (p *Person) focus(channels []string) {
+	p.socket.notify("focus", fields{"channels": channels, "community": p.visit.Community})
+}
+
+// LoadPage loads the newest messages of the channel.
+func (p *Person) LoadPage() error {
+	start := time.Now()
+	frame, err := p.socket.request("message.list", fields{"channelId": p.visit.Channel, "limit": pageSize, "direction": "older"})
+	if err != nil {
+		return err
+	}
+	p.crowd.recordWait(&p.crowd.report.PageLoad, start)
+	var reply struct {
+		OK struct {
+			Messages []struct{ ID, AuthorID string } // the newest first
+		}
+	}
+	if err := json.Unmarshal(frame, &reply); err != nil {
+		return fmt.Errorf("decode a page of messages: %w", err)
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, m := range reply.OK.Messages {
+		if p.newest == "" { // otherwise events keep it up to date
+			p.newest = m.ID
+			p.receipts.trigger()
+		}
+		p.needUser(m.AuthorID)
+	}
+	return nil
+}
+
+func (p *Person) handleEvent(name string, frame []byte) {
+	switch name {
+	case "newMessage":
+		p.handleMessage(frame)
+	case "unread":
+		if string(stringAfter(frame, `"ch":"channel:`)) == p.visit.Channel {
+			p.mu.Lock()
+			defer p.mu.Unlock()
+			p.turnedUnread = true
+		}
+	}
+}
+
+func (p *Person) handleMessage(frame []byte) {
+	sentAt, _, _ := bytes.Cut(stringAfter(frame, sentMark), []byte(" "))
+	if sinceBegan, err := strconv.ParseInt(string(sentAt), 10, 64); err == nil {
+		p.crowd.recordWait(&p.crowd.report.Delivery, p.crowd.began.Add(time.Duration(sinceBegan)))
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.newest = string(stringAfter(frame, `"message":{"id":"`))
+	p.receipts.trigger()
+	p.needUser(string(stringAfter(frame, `"authorId":"`)))
+}
+
+// markRead sends a read receipt, if the person sees a message that has none.
+func (p *Person) markRead() {
+	p.mu.Lock()
+	message, isDue := p.newest, !p.hidden && p.newest != "" && p.newest != p.read
+	if isDue {
+		p.read = message
+	}
+	p.mu.Unlock()
+	if isDue {
+		_, _ = p.socket.request("receipt.mark", fields{"channelId": p.visit.Channel, "lastReadMessageId": message})
+	}
+}
+
+// needUser requests the profile of an author, unless the client has it. The caller holds mu.
+func (p *Person) needUser(id string) {
+	if id != "" && !p.knownUsers[id] {
+		p.knownUsers[id] = true
+		p.missingUsers = append(p.missingUsers, id)
+		p.userLookups.trigger()
+	}
+}
+
+func (p *Person) lookUpUsers() {
+	p.mu.Lock()
+	missing := p.missingUsers
+	p.missingUsers = nil
+	p.mu.Unlock()
+	const perRequest = 100
+	for ids := range slices.Chunk(missing, perRequest) {
+		_, _ = p.socket.request("user.multi", fields{"userIds": strings.Join(ids, ",")})
+	}
+}
+
+// KnowUsers adds profiles to the client's cache, as if the tab had been open since these users last wrote. Otherwise
+// the client requests the profile of each author once.
+func (p *Person) KnowUsers(ids ...string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	for _, id := range ids {
+		p.knownUsers[id] = true
+	}
+}
+
+// ShowMembers opens the member list, and returns when it has loaded.
+func (p *Person) ShowMembers() error {
+	p.mu.Lock()
+	p.showsMembers = true
+	p.mu.Unlock()
+	frame, err := p.socket.request("member.window",
+		fields{"communityId": p.visit.Community, "offset": 0, "count": listedRows, "compact": true})
+	if err != nil {
+		return err
+	}
+	var reply struct {
+		OK struct{ Rows []struct{ UserID string } }
+	}
+	if err := json.Unmarshal(frame, &reply); err != nil {
+		return fmt.Errorf("decode the member list: %w", err)
+	}
+	for _, row := range reply.OK.Rows {
+		p.KnowUsers(row.UserID)
+	}
+	return nil
+}
+
+// Hide puts the tab into the background, where the person reads nothing. It skips the 30 seconds for which the client
+// keeps the channel in focus.
+func (p *Person) Hide() {
+	p.mu.Lock()
+	p.hidden = true
+	showsMembers := p.showsMembers
+	p.mu.Unlock()
+	p.socket.notify("presence.online", fields{"idle": true})
+	if showsMembers {
+		p.socket.notify("member.window", fields{"communityId": p.visit.Community, "count": 0})
+	}
+	p.focus([]string{})
+}
+
+// Show brings a hidden tab back, and returns when it has caught up.
+func (p *Person) Show() error {
+	p.mu.Lock()
+	showsMembers, turnedUnread := p.showsMembers, p.turnedUnread
+	p.hidden, p.turnedUnread, p.newest = false, false, ""
+	p.mu.Unlock()
+	p.socket.send("ping", fields{"op": "ping"})
+	p.socket.notify("presence.online", fields{"idle": false})
+	p.focus([]string{p.visit.Channel})
+	if turnedUnread {
+		if _, err := p.socket.request("receipt.count", fields{"channelId": p.visit.Channel}); err != nil {
+			return err
+		}
+	}
+	if showsMembers {
+		if err := p.ShowMembers(); err != nil {
+			return err
+		}
+	}
+	return p.LoadPage()
+}
+
+// Say types for a while, sends a message, and waits until the server has stored it. If ctx ends during the typing, Say
+// sends nothing. It never abandons a message that it has sent, so that the caller can delete the user afterwards.
+func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
+	const typingRepeat = 3 * time.Second
+	where := fields{"channelId": p.visit.Channel}
+	for left := typingTime; left > 0; left -= typingRepeat {
+		p.socket.notify("typing.start", where)
+		if err := Pause(ctx, min(left, typingRepeat)); err != nil {
+			return err
+		}
+	}
+	if typingTime > 0 {
+		p.socket.notify("typing.stop", where)
+	}
+	start := time.Now()
+	text := fmt.Sprintf("%s%d %s", sentMark, start.Sub(p.crowd.began), strings.Repeat("lorem ipsum ", messageLength/10))
+	_, err := p.socket.request("message.send", fields{
+		"channelId": p.visit.Channel, "spans": []fields{{"type": "PLAINTEXT", "text": text[:messageLength]}},
+		"attachments": []string{}, "nonce": rand.Text(),
+	})
+	if err == nil {
+		p.crowd.recordWait(&p.crowd.report.Storage, start)
+	}
+	return err
+}
+
+// ReceivedBytes returns the size of all frames that the person has received.
+func (p *Person) ReceivedBytes() int64 { return p.socket.received.Load() }
+
+// Close closes the tab.
+func (p *Person) Close() { p.socket.close() }
