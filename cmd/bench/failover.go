@@ -104,16 +104,27 @@ func (s *setup) startCluster(ctx context.Context, nodes *[]*server) {
 	firstClusterAddr := must(freeport.Addr())
 	first := s.startServer(ctx, "--cluster-listen", firstClusterAddr)
 	*nodes = append(*nodes, first)
-	url := s.databaseURL(ctx)
-	for i := 1; i < failoverNodes; i++ {
+	s.joinNodes(ctx, nodes, failoverNodes, s.databaseURL(ctx), firstClusterAddr)
+}
+
+// joinNodes adds nodes to the only one in *nodes until there are size of them, and waits until all know each other.
+func (s *setup) joinNodes(ctx context.Context, nodes *[]*server, size int, url, firstClusterAddr string) {
+	first := (*nodes)[0]
+	for i := 1; i < size; i++ {
 		ownDataDir := filepath.Join(s.dataDir, "node"+strconv.Itoa(i)) // s.startServer would use that of the first node
 		node := startServer(ctx, s.binary, ownDataDir,
 			"--database-url", url, "--cluster-listen", must(freeport.Addr()), "--join", firstClusterAddr,
 			"--files", filepath.Join(first.dataDir, "uploads"))
 		*nodes = append(*nodes, node)
 	}
-	for first.stats(ctx).Nodes < failoverNodes {
-		check(pause(ctx, 100*time.Millisecond))
+	deadline := time.Now().Add(startTimeout)
+	for _, node := range *nodes {
+		for node.stats(ctx).Nodes < size {
+			if time.Now().After(deadline) {
+				fail("the nodes don't find each other; the machine has too few free processors")
+			}
+			check(pause(ctx, 100*time.Millisecond))
+		}
 	}
 }
 

@@ -20,6 +20,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 
 	"fanout": runFanout, // compares floor and transport, without a server
 	"nodes":  runNodes,  // what the nodes of a large cluster cost each other
+	"crowd":  runCrowd,  // what people cost who use the web client
 
 	"all": measure("all", memory, storm, serverFanout, serverHighest, sends, history, searches, notices, recording,
 		importing),
@@ -52,7 +53,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|history|search|"+
-			"notices|sizes|memberships|messages|recording|import|fanout|nodes [flags]")
+			"notices|sizes|memberships|messages|recording|import|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -73,13 +73,21 @@ func (s *server) waitUntilReady(ctx context.Context) {
 			fail("the server did not become ready in time: %w", ctx.Err())
 		}
 	}
-	b, err := os.ReadFile(filepath.Join(s.dataDir, "postgres", "pgdata", "postmaster.pid"))
+	pid, err := postgresPID(filepath.Join(s.dataDir, "postgres"))
 	if errors.Is(err, fs.ErrNotExist) { // it uses the Postgres of another server
 		return
 	}
-	check(err)
+	s.postgresPID = must(pid, err)
+}
+
+// postgresPID returns the process id of the embedded Postgres that runs in dir.
+func postgresPID(dir string) (int, error) {
+	b, err := os.ReadFile(filepath.Join(dir, "pgdata", "postmaster.pid"))
+	if err != nil {
+		return 0, err
+	}
 	firstLine, _, _ := strings.Cut(string(b), "\n")
-	s.postgresPID = must(strconv.Atoi(strings.TrimSpace(firstLine)))
+	return strconv.Atoi(strings.TrimSpace(firstLine))
 }
 
 // stop shuts the server down and waits until it has exited.
@@ -114,6 +122,9 @@ type serverStats struct {
 	Sockets    struct{ Writes uint64 }
 	Relay      struct{ Deliveries uint64 }
 	Database   struct{ Uses float64 } // statements and transactions
+	Cluster    struct {
+		Received struct{ Events, Bytes float64 } // from other nodes
+	}
 }
 
 // stats reads the server's statistics.

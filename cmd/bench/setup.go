@@ -128,12 +128,7 @@ func (s *setup) measureInTurns(
 // create creates the data directory. The server sets itself up, and SQL adds the users.
 func (s *setup) create(ctx context.Context) {
 	began := time.Now()
-	if s.profileDir != "" {
-		check(os.MkdirAll(s.profileDir, 0o755))
-	}
-	s.dataDir = must(os.MkdirTemp("", "rookery-bench-"))
-	// Postgres may run as another system user, who must be able to enter the directory.
-	check(os.Chmod(s.dataDir, 0o711))
+	s.createDirectories()
 	server := s.startServer(ctx)
 	defer server.stop()
 	created := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
@@ -141,6 +136,15 @@ func (s *setup) create(ctx context.Context) {
 	s.insertUsers(ctx)
 	s.writeTokens()
 	progress("setup: created %d users in %.1f s", len(s.users), time.Since(began).Seconds())
+}
+
+func (s *setup) createDirectories() {
+	if s.profileDir != "" {
+		check(os.MkdirAll(s.profileDir, 0o755))
+	}
+	s.dataDir = must(os.MkdirTemp("", "rookery-bench-"))
+	// Postgres may run as another system user, who must be able to enter the directory.
+	check(os.Chmod(s.dataDir, 0o711))
 }
 
 // startServer starts the server on the data directory.

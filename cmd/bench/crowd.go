@@ -1,0 +1,200 @@
+//go:build linux
+
+package main
+
+import (
+	"cmp"
+	"context"
+	"flag"
+	"fmt"
+	"maps"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
+)
+
+const (
+	maxCrowdNodes    = 16
+	maxPeople        = 20_000
+	maxCrowdMembers  = 1_000_000
+	maxCrowdChannels = 500
+	parallelOpens    = 8 // people who open the client at the same time
+	// crowdWarmUp lets the effects of connecting pass, such as presence events and each person's first read receipt.
+	crowdWarmUp   = 15 * time.Second
+	probeMessages = 100 // see measureNodeWithoutReader
+)
+
+// crowdOptions are the flags of the command crowd.
+type crowdOptions struct {
+	people, members, channels, nodes int
+	watching                         float64 // share of the people whose tab is visible
+	interval, duration               time.Duration
+}
+
+// runCrowd is the command crowd. It measures what people cost who use the web client in one community.
+func runCrowd(ctx context.Context, args []string) {
+	flags := flag.NewFlagSet("crowd", flag.ExitOnError)
+	s, o := &setup{results: &resultTable{}}, crowdOptions{}
+	flags.StringVar(&s.binary, "rookery", "bin/rookery", "the server's binary")
+	flags.StringVar(&s.profileDir, "profiles", "", "directory for a CPU profile of the people's node, empty for none")
+	flags.IntVar(&o.people, "people", 300, "people online")
+	flags.IntVar(&o.members, "members", 0, "members of the community, if there are more than --people")
+	flags.IntVar(&o.channels, "channels", 10, "channels over which the people are spread")
+	flags.IntVar(&o.nodes, "nodes", 3, "nodes of the cluster; all people connect to the first")
+	flags.Float64Var(&o.watching, "watching", 1, "share of the people who watch their channel and the member list")
+	flags.DurationVar(&o.interval, "interval", time.Minute, "time between two messages of a person")
+	flags.DurationVar(&o.duration, "duration", time.Minute, "how long to measure")
+	_ = flags.Parse(args)
+	switch {
+	case o.people < 1 || o.people > maxPeople:
+		fail("--people must be from 1 to %d", maxPeople)
+	case o.members > maxCrowdMembers:
+		fail("--members must be at most %d", maxCrowdMembers)
+	case o.channels < 1 || o.channels > maxCrowdChannels:
+		fail("--channels must be from 1 to %d", maxCrowdChannels)
+	case o.nodes < 1 || o.nodes > maxCrowdNodes:
+		fail("--nodes must be from 1 to %d", maxCrowdNodes)
+	case o.watching < 0 || o.watching > 1:
+		fail("--watching must be from 0 to 1")
+	case o.interval < time.Second || o.duration < time.Second:
+		fail("--interval and --duration must be at least 1s")
+	}
+	c := &crowdCluster{setup: s}
+	defer c.stop()
+	c.start(ctx, o.nodes, max(o.members, o.people+1 /* the idle person */), o.channels)
+	c.measure(ctx, o)
+}
+
+func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
+	people := crowd.New("http://" + c.nodes[0].addr)
+	// The idle person shows the general channel, in which no one writes during the measurement.
+	idleUser := c.users[o.people]
+	idle := must(people.Open(ctx, c.visit(idleUser, c.generalChannel)))
+	defer idle.Close()
+	c.measureNodeWithoutReader(ctx, idle)
+
+	all := make([]*crowd.Person, o.people)
+	chatCtx, stopChats := context.WithCancel(ctx)
+	var chats sync.WaitGroup
+	defer func() {
+		stopChats()
+		chats.Wait()
+		together(len(all), func(i int) {
+			if all[i] != nil {
+				all[i].Close()
+			}
+		})
+	}()
+	c.openClients(ctx, people, all, o.watching)
+	for _, p := range all {
+		chats.Go(func() { p.Chat(chatCtx, o.interval) })
+	}
+	check(pause(ctx, crowdWarmUp))
+
+	progress("measuring for %s", o.duration)
+	otherLoad := watchOtherLoad()
+	waitForProfile := c.nodes[0].startCPUProfile(ctx, "crowd", o.duration.Seconds())
+	before, idleBefore := c.totals(ctx), idle.ReceivedBytes()
+	warmUp := people.TakeReport()
+	c.statements.take()
+	check(pause(ctx, o.duration))
+	report, statements := people.TakeReport(), c.statements.take()
+	idleBytes, after := idle.ReceivedBytes()-idleBefore, c.totals(ctx)
+	waitForProfile()
+
+	messages := float64(report.Storage.Total())
+	if messages == 0 {
+		fail("no message was stored: raise --duration")
+	}
+	statementCount := 0
+	for _, n := range statements {
+		statementCount += n
+	}
+	seconds := after.at.Sub(before.at).Seconds()
+	otherCPUs := otherLoad.cpus()
+	for _, r := range []result{
+		{name: "Postgres statements per message", value: float64(statementCount) / messages, goal: atMost(12),
+			note: fmt.Sprintf("%d people sent %.0f messages in %.0f s", o.people, messages, seconds)},
+		{name: "KB of WAL per message", value: (after.walBytes - before.walBytes) / messages / 1e3, goal: atMost(8)},
+		{name: "KB per minute to an idle web client", value: float64(idleBytes) / 1e3 / seconds * 60, goal: atMost(3)},
+		{name: "KB between all nodes per message", value: (after.nodeBytes - before.nodeBytes) / messages / 1e3,
+			note: fmt.Sprintf("%.1f events; includes typing, receipts and member lists", (after.nodeEvents-before.nodeEvents)/messages)},
+		{name: "CPU ms per second: all nodes", value: (after.cpu.server - before.cpu.server) / seconds * 1e3},
+		{name: "CPU ms per second: Postgres", value: (after.cpu.postgres - before.cpu.postgres) / seconds * 1e3},
+		{name: "ms until a reader has a message, p99", value: report.Delivery.Quantile(0.99), goal: atMost(250)},
+		{name: "ms until a message is stored, p99", value: report.Storage.Quantile(0.99)},
+	} {
+		r.otherCPUs = otherCPUs
+		*c.results = append(*c.results, r)
+	}
+	printMostFrequent("requests", report.Requests, messages)
+	printMostFrequent("statements", statements, messages)
+	c.results.print(os.Stdout)
+	if failed := warmUp.Failed + report.Failed; failed > 0 {
+		fail("%d requests failed, the first one with: %w", failed, cmp.Or(warmUp.FirstFailure, report.FirstFailure))
+	}
+}
+
+func (c *crowdCluster) visit(u user, channel string) crowd.Visit {
+	return crowd.Visit{Token: u.token, User: u.id, Community: c.community, Channel: channel}
+}
+
+// openClients fills all with people, spread evenly over the channels. The share watching of them opens the member list,
+// and the others hide their tab.
+func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all []*crowd.Person, watching float64) {
+	began := time.Now()
+	authors := make([][]string, len(c.channels)) // by channel
+	for i := range all {
+		authors[i%len(authors)] = append(authors[i%len(authors)], c.users[i].id)
+	}
+	together(parallelOpens, func(first int) {
+		for i := first; i < len(all); i += parallelOpens {
+			channel := i % len(c.channels)
+			all[i] = must(people.Open(ctx, c.visit(c.users[i], c.channels[channel])))
+			all[i].KnowUsers(authors[channel]...) // a tab that stays open looks each author up only once
+			if float64(i) < watching*float64(len(all)) {
+				check(all[i].ShowMembers())
+			} else {
+				all[i].Hide()
+			}
+		}
+	})
+	progress("%d people have opened the client in %.1f s", len(all), time.Since(began).Seconds())
+}
+
+// measureNodeWithoutReader lets the only person online send messages, and measures how many bytes each of them causes on
+// a node that has no use for it. That takes two nodes without clients, because one of them may run the channel's actor.
+func (c *crowdCluster) measureNodeWithoutReader(ctx context.Context, sender *crowd.Person) {
+	others := c.nodes[1:]
+	if len(others) < 2 {
+		return
+	}
+	received := make([]float64, len(others))
+	for i, node := range others {
+		received[i] = -node.stats(ctx).Cluster.Received.Bytes
+	}
+	for range probeMessages {
+		check(sender.Say(ctx, 0 /* typing time */))
+	}
+	for i, node := range others {
+		received[i] += node.stats(ctx).Cluster.Received.Bytes
+	}
+	c.results.add(result{
+		name:  "bytes per message to a node without a reader or the channel's actor",
+		value: slices.Min(received) / probeMessages, goal: atMost(50),
+	})
+}
+
+// printMostFrequent prints the largest counts, divided by the number of messages.
+func printMostFrequent(what string, counts map[string]int, messages float64) {
+	const lines = 12
+	names := slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Compare(counts[b], counts[a]) })
+	fmt.Printf("\nthe most frequent %s, per message:\n", what)
+	for _, name := range names[:min(lines, len(names))] {
+		fmt.Printf("%9.2f  %.120s\n", float64(counts[name])/messages, strings.Join(strings.Fields(name), " "))
+	}
+}
