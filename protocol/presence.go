@@ -30,7 +30,10 @@ type Presences struct {
 
 // MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent
 // within a node. Topic.ID is the id of the community.
-type MemberListChanged struct{ Topic Topic }
+type MemberListChanged struct {
+	Topic        Topic
+	OnlyPresence bool // members came online or went offline, and nothing else has changed
+}
 
 // Operations on presence. RateBurst selects the rate limits for requests that clients repeat often.
 var (

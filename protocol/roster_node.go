@@ -12,3 +12,30 @@ type RosterMember struct {
 	Roles  []RoleID `json:"r"`
 	Online bool     `json:"o"`
 }
+
+// Row returns the member's row in a Roster.
+func (m RosterMember) Row(user PublicUser) RosterRow {
+	return RosterRow{UserID: m.User, User: user, RoleIDs: append([]RoleID{} /* not null */, m.Roles...), Online: m.Online}
+}
+
+// RosterQuery asks a community for the parts of its member list that the clients of a node show. See AskOnlineCount.
+type RosterQuery struct {
+	Readers []UserID      `json:"u"`
+	Ranges  []RosterRange `json:"r"`
+	Resort  bool          `json:"s"` // members may have joined or changed their names
+}
+
+// RosterRange is a part of a member list, as in GetRoster.
+type RosterRange struct {
+	Offset int `json:"o"`
+	Limit  int `json:"l"`
+}
+
+// RosterAnswer answers a RosterQuery.
+type RosterAnswer struct {
+	// MayShare says for each reader whether this is a member whose roles allow reading the list. All of those get the
+	// same rows, because members may see each other's lastSeen. For any other reader, MemberRoster decides.
+	MayShare []bool           `json:"a"`
+	Groups   []RosterGroup    `json:"g"`
+	Members  [][]RosterMember `json:"m"` // for each range
+}

@@ -74,6 +74,8 @@ type PresenceAnswer struct {
 	Online        int  `json:"n"` // number of members who are online
 	TooManyOnline bool `json:"q"` // so many members are online that the community publishes no userOnline and userOffline
 	Changed       bool `json:"c"` // MemberPresence has changed the member's state, so the community's members need an event
+
+	Roster *RosterAnswer `json:"r,omitempty"` // answers AskOnlineCount.Roster; nil from a node that ignores it
 }
 
 // RepeatMemberPresence asks a user actor to send MemberPresence again, because the community has not received one for

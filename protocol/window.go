@@ -16,6 +16,14 @@ type MemberWindow struct {
 	Count       int             `json:"count"` // rows in the window now
 	Rows        []WindowRow     `json:"rows"`
 	Groups      json.RawMessage `json:"groups,omitempty"` // only if changed
+	Moved       []MovedRows     `json:"moved,omitempty"`  // only in a compact window
+}
+
+// MovedRows are consecutive rows of a window that the client already has at another position.
+type MovedRows struct {
+	Index int `json:"index"` // of the first row now
+	From  int `json:"from"`  // of the first row before this event
+	Count int `json:"count"`
 }
 
 // WindowRow is a member at a position in a window.

@@ -147,6 +147,30 @@ func TestRosterByName(t *testing.T) {
 	check(0, "ada", "cleo", "Émile", "Finn", "oskar", "bea", "zoe")
 }
 
+// A node gets several parts of the list without a query, and learns which of its users may see them.
+func TestRosterQuery(t *testing.T) {
+	t.Parallel()
+	w, ada := newWorldWithCommunity(t)
+	mia, owner, stranger := w.newMember(ada, "mia").UserID, w.newMember(ada, "owner").UserID, protocol.NewID[protocol.UserID]()
+	w.s.roster.put(owner, nil)
+	w.s.setInstanceOwner(owner, true)
+	query := &protocol.RosterQuery{
+		Readers: []protocol.UserID{ada.UserID, mia, owner, stranger},
+		Ranges:  []protocol.RosterRange{{Offset: 0, Limit: 2}, {Offset: 1, Limit: 100}, {Offset: 7, Limit: 100}},
+	}
+	out, err := w.s.answerOnlineCount(w.turn(protocol.Caller{}), &protocol.AskOnlineCount{Roster: query})
+	if err != nil || out.Task != nil {
+		t.Fatalf("%+v, %v", out, err)
+	}
+	got := out.Reply.(*protocol.PresenceAnswer).Roster
+	if want := []bool{true, true, false, false}; !slices.Equal(got.MayShare, want) {
+		t.Errorf("MayShare is %v, want %v", got.MayShare, want)
+	}
+	if m := got.Members; len(m[0]) != 2 || len(m[1]) != 2 || len(m[2]) != 0 || m[0][1].User != mia || m[1][0].User != mia {
+		t.Errorf("the parts are %+v", m)
+	}
+}
+
 func BenchmarkRoster(b *testing.B) {
 	_, w := stateWithRoles(100_000)
 	w.rosterOf(b, 0, 100)

@@ -46,7 +46,10 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 	return turn.Outcome{Reply: answer}, nil
 }
 
-func (s *State) answerOnlineCount(turn.Turn, *protocol.AskOnlineCount) (turn.Outcome, error) {
+func (s *State) answerOnlineCount(t turn.Turn, m *protocol.AskOnlineCount) (turn.Outcome, error) {
+	if m.Roster != nil {
+		return s.answerRosterQuery(t, m.Roster)
+	}
 	return turn.Outcome{Reply: s.presenceAnswer()}, nil
 }
 

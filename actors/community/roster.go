@@ -160,11 +160,11 @@ func (r *roster) rolesOf(user protocol.UserID) []protocol.RoleID { return r.role
 
 const (
 	// A community with more than largeCommunitySize members reads their order by name from Postgres only once in
-	// nameOrderLifetime. Smaller communities read it for every request, which takes about a millisecond.
+	// nameOrderLifetime. Smaller communities read it whenever they are asked to, which takes about a millisecond.
 	largeCommunitySize = 1000
 	nameOrderLifetime  = 2 * time.Minute
 
-	listLifetime = time.Second // how long the memberList is reused while clients poll it
+	listLifetime = time.Second // how long the memberList is reused while it is polled
 )
 
 // memberList contains the members in the order in which clients show them. Online members are grouped by their first
@@ -176,11 +176,39 @@ type memberList struct {
 	online     int // number of users who are online; they come first
 }
 
-// listMembersByRole replies with a page of the memberList. It first reads the order by name, unless that can be reused.
+// listMembersByRole replies with a page of the memberList.
 func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Outcome, error) {
+	return s.resortThenReply(t, func(l memberList) any {
+		return &protocol.RosterGrant{Groups: l.groups, Members: s.membersIn(l, protocol.RosterRange{Offset: req.Offset, Limit: req.Limit})}
+	})
+}
+
+// answerRosterQuery replies with the parts of the memberList that the clients of a node show, and with who may see them.
+func (s *State) answerRosterQuery(t turn.Turn, q *protocol.RosterQuery) (turn.Outcome, error) {
+	reply := func(l memberList) any {
+		answer := s.presenceAnswer()
+		answer.TooManyOnline = answer.TooManyOnline || l.isPolled() // l may be a second old, so the node must ask again
+		answer.Roster = &protocol.RosterAnswer{Groups: l.groups}
+		for _, u := range q.Readers {
+			// Not as an instance owner: only a request of the user says reliably who is one.
+			answer.Roster.MayShare = append(answer.Roster.MayShare, s.roster.actions(u).Has(protocol.MemberRoster.Permission))
+		}
+		for _, r := range q.Ranges {
+			answer.Roster.Members = append(answer.Roster.Members, s.membersIn(l, r))
+		}
+		return answer
+	}
+	if q.Resort {
+		return s.resortThenReply(t, reply)
+	}
+	return turn.Outcome{Reply: reply(s.currentList(t.Now))}, nil
+}
+
+// resortThenReply reads the order by name, unless that can be reused, and then makes the reply from the memberList.
+func (s *State) resortThenReply(t turn.Turn, reply func(memberList) any) (turn.Outcome, error) {
 	if len(s.roster.members) > largeCommunitySize {
 		if t.Now-s.namesReadAt < milliseconds(nameOrderLifetime) {
-			return s.memberListPage(t, req), nil
+			return turn.Outcome{Reply: reply(s.currentList(t.Now))}, nil
 		}
 		s.namesReadAt = t.Now // before the read, so that requests during it use the old order
 	}
@@ -189,25 +217,29 @@ func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Out
 	}, func(t turn.Turn, order persistence.MemberOrder) (turn.Outcome, error) {
 		s.roster.setNameOrder(order.ByName)
 		s.memberList = memberList{} // out of date
-		return s.memberListPage(t, req), nil
+		return turn.Outcome{Reply: reply(s.currentList(t.Now))}, nil
 	})
 }
 
-// memberListPage replies with a page of the memberList. It rebuilds the list unless the cached one can be reused.
-func (s *State) memberListPage(t turn.Turn, req protocol.GetRoster) turn.Outcome {
-	// If very many members are online, clients get no events about who goes online or offline. They poll the list instead.
-	clientsPoll := s.memberList.online > maxOnlineForPresenceEvents
-	if !clientsPoll || t.Now-s.memberList.composedAt >= milliseconds(listLifetime) {
-		s.memberList = s.composeList(t.Now)
+// isPolled reports whether so many members are online that no events say who goes online or offline.
+func (l memberList) isPolled() bool { return l.online > maxOnlineForPresenceEvents }
+
+// currentList returns the memberList. It rebuilds the list unless the cached one can be reused.
+func (s *State) currentList(now protocol.Instant) memberList {
+	if !s.memberList.isPolled() || now-s.memberList.composedAt >= milliseconds(listLifetime) {
+		s.memberList = s.composeList(now)
 	}
-	l := s.memberList
-	from := min(req.Offset, len(l.users))
-	page := l.users[from:min(from+req.Limit, len(l.users))]
-	out := &protocol.RosterGrant{Groups: l.groups, Members: make([]protocol.RosterMember, len(page))}
+	return s.memberList
+}
+
+func (s *State) membersIn(l memberList, r protocol.RosterRange) []protocol.RosterMember {
+	from := min(r.Offset, len(l.users))
+	page := l.users[from:min(from+r.Limit, len(l.users))]
+	members := make([]protocol.RosterMember, len(page))
 	for i, u := range page {
-		out.Members[i] = protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: from+i < l.online}
+		members[i] = protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: from+i < l.online}
 	}
-	return turn.Outcome{Reply: out}
+	return members
 }
 
 // composeList builds the memberList: a group for the online members of each role, one for online members without a

@@ -41,7 +41,7 @@ type State struct {
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant                     // when this activation loaded the community
 
-	memberList  memberList       // the members in the order in which clients show them; a cache for memberListPage
+	memberList  memberList       // the members in the order in which clients show them; a cache for currentList
 	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
 }
 

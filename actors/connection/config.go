@@ -67,6 +67,8 @@ type Config struct {
 	Poller *socket.Poller
 	Auth   Authenticate
 	Start  Start
+	// Profiles reads the public profiles of those users who exist, in any order, for the rows of member lists.
+	Profiles func(ctx context.Context, users []protocol.UserID) ([]protocol.PublicUser, error)
 	// Issued reports whether this instance issued a token, which may have expired. A login with such a token does not
 	// count toward Limits.FailedLogins: in the morning, all clients of an office return with expired tokens.
 	Issued   func(token string) bool

@@ -173,6 +173,7 @@ func (c *conn) stop(ctx actor.Context) {
 // onSocketClosed parks the session if its client may return, and ends it otherwise.
 func (c *conn) onSocketClosed(err error) {
 	c.socketClosed = true
+	c.removeAllWindows()
 	// A login that resumes a session is not canceled: the session may be on its way here, and would be lost.
 	resuming := c.state == stateLoggingIn && c.handshake.toResume != nil
 	if c.handshake != nil && c.handshake.cancelLogin != nil && !resuming {

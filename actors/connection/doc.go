@@ -37,6 +37,12 @@
 // If the old node has failed, the new one rebuilds the session of a native client from the actors of its conversations
 // (rebuild.go). A node that drains waits a few seconds until other nodes have taken its sessions (drain.go).
 //
+// # Member lists
+//
+// All windows on the roster of a community share one sharedRoster per node (roster.go). Its goroutine asks the community
+// for the parts that they show and for who may see them, and posts the same encoded rows to their connections. A
+// connection runs the operation itself for a plain list, and if the community doesn't confirm that its user may share.
+//
 // # What it does not do
 //
 // It checks neither permissions nor the fields of operations; Config.Start does. The HTTP edge limits connections per address.

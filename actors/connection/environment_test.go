@@ -47,6 +47,7 @@ type environment struct {
 	onlineMembers []protocol.UserID // answer when a community is asked about certain members
 	quiet         bool              // communities publish no presence events
 	failingCounts int               // how many of the next AskOnlineCount fail
+	roster        *fakeRoster       // nil: communities ignore RosterQuery, like those on a node of release 1fa4d355
 	holdConnect   chan struct{}     // not nil: the user actor answers Connect when it is closed
 	runOperation  func(op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
 	beforeSend    func(body json.RawMessage) (wait func()) // see start
@@ -144,7 +145,8 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 	}
 	n.server = connection.NewServer(connection.Config{
 		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Start: env.start, Limits: cfg.limits, Accounts: cfg.accounts,
-		Issued: func(token string) bool { return strings.HasPrefix(token, "token-") },
+		Profiles: env.readProfiles,
+		Issued:   func(token string) bool { return strings.HasPrefix(token, "token-") },
 	})
 	mux := http.NewServeMux()
 	mux.HandleFunc("/socket.io/", n.server.ServeSocketIO)
@@ -309,7 +311,7 @@ func (env *environment) receiveTopic(id string, ctx actor.Context) {
 			cluster.Replier(ctx)(nil, protocol.ErrUnavailable)
 			return
 		}
-		cluster.Reply(ctx, &protocol.PresenceAnswer{Online: env.online, TooManyOnline: env.quiet})
+		cluster.Reply(ctx, &protocol.PresenceAnswer{Online: env.online, TooManyOnline: env.quiet, Roster: env.roster.answer(m.Roster)})
 	case *protocol.AskOnlineMembers:
 		env.mu.Lock()
 		defer env.mu.Unlock()

@@ -65,5 +65,12 @@ func TestDrainBeforeTheSocket(t *testing.T) {
 	}
 }
 
+// SharedRosters returns the number of communities whose rosters the node reads.
+func (s *Server) SharedRosters() int {
+	s.rosters.mu.Lock()
+	defer s.rosters.mu.Unlock()
+	return len(s.rosters.byCommunity)
+}
+
 // Len returns the number of connections with a socket.
 func (s *Server) Len() int { return len(s.conns.list(isOpen)) }

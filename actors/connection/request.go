@@ -72,7 +72,7 @@ func (c *conn) startOperation(r *request) {
 	if len(body) == 0 {
 		body = json.RawMessage("{}")
 	}
-	waitAndSend := c.server.cfg.Start(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
+	waitAndSend := c.starterOf(r)(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
 	if waitAndSend == nil {

@@ -26,6 +26,7 @@ type Server struct {
 
 	conns         connSet
 	sessions      sessions
+	rosters       sharedRosters // the member lists that clients of this node show
 	quotas        quotas        // limit how much each user sends, and the number of their connections
 	frameLimit    rateLimit     // of each native connection
 	loginFailures loginFailures // limits the failed logins of each IP address

@@ -12,11 +12,11 @@ import (
 
 const (
 	presenceTimeout = 5 * time.Second // for asking a community who is online
-	// presencePollInterval is the time between two polls. Each costs the community one lookup per member in the window.
+	// presencePollInterval is the time between two polls. Each costs the community one lookup per member in a window.
 	presencePollInterval = 2 * time.Second
 )
 
-// presencePoll is the part of a memberWindow that only windows of quiet communities need. The connection asks such a
+// presencePoll is the part of a memberWindow that only plain lists of quiet communities need. The connection asks such a
 // community every presencePollInterval which members in the window are online.
 type presencePoll struct {
 	memberIDs     []protocol.UserID // members in the window
@@ -68,18 +68,26 @@ func (c *conn) countOnline(window *memberWindow) {
 // onPresenceCounted sends the changes to the client, and schedules the next poll of a quiet community.
 func (c *conn) onPresenceCounted(counted *presenceCounted) {
 	window := counted.window
-	if c.state != stateLive || c.windows[window.community] != window { // the client has closed or moved the window
+	if !c.shows(window) {
 		return
 	}
-	if counted.onlineCount >= 0 && counted.onlineCount != window.online {
-		window.online = counted.onlineCount
-		c.sendUnnumbered(protocol.EventPresenceCount.With(protocol.OnlineCount{CommunityID: window.community, Online: counted.onlineCount}))
+	c.sendOnlineCount(window, counted.onlineCount)
+	if window.isRoster() { // its sharedRoster takes over
+		return
 	}
 	if counted.hasMembers {
 		c.sendPresenceChanges(window, counted)
 	}
 	if counted.quiet || window.wasQuiet || counted.onlineCount < 0 { // a failed request must not end the polls
 		c.schedulePresencePoll(window)
+	}
+}
+
+// sendOnlineCount sends how many members are online, if that is known and has changed.
+func (c *conn) sendOnlineCount(window *memberWindow, online int) {
+	if online >= 0 && online != window.online && !window.compact {
+		window.online = online
+		c.sendUnnumbered(protocol.EventPresenceCount.With(protocol.OnlineCount{CommunityID: window.community, Online: online}))
 	}
 }
 
@@ -117,13 +125,12 @@ func (c *conn) schedulePresencePoll(window *memberWindow) {
 	}
 }
 
-// onPresencePollDue refreshes an open window. Then onPresenceCounted schedules the next poll. A roster is read as a
-// whole, because its order depends on who is online.
+// onPresencePollDue refreshes an open window. Then onPresenceCounted schedules the next poll.
 func (c *conn) onPresencePollDue(window *memberWindow) {
 	window.pollScheduled = false
 	switch {
-	case c.state != stateLive || c.windows[window.community] != window: // the client has closed or moved the window
-	case (window.stale || window.isRoster()) && !window.reading: // the list may be outdated, and no read is running
+	case !c.shows(window):
+	case window.stale && !window.reading: // the list may be outdated, and no read is running
 		c.rereadWindow(window) // also calls countOnline
 	default:
 		c.countOnline(window)

@@ -139,7 +139,7 @@ func (s *shard) deliver(d *delivery) {
 		}
 		delivered++
 		if changesMembers { // after the event, so that the client receives the event first
-			s.notifyWatcher(sub, d.topics, now)
+			s.notifyWatcher(sub, d.topics, d.name, now)
 		}
 	})
 	s.writePushed() // now, so that the span includes the writes

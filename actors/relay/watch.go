@@ -15,9 +15,10 @@ func (r *Relay) WatchMembers(sock *socket.Socket, caller *protocol.Caller, commu
 
 // watched is a community that a connection watches.
 type watched struct {
-	topic      protocol.Topic
-	notifiedAt int64 // socket.Now() of the last notification
-	due        bool  // a notification is postponed until the shard's timer fires
+	topic          protocol.Topic
+	notifiedAt     int64 // socket.Now() of the last notification
+	due            bool  // a notification is postponed until the shard's timer fires
+	beyondPresence bool  // since the last notification, more has changed than who is online
 }
 
 // changesMemberList has the names of the events after which a member list may look different.
@@ -54,14 +55,18 @@ func (s *subscriber) watches(community protocol.Topic) bool {
 
 // notifyWatcher notifies the connection of a subscriber if it watches one of the changed communities. A second change
 // within a second is reported later, by notifyDueMemberLists.
-func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, now int64) {
+func (s *shard) notifyWatcher(sub *subscriber, changed []protocol.Topic, event string, now int64) {
 	for i := range sub.watch {
 		w := &sub.watch[i]
-		switch {
-		case !slices.Contains(changed, w.topic): // this community has not changed
-		case now-w.notifiedAt >= updateInterval: // at least a second since the last notification
+		if !slices.Contains(changed, w.topic) {
+			continue
+		}
+		if event != protocol.EventUserOnline.Name && event != protocol.EventUserOffline.Name {
+			w.beyondPresence = true
+		}
+		if now-w.notifiedAt >= updateInterval { // at least a second since the last notification
 			s.notify(sub, w, now)
-		default:
+		} else {
 			w.due = true
 			s.updateLater(sub) // starts the shard's timer, unless it is running
 		}
@@ -78,8 +83,8 @@ func (s *shard) notifyDueMemberLists(sub *subscriber, now int64) {
 }
 
 func (s *shard) notify(sub *subscriber, w *watched, now int64) {
-	w.due, w.notifiedAt = false, now
-	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic})
+	s.root.Send(sub.conn, &protocol.MemberListChanged{Topic: w.topic, OnlyPresence: !w.beyondPresence})
+	w.due, w.beyondPresence, w.notifiedAt = false, false, now
 }
 
 // notifyOfLeaving notifies the watchers of the communities that users leave. Unlike a kick, leaving causes no event.
@@ -91,7 +96,7 @@ func (f *front) notifyOfLeaving(m *protocol.MoveSockets) {
 		communities := []protocol.Topic{t}
 		task := &shardTask{run: func(sh *shard) {
 			now := socket.Now()
-			sh.audiences.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, now) })
+			sh.audiences.eachSubscriber(communities, func(sub *subscriber) { sh.notifyWatcher(sub, communities, "" /* no event */, now) })
 		}}
 		for _, target := range f.shards {
 			if target.mayHaveSubscribers(t) {

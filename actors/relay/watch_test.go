@@ -8,16 +8,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-func (c *client) expectChange(community protocol.Topic) {
+func (c *client) expectChange(community protocol.Topic) (m *protocol.MemberListChanged) {
 	c.t.Helper()
 	select {
-	case m := <-c.changes:
+	case m = <-c.changes:
 		if m.Topic != community {
 			c.t.Fatalf("notified of %s, want %s", m.Topic, community)
 		}
 	case <-time.After(testTimeout):
 		c.t.Fatalf("not notified of %s", community)
 	}
+	return m
 }
 
 // A notification that waits is not lost when the connection watches more communities.
@@ -32,4 +33,19 @@ func TestWatchKeepsDueNotification(t *testing.T) {
 	n.publish(event("userKicked", first)) // within a second: waits
 	n.relay.WatchMembers(c.socket, c.caller, []protocol.Topic{second, first})
 	c.expectChange(first)
+}
+
+// A notification says whether more than presence has changed since the one before.
+func TestWatchTellsPresenceFromOtherChanges(t *testing.T) {
+	n := startNode(t, Config{})
+	community := newCommunity()
+	c := n.connect(socket.Native)
+	c.open(community)
+	n.relay.WatchMembers(c.socket, c.caller, []protocol.Topic{community})
+	for _, name := range []string{"userProfileUpdated", "userOffline"} {
+		n.publish(event(name, community))
+		if got := c.expectChange(community).OnlyPresence; got != (name == "userOffline") {
+			t.Errorf("after %s, OnlyPresence is %t", name, got)
+		}
+	}
 }

@@ -26,9 +26,7 @@ func (s *Service) completeRoster(c command[protocol.GetRoster], grant *protocol.
 	}
 	for _, m := range grant.Members {
 		if u, exists := users[m.User]; exists { // otherwise the account has just been deleted
-			roster.Rows = append(roster.Rows, protocol.RosterRow{
-				UserID: m.User, User: u, RoleIDs: append([]protocol.RoleID{}, m.Roles...), Online: m.Online,
-			})
+			roster.Rows = append(roster.Rows, m.Row(u))
 		}
 	}
 	return roster, nil

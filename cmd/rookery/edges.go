@@ -82,7 +82,7 @@ func (s *server) newSocketServer() *connection.Server {
 			_, _, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
 			return err == nil
 		},
-		Start:  s.operations.Start,
+		Start: s.operations.Start, Profiles: s.db.PublicUsers,
 		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.effectiveResumeWindow()},
 	})
 }

@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { VirtualList } from "../parts/virtual-list";
-import { follow, Roster } from "../state/member";
+import { Roster } from "../state/member";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
@@ -38,8 +38,8 @@ export function MemberList({ communityId }: { communityId: string }) {
 /** All members, with a heading above each group. Headings and members are rows of the same list. */
 function All({ communityId }: { communityId: string }) {
   const roster = useMemo(() => new Roster(communityId), [communityId]);
-  useEffect(() => follow(roster), [roster]);
-  const groups = roster.groups.value;
+  useEffect(() => roster.follow(), [roster]);
+  const groups = roster.groups;
   if (!groups) return roster.failure ? <LoadError of={roster} /> : <Loading />;
   const places = placesOf(groups);
   const rows = groups.reduce((sum, { count }) => sum + count + 1, 0);

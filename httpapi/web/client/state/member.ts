@@ -1,141 +1,149 @@
 import { signal } from "@preact/signals";
-import { on, onResync, read } from "../wire/connection";
+import { command, connectionState, notify, on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import type { RosterGroup, RosterRow } from "../wire/types";
+import type { MemberWindow, Roster as Reply, RosterGroup, RosterRow } from "../wire/types";
 import { setOnline } from "./presence";
+import { isRefusal } from "./resource";
 import { keepUsers } from "./user";
 
-const perPage = 50;
-/** The most pages that stay in memory. Pages in sight always stay. */
-const keptPages = 8;
-/** The list is fetched again this long after a change, but only once in `betweenChanges`; both in ms. */
-const delay = 300;
-const betweenChanges = 3000;
-/** The server closes connections that send too many requests. */
-const betweenRequests = 150;
-/**
- * In large communities the server does not report who comes online or goes offline, so the list is fetched regularly.
- */
-const refreshEvery = 10_000;
+declare module "../wire/types" {
+  interface Operations {
+    "member.window": { in: { communityId: string; offset: number; count: number; compact: true }; out: Reply };
+  }
+}
 
-/** The member list of a community, in the server's order. Only the pages in sight are loaded. */
+/** The first window fills a screen. After scrolling, it has the most rows that the server allows. */
+const firstCount = 50;
+const maxCount = 100;
+/** A window begins at a multiple of this where it can, so that the server reads the same rows for many clients. */
+const step = 25;
+/** In ms. The server closes connections that send too many requests. */
+const betweenRequests = 150;
+const retryDelay = 5000;
+
+/** The member list of a community, in the server's order. The server sends the changes of a window around the rows in sight. */
 export class Roster {
-  /** The headings of the list, each with the number of members below it; undefined until they are loaded. */
-  readonly groups = signal<readonly RosterGroup[] | undefined>(undefined);
   readonly subject = "members";
 
-  private lastFailure = signal<Failure | undefined>(undefined);
-  private pages = signal<ReadonlyMap<number, readonly RosterRow[]>>(new Map());
-  /** The numbers of the pages that the user sees. */
-  private inSight: number[] = [0];
-  /** Pages that have to be fetched again. */
-  private old = new Set<number>();
-  private busy = false;
-  private timer = 0;
-  private refreshedAt = 0;
-  private community: string;
+  readonly #community: string;
+  readonly #shown = signal<Reply | undefined>(undefined);
+  readonly #failure = signal<Failure | undefined>(undefined);
+  #wanted = { offset: 0, count: firstCount };
+  /** Whether the server has to be told of `#wanted`. */
+  #isStale = true;
+  #isBusy = false;
+  #retryTimer = 0;
 
   constructor(communityId: string) {
-    this.community = communityId;
-    void this.fill();
+    this.#community = communityId;
   }
 
-  /** Why the last page has failed to load. The next refresh tries again. */
+  /** The headings of the list, each with the number of members below it; undefined until they are loaded. */
+  get groups() {
+    return this.#shown.value?.groups;
+  }
+
   get failure() {
-    return this.lastFailure.value;
+    return this.#failure.value;
+  }
+
+  /** The member at an index of the whole list, if the member is in the window. */
+  at(index: number): RosterRow | undefined {
+    const shown = this.#shown.value;
+    return shown?.rows[index - shown.offset];
+  }
+
+  /** Informs the list which members are in sight, by their indexes. `to` is the first index after them. */
+  show(from: number, to: number) {
+    const { offset, count } = this.#wanted;
+    const end = Math.min(to, from + maxCount);
+    if (from >= offset && end <= offset + count) return;
+    const aligned = Math.max(0, Math.floor(from / step) - 1) * step;
+    this.#wanted = { offset: Math.max(aligned, end - maxCount), count: maxCount };
+    this.#reopen();
   }
 
   retry() {
-    this.lastFailure.value = undefined;
-    this.refresh();
+    this.#failure.value = undefined;
+    this.#reopen();
   }
 
-  /** The member at an index of the whole list, if the member is loaded. */
-  at(place: number): RosterRow | undefined {
-    return this.pages.value.get(Math.floor(place / perPage))?.[place % perPage];
+  /** Keeps the list up to date while the page is visible, until the returned function is called. */
+  follow(): () => void {
+    followed = this;
+    const close = () => notify("member.window", { communityId: this.#community, count: 0 });
+    const onVisibility = () => (document.hidden ? close() : this.#reopen());
+    document.addEventListener("visibilitychange", onVisibility);
+    // A window ends with its websocket, even if the session is resumed.
+    const unsubscribe = connectionState.subscribe(() => this.#reopen());
+    return () => {
+      unsubscribe();
+      document.removeEventListener("visibilitychange", onVisibility);
+      if (followed === this) followed = undefined;
+      close();
+    };
   }
 
-  /** Informs the list which members are in sight, by their indexes. It loads them, unless the user scrolls on before. */
-  show(from: number, to: number) {
-    const first = Math.floor(from / perPage);
-    const last = Math.floor(Math.max(from, to - 1) / perPage);
-    this.inSight = Array.from({ length: last - first + 1 }, (_, i) => first + i);
-    void this.fill();
+  apply(change: MemberWindow) {
+    const shown = this.#shown.peek();
+    if (change.communityId !== this.#community || !shown) return;
+    // The server closes the window like this when the user may no longer see the list. The reply says why.
+    if (change.count === 0 && !change.groups) return this.#reopen();
+    const rows = shown.rows.slice(0, change.count);
+    for (const { index, from, count } of change.moved ?? [])
+      for (const [i, row] of shown.rows.slice(from, from + count).entries()) rows[index + i] = row;
+    for (const { index, row } of change.rows) rows[index] = row as RosterRow;
+    keep(change.rows.map(({ row }) => row as RosterRow));
+    this.#shown.value = { ...shown, rows, groups: (change.groups as RosterGroup[] | undefined) ?? shown.groups };
   }
 
-  /** Fetches the members in sight again, once for many changes in a row. */
-  refresh = () => {
-    if (this.timer) return;
-    const wait = Math.max(delay, this.refreshedAt + betweenChanges - Date.now());
-    this.timer = setTimeout(() => {
-      this.timer = 0;
-      this.refreshedAt = Date.now();
-      this.old = new Set([...this.pages.peek().keys(), ...this.inSight]);
-      void this.fill();
-    }, wait);
-  };
+  #reopen() {
+    this.#isStale = true;
+    void this.#sendWanted();
+  }
 
-  /** Loads the missing pages in sight, one after the other. Pages that the user has scrolled past are not loaded. */
-  private async fill() {
-    if (this.busy) return;
-    this.busy = true;
-    const next = () => this.inSight.find((page) => this.old.has(page) || !this.pages.peek().has(page));
-    for (let page = next(); page !== undefined; page = next()) {
-      if (!(await this.load(page))) break;
+  /** Sends one request at a time, so windows that the user has scrolled past are skipped. */
+  async #sendWanted() {
+    if (this.#isBusy) return;
+    this.#isBusy = true;
+    while (this.#isStale && followed === this && !document.hidden && connectionState.peek() === "online") {
+      this.#isStale = false;
+      clearTimeout(this.#retryTimer);
+      await command("member.window", { communityId: this.#community, ...this.#wanted, compact: true }).then(
+        (reply) => this.#fill(reply),
+        (failure: Failure) => this.#fail(failure),
+      );
       await new Promise((resolve) => setTimeout(resolve, betweenRequests));
     }
-    this.busy = false;
+    this.#isBusy = false;
   }
 
-  private async load(page: number): Promise<boolean> {
-    const where = { communityId: this.community, offset: page * perPage, limit: perPage };
-    const answer = await read("member.roster", where).catch((reason: Failure) => {
-      this.lastFailure.value = reason;
-    });
-    if (!answer) return false;
-    this.lastFailure.value = undefined;
-    keepUsers(answer.rows.map(({ user }) => user));
-    for (const { userId, online } of answer.rows) setOnline(userId, online);
-    this.groups.value = answer.groups;
-    this.old.delete(page);
-    this.keep(page, answer.rows);
-    return true;
+  #fill(reply: Reply) {
+    keep(reply.rows);
+    this.#failure.value = undefined;
+    this.#shown.value = reply;
   }
 
-  /** Stores a page, and drops others if there are too many. */
-  private keep(page: number, rows: readonly RosterRow[]) {
-    const pages = new Map(this.pages.peek()).set(page, rows);
-    for (const other of pages.keys())
-      if (pages.size > keptPages && !this.inSight.includes(other) && other !== page) pages.delete(other);
-    this.pages.value = pages;
+  #fail(failure: Failure) {
+    if (connectionState.peek() !== "online") return; // the next connection opens the window
+    this.#failure.value = failure;
+    if (isRefusal(failure)) this.#shown.value = undefined;
+    else this.#retryTimer = setTimeout(() => this.#reopen(), retryDelay);
   }
+}
 
-  /** Whether this is the list of a community. */
-  about = (communityId: string) => communityId === this.community;
+function keep(rows: readonly RosterRow[]) {
+  keepUsers(rows.map(({ user: { lastSeen: _, ...user } }) => user)); // it is null in a compact window
+  for (const { userId, online } of rows) setOnline(userId, online);
 }
 
 /** The list that the page shows. */
-let open: Roster | undefined;
+let followed: Roster | undefined;
 
-/** Keeps a list up to date until the returned function is called. */
-export function follow(roster: Roster): () => void {
-  open = roster;
-  const timer = setInterval(() => document.hidden || roster.refresh(), refreshEvery);
-  return () => {
-    clearInterval(timer);
-    if (open === roster) open = undefined;
-  };
-}
+on("memberWindow", (change) => followed?.apply(change));
 
-const changed = ({ communityId }: { communityId: string }) => {
-  if (open?.about(communityId)) open.refresh();
+const retryRefused = () => {
+  if (followed?.failure && isRefusal(followed.failure)) followed.retry();
 };
-on("roleAssigned", changed);
-on("roleUnassigned", changed);
-on("roleUpdated", changed);
-on("roleDeleted", changed);
-on("userKicked", changed);
-on("userBanned", changed);
-on("userOnline", () => open?.refresh());
-on("userOffline", () => open?.refresh());
-onResync(() => open?.refresh());
+on("roleAssigned", retryRefused);
+on("roleUpdated", retryRefused);

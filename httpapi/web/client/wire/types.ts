@@ -1730,6 +1730,7 @@ export interface MemberWindow {
   count: number;
   rows: WindowRow[];
   groups?: unknown;
+  moved?: MovedRows[];
 }
 
 export interface Membership {
@@ -1831,6 +1832,12 @@ export interface MoveChannelDown {
 export interface MoveChannelUp {
   id: string;
   communityId: string;
+}
+
+export interface MovedRows {
+  index: number;
+  from: number;
+  count: number;
 }
 
 export interface MuteVoice {
