@@ -271,7 +271,10 @@ func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
 		if meta.Host == g.host && meta.Port == g.advertisedRemotingPort { // this node under a former id
 			continue
 		}
-		member := Member{ID: id, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining, kinds: meta.Kinds}
+		member := Member{
+			ID: id, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining,
+			kinds: meta.Kinds, isOlder: meta.Revision < revision,
+		}
 		hasAnswered, wasAsked := g.admitted[id]
 		switch {
 		case hasAnswered:

@@ -161,3 +161,15 @@ func TestTooOldNodeIsRefused(t *testing.T) {
 		t.Errorf("the old node may connect; members: %v", n.View().IDs())
 	}
 }
+
+func TestHasOlderRelease(t *testing.T) {
+	cluster.SkipWithRaceDetector(t)
+	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
+	startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}})
+	eventually(t, "the second node is a member", func() bool { return len(n.View().Members) == 2 })
+	if n.View().HasOlderRelease() {
+		t.Error("a node of this release counts as older")
+	}
+	startOldNode(t, clusterSecret, "old", "old").join(t, n)
+	eventually(t, "the old node counts as older", func() bool { return n.View().HasOlderRelease() })
+}

@@ -23,6 +23,7 @@ type Member struct {
 	Draining bool   // runs no actors, because it is about to leave or has not joined completely
 
 	isSelf   bool          // the member is this node
+	isOlder  bool          // the node runs an older release than this one
 	kinds    []string      // kinds of actors that the node can run
 	idHash   uint64        // hash of ID; used to choose nodes and to address envelopes
 	endpoint *actor.PID    // the node's inbound endpoint
@@ -77,6 +78,11 @@ func (v View) IDs() []string {
 		ids[i] = v.Members[i].ID
 	}
 	return ids
+}
+
+// HasOlderRelease reports whether a member runs an older release than this node, as during an upgrade.
+func (v View) HasOlderRelease() bool {
+	return slices.ContainsFunc(v.Members, func(m Member) bool { return m.isOlder })
 }
 
 func (v *View) find(id string) *Member {

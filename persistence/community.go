@@ -94,7 +94,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	b := &pgx.Batch{}
 	queueRowOrNil(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
-	queueRowOrZero(b, &r.Order, selectMemberOrder, id, onlineIfSeenAfter(now))
+	queueRowOrZero(b, &r.Order, selectMemberOrder, id, now)
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
 	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)

@@ -138,6 +138,42 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 // last returns the error of a call with two results.
 func last[A any](_ A, err error) error { return err }
 
+func TestMayBeOnlineUntil(t *testing.T) {
+	t.Parallel()
+	db := pgtest.New(t)
+	ada, at := addUser(t, db, "ada"), protocol.InstantOf(time.Now())
+	for stillOnline, want := range map[bool]time.Duration{true: persistence.LastSeenInterval + 2*time.Minute, false: 2 * time.Minute} {
+		db.RecordSeen(persistence.Seen{User: ada, At: at, StillOnline: stillOnline})
+		db.FlushSeen()
+		rows, err := db.User(t.Context(), ada)
+		if got := rows.MayBeOnlineUntil.Time().Sub(at.Time()); err != nil || got != want {
+			t.Errorf("still online %v: may be online for %v, want %v; %v", stillOnline, got, want, err)
+		}
+	}
+}
+
+func TestSeenOfLockedUserIsRetried(t *testing.T) {
+	t.Parallel()
+	db := pgtest.New(t)
+	ada, at := addUser(t, db, "ada"), protocol.InstantOf(time.Now())
+	tx, err := db.Pool().Begin(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if _, err := tx.Exec(t.Context(), `SELECT FROM app_user FOR UPDATE`); err != nil {
+		t.Error(err)
+	}
+	db.RecordSeen(persistence.Seen{User: ada, At: at})
+	db.FlushSeen()
+	if err := tx.Rollback(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	db.FlushSeen()
+	if u, err := db.PublicUser(t.Context(), ada); err != nil || u.LastSeen == nil || *u.LastSeen != at {
+		t.Errorf("user = %+v, %v", u, err)
+	}
+}
+
 // RecordSeen stores the latest time for each user and ignores users who do not exist.
 func TestRecordSeen(t *testing.T) {
 	t.Parallel()
@@ -145,12 +181,12 @@ func TestRecordSeen(t *testing.T) {
 	ada := addUser(t, db, "ada")
 	at := protocol.InstantOf(time.Now())
 	for _, moment := range []protocol.Instant{at, at + 5, at + 2} {
-		db.RecordSeen(ada, moment)
+		db.RecordSeen(persistence.Seen{User: ada, At: moment})
 		if moment == at {
 			db.FlushSeen()
 		}
 	}
-	db.RecordSeen(protocol.NewID[protocol.UserID](), at)
+	db.RecordSeen(persistence.Seen{User: protocol.NewID[protocol.UserID](), At: at})
 	db.FlushSeen()
 	u, err := db.PublicUser(t.Context(), ada)
 	if err != nil || u.LastSeen == nil || *u.LastSeen != at+5 {

@@ -165,7 +165,7 @@ func (db *DB) Pool() *pgxpool.Pool { return db.pool }
 
 // Close stores the pending last_seen times of users, and closes the pool. Close the writebehind.Writer first.
 func (db *DB) Close() {
-	db.FlushSeen()
+	db.closeSeen()
 	db.pool.Close()
 }
 

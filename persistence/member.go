@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -211,13 +210,13 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())
 }
 
-// selectMemberOrder returns one row with two lists: all members sorted by name, and those seen after $2.
+// selectMemberOrder returns one row with two lists: all members sorted by name, and those who may be online at the time $2.
 // folded_name holds "username\ndisplay name", and is NULL in rows from earlier releases. The name is the first of these
 // that is not empty: the display name in folded_name, display_name in lower case, username in lower case.
 var selectMemberOrder = query(`
 	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),
-		coalesce(array_agg(u.id) FILTER (WHERE u.last_seen > $2), '{}')
+		coalesce(array_agg(u.id) FILTER (WHERE ` + mayBeOnlineUntil + ` > $2), '{}')
 	FROM membership m JOIN app_user u ON u.id = m.user_id WHERE m.community_id = $1`)
 
 // MemberOrder has what the server needs to sort the list of members, besides their roles.
@@ -226,13 +225,8 @@ type MemberOrder struct {
 	RecentlyOnline []protocol.UserID // who are online, or were a short time ago
 }
 
-// onlineIfSeenAfter returns the cutoff for last_seen: users who were seen later count as online.
-func onlineIfSeenAfter(now protocol.Instant) protocol.Instant {
-	return protocol.InstantOf(now.Time().Add(-2 * time.Minute)) // last_seen is updated every minute while the user is online
-}
-
 // MemberOrder reads the order of a community's members. With 100,000 members it takes a few tenths of a second.
 func (db *DB) MemberOrder(ctx context.Context, community protocol.CommunityID, now protocol.Instant) (MemberOrder, error) {
 	return readRowOrZero(ctx, db, "read order of members of "+community.String(), scanStruct[MemberOrder], selectMemberOrder,
-		community, onlineIfSeenAfter(now))
+		community, now)
 }

@@ -2,15 +2,11 @@ package persistence
 
 import (
 	"context"
-	"maps"
 	"slices"
-	"sync"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // maxAcquaintances limits the friends in selectPresenceAudience, and the users that selectAcquaintances returns.
@@ -40,10 +36,6 @@ var (
 		) AS wanted WHERE community_id IS NOT NULL OR id IN (` + acquaintances + `)`)
 
 	selectAcquaintances = query(acquaintances + ` LIMIT $2`)
-
-	selectSeenMembers = query(`
-		SELECT m.user_id FROM membership m JOIN app_user u ON u.id = m.user_id
-		WHERE m.community_id = $1 AND u.last_seen > $2`)
 )
 
 // PresenceAudience lists the topics of a user's friends and groups of direct messages, to which changes of the user's
@@ -80,72 +72,4 @@ func (db *DB) UsersWithVisiblePresence(ctx context.Context, viewer protocol.User
 // Acquaintances lists a user, the user's friends and the members of the user's groups: at most maxAcquaintances in all.
 func (db *DB) Acquaintances(ctx context.Context, user protocol.UserID) ([]protocol.UserID, error) {
 	return listRows(ctx, db, "list acquaintances of "+user.String(), pgx.RowTo[protocol.UserID], selectAcquaintances, user, maxAcquaintances)
-}
-
-// RecentlyOnlineMembers lists the members of a community who were online after since.
-func (db *DB) RecentlyOnlineMembers(ctx context.Context, community protocol.CommunityID, since protocol.Instant) ([]protocol.UserID, error) {
-	return listRows(ctx, db, "list recently seen members of "+community.String(), pgx.RowTo[protocol.UserID], selectSeenMembers, community, since)
-}
-
-// updateLastSeen stores when the users $1 were last online. It does no harm if a time gets lost, because an online user
-// gets a new one every minute. So the commit does not wait for the disk (synchronous_commit), and the statement skips
-// rows that other transactions have locked: waiting for them could cause a deadlock.
-var updateLastSeen = query(`
-	WITH unlocked AS (
-		SELECT u.id, seen.at FROM unnest($1::uuid[], $2::timestamptz[]) AS seen (id, at), app_user AS u,
-			(SELECT set_config('synchronous_commit', 'off', true)) AS setting
-		WHERE u.id = seen.id FOR NO KEY UPDATE OF u SKIP LOCKED
-	)
-	UPDATE app_user SET last_seen = unlocked.at FROM unlocked
-	WHERE app_user.id = unlocked.id AND (last_seen IS NULL OR last_seen < unlocked.at)`)
-
-const (
-	seenDelay   = 100 * time.Millisecond // RecordSeen collects users for this time before they are stored
-	seenTimeout = 10 * time.Second       // of one FlushSeen
-	seenBatch   = 1000                   // users in one statement
-)
-
-// seenUsers holds the last-seen times that are waiting for FlushSeen to store them.
-type seenUsers struct {
-	mu    sync.Mutex
-	times map[protocol.UserID]protocol.Instant // nil while empty; the first entry starts a timer for FlushSeen
-	flush sync.Mutex                           // held during FlushSeen, so that only one call writes at a time
-}
-
-// RecordSeen records that a user was online at a time. It does not block: FlushSeen later stores the times of many
-// users together. The time is lost if the database is not reachable.
-func (db *DB) RecordSeen(id protocol.UserID, at protocol.Instant) {
-	s := &db.seen
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.times == nil {
-		s.times = map[protocol.UserID]protocol.Instant{}
-		time.AfterFunc(seenDelay, db.FlushSeen)
-	}
-	s.times[id] = max(s.times[id], at)
-}
-
-// FlushSeen stores the times that RecordSeen has recorded.
-func (db *DB) FlushSeen() {
-	defer panics.Log(db.log, "store when users were last online")
-	s := &db.seen
-	s.flush.Lock()
-	defer s.flush.Unlock()
-	s.mu.Lock()
-	times := s.times
-	s.times = nil
-	s.mu.Unlock()
-	ctx, cancel := context.WithTimeout(context.Background(), seenTimeout)
-	defer cancel()
-	for users := range slices.Chunk(slices.Collect(maps.Keys(times)), seenBatch) {
-		at := make([]protocol.Instant, len(users))
-		for i, id := range users {
-			at[i] = times[id]
-		}
-		if _, err := db.pool.Exec(ctx, updateLastSeen, users, at); err != nil {
-			db.log.Debug("cannot store when users were last online: the next minute brings new times",
-				"users", len(users), "error", OneLine(err))
-			return
-		}
-	}
 }

@@ -28,7 +28,7 @@ var (
 	selectUsersWithCommunities = query(`
 		SELECT ` + publicUserColumns + `, ARRAY (
 			SELECT m.community_id FROM membership m JOIN community c ON c.id = m.community_id
-			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id)
+			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id), ` + mayBeOnlineUntil + `
 		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)  // usersArg is $1, an array of user IDs
 
 	// lockInstance makes registrations and the set-up of the instance wait for each other, so that only one user
@@ -93,6 +93,8 @@ func (db *DB) PublicUsers(ctx context.Context, ids []protocol.UserID) ([]protoco
 type UserRows struct {
 	User        *protocol.PublicUser // nil: there is no such user
 	Communities []protocol.CommunityID
+	// Until this time the user may have sockets, judging by last_seen. 0: the user has never connected.
+	MayBeOnlineUntil protocol.Instant
 }
 
 // User reads a user with the IDs of the user's communities.
@@ -106,9 +108,10 @@ func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protoco
 	users := make(map[protocol.UserID]UserRows, len(ids))
 	var user protocol.PublicUser
 	var communities []protocol.CommunityID
-	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities), func() {
-		users[user.ID] = UserRows{User: new(user), Communities: communities}
-		user, communities = protocol.PublicUser{}, nil // so that the next row gets its own memory
+	var until protocol.Instant
+	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities, &until), func() {
+		users[user.ID] = UserRows{User: new(user), Communities: communities, MayBeOnlineUntil: until}
+		user, communities, until = protocol.PublicUser{}, nil, 0 // so that the next row gets its own memory
 	})
 	return users, err
 }

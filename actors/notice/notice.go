@@ -24,8 +24,6 @@ const (
 	stepTimeout  = 30 * time.Second
 	askTimeout   = 3 * time.Second // timeout of a request to a community
 	stopTimeout  = 3 * time.Second // how long Stop waits for running steps
-	// onlineWindow is how long a user counts as online after their last_seen in Postgres, which is updated every minute.
-	onlineWindow = 2 * time.Minute
 )
 
 // Config holds what a Service needs. Node and DB are required.
@@ -178,7 +176,7 @@ func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 }
 
 // onlineMembers returns which of the given members of a community are online, for the mention @here. If the community's
-// actor does not answer, it returns all members of the community who were online within the onlineWindow.
+// actor does not answer, it returns all members of the community who may be online, judging by last_seen.
 func (s *Service) onlineMembers(
 	ctx context.Context, community protocol.CommunityID, members []protocol.UserID,
 ) ([]protocol.UserID, error) {
@@ -190,5 +188,5 @@ func (s *Service) onlineMembers(
 	if err == nil {
 		return online.Users, nil
 	}
-	return s.cfg.DB.RecentlyOnlineMembers(ctx, community, protocol.InstantOf(time.Now().Add(-onlineWindow)))
+	return s.cfg.DB.RecentlyOnlineMembers(ctx, community, protocol.InstantOf(time.Now()))
 }

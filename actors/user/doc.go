@@ -38,5 +38,7 @@
 //
 //   - Read positions are in Postgres. The actor keeps only those that may not be stored yet, because channels store the
 //     positions of senders two seconds later.
+//   - last_seen is written when the user goes online or offline, and every ten minutes in between. So after a crash it can
+//     be ten minutes early. It only serves to estimate who is online until the actors know; see persistence/last_seen.go.
 //   - Unread messages are counted when a client asks. A stored count would have to be updated with every message.
 package user

@@ -57,6 +57,7 @@ func (w *world) activate(id protocol.UserID) {
 		w.t.Fatal(err)
 	}
 	w.s.sendPush = func(context.Context, protocol.AnyID) error { return nil }
+	w.s.isUpgrading = func() bool { return false }
 	w.s.nodes = func() []string {
 		return slices.DeleteFunc([]string{"n1", "n2", "n3"}, func(n string) bool { return w.lostNodes[n] })
 	}
@@ -152,7 +153,7 @@ func (w *world) complete(r *result, out turn.Outcome, err error) {
 // verify checks that the part of the state that comes from Postgres is up to date.
 func (w *world) verify() {
 	w.t.Helper()
-	w.db.FlushSeen()
+	w.s.db.FlushSeen()
 	fresh, err := load(w.t.Context(), w.db, w.s.user.ID, w.now)
 	if err != nil {
 		w.t.Fatal(err)

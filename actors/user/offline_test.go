@@ -83,7 +83,6 @@ func TestLeaveAfterFailover(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)
 	w.connect("n1")
-	w.run(w.s.sweepSockets(w.turn(), &sweepTimer{})) // writes last_seen
 	w.activate(w.s.user.ID)
 	one, _ := w.connect("n1")
 	if r := w.leave(one); len(r.events) != 0 || !w.s.online {

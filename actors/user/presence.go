@@ -5,13 +5,13 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const (
-	lastSeenInterval = time.Minute     // between two writes of the column last_seen while the user is online
-	recentlySeen     = 2 * time.Minute // a user seen this recently may be online, even if no socket has registered yet
-)
+// lastSeenIntervalInUpgrade replaces persistence.LastSeenInterval while nodes of release 1fa4d355 are in the cluster. When
+// they estimate who is online, they count only users whose last_seen is less than two minutes old.
+const lastSeenIntervalInUpgrade = time.Minute
 
 type (
 	gracePeriodTimer struct{ end protocol.Instant } // the grace period that ends at this time has expired
@@ -22,8 +22,11 @@ type (
 func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
-func (s *State) goOnline() []turn.Timer {
-	s.online = true
+func (s *State) goOnline(t turn.Turn) []turn.Timer {
+	if !s.online {
+		s.online = true
+		s.recordSeen(t.Now)
+	}
 	s.gracePeriodEnd, s.offlineWhenSettled = 0, false // a pending timer for going offline now does nothing
 	if s.publishedOnline {
 		return nil
@@ -65,16 +68,15 @@ func (s *State) goOfflineIfNoClient(t turn.Turn) []turn.Timer {
 
 // goOffline makes the user offline without a grace period. The returned timer publishes the change.
 func (s *State) goOffline(t turn.Turn) []turn.Timer {
-	s.online, s.gracePeriodEnd = false, 0
+	s.online, s.gracePeriodEnd, s.mayBeOnlineUntil = false, 0, 0
 	s.recordSeen(t.Now)
 	return []turn.Timer{nextTurn(&presenceTimer{})}
 }
 
 // mayHaveUnknownSockets reports whether the user may have sockets that have not registered with this activation yet.
-// That is so if this activation is new, and an earlier one wrote last_seen a moment ago.
+// That is so if this activation is new, and the user may have been online when it loaded.
 func (s *State) mayHaveUnknownSockets(t turn.Turn) bool {
-	isNewActivation := !s.isSettled(t.Now) && s.lastSeenWritten == 0 // 0: this activation has never written last_seen
-	return isNewActivation && s.user.LastSeen != nil && t.Now-*s.user.LastSeen < milliseconds(recentlySeen)
+	return !s.isSettled(t.Now) && t.Now < s.mayBeOnlineUntil
 }
 
 // goOfflineAfterGracePeriod makes the user offline if no client has connected during the grace period.
@@ -155,10 +157,15 @@ func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome
 	}).To(topics...)}}
 }
 
-// refreshPresence updates last_seen if lastSeenInterval has passed. If reportInterval has passed, it also
+// refreshPresence updates last_seen if that is due. If reportInterval has passed, it also
 // reports to the communities again that the user is online, because communities forget that when they are loaded again.
 func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
-	if t.Now-s.lastSeenWritten >= milliseconds(lastSeenInterval) {
+	s.mayBeOnlineUntil = 0 // the user's other sockets have had time for a heartbeat
+	interval := persistence.LastSeenInterval
+	if s.isUpgrading() {
+		interval = lastSeenIntervalInUpgrade
+	}
+	if t.Now-s.lastSeenWritten >= milliseconds(interval) {
 		s.recordSeen(t.Now)
 	}
 	publicationWillReport := !s.publishedOnline || s.publishingPresence // a publication is pending or in progress
@@ -204,5 +211,13 @@ func (s *State) replyWhetherOnline(t turn.Turn, _ *protocol.AskOnline) (turn.Out
 // recordSeen updates last_seen in the state, and a little later in Postgres.
 func (s *State) recordSeen(now protocol.Instant) {
 	s.lastSeenWritten, s.user.LastSeen = now, &now
-	s.db.RecordSeen(s.id, now)
+	s.db.RecordSeen(persistence.Seen{User: s.id, At: now, StillOnline: s.online})
+}
+
+// recordSeenBeforeStop ends a grace period in Postgres, because its timer is lost with the activation.
+func (s *State) recordSeenBeforeStop(t turn.Turn) {
+	if connected, _ := s.countClients(); s.online && connected == 0 {
+		s.online = false
+		s.recordSeen(t.Now)
+	}
 }

@@ -3,6 +3,7 @@ package user
 import (
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
@@ -84,7 +85,7 @@ func TestOnlineAfterFailover(t *testing.T) {
 		t.Error("online without ever having connected")
 	}
 	w.connect("n1")
-	w.run(w.s.sweepSockets(w.turn(), &sweepTimer{})) // writes last_seen
+	w.now += milliseconds(9 * time.Minute) // last_seen is still that of the connect
 	w.activate(w.s.user.ID)
 	if !isOnline() {
 		t.Error("offline after the failover")
@@ -127,21 +128,17 @@ func TestPresenceRepeats(t *testing.T) {
 	nest := w.newCommunity("Nest")
 	w.activate(w.s.user.ID)
 	conn, r := w.connect("n1")
-	reports, seen := 0, 0
+	reports := 0
 	for range 12 { // 6 minutes, in steps of 30 s
 		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
-		last := w.s.lastSeenWritten
 		r = fireTimer[*sweepTimer](w, r)
 		reports += len(r.messages)
-		if w.s.lastSeenWritten != last {
-			seen++
-		}
 		if len(r.events) != 0 {
 			t.Errorf("a repeated report caused an event: %+v", r.events)
 		}
 	}
-	if reports != 3 || seen != 6 {
-		t.Errorf("communities got %d reports, want 3; last seen was written %d times, want 6", reports, seen)
+	if reports != 3 {
+		t.Errorf("communities got %d reports, want 3", reports)
 	}
 
 	t.Run("community asks", func(t *testing.T) {
@@ -203,6 +200,50 @@ func TestOfflineAfterFailover(t *testing.T) {
 		}
 		if len(r.events) != tt.events || tt.events > 0 && r.events[0].Name != "userOffline" {
 			t.Errorf("%s: %+v", tt.name, r.events)
+		}
+	}
+}
+
+func TestLastSeenWrites(t *testing.T) {
+	t.Parallel()
+	for name, tt := range map[string]struct {
+		upgrading bool
+		want      int
+	}{"one release": {false, 1}, "with nodes of the previous release": {true, 11}} {
+		w := newWorld(t)
+		w.s.isUpgrading = func() bool { return tt.upgrading }
+		conn, r := w.connect("n1")
+		if w.s.user.LastSeen == nil {
+			t.Fatalf("%s: last_seen was not written at the connect", name)
+		}
+		writes := 0
+		for range 22 { // 11 minutes, in steps of 30 s
+			w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
+			last := *w.s.user.LastSeen
+			if r = fireTimer[*sweepTimer](w, r); *w.s.user.LastSeen != last {
+				writes++
+			}
+		}
+		if writes != tt.want {
+			t.Errorf("%s: %d writes, want %d", name, writes, tt.want)
+		}
+	}
+}
+
+// When a server stops, its users must not count as online for the rest of the interval. Those of an actor that moves must.
+func TestLastSeenAtStop(t *testing.T) {
+	t.Parallel()
+	for _, staysConnected := range []bool{true, false} {
+		w := newWorld(t)
+		if conn, _ := w.connect("n1"); !staysConnected {
+			w.disconnect(conn)
+		}
+		w.s.recordSeenBeforeStop(w.turn())
+		w.verify()
+		w.now += milliseconds(3 * time.Minute)
+		w.activate(w.s.user.ID)
+		if got := w.s.mayHaveUnknownSockets(w.turn()); got != staysConnected {
+			t.Errorf("stays connected: %v, but may be online: %v", staysConnected, got)
 		}
 	}
 }

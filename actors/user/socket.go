@@ -70,7 +70,7 @@ func (s *State) register(t turn.Turn, request *protocol.Connect) (turn.Outcome, 
 	if request.Parked {
 		out.Timers = s.startGracePeriodIfNoClient(t)
 	} else {
-		out.Timers = s.goOnline()
+		out.Timers = s.goOnline(t)
 	}
 	if !s.sweepScheduled {
 		s.sweepScheduled = true

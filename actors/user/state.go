@@ -11,10 +11,11 @@ import (
 
 // State is a user in memory.
 type State struct {
-	db       *persistence.DB
-	id       protocol.UserID
-	nodes    func() []string                                              // returns the ids of all nodes
-	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
+	db          *persistence.DB
+	id          protocol.UserID
+	nodes       func() []string                                              // returns the ids of all nodes
+	sendPush    func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
+	isUpgrading func() bool                                                  // reports whether some nodes run an older release
 
 	loadedAt      protocol.Instant
 	noAccount     bool // there is no such account
@@ -34,6 +35,7 @@ type State struct {
 	connectionLostAt   protocol.Instant // when a client last lost its connection; 0: no client is expected back
 	offlineWhenSettled bool             // publish the user as offline once the activation is settled; a new client clears this
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
+	mayBeOnlineUntil   protocol.Instant // estimated from last_seen at the load; 0 once the activation knows better
 
 	unstoredPositions []persistence.UnstoredReceipt // read positions that may not be stored yet, oldest first
 }
@@ -52,7 +54,8 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 	}
 	s := &State{
 		db: db, id: id, loadedAt: now, noAccount: rows.User == nil, communities: rows.Communities,
-		topicsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
+		mayBeOnlineUntil: rows.MayBeOnlineUntil,
+		topicsVersion:    int64(now), // starts at the time, so that it differs from the versions of earlier activations
 	}
 	s.user.ID = id
 	if rows.User != nil {

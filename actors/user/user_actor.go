@@ -35,7 +35,12 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		}
 		s.sendPush = sendPush
 		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
+		s.isUpgrading = func() bool { return env.Node.View().HasOlderRelease() }
 		return s, nil
+	}
+	k.LastTurn = func(s *State, t turn.Turn) turn.Outcome {
+		s.recordSeenBeforeStop(t)
+		return turn.Outcome{}
 	}
 	// On registers the handler of an operation that clients call, and OnMessage that of an internal message or a timer.
 	turn.OnMessage(k, (*State).connect, turn.Structural)

@@ -286,7 +286,7 @@ func (a *accessTest) tableContents(t *testing.T) map[string]string {
 	}
 	rowText := func(table string) string {
 		if table == "app_user" { // the server updates these columns in the background
-			return "(to_jsonb(x) - '{last_seen,folded_name,name_parts}'::text[])::text"
+			return "(to_jsonb(x) - '{last_seen,still_online,folded_name,name_parts}'::text[])::text"
 		}
 		if table == "file" { // the server measures pictures in the background
 			return "(to_jsonb(x) - '{width,height}'::text[])::text"
