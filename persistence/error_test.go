@@ -118,7 +118,7 @@ func TestSchemaDeletes(t *testing.T) {
 		want     []string
 	}{
 		{"message of a read receipt", `DELETE FROM message WHERE id = @m2`, []string{
-			`SELECT last_read_message_id IS NULL AND last_read_seq = 2 FROM read_receipt`,
+			`SELECT last_read_seq = 2 FROM read_receipt`,
 			`SELECT count(*) = 0 FROM notification`,
 		}},
 		{"user", `DELETE FROM app_user WHERE id = @u1`, []string{

@@ -118,7 +118,7 @@ var exportParts = []exportPart{
 		WHERE n.user_id = $1 ORDER BY n.updated_at, n.id`)},
 	{"readReceipts.jsonl", query(withReadable + `
 		SELECT json_build_object('channelId', r.channel_id, 'directMessageGroupId', r.direct_message_group_id,
-			'lastReadMessageId', r.last_read_message_id, 'lastReadAt', ` + iso("r.last_read_at") + `, ` + channelNames + `)
+			'lastReadMessageId', ` + receiptMessage + `, 'lastReadAt', ` + iso("r.last_read_at") + `, ` + channelNames + `)
 		FROM read_receipt r LEFT JOIN readable ON readable.id = r.channel_id
 		WHERE r.user_id = $1 AND (readable.id IS NOT NULL OR r.direct_message_group_id IN (` + ownGroups + `))
 		ORDER BY r.last_read_at, r.id`)},

@@ -11,8 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// ReceiptRow moves the read receipt of a user in a place forward. If the stored receipt is newer, it changes nothing. It is
-// used when a user sends a message, which counts as reading the earlier ones. Plain reading uses AdvanceReceipt.
+// ReceiptRow moves the read receipt of a user in a place forward. If the stored receipt is newer, it changes nothing. Unlike
+// AdvanceReceipt, it does not mark notifications as read.
 type ReceiptRow struct {
 	ID      protocol.AnyID // of the new row, if the user has no receipt there yet
 	User    protocol.UserID
@@ -48,6 +48,15 @@ var advanceReceipts = forChannelsAndGroups(func(column string) *Statement {
 // Statement implements Row.
 func (r *ReceiptRow) Statement() *Statement { return advanceReceipts.forPlace(r.In) }
 
+// StoreChannelReceipts stores rows at once and without a lease, which is safe because receipts only move forward.
+func (db *DB) StoreChannelReceipts(ctx context.Context, rows []ReceiptRow) error {
+	return db.exec(ctx, "store read receipts", advanceReceipts.channel.SQL, Columns(rows)...)
+}
+
+// receiptMessage is an SQL expression: the ID of the message of the receipt r, or null if that message is gone. The column
+// has no foreign key, whose index would have to be updated with every mark.
+const receiptMessage = `(SELECT m.id FROM message m WHERE m.id = r.last_read_message_id)`
+
 // upsertReceipt moves the read receipt of the user $2 in the place $3 forward to the message $4 (seq $5, sent at $6, read
 // at $7). A new receipt gets the ID $1. If the message was deleted, the receipt stores NULL instead of $4.
 //
@@ -60,7 +69,7 @@ var upsertReceipt = forChannelsAndGroups(func(column string) string {
 		WHERE r.user_id = $2 AND r.` + column + ` = $3 AND ` + hasUnreadMark + ` AND r.last_read_seq >= $5
 	)
 	INSERT INTO read_receipt AS old (id, user_id, ` + column + `, last_read_message_id, last_read_seq, last_read_sent_at, last_read_at)
-	VALUES ($1, $2, $3, (SELECT m.id FROM message m WHERE m.id = $4 FOR KEY SHARE), $5, $6, $7)
+	VALUES ($1, $2, $3, (SELECT m.id FROM message m WHERE m.id = $4), $5, $6, $7)
 	ON CONFLICT (user_id, ` + column + `) DO UPDATE SET last_read_message_id = excluded.last_read_message_id,
 		last_read_seq = excluded.last_read_seq, last_read_sent_at = excluded.last_read_sent_at, last_read_at = excluded.last_read_at
 	WHERE excluded.last_read_seq > old.last_read_seq`)
@@ -68,7 +77,11 @@ var upsertReceipt = forChannelsAndGroups(func(column string) string {
 
 // selectReceipt must run after upsertReceipt: then it also returns a newer receipt that another transaction has just stored.
 var selectReceipt = forChannelsAndGroups(func(column string) string {
-	return query(`SELECT id, last_read_message_id, last_read_seq, last_read_at FROM read_receipt WHERE user_id = $1 AND ` + column + ` = $2`)
+	return query(`
+	SELECT r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at, coalesce(
+		(SELECT o.level FROM channel_notification_override o WHERE o.user_id = $1 AND o.channel_id = r.channel_id),
+		(SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = $1), '') = 'all'
+	FROM read_receipt r WHERE r.user_id = $1 AND r.` + column + ` = $2`)
 })
 
 // updateNotificationsRead marks the notifications of the users $1 in the place $2 as read. It locks them in the order of
@@ -109,6 +122,8 @@ type AdvanceResult struct {
 	Moved   bool  // false: the stored receipt was already at this message or a later one
 	// MarkedNotifications counts the notifications marked as read. If it is not 0, an event with the receipt was stored, too.
 	MarkedNotifications int64
+	NotificationsRemain bool // marking them has failed
+	HasLevelAll         bool // the user's notification level in the channel is "all"
 }
 
 // AdvanceReceipt moves the read receipt of a user forward. If the stored receipt is newer, it stays.
@@ -126,6 +141,7 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 	}
 	r.MarkedNotifications, err = db.markNotificationsRead(ctx, progress.In, []protocol.UserID{progress.User}, receipt)
 	if err != nil {
+		r.NotificationsRemain = true
 		db.log.Warn("cannot mark notifications as read: the user's badge stays until the next read",
 			"user", progress.User.String(), "in", progress.In.String(), "error", err)
 	}
@@ -173,7 +189,7 @@ func (db *DB) moveReceipt(ctx context.Context, progress ReadProgress) (AdvanceRe
 			return nil
 		})
 	b.Queue(selectReceipt.forPlace(in), progress.User, in.ID()).QueryRow(func(row pgx.Row) error {
-		return row.Scan(&r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt)
+		return row.Scan(&r.Receipt.ID, &r.Receipt.LastReadMessageID, &r.Seq, &r.Receipt.LastReadAt, &r.HasLevelAll)
 	})
 	err := db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "move read receipt")

@@ -11,9 +11,19 @@ type ReadGrant struct {
 	Seq    int64   `json:"s"`
 	SentAt Instant `json:"t"`
 
-	// Sending a message moves the sender's read position to that message. UnstoredPosition is this new position of the
-	// caller while Postgres has not stored it yet. Otherwise it is zero.
+	// UnstoredPosition is the caller's read position while Postgres has not stored it yet. Otherwise it is zero. Sending a
+	// message moves it, and so does MarkRead in a channel.
 	UnstoredPosition ReadPosition `json:"o"`
+
+	Pending *PendingRead `json:"p,omitempty"` // only after MarkRead; nil: the actor does not store this mark
+}
+
+// PendingRead means that the actor of a channel stores a mark within a few seconds. Nodes of release 1fa4d355 neither send
+// nor read it, so a mark that passes through one of them is stored at once.
+type PendingRead struct {
+	At           Instant `json:"a"` // when the user has read the message
+	MentionedSeq int64   `json:"m"` // no later message or reply mentions the user
+	NoticeSeq    int64   `json:"n"` // no later message notifies users with the level "all"
 }
 
 // ReadPosition says how far a user has read a conversation.
@@ -34,6 +44,8 @@ type AdvanceReadPosition struct {
 	// ReadByWriting is true if the user has sent this message or a later one. The other members of a group then get no
 	// event, because they already know that the user has read this far.
 	ReadByWriting bool `json:"k"`
+
+	Pending *PendingRead `json:"p,omitempty"` // see ReadGrant
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.

@@ -53,6 +53,7 @@ func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.ReceiptLast, stateOf, (*State).getLastRead)
 	onOperation(k, protocol.ReceiptReaders, stateOf, (*State).listReaders)
 	onMessage(k, stateOf, (*State).storeReceipts)
+	onMessage(k, stateOf, (*State).storeReads)
 	onMessage(k, stateOf, (*State).markNotificationsRead)
 	onMessage(k, stateOf, (*State).removeDeletedAlias)
 	onMessage(k, stateOf, (*State).publishTyping)
@@ -140,6 +141,7 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 // events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next activation continues.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
+	out.Rows = append(out.Rows, s.takeReads()...)
 	for messageID := range s.throttled {
 		reactions, _ := s.publishThrottledReactions(t, &reactionTimer{messageID}) // never returns an error
 		out.Events = append(out.Events, reactions.Events...)

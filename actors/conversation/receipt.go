@@ -62,12 +62,17 @@ func (s *State) markNotificationsRead(_ turn.Turn, senders *protocol.SendersHave
 	}, turn.ReplyWith(nil)) // nothing is left to do afterwards
 }
 
-// The following operations only reply with a grant. Package service then reads or changes the receipts in Postgres.
+// The following operations reply with a grant. Package service then reads the receipts in Postgres, or asks the caller's actor.
 
 var noMessage protocol.MessageID // for requests that do not name a message
 
 func (s *State) markRead(t turn.Turn, req protocol.MarkRead) (turn.Outcome, error) {
-	return s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.LastReadMessageID)
+	out, err := s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.LastReadMessageID)
+	if e := s.byID[req.LastReadMessageID]; err == nil && e != nil && s.channel != nil {
+		grant := out.Reply.(*protocol.ReadGrant)
+		grant.Pending = s.addRead(t, e.msg, &out)
+	}
+	return out, err
 }
 
 func (s *State) markUnread(t turn.Turn, req protocol.MarkUnread) (turn.Outcome, error) {
@@ -83,7 +88,11 @@ func (s *State) getLastRead(t turn.Turn, req protocol.GetLastRead) (turn.Outcome
 }
 
 func (s *State) listReaders(t turn.Turn, req protocol.ListReaders) (turn.Outcome, error) {
-	return s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.MessageID)
+	out, err := s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.MessageID)
+	if err == nil {
+		out.Rows = s.takeReads() // the list comes from Postgres
+	}
+	return out, err
 }
 
 func (s *State) listPeerReceipts(t turn.Turn, _ protocol.ListPeerReads) (turn.Outcome, error) {
@@ -102,6 +111,9 @@ func (s *State) checkedReadGrant(t turn.Turn, channel *protocol.ChannelID, group
 // has the caller's pending receipt, if any. If the given message is in memory, the grant also has its seq and time.
 func (s *State) readGrant(t turn.Turn, message protocol.MessageID) turn.Outcome {
 	g := &protocol.ReadGrant{In: s.place, UnstoredPosition: s.pendingReceipts[t.Caller.UserID]}
+	if read := s.pendingReads[t.Caller.UserID]; read.Seq > g.UnstoredPosition.Seq {
+		g.UnstoredPosition = protocol.ReadPosition{Message: read.Message, Seq: read.Seq, At: read.At}
+	}
 	if e := s.byID[message]; e != nil {
 		g.Seq, g.SentAt = e.msg.Seq, e.msg.SentAt
 	}

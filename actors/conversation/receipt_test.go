@@ -2,8 +2,10 @@ package conversation
 
 import (
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -73,6 +75,102 @@ func TestNotificationsOfSenders(t *testing.T) {
 		var unread int
 		if err := conv.db.Pool().QueryRow(conv.ctx, `SELECT count(*) FROM notification WHERE message_id = $1 AND NOT read`, first.ID).Scan(&unread); err != nil || unread != 4 {
 			t.Errorf("%s: %d unread notifications, want 4, %v", name, unread, err)
+		}
+	}
+}
+
+func (conv *testConversation) markRead(u protocol.UserID, m *protocol.Message) *protocol.ReadGrant {
+	conv.t.Helper()
+	reply, err := do(conv, (*State).markRead, by(u), protocol.MarkRead{
+		LastReadMessageID: m.ID, ChannelID: m.ChannelID, DirectMessageGroupID: m.DirectMessageGroupID,
+	})
+	if err != nil {
+		conv.t.Fatalf("mark as read: %v", err)
+	}
+	return reply.(*protocol.ReadGrant)
+}
+
+// However many marks there are, they become one write with one row for each reader.
+func TestReadsAreStoredTogether(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	bob, carol := env.users[1], env.users[2]
+	for name, store := range map[string]func(conv *testConversation){
+		"timer": func(conv *testConversation) {
+			_, _ = conv.perform(conv.state.storeReads(conv.turn(protocol.Caller{}), conv.timers[0].Msg.(*readsTimer)))
+		},
+		"stop": (*testConversation).stopAndRestart,
+		"list of readers": func(conv *testConversation) {
+			_, _ = do(conv, (*State).listReaders, by(bob), protocol.ListReaders{ChannelID: &conv.channel})
+		},
+	} {
+		conv := env.newChannel(t)
+		sent := []*protocol.Message{conv.send(env.users[0], "one"), conv.send(env.users[0], "two"), conv.send(env.users[0], "three")}
+		conv.expireReceiptTimer()
+		rows := 0
+		conv.onOutcome = func(o turn.Outcome) { rows += len(o.Rows) }
+		for _, m := range sent {
+			conv.markRead(bob, m)
+		}
+		conv.markRead(carol, sent[1])
+		if g := conv.markRead(carol, sent[0]); g.UnstoredPosition.Message != sent[1].ID || rows != 0 {
+			t.Errorf("%s: grant %+v after %d rows", name, g, rows)
+		}
+		if len(conv.timers) != 1 || conv.timers[0].After > 8*time.Second {
+			t.Fatalf("%s: timers %+v", name, conv.timers)
+		}
+		store(conv)
+		conv.flush()
+		if b, c := conv.storedReceipt(bob), conv.storedReceipt(carol); b != 3 || c != 2 || rows > 3 /* with the stop's own row */ {
+			t.Errorf("%s: read up to %d and %d, with %d rows", name, b, c, rows)
+		}
+	}
+	group := env.newGroup(t)
+	if g := group.markRead(bob, group.send(env.users[0], "one")); g.Pending != nil {
+		t.Errorf("a mark in a group is written behind: %+v", g)
+	}
+}
+
+// A pending read must not fail the others if its user or message is gone by the time that it is stored.
+func TestReadsOfDeletedRows(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	m := conv.send(env.users[0], "one")
+	conv.markRead(env.users[1], m)
+	conv.markRead(env.users[2], m)
+	conv.mustDelete(by(env.users[0]), m.ID)
+	conv.flush()
+	env.exec(t, `DELETE FROM app_user WHERE id = $1`, env.users[2])
+	conv.stopAndRestart()
+	if kept, gone := conv.storedReceipt(env.users[1]), conv.storedReceipt(env.users[2]); kept != 1 || gone != 0 {
+		t.Errorf("read up to %d and %d", kept, gone)
+	}
+}
+
+func TestMentionedSeq(t *testing.T) {
+	t.Parallel()
+	bob := newUserID()
+	var crowd []protocol.Span
+	for range maxMentioned + 1 {
+		crowd = append(crowd, protocol.Span{UserID: new(newUserID())})
+	}
+	for name, tt := range map[string]struct {
+		spans []protocol.Span
+		want  int64
+	}{
+		"no mention":                 {[]protocol.Span{{}}, 5},
+		"another user":               {crowd[:1], 5},
+		"the reader":                 {[]protocol.Span{crowd[0], {UserID: &bob}}, 6},
+		"everyone":                   {[]protocol.Span{{SpecialKind: new("here")}}, 6},
+		"mention group":              {[]protocol.Span{{AliasID: new(newRowID())}}, 6},
+		"too many users to remember": {crowd, 6},
+	} {
+		s := newState(protocol.InChannel(protocol.ChannelID{1}), nil, &persistence.Log{LastSeq: 5}, storage{})
+		m := &protocol.Message{Seq: 6, Spans: tt.spans}
+		s.notified.add(m)
+		if got := s.addRead(turn.Turn{Caller: by(bob)}, m, &turn.Outcome{}); got.MentionedSeq != tt.want || got.NoticeSeq != 6 {
+			t.Errorf("%s: %+v, want the mention %d", name, got, tt.want)
 		}
 	}
 }

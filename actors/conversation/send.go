@@ -114,6 +114,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 		return out, nil
 	}
 	if row := s.noticeFilter.row(m); row != nil {
+		s.notified.add(m)
 		out.Rows = append(out.Rows, row)
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}

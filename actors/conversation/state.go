@@ -35,7 +35,9 @@ type State struct {
 	recentSends     recentSends                                       // to recognize repeated requests
 	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, which may be turned on at any time
 	typing          map[protocol.UserID]typingState
-	pendingReceipts map[protocol.UserID]protocol.ReadPosition // not stored yet; sending a message sets one
+	pendingReceipts map[protocol.UserID]protocol.ReadPosition  // not stored yet; sending a message sets one
+	pendingReads    map[protocol.UserID]persistence.ReceiptRow // not stored yet; MarkRead sets one. nil while empty
+	notified        notifiedSeqs
 
 	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the latest upload, for messages that expect more files
 	noticeFilter noticeFilter                               // decides which messages get a notice
@@ -95,6 +97,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		deletedDuringLoad: map[protocol.MessageID]struct{}{},
 		recentSends:       newRecentSends(),
 		pendingReceipts:   map[protocol.UserID]protocol.ReadPosition{},
+		notified:          notifiedSeqs{ofEveryone: stored.LastSeq},
 	}
 	for _, m := range stored.Messages { // m is a copy: a pointer into the list would keep the whole list in memory
 		s.addEntry(&entry{msg: &m.Message, reactions: m.UserReactions})

@@ -36,8 +36,9 @@
 //
 // # Decisions
 //
-//   - Read positions are in Postgres. The actor keeps only those that may not be stored yet, because channels store the
-//     positions of senders two seconds later.
+//   - Channels store read positions seconds later, for all their readers together. The actor keeps the recent ones, so that
+//     counts include them. It stores a mark itself if more than the position may change: the first mark in a channel, one
+//     after a mention or an unread mark, and every mark in a group. So a badge never waits for a channel's write.
 //   - last_seen is written when the user goes online or offline, and every ten minutes in between. So after a crash it can
 //     be ten minutes early. It only serves to estimate who is online until the actors know; see persistence/last_seen.go.
 //   - Unread messages are counted when a client asks. A stored count would have to be updated with every message.

@@ -2,35 +2,15 @@ package user
 
 import (
 	"context"
-	"slices"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A read position is the last message in a place that the user has read. The seq of a message is its number there.
-
-const maxPositions = 64 // how many read positions State.unstoredPositions holds at most
-
-// addPosition records a read position that the actor of the place will store later. If there are too many positions, it
-// drops the oldest one, assuming that Postgres has it by now.
-func (s *State) addPosition(place protocol.Place, read protocol.ReadPosition) {
-	i := slices.IndexFunc(s.unstoredPositions, func(p persistence.UnstoredReceipt) bool { return p.In == place })
-	switch {
-	case i >= 0 && s.unstoredPositions[i].Seq >= read.Seq: // the recorded position is at least as far
-		return
-	case i >= 0: // the new position replaces the recorded one
-		s.unstoredPositions = slices.Delete(s.unstoredPositions, i, i+1)
-	case len(s.unstoredPositions) >= maxPositions:
-		s.unstoredPositions = slices.Delete(s.unstoredPositions, 0, 1)
-	}
-	s.unstoredPositions = append(s.unstoredPositions, persistence.UnstoredReceipt{In: place, ReadPosition: read})
-}
-
 // markReadBySending marks everything before a message that the user has sent as read, and notifies the user's devices.
 func (s *State) markReadBySending(t turn.Turn, m *protocol.AuthorHasRead) (turn.Outcome, error) {
-	s.addPosition(m.In, protocol.ReadPosition{Message: m.Message, Seq: m.Seq, At: m.At})
+	s.advancePosition(m.In, protocol.ReadPosition{Message: m.Message, Seq: m.Seq, At: m.At})
 	if s.isSettled(t.Now) && len(s.sockets) == 0 { // no device would get the event
 		return turn.Outcome{}, nil
 	}
@@ -46,7 +26,7 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 
 // countUnread counts unread messages in all conversations that the user may read.
 func (s *State) countUnread(turn.Turn, protocol.ListUnread) (turn.Outcome, error) {
-	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
+	positions := s.unstoredPositions()
 	return turn.AwaitReply(func(ctx context.Context) ([]protocol.Unread, error) {
 		return s.db.Unread(ctx, s.id, positions)
 	})
@@ -58,24 +38,56 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
+	p := s.findPosition(m.In)
+	if p.canWriteBehind(m) {
+		return s.markReadBehind(t, m), nil
+	}
 	progress := persistence.ReadProgress{User: s.id, In: m.In, Message: m.Message, Seq: m.Seq, SentAt: m.SentAt, At: t.Now, MarkNotifications: true}
+	if p != nil && p.markedAt != 0 && p.Seq > m.Seq { // otherwise the reply and the event could go back behind an earlier mark
+		progress.Message, progress.Seq, progress.SentAt, progress.At = p.Message, p.Seq, p.At, p.At
+	}
+	version := s.receiptsVersion
 	return turn.AwaitResult(func(ctx context.Context) (persistence.AdvanceResult, error) {
 		return s.db.AdvanceReceipt(ctx, progress)
-	}, func(_ turn.Turn, stored persistence.AdvanceResult) (turn.Outcome, error) {
+	}, func(t turn.Turn, stored persistence.AdvanceResult) (turn.Outcome, error) {
+		if s.receiptsVersion == version {
+			s.rememberReceipt(t.Now, progress, stored)
+		}
 		return s.publishRead(m, stored, stored.Event(progress)), nil
 	})
 }
 
+// markReadBehind answers a mark without Postgres. The actor of the channel stores it.
+func (s *State) markReadBehind(t turn.Turn, m *protocol.AdvanceReadPosition) turn.Outcome {
+	p := s.advancePosition(m.In, protocol.ReadPosition{Message: m.Message, Seq: m.Seq, At: m.Pending.At})
+	p.markedAt = t.Now
+	return turn.Outcome{
+		Reply: &protocol.Receipt{
+			ID: p.receipt.id, UserID: s.id, ChannelID: m.In.Channel.Ptr(), LastReadMessageID: new(p.Message), LastReadAt: p.At,
+		},
+		Events: []protocol.Event{s.toDevices(protocol.EventReadReceiptUpdated.With(receiptEvent(m.In, p.Message, p.At)))},
+	}
+}
+
 // markUnread marks a message and all later ones as unread, and notifies the user's devices. The user's latest read
 // position (m.UnstoredPosition) is stored first, because storing it later would make the messages read again.
-// The actor of the place sends that position, because only it knows the position exactly.
+// The actor of the place sends that position, unless it has lost the position in a crash.
 func (s *State) markUnread(_ turn.Turn, m *protocol.MoveReadPositionBack) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
+	unstored := m.UnstoredPosition
+	if p := s.findPosition(m.In); p != nil && p.markedAt != 0 && p.Seq > unstored.Seq {
+		unstored = p.ReadPosition
+	}
+	s.forgetReceipts()
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Unread, error) {
-		return s.db.MarkUnread(ctx, s.id, m.In, m.Seq, m.UnstoredPosition)
+		return s.db.MarkUnread(ctx, s.id, m.In, m.Seq, unstored)
 	}, func(_ turn.Turn, unread protocol.Unread) (turn.Outcome, error) {
+		s.forgetReceipts() // again, because a mark may have been written through meanwhile
+		if p := s.findPosition(m.In); p != nil && p.Seq <= unstored.Seq {
+			p.markedAt = 0
+		}
 		return turn.Outcome{Reply: &unread, Events: []protocol.Event{s.toDevices(protocol.EventUnreadUpdated.With(unread))}}, nil
 	})
 }
@@ -107,7 +119,7 @@ func (s *State) getOverview(_ turn.Turn, m *protocol.AskOverview) (turn.Outcome,
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	positions := slices.Clone(s.unstoredPositions) // they may be newer than the ones in Postgres
+	positions := s.unstoredPositions()
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Overview, error) {
 		return s.db.Overview(ctx, s.id, m, positions)
 	}, func(_ turn.Turn, o *protocol.Overview) (turn.Outcome, error) { return turn.Outcome{Reply: o}, nil })
@@ -120,7 +132,7 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	}
 	var shown protocol.CommunityID                   // the community that the client shows
 	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
-	positions := slices.Clone(s.unstoredPositions)   // they may be newer than the ones in Postgres
+	positions := s.unstoredPositions()
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
 		return s.db.FirstScreen(ctx, s.id, shown, positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })

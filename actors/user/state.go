@@ -37,7 +37,8 @@ type State struct {
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
 	mayBeOnlineUntil   protocol.Instant // estimated from last_seen at the load; 0 once the activation knows better
 
-	unstoredPositions []persistence.UnstoredReceipt // read positions that may not be stored yet, oldest first
+	positions       []position // recent read positions, oldest first; see position.go
+	receiptsVersion int        // rises with each call of forgetReceipts
 }
 
 // socket is a registered connection.

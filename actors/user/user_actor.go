@@ -40,7 +40,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	}
 	k.LastTurn = func(s *State, t turn.Turn) turn.Outcome {
 		s.recordSeenBeforeStop(t)
-		return turn.Outcome{}
+		return s.storePendingPositions(t)
 	}
 	// On registers the handler of an operation that clients call, and OnMessage that of an internal message or a timer.
 	turn.OnMessage(k, (*State).connect, turn.Structural)

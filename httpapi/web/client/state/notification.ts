@@ -3,7 +3,6 @@ import { on, read } from "../wire/connection";
 import type { NewNotification } from "../wire/types";
 import type { Conversation } from "./conversation";
 import { loadable } from "./loader";
-import { me } from "./me";
 import { route } from "./route";
 
 /** How many notifications the user has not read. */
@@ -45,6 +44,3 @@ on("newNotification", (notice) => {
   unreadNotifications.value++;
 });
 on("notificationRead", () => recountNotifications());
-on("readReceiptUpdated", (receipt) => {
-  if (!("userId" in receipt) || receipt.userId === me.peek()?.id) recountNotifications();
-});

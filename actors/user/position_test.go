@@ -1,0 +1,136 @@
+package user
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// reader is a world whose user reads a channel, and whose statements are counted.
+type reader struct {
+	*world
+	in         protocol.Place
+	statements *counter
+}
+
+func newReader(t *testing.T) *reader {
+	t.Helper()
+	r := &reader{world: newWorld(t), statements: &counter{}}
+	db, err := persistence.Open(t.Context(), persistence.Config{URL: r.db.Pool().Config().ConnString(), MaxConns: 1, Tracer: r.statements})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(db.Close)
+	r.in = protocol.InChannel(r.newChannel(r.newCommunity("Nest"), "general", public))
+	r.activate(r.s.id)
+	r.s.db = db
+	return r
+}
+
+// mark marks the message with this seq as read. writtenThrough reports whether that has taken a statement.
+func (r *reader) mark(seq byte, pending *protocol.PendingRead) (_ result, writtenThrough bool) {
+	r.t.Helper()
+	before := r.statements.n.Load()
+	got := r.run(r.s.markRead(r.turn(), &protocol.AdvanceReadPosition{
+		In: r.in, Message: protocol.MessageID{seq}, Seq: int64(seq), SentAt: r.now, Pending: pending,
+	}))
+	if got.err != nil {
+		r.t.Fatal(got.err)
+	}
+	return got, r.statements.n.Load() > before
+}
+
+func (r *reader) pending() *protocol.PendingRead { return &protocol.PendingRead{At: r.now} }
+
+func (r *reader) storedSeq() (seq int64) {
+	r.t.Helper()
+	if err := r.db.Pool().QueryRow(r.t.Context(), `SELECT last_read_seq FROM read_receipt`).Scan(&seq); err != nil {
+		r.t.Fatal(err)
+	}
+	return seq
+}
+
+// Each step follows the one before it.
+func TestWhichMarksAreWrittenThrough(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	markUnread := func() { r.run(r.s.markUnread(r.turn(), &protocol.MoveReadPositionBack{In: r.in, Seq: 1})) }
+	chooseLevelAll := func() {
+		r.exec(`INSERT INTO channel_notification_override (id, user_id, channel_id, level) VALUES (gen_random_uuid(), $1, $2, 'all')`, r.s.id, r.in.Channel)
+		r.run(r.s.publishNotificationLevel(r.turn(), &protocol.ChannelLevelChanged{Channel: r.in.Channel}))
+	}
+	var id protocol.AnyID
+	for _, step := range []struct {
+		name              string
+		before            func()
+		seq               byte
+		mentioned, notice int64
+		oldNode           bool
+		through           bool
+		stored            int64
+	}{
+		{name: "first", seq: 1, through: true, stored: 1},
+		{name: "next", seq: 2, notice: 2, stored: 1},
+		{name: "same again", seq: 2, stored: 1},
+		{name: "mention", seq: 3, mentioned: 3, through: true, stored: 3},
+		{name: "after the mention", seq: 5, mentioned: 3, stored: 3},
+		{name: "earlier message", seq: 4, through: true, stored: 5},
+		{name: "after the earlier message", seq: 6, stored: 5},
+		{name: "ends an unread mark", before: markUnread, seq: 5, through: true, stored: 6},
+		{name: "through a node of the previous release", seq: 7, oldNode: true, through: true, stored: 7},
+		{name: "new level", before: chooseLevelAll, seq: 8, through: true, stored: 8},
+		{name: "level all", seq: 9, notice: 9, through: true, stored: 9},
+		{name: "level all, but nobody was notified", seq: 10, notice: 9, stored: 9},
+	} {
+		if step.before != nil {
+			step.before()
+		}
+		pending := &protocol.PendingRead{At: r.now, MentionedSeq: step.mentioned, NoticeSeq: step.notice}
+		if step.oldNode {
+			pending = nil
+		}
+		got, through := r.mark(step.seq, pending)
+		if stored := r.storedSeq(); through != step.through || stored != step.stored {
+			t.Errorf("%s: written through %v, stored %d; want %v, %d", step.name, through, stored, step.through, step.stored)
+		}
+		receipt := got.reply.(*protocol.Receipt)
+		if id.IsZero() {
+			id = receipt.ID
+		}
+		if receipt.ID != id || receipt.UserID != r.s.id || *receipt.ChannelID != r.in.Channel || receipt.LastReadAt == 0 || len(got.events) != 1 {
+			t.Errorf("%s: reply %+v, events %+v", step.name, receipt, got.events)
+		}
+	}
+}
+
+// The next activation must count from the position that the last one knew, also before the channel has stored it.
+func TestPendingPositionsAreStoredAtStop(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.mark(1, r.pending())
+	r.mark(2, r.pending())
+	r.run(r.s.storePendingPositions(r.turn()), nil)
+	if seq := r.storedSeq(); seq != 2 {
+		t.Errorf("stored %d, want 2", seq)
+	}
+	r.now += milliseconds(maxPending)
+	if out := r.s.storePendingPositions(r.turn()); out.Task != nil {
+		t.Error("an idle actor stores its positions again")
+	}
+}
+
+// A user may mark all channels as read at once.
+func TestPendingPositionIsNotDropped(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.mark(1, r.pending())
+	r.mark(2, r.pending())
+	for range 2 * maxPositions {
+		progress := persistence.ReadProgress{In: protocol.InChannel(protocol.NewID[protocol.ChannelID]()), Seq: 1}
+		r.s.rememberReceipt(r.now, progress, persistence.AdvanceResult{Seq: 1})
+	}
+	if list := r.s.unstoredPositions(); len(list) != 1 || list[0].Seq != 2 || len(r.s.positions) != maxPositions {
+		t.Errorf("%d positions, unstored: %+v", len(r.s.positions), list)
+	}
+}

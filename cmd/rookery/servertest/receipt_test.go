@@ -1,0 +1,84 @@
+package servertest
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+)
+
+// TestMarksAreWrittenBehind marks messages as read at one node, and checks the counts at another at once.
+// A clean stop must then store the last mark.
+func TestMarksAreWrittenBehind(t *testing.T) {
+	t.Parallel()
+	database, ctx := pgtest.URL(t), within(t)
+	nodes := startCluster(t, database, 2)
+	setup, err := nodes[0].api().Setup(ctx)
+	if err != nil {
+		t.Fatal(err)
+	}
+	id, token, err := nodes[0].api().Register(ctx, "bob", setup.Invite)
+	if err != nil {
+		t.Fatal(err)
+	}
+	channel := setup.General
+	owner := &socketClient{t: t, name: "owner", api: nodes[0].api().WithToken(setup.Token)}
+	laptop, phone := newSocketClient(t, "bob", id, token, nodes[0]), newSocketClient(t, "bob", id, token, nodes[1])
+	send := func() string { return owner.send(load.MessageBody(channel, "hello")) }
+	mark := func(message string) (receiptID string) {
+		t.Helper()
+		var reply struct{ ID, LastReadMessageID string }
+		laptop.call("POST", "/api/read-receipts/mark-read", map[string]any{"channelId": channel, "lastReadMessageId": message}, &reply)
+		if reply.LastReadMessageID != message {
+			t.Errorf("reply %+v, want the message %s", reply, message)
+		}
+		return reply.ID
+	}
+	expectUnread := func(when string, want int, lastRead string) {
+		t.Helper()
+		var one unreadCount
+		phone.call("GET", "/api/read-receipts/unread-count?channelId="+channel, nil, &one)
+		for _, got := range []unreadCount{one, phone.unreadCounts()[channel]} {
+			if got.UnreadCount != want || got.MentionCount != 0 || got.LastReadMessageID != lastRead {
+				t.Errorf("%s: %+v, want %d unread after %s", when, got, want, lastRead)
+			}
+		}
+	}
+
+	receiptID := mark(send())
+	second, third := send(), send()
+	if got := mark(second); got != receiptID {
+		t.Errorf("the receipt has the ID %s, and had %s", got, receiptID)
+	}
+	phone.awaitEvent("readReceiptUpdated", second)
+	expectUnread("after a mark", 1, second)
+	var readers []struct{ UserID string }
+	owner.call("GET", "/api/read-receipts/message/"+second+"/readers?channelId="+channel, nil, &readers)
+	if len(readers) != 1 || readers[0].UserID != id {
+		t.Errorf("readers %+v, want bob", readers)
+	}
+
+	mark(third)
+	laptop.call("POST", "/api/read-receipts/mark-unread", map[string]any{"channelId": channel, "messageId": third}, nil)
+	expectUnread("after an unread mark", 1, second)
+	mark(third)
+	expectUnread("after reading again", 0, third)
+
+	mention := owner.send(map[string]any{"channelId": channel, "spans": []any{laptop.mention()}, "attachments": []any{}})
+	phone.awaitEvent("newNotification", mention)
+	mark(mention)
+	expectUnread("after a mention", 0, mention)
+
+	last := send()
+	mark(last)
+	for _, c := range []*socketClient{laptop, phone} {
+		c.socket.Close()
+	}
+	for _, n := range nodes {
+		if err := n.stop(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	phone.api = startNode(t, "--database-url", database, "--files", nodes[0].filesDir()).api().WithToken(token)
+	expectUnread("after a restart", 0, last)
+}
