@@ -171,5 +171,8 @@ func TestHasOlderRelease(t *testing.T) {
 		t.Error("a node of this release counts as older")
 	}
 	startOldNode(t, clusterSecret, "old", "old").join(t, n)
-	eventually(t, "the old node counts as older", func() bool { return n.View().HasOlderRelease() })
+	eventually(t, "the old node counts as older", func() bool {
+		n.Admit("old") // it cannot answer the hello
+		return n.View().HasOlderRelease()
+	})
 }
