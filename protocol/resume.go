@@ -50,6 +50,7 @@ type Focus struct {
 	// If Only is true, the client receives the events of Channels, and just counts of unread messages for other channels.
 	// Otherwise it receives the events of all channels. A session chooses Only when it starts.
 	Only      bool
+	Passive   bool        // with Only: instead of counts, the client gets one event when a channel turns unread
 	Channels  []Topic     // the channels that the client shows
 	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
 }

@@ -97,7 +97,7 @@ func (c *conn) onHello(r *rookeryws.Request) {
 			return
 		}
 		c.focused = true
-		c.handshake.focus = &protocol.Focus{Only: true, Channels: channels} // Only: no messages of other channels
+		c.handshake.focus = &protocol.Focus{Only: true, Passive: hello.Passive, Channels: channels} // Only: no messages of other channels
 	}
 	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
 	if hello.Reactions == rookeryws.ReactionCounts {
@@ -129,6 +129,7 @@ func (c *conn) setFocus(r *rookeryws.Request) {
 	switch {
 	case !c.focused: // the client gets all events
 	case c.state == stateLoggingIn:
+		focus.Passive = c.handshake.focus.Passive
 		c.handshake.focus = focus // startSession applies it
 	default:
 		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus)

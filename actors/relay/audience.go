@@ -10,9 +10,10 @@ import (
 
 // audience holds the subscribers of one topic in one shard.
 type audience struct {
-	topic   protocol.Topic
-	members []member
-	stamp   uint64 // see audiences.newStamp
+	topic       protocol.Topic
+	members     []member              // ordered by section, see passive.go
+	sectionEnds [sectionSilent]uint32 // index after the last member of each section but the last
+	stamp       uint64                // see audiences.newStamp
 
 	recent             []*delivery      // latest events of the topic, oldest first, see recent.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent
@@ -74,11 +75,13 @@ func (rs *audiences) hasSubscribers(topics []protocol.Topic) bool {
 func (rs *audiences) join(s *subscriber, r *audience) {
 	s.joined = append(s.joined, joinedAudience{audience: r, after: rs.lastPosition, memberIndex: uint32(len(r.members))})
 	r.members = append(r.members, member{subscriber: s, joinedIndex: uint32(len(s.joined) - 1)})
+	r.moveTo(uint32(len(r.members)-1), s.sectionIn(r.topic))
 }
 
 // leave removes a subscriber from the audience of s.joined[i]. The last audience of s.joined moves to index i.
 // s.endedStays records from which position to which the subscriber was in the audience.
 func (rs *audiences) leave(s *subscriber, i uint32) {
+	s.joined[i].audience.moveTo(s.joined[i].memberIndex, sectionSilent) // the last section can shrink without moving others
 	left := s.joined[i]
 	s.endedStays = append(s.endedStays, stay{audience: left.audience, after: left.after, upTo: rs.lastPosition})
 	rs.removeMember(left.audience, left.memberIndex)
@@ -95,11 +98,7 @@ func (rs *audiences) leave(s *subscriber, i uint32) {
 // removeMember removes r.members[i]. The last member moves to index i. An audience without members is deleted.
 func (rs *audiences) removeMember(r *audience, i uint32) {
 	last := uint32(len(r.members) - 1)
-	if i != last {
-		moved := r.members[last]
-		r.members[i] = moved
-		moved.subscriber.joined[moved.joinedIndex].memberIndex = i
-	}
+	r.swap(i, last)
 	r.members[last] = member{}
 	r.members = r.members[:last]
 	if len(r.members) == 0 {
@@ -110,6 +109,15 @@ func (rs *audiences) removeMember(r *audience, i uint32) {
 			rs.deleted[r.topic] = append(rs.deleted[r.topic], r)
 		}
 	}
+}
+
+// swap exchanges two members, and returns the new index of the first.
+func (r *audience) swap(from, to uint32) uint32 {
+	a, b := r.members[from], r.members[to]
+	r.members[from], r.members[to] = b, a
+	a.subscriber.joined[a.joinedIndex].memberIndex = to
+	b.subscriber.joined[b.joinedIndex].memberIndex = from
+	return to
 }
 
 // audience returns the audience of a topic and creates it if necessary. The caller must add a member to a new audience.

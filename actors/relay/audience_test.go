@@ -61,6 +61,20 @@ func TestAudiencesAgainstModel(t *testing.T) {
 				}
 				rs.setTopics(sub, topics)
 			},
+			"focus": func(t *rapid.T) {
+				if sub := rs.subscribers[anySocket.Draw(t, "socket")]; sub != nil {
+					sub.greeted, sub.focus = true, &focusState{passive: true}
+					sub.focus.setFocus(&protocol.Focus{Channels: anyTopics.Draw(t, "topics")})
+					sub.updateSections()
+				}
+			},
+			"silence": func(t *rapid.T) {
+				if sub := rs.subscribers[anySocket.Draw(t, "socket")]; sub != nil {
+					if j, isMember := sub.joinedTo(anyTopic.Draw(t, "topic")); isMember && sub.sectionIn(j.audience.topic) == sectionWaiting {
+						j.audience.moveTo(j.memberIndex, sectionSilent)
+					}
+				}
+			},
 			"remove": func(t *rapid.T) {
 				s := anySocket.Draw(t, "socket")
 				if sub := rs.subscribers[s]; sub != nil {
@@ -123,6 +137,9 @@ func TestAudiencesAgainstModel(t *testing.T) {
 					for i, m := range r.members {
 						if p := m.subscriber.joined[m.joinedIndex]; p.audience != r || p.memberIndex != uint32(i) {
 							t.Fatalf("topic %d: the joined room of member %d has another index", id, i)
+						}
+						if in := r.sectionOf(uint32(i)); min(in, sectionWaiting) != m.subscriber.sectionIn(topic) {
+							t.Fatalf("topic %d: member %d is in section %d", id, i, in)
 						}
 					}
 				}

@@ -28,9 +28,10 @@ const (
 // Sessions in one audience therefore receive different events, and a session cannot resume from the audience's history. Instead,
 // focusState keeps the session's own events until the client acknowledges them.
 type focusState struct {
-	channels  map[protocol.Topic]bool // true for channels in focus
-	community protocol.Topic          // the community in focus
-	unread    map[protocol.Topic]*unread
+	channels  map[protocol.Topic]bool    // true for channels in focus
+	community protocol.Topic             // the community in focus
+	passive   bool                       // see passive.go
+	unread    map[protocol.Topic]*unread // empty for a passive session
 
 	sent      []*socket.Frame // events that the client has not acknowledged, oldest first
 	sentBytes int             // size of their payloads
@@ -114,14 +115,16 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 	if !sub.focus.receives(sub, d) {
 		isNewMessage := d.frame.Event().Seq != 0 && len(d.topics) == 1 // its only topic is its channel
-		if isNewMessage {
+		if isNewMessage && sub.focus.passive {
+			s.announceHeldBack(sub, d, now) // deliver does not visit a passive subscriber after its greeting
+		} else if isNewMessage {
 			s.countUnread(sub, d, now)
 		}
 		return false
 	}
 	switch d.name {
 	case protocol.EventReadReceiptUpdated.Name:
-		sub.focus.clearRead(sub.caller.UserID, d)
+		sub.clearRead(d)
 	case protocol.EventNewNotification.Name:
 		s.countMention(sub, d)
 	}
@@ -171,8 +174,8 @@ func (s *shard) countMention(sub *subscriber, d *delivery) {
 }
 
 // clearRead resets the unread counts of a channel that the user has read on another device.
-func (fs *focusState) clearRead(user protocol.UserID, d *delivery) {
-	if len(fs.unread) == 0 {
+func (s *subscriber) clearRead(d *delivery) {
+	if len(s.focus.unread) == 0 && !s.focus.passive {
 		return
 	}
 	var receipt struct {
@@ -180,16 +183,21 @@ func (fs *focusState) clearRead(user protocol.UserID, d *delivery) {
 		ChannelID protocol.ChannelID `json:"channelId"`
 	}
 	err := json.Unmarshal(d.frame.Event().Payload, &receipt)
-	if err == nil && (receipt.UserID.IsZero() || receipt.UserID == user) {
-		delete(fs.unread, protocol.ChannelTopic(receipt.ChannelID))
+	if err == nil && (receipt.UserID.IsZero() || receipt.UserID == s.caller.UserID) {
+		channel := protocol.ChannelTopic(receipt.ChannelID)
+		delete(s.focus.unread, channel)
+		s.waitAgain(channel)
 	}
 }
 
 func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, now int64) {
 	u.sentAt, u.due = now, false
-	counts := protocol.EventUnread.With(u.UnreadOutOfFocus)
-	event := socket.Event{Name: counts.Name, Payload: counts.Payload, Stream: channel.String(), Seq: -1} // no seq: sockets use -1, not 0
-	s.push(sub, socket.NewFrame(event), now)
+	s.push(sub, unreadFrame(channel, u.UnreadOutOfFocus), now)
+}
+
+func unreadFrame(channel protocol.Topic, counts protocol.UnreadOutOfFocus) *socket.Frame {
+	e := protocol.EventUnread.With(counts)
+	return socket.NewFrame(socket.Event{Name: e.Name, Payload: e.Payload, Stream: channel.String(), Seq: -1}) // no seq: sockets use -1, not 0
 }
 
 // updateLater adds a subscriber to the next run of sendUpdates. It starts a timer for that run if none is running.
@@ -230,7 +238,7 @@ func (fs *focusState) unreadCounts() (list []protocol.OutOfFocusCount) {
 // restoreUnread sets the counts to those of the session's last socket.
 func (fs *focusState) restoreUnread(list []protocol.OutOfFocusCount, now int64) {
 	for _, u := range list {
-		if !fs.channels[u.Topic] {
+		if !fs.channels[u.Topic] && !fs.passive {
 			fs.unread[u.Topic] = &unread{
 				UnreadOutOfFocus: protocol.UnreadOutOfFocus{LastSeq: u.LastSeq, Unread: u.Unread, Mentions: u.Mentions},
 				sentAt:           now - updateInterval,
@@ -247,10 +255,11 @@ func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 	}
 	if sub.focus == nil && focus.Only { // Only: the client wants no messages of other channels
 		authorField := []byte(`"authorId":"` + sub.caller.UserID.String() + `"`)
-		sub.focus = &focusState{unread: map[protocol.Topic]*unread{}, authorField: authorField}
+		sub.focus = &focusState{passive: focus.Passive, unread: map[protocol.Topic]*unread{}, authorField: authorField}
 	}
 	if sub.focus != nil {
 		sub.focus.setFocus(focus)
+		sub.updateSections()
 	}
 }
 

@@ -59,8 +59,8 @@ type Relay struct {
 	cfg   Config
 	front *actor.PID
 
-	deliveries      atomic.Uint64 // see Stats
-	sockets, parked atomic.Int64  // see Stats
+	deliveries, visits atomic.Uint64 // see Stats
+	sockets, parked    atomic.Int64  // see Stats
 
 	missedEventBytes atomic.Int64 // sum of resumption.bytes in all shards
 
@@ -85,13 +85,14 @@ func Start(node *cluster.Node, cfg Config) (*Relay, error) {
 // Stats are the figures of a relay.
 type Stats struct {
 	Deliveries uint64 // events sent to sockets since the start
+	Visits     uint64 // times that a shard has looked at a subscriber for an event, whether it sent something or not
 	Sockets    int64  // subscribers now, including parked ones
 	Parked     int64  // subscribers without a socket, whose sessions may resume
 }
 
 // Stats returns the present figures.
 func (r *Relay) Stats() Stats {
-	return Stats{Deliveries: r.deliveries.Load(), Sockets: r.sockets.Load(), Parked: r.parked.Load()}
+	return Stats{Deliveries: r.deliveries.Load(), Visits: r.visits.Load(), Sockets: r.sockets.Load(), Parked: r.parked.Load()}
 }
 
 // OnNewMessage sets a callback for new messages. The relay calls f with the message and its conversation before any socket
@@ -128,6 +129,7 @@ func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte,
 
 // SetFocus sets the channels and the community that the client shows. A session enters focused mode if SetFocus is
 // called before Open and f.Only is true. All other sessions receive every event of their audiences, whatever the focus.
+// That first call also decides whether the session is passive.
 func (r *Relay) SetFocus(s *socket.Socket, caller *protocol.Caller, f protocol.Focus) {
 	r.onShard(caller, func(sh *shard) { sh.setFocus(s, &f) })
 }

@@ -115,10 +115,11 @@ func (s *shard) handle(ctx actor.Context) {
 func (s *shard) deliver(d *delivery) {
 	span := trace.Continue(d.trace, "deliver")
 	now := socket.Now()
-	delivered := uint64(0)
+	delivered, visits := uint64(0), s.announceToWaiting(d, now)
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
 	hasExceptAudience := d.exceptAudience.Kind != 0
-	s.audiences.eachSubscriber(d.topics, func(sub *subscriber) {
+	s.audiences.eachActive(d.topics, func(sub *subscriber) {
+		visits++
 		switch {
 		case sub.connID == d.exceptConn, hasExceptAudience && sub.isIn(d.exceptAudience):
 			return
@@ -144,6 +145,7 @@ func (s *shard) deliver(d *delivery) {
 	})
 	s.writePushed() // now, so that the span includes the writes
 	s.relay.deliveries.Add(delivered)
+	s.relay.visits.Add(visits)
 	span.SetNumber("sockets", int(delivered))
 	span.End(nil) // without an error
 	s.addToRecent(d)
@@ -223,6 +225,7 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Socke
 		return
 	}
 	sub.greeted = true
+	sub.updateSections()
 	sub.socket.Send(greeting)
 	now := socket.Now()
 	if taken != nil {

@@ -36,7 +36,16 @@ type subscriber struct {
 }
 
 func (s *subscriber) isIn(t protocol.Topic) bool {
-	return slices.ContainsFunc(s.joined, func(j joinedAudience) bool { return j.audience.topic == t })
+	_, isMember := s.joinedTo(t)
+	return isMember
+}
+
+func (s *subscriber) joinedTo(t protocol.Topic) (j joinedAudience, isMember bool) {
+	i := slices.IndexFunc(s.joined, func(j joinedAudience) bool { return j.audience.topic == t })
+	if i < 0 {
+		return joinedAudience{}, false
+	}
+	return s.joined[i], true
 }
 
 // stay is the time that a subscriber has spent in an audience. It covers the events with after < position <= upTo.

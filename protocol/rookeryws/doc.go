@@ -164,6 +164,19 @@
 // resumes: "mode":"focused","focus":["<id>"]. Without a mode it is "all". The focus in a hello lists
 // only channels. To set the community in focus, use the operation focus.
 //
+// # Passive channels
+//
+// A client that shows only whether a channel is unread adds "passive":true to every hello in mode "focused". It then
+// receives "unread" once for a channel out of focus, at the first message that is neither the user's own nor a thread
+// reply. "lastSeq" is the seq of that message, "unread" is 1, and "mentions" is 0. Notification levels make no difference.
+//
+// The event comes again only after the channel has been in focus, after readReceiptUpdated for it, and after a resume.
+// Until then treat the channel as unread, even if the reply to an earlier request has the count 0.
+//
+// Count mentions from newNotification. For the exact counts, call receipt.count after the focus that names the channel.
+//
+// An older server ignores the option and sends "unread" as described above, also with the count 0.
+//
 // # What events carry
 //
 // This table lists the fields of d. /api-docs describes their types; a field with a ? may be absent:

@@ -20,6 +20,7 @@ type Hello struct {
 	Resume       *Resume      `json:"resume,omitempty"` // nil for a new session
 	Focus        []string     `json:"focus,omitempty"`  // ids of channels
 	Mode         Mode         `json:"mode,omitempty"`
+	Passive      bool         `json:"passive,omitempty"` // in ModeFocused: one event when a channel turns unread, instead of counts
 	Client       Client       `json:"client"`
 	Reactions    ReactionForm `json:"reactions,omitempty"`
 	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from the event ready; nil means true

@@ -16,6 +16,9 @@ export const pinsIn = (channelId: string) => lists.at(channelId);
 const reload = ({ channelId }: { channelId: string | null }) => lists.find(channelId ?? "")?.invalidate();
 on("messagePinned", reload);
 on("messageUnpinned", reload);
+on("gap", () => {
+  for (const list of lists.all().values()) list.invalidate();
+});
 on("updateMessage", ({ message }) => message.pinned && reload(message));
 on("deleteMessage", ({ channelId, messageId }) =>
   lists.find(channelId ?? "")?.change((all) => all.filter(({ id }) => id !== messageId)),

@@ -1,44 +1,83 @@
-import { focus, on, onResync, read } from "../wire/connection";
+import { focus, on, onResync, read, reportGap } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { historyOf } from "./history";
 import { me } from "./me";
 import { panel } from "./panel";
 import { replaceBy, withoutReaction, withReaction } from "./reaction";
-import { isWatched, peekUnread, restartCount, unreadKnown } from "./unread";
+import { countExactly, isWatched, peekUnread, unreadKnown } from "./unread";
 import { MessageWindow } from "./window";
 
 // The conversations that were open last stay in memory. Their channels stay in focus, so that they remain up to date.
 const maxTimelines = 8;
 const timelines = new Map<string, MessageWindow>();
+let community: string | undefined;
 
 /** Returns the messages of the conversation that the user opens, and releases memory of the others. */
 export function timelineOf(where: Conversation, communityId?: string): MessageWindow {
   const timeline = timelines.get(where.id) ?? new MessageWindow(where, historyOf(where));
   timelines.delete(where.id);
   timelines.set(where.id, timeline); // moves it to the end of the map, so that the oldest comes first
-  for (const [id, old] of timelines) {
-    if (id !== where.id) old.release();
-    if (timelines.size > maxTimelines) {
-      timelines.delete(id);
-      positions.delete(id);
-      restartCount(id);
-    }
-  }
-  const channels = [...timelines.values()]
-    .filter((t) => t.conversation.kind === "channel")
-    .map((t) => t.conversation.id);
-  focus(channels, communityId);
+  for (const [id, old] of timelines) if (id !== where.id) old.release();
+  keepNewest(maxTimelines);
+  community = communityId;
+  focus(channelIds(), community);
   if (timeline.loaded.peek()) scrollToFirstUnread(timeline);
   return timeline;
+}
+
+function keepNewest(count: number) {
+  for (const id of [...timelines.keys()].slice(0, -count)) {
+    timelines.delete(id);
+    positions.delete(id);
+  }
+}
+
+const channelIds = () => [...timelines].filter(([, t]) => t.conversation.kind === "channel").map(([id]) => id);
+
+/** A page that is hidden for this time, in ms, takes its channels out of focus, because no one sees their messages. */
+const pauseAfter = 30_000;
+let pauseTimer = 0;
+/** The channels that have missed events during such a pause. */
+let paused: string[] = [];
+
+/** Pauses the channels of a hidden page, and catches up with them when the page is visible again. */
+export function followVisibility() {
+  clearTimeout(pauseTimer);
+  if (document.hidden) pauseTimer = setTimeout(pause, pauseAfter);
+  else for (const id of paused.splice(0)) void catchUp(id);
+}
+document.addEventListener("visibilitychange", followVisibility);
+followVisibility();
+
+function pause() {
+  keepNewest(1); // the others load again when the user opens them
+  paused = channelIds();
+  focus([], community);
+}
+
+async function catchUp(id: string) {
+  const timeline = timelines.get(id);
+  const { lastRead } = peekUnread(id);
+  focus(channelIds(), community);
+  positions.delete(id);
+  void countExactly(id);
+  reportGap(id);
+  if (!timeline?.loaded.peek()) return;
+  await timeline.refresh(); // the gap has started it
+  timeline.firstUnread.value = messageAfter(timeline, lastRead) ?? timeline.firstUnread.peek();
+}
+
+function messageAfter(timeline: MessageWindow, messageId?: string): string | undefined {
+  const rows = timeline.rows.peek();
+  const index = rows.findIndex(({ id }) => id === messageId);
+  return index < 0 ? undefined : rows[index + 1]?.id;
 }
 
 /** Makes the list scroll to the first unread message, if it is loaded. */
 function scrollToFirstUnread(timeline: MessageWindow) {
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
-  const rows = timeline.rows.peek();
-  const last = rows.findIndex(({ id }) => id === lastRead);
-  const first = messages > 0 && last >= 0 ? rows[last + 1]?.id : undefined;
+  const first = messages > 0 ? messageAfter(timeline, lastRead) : undefined;
   timeline.firstUnread.value = first;
   if (first) timeline.target.value = { messageId: first };
 }
@@ -52,6 +91,7 @@ const maxUnreadInPage = 40;
 /** Loads the first unread messages, or the newest messages if there are none. */
 export async function openTimeline(timeline: MessageWindow) {
   await unreadKnown;
+  await countExactly(timeline.conversation.id);
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
   const showsUnread =
     timeline.loaded.peek() && timeline.atEnd.peek() && (messages === 0 || timeline.firstUnread.peek());
@@ -63,6 +103,7 @@ export async function openTimeline(timeline: MessageWindow) {
 
 /** Scrolls to a message. For a reply it scrolls to the first message of the thread, and opens the thread. */
 export async function openMessage(timeline: MessageWindow, messageId: string) {
+  void countExactly(timeline.conversation.id);
   try {
     await timeline.goTo(messageId, { highlight: true });
   } catch {

@@ -1,5 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
-import { command, isInFocus, on, read } from "../wire/connection";
+import { command, on, onResync, read } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
@@ -9,6 +9,7 @@ import { me } from "./me";
 
 /** How much of a conversation the user has not read. */
 export interface Unread {
+  /** For a channel out of focus, this says only whether there are any: see `announced`. */
   messages: number;
   mentions: number;
   /** The last message that the user has read; undefined: none. */
@@ -54,9 +55,16 @@ export const unreadKnown = new Promise<void>((resolve) => {
   resolveKnown = resolve;
 });
 
-// For a channel out of focus, the event "unread" has the number of messages since the session began, or since the
-// channel was read or in focus. This map has the last numbers, because the client must add only what is new since then.
-const lastCounts = new Map<string, { unread: number; mentions: number }>();
+/**
+ * The channels out of focus that have turned unread. The server says so once, and again only after the channel was read
+ * or in focus. So they have at least one unread message until then, even if an older count that arrives later has none.
+ */
+const announced = new Set<string>();
+onResync(() => announced.clear());
+
+function setUnread(id: string, unread: Unread) {
+  unreadSignal(id).value = announced.has(id) && !unread.messages ? { ...unread, messages: 1 } : unread;
+}
 
 /** Replaces all counts. Conversations that are missing have no unread messages. */
 function setCounts(counts: Counted[]) {
@@ -64,9 +72,9 @@ function setCounts(counts: Counted[]) {
   for (const count of counts) {
     const id = count.channelId ?? count.directMessageGroupId ?? "";
     present.add(id);
-    unreadSignal(id).value = unreadFrom(count);
+    setUnread(id, unreadFrom(count));
   }
-  for (const [id, unread] of entries) if (!present.has(id)) unread.value = nothingUnread;
+  for (const id of entries.keys()) if (!present.has(id)) setUnread(id, nothingUnread);
   resolveKnown();
 }
 
@@ -86,7 +94,6 @@ function recountAll() {
 }
 
 onInitialData(({ communities, directMessages }) => {
-  lastCounts.clear();
   // With thousands of channels, the initial data lacks those of some communities.
   needsCounts = communities.some(({ channels }) => !channels);
   if (!needsCounts)
@@ -100,22 +107,20 @@ const countOf = ({ id, unread, mentions, lastReadMessageId }: StartChannel | Sta
   lastReadMessageId: lastReadMessageId ?? undefined,
 });
 
-on("unread", (counts, { ch = "" }) => {
+on("unread", ({ unread }, { ch = "" }) => {
   const id = ch.slice(ch.indexOf(":") + 1);
-  const last = lastCounts.get(id);
-  const { unread, mentions } = last && last.unread <= counts.unread ? last : { unread: 0, mentions: 0 };
-  lastCounts.set(id, counts);
-  const known = unreadSignal(id).peek();
-  unreadSignal(id).value = {
-    ...known,
-    messages: known.messages + counts.unread - unread,
-    mentions: Math.max(0, known.mentions + counts.mentions - mentions),
-  };
+  // An older server also sends the event for messages that don't count. It can also arrive after the channel has opened.
+  if (!unread || isWatched(id)) return;
+  announced.add(id);
+  setUnread(id, peekUnread(id));
 });
 
-/** Call it when a channel leaves the focus: the server then starts to count at 0 again. */
-export function restartCount(id: string) {
-  lastCounts.delete(id);
+/** Fetches the exact counts of a channel that has come into focus, if it has turned unread before. */
+export async function countExactly(channelId: string) {
+  if (!announced.delete(channelId)) return;
+  await read("receipt.count", { channelId }).then((count) => {
+    if (!isWatched(channelId)) setUnread(channelId, unreadFrom(count)); // otherwise the user has read it meanwhile
+  }, recountAll);
 }
 
 /** Counts a new message as unread, unless the user sees it now, has written it or has blocked its author. */
@@ -133,7 +138,7 @@ const mentions = new Set(["USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE"]);
 
 on("newNotification", ({ type, channelId, directMessageGroupId }) => {
   const { id } = conversationOf({ channelId, directMessageGroupId });
-  if (!mentions.has(type) || isWatched(id) || (channelId && !isInFocus(channelId))) return;
+  if (!mentions.has(type) || isWatched(id)) return;
   const unread = unreadSignal(id);
   unread.value = { ...unread.peek(), mentions: unread.peek().mentions + 1 };
 });
@@ -158,7 +163,7 @@ export async function markUnreadFrom(where: Conversation, messageId: string) {
 on("unreadUpdated", (count) => {
   const { id } = conversationOf(count);
   sent.delete(id);
-  unreadSignal(id).value = unreadFrom(count);
+  setUnread(id, unreadFrom(count));
 });
 
 /** Call it when the user leaves a conversation. When he returns, messages that he has marked as unread become read. */
@@ -179,7 +184,7 @@ export function markRead(where: Conversation, messageId: string) {
   const { messages, mentions, lastRead } = unread.peek();
   if (lastRead === messageId && messages + mentions === 0) return;
   unread.value = { messages: 0, mentions: 0, lastRead: messageId };
-  lastCounts.delete(where.id);
+  announced.delete(where.id);
   unsent.set(where.id, { where, messageId });
   if (!timer) timer = setTimeout(sendReceipts, sendInterval / 4);
 }
@@ -200,13 +205,11 @@ on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   const where = conversationOf(place);
   const { id } = where;
   // This device has sent it, or knows it already.
-  if (sent.get(id) === lastReadMessageId || unreadSignal(id).peek().lastRead === lastReadMessageId) return;
+  const isKnown = sent.get(id) === lastReadMessageId || peekUnread(id).lastRead === lastReadMessageId;
+  if (!announced.delete(id) && isKnown) return;
   if (isWatched(id) && markedUnread !== id) return;
   endMarkedUnread(id);
-  lastCounts.delete(id);
-  void read("receipt.count", conversationFields(where)).then((count) => {
-    unreadSignal(id).value = unreadFrom(count);
-  }, recountAll);
+  void read("receipt.count", conversationFields(where)).then((count) => setUnread(id, unreadFrom(count)), recountAll);
 });
 
 /** Fetches the number of mentions again, because the user can also read them in the inbox. */

@@ -20,7 +20,9 @@ Object.assign(globalThis, {
     pushState: historyFunction({ replaces: 0 }),
     replaceState: historyFunction({ replaces: 1 }),
   },
+  window: globalThis,
   addEventListener() {},
+  matchMedia: () => ({ matches: false, addEventListener() {} }),
   document: { hidden: false, hasFocus: () => true, addEventListener() {}, documentElement: { dataset: {} } },
   localStorage: {
     getItem: (key: string) => storage.get(key) ?? null,

@@ -13,7 +13,7 @@ const settle = () => new Promise(setImmediate);
 
 /** The server's end of one websocket. */
 class Peer {
-  readonly sent: { id?: number; op: string; d: Record<string, unknown> }[] = [];
+  readonly sent: { id?: number; n?: number; op: string; d: Record<string, unknown> }[] = [];
   readonly listener: TransportListener;
   closedWith?: number | "no code";
 
@@ -403,7 +403,7 @@ test("a handler that throws is reported, and stops neither other handlers nor ot
 
 test("the client acknowledges every 100 events, and the rest within 10 seconds", async () => {
   const { peer, clock } = Object.assign(await online(), { hidden: true });
-  const acknowledged = () => peer.requests("ack").map(({ d }) => d.n);
+  const acknowledged = () => peer.requests("ack").map(({ n }) => n);
   for (let n = 1; n <= 101; n++) peer.emit(event(n));
   assert.deepEqual(acknowledged(), [100]);
   clock.advance(10_000);
@@ -419,7 +419,6 @@ test("the focus is sent when it changes, and again on each connection", async ()
   world.socket.focus(["a"], "c");
   const sent = () => world.peer.requests("focus").map(({ d }) => d);
   assert.deepEqual(sent(), [{ channels: [] }, inFocus]);
-  assert.deepEqual(["a", "b"].map(world.socket.isInFocus), [true, false]);
   world.peer.end();
   world.awaitRetry();
   assert.deepEqual((await world.peer.open()).focus, ["a"]);

@@ -16,8 +16,12 @@ const socket = new Socket({
 });
 
 export const { on, onResync } = handlers;
-export const { read, command, notify, focus, isInFocus, connect, disconnect, retryNow, retryAt } = socket;
+export const { read, command, notify, focus, connect, disconnect, retryNow, retryAt } = socket;
 export const connectionState = socket.state;
+
+/** Makes all parts of the client fetch a channel again, because it has missed events while it was out of focus. */
+export const reportGap = (channelId: string) =>
+  handlers.handle({ ev: "gap", d: { messages: [`channel:${channelId}`], changes: [] } });
 
 function openWebSocket(listener: TransportListener): Transport {
   const scheme = location.protocol === "https:" ? "wss" : "ws";

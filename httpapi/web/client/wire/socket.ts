@@ -124,16 +124,13 @@ export class Socket {
 
   /**
    * Informs the server which channels and which community the client shows. The server sends all events of these
-   * channels, and only the number of new messages for all others.
+   * channels, and for all others only that they have turned unread.
    */
   focus = (channels: string[], community?: string) => {
     if (community === this.#inFocus.community && channels.join() === this.#inFocus.channels.join()) return;
     this.#inFocus = { channels, community };
     this.notify("focus", this.#inFocus);
   };
-
-  /** Whether the client receives all events of a channel, not only the number of new messages. */
-  isInFocus = (channel: string) => this.#inFocus.channels.includes(channel);
 
   /**
    * Connects, and connects again whenever the connection breaks, until `disconnect` is called. An access token must exist
@@ -214,6 +211,7 @@ export class Socket {
       token: this.#env.token.current(),
       resume: session ? { session, n: this.#lastEvent, at: this.#positions.all() } : undefined,
       mode: "focused",
+      passive: true,
       focus: this.#inFocus.channels,
       reactions: "counts",
       figures: false, // omits the unread counts, which start.get returns
@@ -284,7 +282,7 @@ export class Socket {
   #acknowledge() {
     if (this.#lastEvent === this.#lastAcknowledged) return;
     this.#lastAcknowledged = this.#lastEvent;
-    this.notify("ack", { n: this.#lastEvent });
+    this.#sendIfOnline({ op: "ack", n: this.#lastEvent });
   }
 
   #resetEventNumbers() {

@@ -1,0 +1,134 @@
+package relay
+
+import (
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// A passive session is a focused one without counts. Of a channel out of focus it receives one "unread" event, and then
+// nothing until the channel may have been read. The members of an audience are ordered by their section, so a message
+// costs nothing for those who are silent.
+//
+// Sections do not move with a session. After a resume it waits in all channels again, which at worst repeats an event.
+
+// section is a part of audience.members.
+type section uint8
+
+const (
+	sectionActive  section = iota // shard.deliver visits these members for every event
+	sectionWaiting                // passive members who get "unread" for the next message
+	sectionSilent                 // passive members who have got it
+)
+
+// sectionIn returns the section in which a subscriber begins in an audience. Before the greeting, it is active everywhere,
+// so that its events are held back.
+func (s *subscriber) sectionIn(t protocol.Topic) section {
+	if s.greeted && s.focus != nil && s.focus.passive && t.Kind == protocol.TopicKindChannel && !s.focus.channels[t] {
+		return sectionWaiting
+	}
+	return sectionActive
+}
+
+// updateSections applies the focus of a subscriber to its audiences. It stays silent in channels that stay out of focus.
+func (s *subscriber) updateSections() {
+	for _, j := range s.joined {
+		to := s.sectionIn(j.audience.topic)
+		if to == sectionActive || j.audience.sectionOf(j.memberIndex) == sectionActive {
+			j.audience.moveTo(j.memberIndex, to)
+		}
+	}
+}
+
+// waitAgain lets a passive subscriber receive another "unread" event for a channel that its user has read.
+func (s *subscriber) waitAgain(channel protocol.Topic) {
+	if s.sectionIn(channel) != sectionWaiting {
+		return
+	}
+	if j, isMember := s.joinedTo(channel); isMember {
+		j.audience.moveTo(j.memberIndex, sectionWaiting)
+	}
+}
+
+func (r *audience) sectionOf(i uint32) section {
+	switch {
+	case i < r.sectionEnds[sectionActive]:
+		return sectionActive
+	case i < r.sectionEnds[sectionWaiting]:
+		return sectionWaiting
+	default:
+		return sectionSilent
+	}
+}
+
+// moveTo moves r.members[i] into a section. On the way to a later section, members before index i stay where they are.
+func (r *audience) moveTo(i uint32, to section) {
+	from := r.sectionOf(i)
+	for ; from < to; from++ { // it becomes the first member of the next section
+		r.sectionEnds[from]--
+		i = r.swap(i, r.sectionEnds[from])
+	}
+	for ; from > to; from-- { // it becomes the last member of the previous section
+		i = r.swap(i, r.sectionEnds[from-1])
+		r.sectionEnds[from-1]++
+	}
+}
+
+// eachActive is like eachSubscriber, but may skip passive subscribers, who receive no events of a channel out of focus.
+func (rs *audiences) eachActive(topics []protocol.Topic, visit func(*subscriber)) {
+	if len(topics) != 1 { // they may receive the event because of another topic
+		rs.eachSubscriber(topics, visit)
+	} else if r := rs.byTopic[topics[0]]; r != nil {
+		for _, m := range r.members[:r.sectionEnds[sectionActive]] {
+			visit(m.subscriber)
+		}
+	}
+}
+
+// makesUnread reports whether an event is a new message of one conversation, other than a reply in a thread.
+func (d *delivery) makesUnread() bool {
+	return len(d.topics) == 1 && d.frame.Event().Seq != 0 && d.name != protocol.EventNewThreadReply.Name
+}
+
+// announceToWaiting announces a new message to the waiting members of its channel, and returns how many there were.
+func (s *shard) announceToWaiting(d *delivery, now int64) (visits uint64) {
+	if !d.makesUnread() {
+		return 0
+	}
+	r := s.audiences.byTopic[d.topics[0]]
+	if r == nil {
+		return 0
+	}
+	first, end := r.sectionEnds[sectionActive], r.sectionEnds[sectionWaiting]
+	s.announce(d, r, first, end, now)
+	return uint64(end - first)
+}
+
+// announceHeldBack is announceToWaiting for a message that has waited for the greeting of one subscriber.
+func (s *shard) announceHeldBack(sub *subscriber, d *delivery, now int64) {
+	j, isMember := sub.joinedTo(d.topics[0])
+	if isMember && d.makesUnread() && j.audience.sectionOf(j.memberIndex) == sectionWaiting {
+		s.announce(d, j.audience, j.memberIndex, j.memberIndex+1, now)
+	}
+}
+
+// announce sends "unread" to the waiting members r.members[first:end], who become silent. They all share one frame. The
+// author of the message goes on waiting.
+func (s *shard) announce(d *delivery, r *audience, first, end uint32, now int64) {
+	if first == end {
+		return
+	}
+	ev := d.frame.Event()
+	var published struct {
+		Message struct{ AuthorID protocol.UserID }
+	}
+	_ = json.Unmarshal(ev.Payload, &published) // without an author, the message is unread for everyone
+	frame := unreadFrame(r.topic, protocol.UnreadOutOfFocus{LastSeq: ev.Seq, Unread: 1})
+	for i := end; i > first; i-- { // backwards, see moveTo
+		sub := r.members[i-1].subscriber
+		if sub.caller.UserID != published.Message.AuthorID && !sub.resumption.received(d) {
+			s.push(sub, frame, now)
+			r.moveTo(i-1, sectionSilent)
+		}
+	}
+}
