@@ -270,7 +270,17 @@
 //	C {"id":9,"op":"member.window","d":{"communityId":"<id>","offset":0,"count":50}}
 //
 // Each row says whether the member is online, so there is no presence.window. memberWindow also has "groups" when these
-// have changed. While very many members are online, the server updates the window every two seconds.
+// have changed. While very many members are online, the server updates the window every two seconds. The order by
+// name can lag up to three minutes behind in a community with more than 1,000 members, and lastSeen about one minute.
+//
+// Add "compact":true to such a window to receive less. Its rows have no lastSeen (it is null), there is no
+// presence.count, and memberWindow doesn't repeat rows that only changed their position:
+//
+//	S {"ev":"memberWindow","d":{"communityId":"<id>","count":50,"rows":[{"index":3,"row":{}}],"moved":[{"index":4,"from":3,"count":46}]}}
+//
+// Each entry of "moved" says that "count" rows, which began at "from" before this event, now begin at "index". While
+// very many members are online, a change of only the groups is sent at most every ten seconds. Older servers ignore
+// "compact".
 //
 // # Resuming
 //
