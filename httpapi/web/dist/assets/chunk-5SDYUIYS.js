@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-LUSO3PDT.js";import{b as t}from"/assets/chunk-H7ZDEU3Q.js";import{b as n}from"/assets/chunk-O2FBGYNP.js";import{Sb as e}from"/assets/chunk-FFXFPBJ7.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

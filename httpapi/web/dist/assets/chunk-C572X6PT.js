@@ -1,1 +1,0 @@
-import{gj as a,hj as t}from"/assets/chunk-FFXFPBJ7.js";var{managing:m}=await(t==="de"?import("/assets/managing-BA2COKIR.js"):import("/assets/managing-K532K3Y4.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-GFGJKE5X.js";import"/assets/chunk-FOVUL7JQ.js";import"/assets/chunk-CALRIKFY.js";import"/assets/chunk-Y3HCXR4R.js";import"/assets/chunk-LUSO3PDT.js";import"/assets/chunk-BOVDLHNL.js";import"/assets/chunk-U6B6UJIH.js";import{fj as c}from"/assets/chunk-FFXFPBJ7.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-4U5H57OB.js";import"/assets/chunk-4QFFGN3R.js";import"/assets/chunk-LUSO3PDT.js";import"/assets/chunk-O2FBGYNP.js";import{fj as d}from"/assets/chunk-FFXFPBJ7.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-LUOPQON2.js";import"/assets/chunk-ANTG4GLF.js";import"/assets/chunk-U6B6UJIH.js";import{fj as c}from"/assets/chunk-FFXFPBJ7.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

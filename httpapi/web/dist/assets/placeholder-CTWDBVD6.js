@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ZUU7QEHY.js";import"/assets/chunk-Y37COKVM.js";import"/assets/chunk-LUSO3PDT.js";import"/assets/chunk-U6B6UJIH.js";import{fj as b}from"/assets/chunk-FFXFPBJ7.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

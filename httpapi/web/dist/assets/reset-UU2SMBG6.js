@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-H6F4GWP7.js";import"/assets/chunk-CALRIKFY.js";import"/assets/chunk-Y3HCXR4R.js";import"/assets/chunk-LUSO3PDT.js";import"/assets/chunk-BOVDLHNL.js";import"/assets/chunk-U6B6UJIH.js";import{fj as b}from"/assets/chunk-FFXFPBJ7.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};
