@@ -47,6 +47,7 @@ type Config struct {
 type DB struct {
 	pool     *pgxpool.Pool
 	failover failover // leads new connections to the Postgres server that accepts writes
+	replicas replicaSet
 	log      *slog.Logger
 	pages    pageCache // recently read pages of messages
 	seen     seenUsers // users whose last_seen is not stored yet
@@ -59,7 +60,8 @@ type DB struct {
 	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]  // topics of a user's friends and groups
 	overviews         joinedRead[protocol.UserID, protocol.Overview] // a user's communities and unread counts
 
-	searchSlots chan struct{} // has an element for each running search
+	searchSlots       chan struct{} // has an element for each running search
+	searchSoftTimeout time.Duration // the variable of that name, unless a test shortens it
 
 	wakeWorkers     atomic.Pointer[func()] // wakes the workers for notifications; set by OnNotificationWork
 	brokenConnFound atomic.Int64           // when the pool last found a broken connection, as Unix time in nanoseconds
@@ -73,6 +75,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 		return nil, OneLine(fmt.Errorf("read database URL: %w", err))
 	}
 	db := &DB{log: cmp.Or(cfg.Log, slog.New(slog.DiscardHandler)), searchSlots: make(chan struct{}, maxSearches)}
+	db.searchSoftTimeout = searchSoftTimeout
 	db.setJoinedReads()
 	if err := db.configure(pc, cfg); err != nil {
 		return nil, err
@@ -106,18 +109,9 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	}
 	db.pingIdleConnsAfterBreak(pc) // once one connection has broken, the pool pings the idle ones before it uses them
 	db.failover.configure(pc)
-	pc.PingTimeout = pingTimeout
-	// The jitter keeps the pool from renewing all connections at once.
-	pc.MaxConnLifetimeJitter = cmp.Or(pc.MaxConnLifetimeJitter, pc.MaxConnLifetime/10)
+	configureSessions(pc)
 	pc.ConnConfig.ConnectTimeout = cmp.Or(pc.ConnConfig.ConnectTimeout, connectTimeout)
-	pc.ConnConfig.RuntimeParams["timezone"] = "UTC"
-	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol, used below
 	pc.ConnConfig.Tracer = cfg.Tracer
-	// Each connection gets a unique name, by which it can be found in pg_stat_activity.
-	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
-		cc.RuntimeParams["application_name"] = connectionName(cc.RuntimeParams["application_name"])
-		return nil
-	}
 	pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
 		db.failover.connected(c.PgConn())
 		var process int32
@@ -127,6 +121,20 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 		return err
 	}
 	return nil
+}
+
+// configureSessions sets what the pools of the primary and of the replicas have in common.
+func configureSessions(pc *pgxpool.Config) {
+	pc.PingTimeout = pingTimeout
+	// The jitter keeps the pool from renewing all connections at once.
+	pc.MaxConnLifetimeJitter = cmp.Or(pc.MaxConnLifetimeJitter, pc.MaxConnLifetime/10)
+	pc.ConnConfig.RuntimeParams["timezone"] = "UTC"
+	pc.ConnConfig.RuntimeParams["client_encoding"] = "UTF8" // pgx requires it for the simple protocol
+	// Each connection gets a unique name, by which it can be found in pg_stat_activity.
+	pc.BeforeConnect = func(_ context.Context, cc *pgx.ConnConfig) error {
+		cc.RuntimeParams["application_name"] = connectionName(cc.RuntimeParams["application_name"])
+		return nil
+	}
 }
 
 // connectionName adds a random suffix to the application_name of the URL. An example is "rookery/9f3a61c0".
@@ -165,6 +173,9 @@ func (db *DB) Pool() *pgxpool.Pool { return db.pool }
 
 // Close stores the pending last_seen times of users, and closes the pool. Close the writebehind.Writer first.
 func (db *DB) Close() {
+	if db.replicas.stop != nil {
+		db.replicas.stop()
+	}
 	db.closeSeen()
 	db.pool.Close()
 }

@@ -42,6 +42,12 @@
 // Such an outbox exists for changes, for deleted files and for deleted accounts. Nodes of the previous release write and
 // read all three, so jobs could only be a second path beside them.
 //
+// # Read replicas
+//
+// Searches and the large parts of exports use readPreferringReplica; nothing else may, and its results enter no cache. It asks
+// the primary for its position in the write-ahead log, and reads from a replica only if that has replayed as much. So no
+// caller has to allow for old data or an old schema. After any failure of the replica, the read runs again on the primary.
+//
 // # Concurrency
 //
 // DB is safe for concurrent use. Its methods block on the database, so actors must not call them during a turn. Close

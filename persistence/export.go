@@ -145,17 +145,6 @@ var exportParts = []exportPart{
 		SELECT json_build_object('code', code, 'uses', uses, 'maxUses', max_uses,
 			'validUntil', ` + iso("valid_until") + `, 'createdAt', ` + iso("created_at") + `)
 		FROM instance_invite WHERE created_by = $1 ORDER BY created_at, id`)},
-	{"reactions.jsonl", query(withReadable + `
-		SELECT json_build_object('messageId', r.message_id, 'emoji', r.emoji, 'createdAt', ` + iso("r.created_at") + `)
-		FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = $1 AND ` + messageReadable)},
-	// The messages are not sorted, because Postgres would have to read all of them before it returns the first one.
-	{"messages.jsonl", query(withReadable + `
-		SELECT json_build_object('id', m.id, 'channelId', m.channel_id, 'directMessageGroupId', m.direct_message_group_id,
-			'parentMessageId', m.parent_message_id, 'sentAt', ` + iso("m.sent_at") + `, 'editedAt', ` + iso("m.edited_at") + `,
-			'deletedAt', ` + iso("m.deleted_at") + `, 'spans', m.spans, 'extra', m.extra, ` + channelNames + `,
-			'fileIds', ARRAY (SELECT a.file_id FROM message_attachment a JOIN file f ON f.id = a.file_id
-				WHERE a.message_id = m.id AND f.deleted_at IS NULL ORDER BY a.position))
-		FROM message m LEFT JOIN readable ON readable.id = m.channel_id WHERE m.author_id = $1 AND ` + messageReadable)},
 }
 
 // ClaimExport prevents other exports of an account while the caller writes one. export is a random ID for that export.
@@ -170,8 +159,8 @@ func (db *DB) ReleaseExport(ctx context.Context, user protocol.UserID, export pr
 	return db.exec(ctx, "release export", releaseExport, user, export)
 }
 
-// ExportAccount writes the data of a user (see exportParts) as lines of JSON. It calls create for each file of the
-// export, and then writes the rows as they arrive from Postgres, so that an export of any size needs little memory.
+// ExportAccount writes the data of a user (see exportParts and pagedExportParts) as lines of JSON. It calls create for each
+// file of the export, and then writes the rows as they arrive from Postgres, so that a large export needs little memory.
 func (db *DB) ExportAccount(ctx context.Context, user protocol.UserID,
 	create func(file string) (io.Writer, error)) error {
 	for _, part := range exportParts {
@@ -179,7 +168,16 @@ func (db *DB) ExportAccount(ctx context.Context, user protocol.UserID,
 		if err != nil {
 			return err
 		}
-		if err := db.exportRows(ctx, part.sql, user, w); err != nil {
+		if err := exportRows(ctx, db.pool, w, part.sql, user); err != nil {
+			return OneLine(fmt.Errorf("export %s of user %s: %w", part.file, user, err))
+		}
+	}
+	for _, part := range pagedExportParts {
+		w, err := create(part.file)
+		if err != nil {
+			return err
+		}
+		if err := db.exportPages(ctx, part, user, w); err != nil {
 			return OneLine(fmt.Errorf("export %s of user %s: %w", part.file, user, err))
 		}
 	}
@@ -187,8 +185,8 @@ func (db *DB) ExportAccount(ctx context.Context, user protocol.UserID,
 }
 
 // exportRows writes a line for each row. The statement returns the rows as JSON objects, which need not be decoded.
-func (db *DB) exportRows(ctx context.Context, sql string, user protocol.UserID, w io.Writer) error {
-	rows, _ := db.pool.Query(ctx, sql, user) // ForEachRow returns the error
+func exportRows(ctx context.Context, q querier, w io.Writer, sql string, args ...any) error {
+	rows, _ := q.Query(ctx, sql, args...) // ForEachRow returns the error
 	var object pgtype.DriverBytes
 	var line []byte
 	_, err := pgx.ForEachRow(rows, []any{&object}, func() error {

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"context"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -10,6 +11,9 @@ import (
 
 // Searches in tests must find all matches, however slow the machine is.
 func init() { searchTimeout, searchSoftTimeout = time.Minute, time.Minute }
+
+// SetSearchSoftTimeout sets the time after which searches return what they have found.
+func (db *DB) SetSearchSoftTimeout(d time.Duration) { db.searchSoftTimeout = d }
 
 // CheckCompatible is checkCompatible.
 var CheckCompatible = checkCompatible
@@ -40,8 +44,26 @@ func ExportQueries() (all string) {
 	for _, part := range exportParts {
 		all += part.sql
 	}
+	for _, part := range pagedExportParts {
+		all += part.page
+	}
 	return all
 }
 
 // ReadTopics reads the topics of several users with one statement.
 var ReadTopics = (*DB).readTopics
+
+// UseReplicasWith is UseReplicas with the limits of replicaTimes.
+func (db *DB) UseReplicasWith(url string, catchUp, answer, check, stable time.Duration) error {
+	return db.useReplicas(url, replicaTimes{catchUp, answer, check, stable})
+}
+
+// CheckReplicasNow does at once what happens in the background.
+func (db *DB) CheckReplicasNow(ctx context.Context) {
+	for _, r := range db.replicas.all {
+		db.updateUsable(ctx, r)
+	}
+}
+
+// ReadPreferringReplica is readPreferringReplica.
+var ReadPreferringReplica = (*DB).readPreferringReplica

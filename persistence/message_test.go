@@ -28,7 +28,12 @@ type messages struct {
 
 func newMessages(t *testing.T) *messages {
 	t.Helper()
-	m := &messages{t: t, db: pgtest.New(t), user: protocol.NewID[protocol.UserID](), channel: protocol.NewID[protocol.ChannelID]()}
+	return newMessagesIn(t, pgtest.New(t))
+}
+
+func newMessagesIn(t *testing.T, db *persistence.DB) *messages {
+	t.Helper()
+	m := &messages{t: t, db: db, user: protocol.NewID[protocol.UserID](), channel: protocol.NewID[protocol.ChannelID]()}
 	m.writer = writebehind.New(m.db, writebehind.Config{})
 	t.Cleanup(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute)

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 	"time"
 
@@ -26,6 +27,7 @@ import (
 //
 // A message is a fulltext.WholeMatch if it has all words of the query as whole words. If some are only parts of longer
 // words, it is a fulltext.PartMatch, which is worse. The search stops when no other candidate can be a result.
+// If it reaches a limit first, it returns a continuation, with which another request does step 2 for the remaining segments.
 
 // Limits of a search, which hardly any search reaches.
 const (
@@ -35,6 +37,7 @@ const (
 	minUnindexedShare   = 4096    // but the limit for one conversation is never lower than this
 	maxChangedRows      = 20_000  // messages to read that have changed since they were indexed
 	maxCandidateRows    = 30_000  // candidates to read
+	continuedBatchRows  = 8192    // most candidates in a batch of a continued search, which no limit interrupts
 	candidatesPerRead   = 128     // most candidates of each segment that one query reads
 	segmentsPerRead     = 64      // segments that one query reads
 )
@@ -63,55 +66,57 @@ type MessageSearch struct {
 	FileType      string           // of one of the attachments; empty: any
 	After, Before protocol.Instant // between which the message was sent; 0: any time
 	Limit, Offset int              // the page to return from the matches, which are ranked best first; Limit is at least 1
+	Continuation  string           // from the SearchResult of the same search, to examine what that did not; may be empty
+}
+
+// SearchResult is what a search has found.
+type SearchResult struct {
+	Messages []protocol.Message
+
+	// The other fields are set if the search has reached its limit of time or rows.
+	SearchedBackTo protocol.Instant // it has examined all messages that were sent at this time or later
+	Continuation   string           // for MessageSearch.Continuation
 }
 
 // SearchMessages returns the best matches, and prefers newer messages if several match equally well. It sorts the
 // result by time, newest first. It also finds messages that were committed immediately before the call.
-func (db *DB) SearchMessages(ctx context.Context, q MessageSearch) ([]protocol.Message, error) {
+func (db *DB) SearchMessages(ctx context.Context, q MessageSearch) (result SearchResult, err error) {
 	query := fulltext.Parse(q.Query)
 	conversations := anyIDs(q.Channels)
 	if !q.Group.IsZero() {
 		conversations = []protocol.AnyID{protocol.AnyID(q.Group)}
 	}
-	if query.Empty() || len(conversations) == 0 {
-		return nil, nil
+	from, err := parseContinuation(q.Continuation)
+	if err != nil || query.Empty() || len(conversations) == 0 {
+		return result, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, searchTimeout+time.Second) // longer, so that Postgres ends a slow statement first
-	defer cancel()
+	timeout := searchTimeout + time.Second // longer, so that Postgres ends a slow statement first
 	select {
 	case db.searchSlots <- struct{}{}:
+	case <-time.After(timeout):
+		return result, errTooManySearches
 	case <-ctx.Done():
-		return nil, errTooManySearches
+		return result, errTooManySearches
 	}
 	defer func() { <-db.searchSlots }()
 
-	s := newSearch(q, query, conversations)
-	var found []protocol.Message
 	// All queries need one snapshot, because a job may replace segments during the search.
-	opts := pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}
-	err := pgx.BeginTxFunc(ctx, db.pool, opts, func(tx pgx.Tx) (err error) {
-		s.tx = tx
-		if err := s.searchUnindexed(ctx); err != nil {
-			return err
+	err = db.readPreferringReplica(ctx, timeout, func(ctx context.Context, tx pgx.Tx) (err error) {
+		s := newSearch(q, query, conversations)
+		s.tx, s.from, s.softTimeout = tx, from, db.searchSoftTimeout
+		result, err = s.run(ctx)
+		if pe, ok := errors.AsType[*pgconn.PgError](err); ok && pe.Code == codeCanceled {
+			return errSlowSearch // final: the slowest searches are the ones that a replica should keep from the primary
 		}
-		if err := s.searchSegments(ctx); err != nil {
-			return err
-		}
-		found, err = s.loadMessages(ctx)
 		return err
 	})
-	if pe, ok := errors.AsType[*pgconn.PgError](err); ok && pe.Code == codeCanceled {
-		return nil, errSlowSearch
-	}
-	if err != nil {
-		return nil, OneLine(fmt.Errorf("search messages: %w", err))
-	}
-	return found, nil
+	return result, TranslateError(err, "search messages")
 }
 
 type search struct {
 	tx            pgx.Tx
 	request       MessageSearch
+	from          *continuation // nil: the search begins with the newest messages
 	query         fulltext.Query
 	conversations []protocol.AnyID // IDs of channels, or of one group
 	sql           searchStatements
@@ -120,9 +125,10 @@ type search struct {
 	terms         searchTerms // the keys to look up in the index, such as hashes of three letters of the query
 	termsVersion0 searchTerms // the same for segments that an earlier release has built, which have other keys
 
-	started  time.Time
-	rowsRead int       // candidates that were read so far
-	segments []segment // that were not searched yet, newest first
+	started     time.Time
+	softTimeout time.Duration
+	rowsRead    int       // candidates that were read so far
+	segments    []segment // that were not searched yet, newest first
 
 	wanted int                            // number of matches to find: MessageSearch.Offset + Limit
 	hits   [fulltext.WholeMatch + 1][]hit // indexed by fulltext.Match; each list has up to s.wanted hits, newest first
@@ -140,7 +146,7 @@ type hit struct {
 	sentAt protocol.Instant
 }
 
-// newSearch prepares a search. The caller must set its tx.
+// newSearch prepares a search. The caller must set its tx and softTimeout.
 func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.AnyID) *search {
 	s := &search{
 		request: q, query: query, conversations: conversations, wanted: q.Offset + q.Limit, started: time.Now(),
@@ -152,14 +158,41 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 	return s
 }
 
-// searchUnindexed searches messages that are new or have changed since they were indexed. It also lists the segments.
+func (s *search) run(ctx context.Context) (result SearchResult, err error) {
+	if err := s.searchUnindexed(ctx); err != nil {
+		return result, err
+	}
+	var newestIndexed protocol.Instant
+	if len(s.segments) > 0 {
+		newestIndexed = s.segments[0].newest
+	}
+	if s.from != nil {
+		s.segments = slices.DeleteFunc(s.segments, s.from.hasSearched)
+	}
+	isComplete, err := s.searchSegments(ctx)
+	if err != nil {
+		return result, err
+	}
+	if !isComplete {
+		next := &s.segments[0]
+		result.Continuation = continuation{next.segmentPosition, newestIndexed}.String()
+		result.SearchedBackTo = min(next.newest+1, cmp.Or(s.request.Before, math.MaxInt64))
+	}
+	result.Messages, err = s.loadMessages(ctx)
+	return result, err
+}
+
+// searchUnindexed searches messages that are new or have changed since they were indexed, unless an earlier part of the
+// search has done that. It also lists the segments.
 func (s *search) searchUnindexed(ctx context.Context) error {
 	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* takenFrom: they are not candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
-	perConversation := max(minUnindexedShare, sharedUnindexedRows/len(s.conversations))
-	b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, maxUnindexedRows)...).Query(addHits)
-	b.Queue(s.sql.changed, append(slices.Clone(s.filters), s.conversations, maxChangedRows)...).Query(addHits)
+	if s.from == nil {
+		perConversation := max(minUnindexedShare, sharedUnindexedRows/len(s.conversations))
+		b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, maxUnindexedRows)...).Query(addHits)
+		b.Queue(s.sql.changed, append(slices.Clone(s.filters), s.conversations, maxChangedRows)...).Query(addHits)
+	}
 	queueList(b, &s.segments, s.scanSegment, selectSearchSegments, s.conversations, s.request.After.Ptr(), s.request.Before.Ptr())
 	return s.tx.SendBatch(ctx, b).Close()
 }
@@ -209,7 +242,7 @@ func (s *search) canImprove(match fulltext.Match, sentAt protocol.Instant) bool 
 }
 
 func (s *search) limitReached() bool {
-	return s.rowsRead >= maxCandidateRows || time.Since(s.started) > searchSoftTimeout
+	return s.rowsRead >= maxCandidateRows || time.Since(s.started) >= s.softTimeout
 }
 
 // loadMessages ranks the hits, whole matches first, and reads those of the requested page. It returns them newest first.

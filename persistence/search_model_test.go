@@ -42,7 +42,11 @@ var vocabulary = []string{"the", "theory", "other", "a", "at", "cat", "Café", "
 
 func newSearchModel(t *testing.T) *searchModel {
 	t.Helper()
-	s := &searchModel{messages: newMessages(t), seq: map[protocol.ChannelID]int64{}, random: rand.New(rand.NewPCG(1, 2))} //nolint:gosec // a test
+	return searchModelOf(newMessages(t))
+}
+
+func searchModelOf(m *messages) *searchModel {
+	s := &searchModel{messages: m, seq: map[protocol.ChannelID]int64{}, random: rand.New(rand.NewPCG(1, 2))} //nolint:gosec // a test
 	s.channels = []protocol.ChannelID{s.channel}
 	s.users = []protocol.UserID{s.user}
 	for i := range 3 {
@@ -161,7 +165,8 @@ func (s *searchModel) expected(q persistence.MessageSearch) []protocol.MessageID
 // check runs a search and compares the results with the expected ones.
 func (s *searchModel) check(q persistence.MessageSearch) {
 	s.t.Helper()
-	found, err := s.db.SearchMessages(s.t.Context(), q)
+	result, err := s.db.SearchMessages(s.t.Context(), q)
+	found := result.Messages
 	if err != nil {
 		s.t.Fatalf("%+v: %v", q, err)
 	}

@@ -43,7 +43,7 @@ var (
 	// selectSearchSegments returns the segments of the conversations $1 that may have messages from between $2 and $3.
 	// A segment indexes a range of messages of one conversation (context_id). Its data is split into rows called shards.
 	selectSearchSegments = query(`
-		SELECT context_id, first_seq, shards, newest_at, version FROM search_segment
+		SELECT context_id, first_seq, shards, oldest_at, newest_at, version FROM search_segment
 		WHERE context_id = ANY ($1::uuid[]) AND ($2::timestamptz IS NULL OR newest_at > $2) AND ($3::timestamptz IS NULL OR oldest_at < $3)
 		ORDER BY newest_at DESC, first_seq DESC, context_id`)
 

@@ -32,11 +32,10 @@ func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
 // segment is a part of the index: the terms of up to fulltext.MaxTexts consecutive messages of a conversation. It is
 // divided into shards by term, so that a search reads only the shards with its terms.
 type segment struct {
-	conversation protocol.AnyID
-	firstSeq     int64
-	shards       int
-	newest       protocol.Instant // time of the newest message
-	terms        *searchTerms     // the terms to look up in this segment
+	segmentPosition
+	shards int
+	oldest protocol.Instant // time of the oldest message
+	terms  *searchTerms     // the terms to look up in this segment
 
 	whole candidates // messages with all terms; each may be a WholeMatch
 	part  candidates // other messages with the required terms; each may be a PartMatch
@@ -50,7 +49,7 @@ type candidates struct {
 
 func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	var version int
-	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.shards, &seg.newest, &version)
+	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.shards, &seg.oldest, &seg.newest, &version)
 	seg.whole.newest, seg.part.newest = seg.newest, seg.newest
 	seg.terms = &s.terms
 	if version < fulltext.Version { // an earlier release built the segment, and indexed other terms for the same text
@@ -59,20 +58,39 @@ func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	return seg, err
 }
 
-// searchSegments searches the segments, newest first. It stops when even a WholeMatch in the next segment would be too
-// old to improve the result, or when the search has reached its limit of time or rows.
-func (s *search) searchSegments(ctx context.Context) error {
-	for len(s.segments) > 0 && s.canImprove(fulltext.WholeMatch, s.segments[0].newest) && !s.limitReached() {
-		batch := s.segments[:min(len(s.segments), segmentsPerRead)]
-		s.segments = s.segments[len(batch):]
-		if err := s.findCandidates(ctx, batch); err != nil {
-			return err
+// searchSegments searches the segments, newest first. It is complete when even a WholeMatch in the next segment would be
+// too old to improve the result. If it reaches its limit of time or rows before that, s.segments has the unfinished ones.
+//
+// A continued search always finishes its first batch, and every other that it begins. Otherwise it might never advance.
+func (s *search) searchSegments(ctx context.Context) (isComplete bool, err error) {
+	mustAdvance := s.from != nil
+	for len(s.segments) > 0 && s.canImprove(fulltext.WholeMatch, s.segments[0].newest) {
+		if !mustAdvance && s.limitReached() {
+			return false, nil
 		}
-		if err := s.readCandidates(ctx, batch); err != nil {
-			return err
+		batch := s.segments[:min(len(s.segments), segmentsPerRead)]
+		if err := s.findCandidates(ctx, batch); err != nil {
+			return false, err
+		}
+		if s.from != nil {
+			batch = limitCandidates(batch, continuedBatchRows)
+		}
+		if isFinished, err := s.readCandidates(ctx, batch); err != nil || !isFinished {
+			return false, err
+		}
+		s.segments, mustAdvance = s.segments[len(batch):], false
+	}
+	return true, nil
+}
+
+// limitCandidates returns the first segments of batch that have at most limit candidates together, but at least one.
+func limitCandidates(batch []segment, limit int) []segment {
+	for i := range batch {
+		if limit -= batch[i].whole.Len() + batch[i].part.Len(); limit < 0 {
+			return batch[:max(i, 1)]
 		}
 	}
-	return nil
+	return batch
 }
 
 type shardKey struct {
@@ -138,7 +156,7 @@ func (seg *segment) setCandidates(shards map[shardKey][]byte) error {
 // readCandidates reads the candidates of the segments, and compares them with the query. Each round reads the newest
 // candidates of each segment, until none of the remaining ones can be among the results. The first round reads only a
 // few, because a frequent word has enough matches among them. Each further round reads twice as many.
-func (s *search) readCandidates(ctx context.Context, batch []segment) error {
+func (s *search) readCandidates(ctx context.Context, batch []segment) (isFinished bool, err error) {
 	const spare = 4 // some candidates will not match
 	for perSet := min(s.wanted/len(batch)+spare, candidatesPerRead); ; perSet = min(2*perSet, candidatesPerRead) {
 		round := candidateRound{perSet: perSet, takenFrom: map[messageKey]*candidates{}}
@@ -146,14 +164,17 @@ func (s *search) readCandidates(ctx context.Context, batch []segment) error {
 			s.takeCandidates(&round, &batch[i], &batch[i].whole, fulltext.WholeMatch)
 			s.takeCandidates(&round, &batch[i], &batch[i].part, fulltext.PartMatch)
 		}
-		if len(round.seqs) == 0 || s.limitReached() {
-			return nil
+		if len(round.seqs) == 0 {
+			return true, nil
+		}
+		if s.from == nil && s.limitReached() {
+			return false, nil
 		}
 		s.rowsRead += len(round.seqs)
 		args := append(slices.Clone(s.filters), round.conversations, round.seqs) // s.filters are $1 to $5, such as the author
 		rows, _ := s.tx.Query(ctx, s.sql.candidates, args...)
 		if err := s.addHits(rows, round.takenFrom); err != nil { // keeps the best matches; also returns an error of Query
-			return err
+			return false, err
 		}
 	}
 }

@@ -111,7 +111,8 @@ func TestSearchInGroup(t *testing.T) {
 		SELECT gen_random_uuid(), $1, n, now() + make_interval(secs => n), 'whisper ' || n FROM generate_series(1, 300) AS n`, group)
 	for _, when := range []string{"not indexed", "indexed"} {
 		for query, want := range map[string]int{"whisper": 100, "whisper 7": 1 + 10, "shout": 0} { // 7, and 70 to 79
-			found, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: query, Group: group, Limit: 100})
+			result, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: query, Group: group, Limit: 100})
+			found := result.Messages
 			if err != nil || len(found) != want {
 				t.Errorf("%s: %q finds %d, not %d: %v", when, query, len(found), want, err)
 			}
@@ -119,7 +120,8 @@ func TestSearchInGroup(t *testing.T) {
 				t.Errorf("%s: %q finds %+v", when, query, found[0])
 			}
 		}
-		elsewhere, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "whisper", Channels: []protocol.ChannelID{m.channel}, Limit: 10})
+		result, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "whisper", Channels: []protocol.ChannelID{m.channel}, Limit: 10})
+		elsewhere := result.Messages
 		if err != nil || len(elsewhere) != 0 {
 			t.Errorf("%s: a channel has %d messages of a group: %v", when, len(elsewhere), err)
 		}
@@ -187,7 +189,8 @@ func TestSearchFindsReplies(t *testing.T) {
 	m.exec(`UPDATE message SET parent_message_id = $2 WHERE id = $1`, reply.ID, parent.ID)
 	find := func() []protocol.Message {
 		t.Helper()
-		found, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "question", Channels: []protocol.ChannelID{m.channel}, Limit: 10})
+		result, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "question", Channels: []protocol.ChannelID{m.channel}, Limit: 10})
+		found := result.Messages
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -303,7 +306,8 @@ func TestSegmentsOfVersion0(t *testing.T) {
 		s.channels[0], shards)
 	countFound := func(query string) int {
 		t.Helper()
-		list, err := s.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: query, Channels: s.channels, Limit: 10})
+		result, err := s.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: query, Channels: s.channels, Limit: 10})
+		list := result.Messages
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -32,7 +32,8 @@ func TestDeleteLongThread(t *testing.T) {
 	// visibleIn returns the parts of the user interface in which users can see the thread.
 	visibleIn := func() (parts []string) {
 		t.Helper()
-		found, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "answer", Group: group, Limit: 1})
+		result, err := m.db.SearchMessages(t.Context(), persistence.MessageSearch{Query: "answer", Group: group, Limit: 1})
+		found := result.Messages
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -50,7 +50,32 @@ type (
 	}
 )
 
-// FoundMessage is a message that SearchCommunity has found.
+// SearchMessages searches either a community, as SearchCommunity does, or a direct message group. Unlike the other
+// searches, it reports when it stops at its limit of time or rows, and can continue from there.
+type SearchMessages struct {
+	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
+	ChannelID         *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID
+	GroupID           *GroupID     `query:"groupId" json:"groupId" rule:"optionalBlank,uuid"`
+	Query             string       `query:"q" json:"q" rule:"optional,max=512,string"`
+	Limit             int          `query:"limit" json:"limit" rule:"queryInt=50"`
+	Offset            int          `query:"offset" json:"offset" rule:"queryOffset=0"` // counts from the ContinuationToken
+	AuthorID          *UserID      `query:"authorId" json:"authorId" rule:"optionalBlank,uuid"`
+	HasAttachment     string       `query:"hasAttachment" json:"hasAttachment" rule:"optionalBlank,enum=true;false"`
+	FileType          string       `query:"fileType" json:"fileType" rule:"optionalBlank,enum=IMAGE;VIDEO;AUDIO;DOCUMENT;OTHER"`
+	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`
+	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"`
+	ContinuationToken string       `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`
+}
+
+// SearchPage is the reply to SearchMessages. SearchedBackTo and ContinuationToken are absent unless the search has stopped
+// early. Then it has examined all messages since SearchedBackTo, and some older ones, which a continuation may find again.
+type SearchPage struct {
+	Messages          []FoundMessage `json:"messages"`
+	SearchedBackTo    *Instant       `json:"searchedBackTo,omitempty"`
+	ContinuationToken string         `json:"continuationToken,omitempty"`
+}
+
+// FoundMessage is a message that a search has found. In a direct message group, ChannelName is empty.
 type FoundMessage struct {
 	Message
 	ChannelName string `json:"channelName"`
@@ -69,5 +94,9 @@ var (
 	SearchInCommunity = DefineGranted[SearchCommunity, SearchGrant, []FoundMessage](Operation{
 		Name: "search.community", Method: "GET", Path: "/api/messages/search/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionReadMessage,
+	})
+	// Search needs the grant of SearchInCommunity or SearchInGroup, which actors of all releases give.
+	Search = Define[SearchMessages, SearchPage](Operation{
+		Name: "search.messages", Method: "GET", Path: "/api/search/messages", Home: KindEdge,
 	})
 )

@@ -56,11 +56,10 @@ func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller prot
 	return c.end(c.finish(ctx, reply))
 }
 
-// Authorize runs an operation only for its permission check: it asks the actor, and discards the reply. So op must
-// change nothing. Unlike Do, it returns internal errors as they are.
-func (d *Dispatcher) Authorize(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) error {
-	_, err := (&call{d: d, route: d.routes[op.Name], caller: caller, input: in}).prepareAndAsk(ctx)
-	return err
+// Authorize runs an operation only for its permission check: it asks the actor, and returns its reply without running a
+// handler on it. So op must change nothing. Unlike Do, it returns internal errors as they are.
+func (d *Dispatcher) Authorize(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (grant any, err error) {
+	return (&call{d: d, route: d.routes[op.Name], caller: caller, input: in}).prepareAndAsk(ctx)
 }
 
 // prepareAndAsk returns the actor's reply, or nil for an edge operation.

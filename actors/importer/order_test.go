@@ -146,7 +146,8 @@ func TestReadingBackdatedMessages(t *testing.T) {
 		if len(list(t, to.DB, `SELECT first_seq::text FROM search_segment`)) == 0 {
 			t.Fatal("the messages are not in the index")
 		}
-		found, err := to.DB.SearchMessages(ctx, persistence.MessageSearch{Query: "day", Channels: []protocol.ChannelID{in.Channel}, Limit: 1})
+		result, err := to.DB.SearchMessages(ctx, persistence.MessageSearch{Query: "day", Channels: []protocol.ChannelID{in.Channel}, Limit: 1})
+		found := result.Messages
 		if err != nil || len(found) != 1 || found[0].SentAt != protocol.InstantOf(at(800)) {
 			t.Errorf("the newest match: %+v, %v", found, err)
 		}

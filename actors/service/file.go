@@ -31,7 +31,8 @@ func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protoco
 	// check runs op only for its permission check. idParameter names the path parameter that receives the resource id.
 	check := func(op *protocol.Operation, idParameter string) error {
 		in := protocol.Input{Path: map[string]string{idParameter: c.Req.ResourceID}}
-		return s.dispatcher.Authorize(c, op, c.Caller, in)
+		_, err := s.dispatcher.Authorize(c, op, c.Caller, in)
+		return err
 	}
 	switch c.Req.ResourceType {
 	case protocol.FileAttachment:

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -9,40 +10,78 @@ func init() {
 	afterActor(protocol.SearchInChannel, (*Service).searchChannel)
 	afterActor(protocol.SearchInGroup, (*Service).searchGroup)
 	afterActor(protocol.SearchInCommunity, (*Service).searchCommunity)
+	atEdge(protocol.Search, (*Service).search)
 }
 
+var errSearchScope = protocol.BadRequest(protocol.ReasonValidationFailed, "Provide either communityId, with an optional channelId, or groupId")
+
 func (s *Service) searchChannel(c command[protocol.SearchChannel], _ *protocol.SearchGrant) ([]protocol.Message, error) {
-	return s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
+	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
 		Query: c.Req.Query, Channels: []protocol.ChannelID{c.Req.ChannelID}, FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset,
 	}, c.Req.AuthorID, c.Req.HasAttachment))
+	return result.Messages, err
 }
 
 func (s *Service) searchGroup(c command[protocol.SearchGroup], _ *protocol.SearchGrant) ([]protocol.Message, error) {
-	return s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
+	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
 		Query: c.Req.Query, Group: c.Req.GroupID, FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset,
 	}, c.Req.AuthorID, c.Req.HasAttachment))
+	return result.Messages, err
 }
 
 // searchCommunity searches the channels of a community that the caller may read. The grant has their ids and names.
 func (s *Service) searchCommunity(c command[protocol.SearchCommunity], grant *protocol.SearchGrant) ([]protocol.FoundMessage, error) {
-	list, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
+	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
 		Query: c.Req.Query, Channels: grant.Channels, FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset,
 	}, c.Req.AuthorID, c.Req.HasAttachment))
+	return withChannelNames(result.Messages, grant), err
+}
+
+func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPage, error) {
+	grant, err := s.askSearchGrant(c)
 	if err != nil {
-		return nil, err
+		return protocol.SearchPage{}, err
 	}
+	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
+		Query: c.Req.Query, Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
+		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset, Continuation: c.Req.ContinuationToken,
+	}, c.Req.AuthorID, c.Req.HasAttachment))
+	return protocol.SearchPage{
+		Messages: withChannelNames(result.Messages, grant), SearchedBackTo: result.SearchedBackTo.Ptr(), ContinuationToken: result.Continuation,
+	}, err
+}
+
+// askSearchGrant asks the actor of the community or the group whether the caller may search.
+func (s *Service) askSearchGrant(c command[protocol.SearchMessages]) (*protocol.SearchGrant, error) {
+	var op *protocol.Operation
+	var in protocol.Input
+	switch community, channel, group := c.Req.CommunityID, c.Req.ChannelID, c.Req.GroupID; {
+	case community != nil && group == nil:
+		op, in.Path = &protocol.SearchInCommunity.Operation, map[string]string{"communityId": community.String()}
+		if channel != nil {
+			in.Query = map[string]string{"channelId": channel.String()}
+		}
+	case group != nil && community == nil && channel == nil:
+		op, in.Path = &protocol.SearchInGroup.Operation, map[string]string{"groupId": group.String()}
+	default:
+		return nil, errSearchScope
+	}
+	return cluster.ReplyAs[protocol.SearchGrant](s.dispatcher.Authorize(c, op, c.Caller, in))
+}
+
+func withChannelNames(list []protocol.Message, grant *protocol.SearchGrant) []protocol.FoundMessage {
 	names := make(map[protocol.ChannelID]string, len(grant.Channels))
 	for i, channel := range grant.Channels {
 		names[channel] = grant.Names[i]
 	}
 	found := make([]protocol.FoundMessage, len(list))
 	for i, m := range list {
-		found[i] = protocol.FoundMessage{Message: m, ChannelName: names[*m.ChannelID]}
+		found[i] = protocol.FoundMessage{Message: m, ChannelName: names[m.Place().Channel]}
 	}
-	return found, nil
+	return found
 }
 
 // withFilters adds the optional filters to q and clamps its limit and offset. An empty hasAttachment means no filter.

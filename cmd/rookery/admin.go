@@ -143,7 +143,7 @@ func (c *config) adminSettings() admin.Settings {
 	s := admin.Settings{
 		Data: data, Postgres: filepath.Join(data, postgresDir), Secrets: filepath.Join(data, secretsFile),
 		DatabaseURL: c.databaseURL, Files: absolutePath(c.filesDir), Blobs: c.blobConfig(), PublicURL: c.publicURL,
-		RefusedTypes: c.refusedTypes, BucketVariables: c.bucketVariables(),
+		ReplicaURL: c.replicaURL, RefusedTypes: c.refusedTypes, BucketVariables: c.bucketVariables(),
 		Join:     c.seeds(), // the addresses of --join
 		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
 		// The keys for web push notifications.

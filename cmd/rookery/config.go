@@ -21,6 +21,7 @@ type config struct {
 	publicURL     string // at which browsers reach this server; empty: taken from each request
 	data          string // directory
 	databaseURL   string
+	replicaURL    string // may have several hosts
 	redisURL      string
 	writeQueue    int // rows that may wait for Postgres
 	logLevel      string
@@ -96,6 +97,9 @@ func (c *config) define(s *settings.Set) {
 	s.Text(&c.data, "data", "ROOKERY_DATA", "./data", "`directory` for the embedded Postgres and generated secrets")
 	s.Secret(&c.databaseURL, "database-url", "DATABASE_URL",
 		"`URL` of Postgres 14 or newer; each node opens 20 connections, or ?pool_max_conns=N (default: embedded Postgres)")
+	s.Secret(&c.replicaURL, "database-replica-url", "ROOKERY_DATABASE_REPLICA_URL",
+		"`URL` of up to 8 streaming replicas of --database-url, with comma-separated hosts, for searches and exports "+
+			"(default: none)")
 	s.Secret(&c.redisURL, "redis-url", "REDIS_URL",
 		"`URL` of a Redis server or Redis Cluster node, to share rate limits between nodes (default: limits per node)")
 	c.defineCluster(s)

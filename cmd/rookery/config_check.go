@@ -65,6 +65,14 @@ func (c *config) checkStorage() error {
 			return fmt.Errorf("--database-url: %w", err)
 		}
 	}
+	if c.replicaURL != "" {
+		if c.databaseURL == "" {
+			return errors.New("--database-replica-url needs --database-url, because the embedded Postgres has no replicas")
+		}
+		if err := persistence.CheckReplicaURL(c.replicaURL); err != nil {
+			return fmt.Errorf("--database-replica-url: %w", err)
+		}
+	}
 	if c.redisURL != "" {
 		if err := persistence.CheckRedisURL(c.redisURL); err != nil {
 			return fmt.Errorf("--redis-url: %w", err)

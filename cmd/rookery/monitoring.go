@@ -92,6 +92,7 @@ func (s *server) stats() metrics.Stats {
 		Activity: s.monitor.activity.Stats(),
 		Writer:   s.writer.Stats(),
 		Database: metrics.PoolOf(s.db.Pool()),
+		Replicas: s.db.ReplicaStats(),
 		Pages:    s.db.PageStats(), // the cache for pages of messages
 		Voice: metrics.Voice{Rooms: s.monitor.calls.Rooms.Load(), Users: s.monitor.calls.Users.Load(),
 			Recordings: s.recorder.Running()},

@@ -63,6 +63,11 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer db.Close()
+	if cfg.replicaURL != "" {
+		if err := db.UseReplicas(cfg.replicaURL); err != nil {
+			return err
+		}
+	}
 	secrets, err := loadSecrets(ctx, cfg, db)
 	if err != nil {
 		return err

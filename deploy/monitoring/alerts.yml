@@ -46,6 +46,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "Requests to {{ $labels.instance }} are waiting for database connections"}
+      - alert: RookeryReplicaUnused
+        expr: rookery_database_replica_usable == 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} can't use the read replica {{ $labels.replica }}"}
       - alert: RookeryOpenFiles
         expr: process_open_fds{job=~"rookery.*"} / process_max_fds{job=~"rookery.*"} > 0.8
         for: 1m

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -58,6 +59,36 @@ func TestKeyboardNavigation(t *testing.T) {
 	typeText(oskar, "i have it")
 	oskar.Press("Enter")
 	bea.See("i have it")
+}
+
+// TestSearchOlderMessages continues a search that stops at the server's limit of rows: all messages have the words of the
+// phrase, but only the oldest has them in the right order.
+func TestSearchOlderMessages(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	server.ExecSQL(t, `
+		INSERT INTO message (id, channel_id, seq, sent_at, search_text)
+		SELECT gen_random_uuid(), (SELECT id FROM channel WHERE name = 'announcements'), 100 + n,
+			'2020-01-01'::timestamptz + n * interval '1 second', CASE n WHEN 1 THEN 'slipway key' ELSE 'key slipway' END
+		FROM generate_series(1, 33000) AS n`)
+	server.IndexMessages(t)
+
+	bea.Press("Ctrl+Shift+F")
+	bea.Until(`document.activeElement.placeholder === "Search messages"`)
+	// All at once, so that no search for a part of the phrase runs.
+	webtest.Eval[bool](bea, `Object.assign(document.activeElement, { value: '"slipway key"' }).dispatchEvent(new Event("input"))`)
+	bea.See("No results yet")
+	bea.See("Searched back to")
+	bea.Resize(webtest.Phone)
+	bea.Screenshot("search-older")
+	for !bea.Sees("1 message") { // each click must get further back
+		reached := webtest.Eval[string](bea, `document.body.innerText.match(/Searched back to.*/)[0]`)
+		bea.Click("Search older messages")
+		bea.Until(`!document.body.innerText.includes(` + strconv.Quote(reached) + `)`)
+	}
+	bea.SeeNot("Searched back to")
 }
 
 // tabTo presses Tab until an element with this name has the focus.

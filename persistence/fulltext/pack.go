@@ -130,6 +130,14 @@ func (s *Set) AndNot(other *Set) {
 	}
 }
 
+// Len returns the number of texts in the set.
+func (s *Set) Len() (n int) {
+	for _, word := range s {
+		n += bits.OnesCount64(word)
+	}
+	return n
+}
+
 // Pop removes the text with the highest number and returns it. It returns -1 if the set is empty.
 func (s *Set) Pop() int {
 	for i := len(s) - 1; i >= 0; i-- {

@@ -3,7 +3,7 @@
 //	db := pgtest.New(t)        // a *persistence.DB on a new database with the newest schema
 //	url := pgtest.URL(t)       // the URL of such a database, for a process under test
 //	srv := pgtest.NewServer(t) // a server for this test alone, which the test may stop, start and kill
-//	pair := pgtest.NewPair(t)  // a primary and its synchronous standby, which can take over
+//	pair := pgtest.NewPair(t)  // a primary and its synchronous standby, which can lag or take over
 //	p := pgtest.NewProxy(t, url) // a proxy in front of a server, which can drop responses and connections
 //	dir := pgtest.Dir(t)       // a directory in which an embedded Postgres can run
 //

@@ -15,15 +15,25 @@ import (
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )
 
-// Pair is a primary and a synchronous standby, which replicates it by streaming. A commit on the primary waits until
-// the standby has it.
+// Pair is a primary and a standby, which replicates it by streaming.
 type Pair struct {
 	t                testing.TB
 	primary, standby *embedded.Postgres
 }
 
-// NewPair starts two servers, which stop when the test ends.
+// NewPair starts two servers, which stop when the test ends. A commit on the primary waits until the standby has it.
 func NewPair(t testing.TB) *Pair {
+	t.Helper()
+	return newPair(t, "*")
+}
+
+// NewAsynchronousPair is like NewPair, but commits do not wait for the standby.
+func NewAsynchronousPair(t testing.TB) *Pair {
+	t.Helper()
+	return newPair(t, "")
+}
+
+func newPair(t testing.TB, synchronousStandbys string) *Pair {
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), startTimeout)
 	defer cancel()
@@ -37,8 +47,9 @@ func NewPair(t testing.TB) *Pair {
 	settings := maps.Clone(fastSettings) // the usual settings for tests, such as fsync=off
 	settings["hba_file"] = hbaFile
 	standbySettings := maps.Clone(settings)
-	// Commits wait for a standby. Starting the primary does not: embedded.Start creates the database without these settings.
-	settings["synchronous_standby_names"] = "*"
+	standbySettings["max_standby_streaming_delay"] = "2s" // then a query that is in the way of the replay fails
+	// Starting the primary does not wait for a standby: embedded.Start creates the database without these settings.
+	settings["synchronous_standby_names"] = synchronousStandbys
 
 	p := &Pair{t: t}
 	p.primary = p.start(ctx, filepath.Join(dir, "primary"), settings)
@@ -85,6 +96,31 @@ func (p *Pair) URL() string {
 	u.RawQuery += "&target_session_attrs=read-write"
 	return u.String()
 }
+
+// PrimaryURL returns the URL of the database on the server that began as the primary.
+func (p *Pair) PrimaryURL() string { return p.primary.URL() }
+
+// StandbyURL returns the URL of the database on the other server.
+func (p *Pair) StandbyURL() string { return p.standby.URL() }
+
+// PauseReplay makes the standby lag: it receives changes, but does not apply them until ResumeReplay.
+func (p *Pair) PauseReplay() {
+	p.t.Helper()
+	p.queryAsSuperuser(p.t.Context(), p.standby, `SELECT pg_wal_replay_pause()`, nil)
+	Eventually(p.t, "the replay pauses", func() (isPaused bool) {
+		p.queryAsSuperuser(p.t.Context(), p.standby, `SELECT pg_get_wal_replay_pause_state() = 'paused'`, &isPaused)
+		return isPaused
+	})
+}
+
+// ResumeReplay lets the standby catch up.
+func (p *Pair) ResumeReplay() {
+	p.t.Helper()
+	p.queryAsSuperuser(p.t.Context(), p.standby, `SELECT pg_wal_replay_resume()`, nil)
+}
+
+// KillStandby ends the standby with SIGKILL.
+func (p *Pair) KillStandby() { p.standby.Kill() }
 
 // KillPrimary ends the primary with SIGKILL. The standby stays read-only until Promote.
 func (p *Pair) KillPrimary() { p.primary.Kill() }

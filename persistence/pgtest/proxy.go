@@ -47,6 +47,9 @@ func (p *Proxy) URL() string { return p.proxiedURL.String() }
 // DropAnswers makes the proxy discard what the server sends, until DropAnswers(false). Requests still reach the server.
 func (p *Proxy) DropAnswers(drop bool) { p.dropsAnswers.Store(drop) }
 
+// RefuseConnections stops accepting connections. Those that exist keep working.
+func (p *Proxy) RefuseConnections() { _ = p.listener.Close() }
+
 // CloseConnections closes all connections that exist now. New ones can be made.
 func (p *Proxy) CloseConnections() {
 	p.mu.Lock()

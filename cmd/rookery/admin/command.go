@@ -24,6 +24,7 @@ type Host struct {
 type Settings struct {
 	Data        string // directory
 	DatabaseURL string // empty: the server starts its embedded Postgres
+	ReplicaURL  string // empty: there are no read replicas
 	Postgres    string // subdirectory of Data in which the embedded Postgres keeps its files
 	Secrets     string // path of the file with the secrets
 	Files       string // directory of --files; empty: uploaded files are in Data or in a bucket

@@ -2,6 +2,7 @@ package admin
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -54,6 +55,31 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		keys, _ = db.VAPID(ctx) // a new database has none
 	}
 	e.checkPush(keys)
+	e.checkReplicas(ctx, db)
+}
+
+// checkReplicas checks that the server can use each read replica.
+func (e *examination) checkReplicas(ctx context.Context, db *persistence.DB) {
+	const subject = "replica"
+	if e.ReplicaURL == "" {
+		return
+	}
+	replicas, err := db.DiagnoseReplicas(ctx, e.ReplicaURL)
+	if err != nil {
+		e.problem(subject, "correct --database-replica-url", "%s", firstLine(err))
+	}
+	for _, r := range replicas {
+		switch {
+		case r.Problem == nil:
+			e.ok(subject, "%s is up to date", r.Address)
+		case errors.Is(r.Problem, persistence.ErrReplicaLags): // a moment of lag is normal
+			e.note(subject, "if this lasts, see pg_stat_replication on the primary and the log of the replica",
+				"%s is not used: %s", r.Address, firstLine(r.Problem))
+		default:
+			e.problem(subject, "run it as a streaming standby of --database-url, or correct --database-replica-url",
+				"%s is not used: %s", r.Address, firstLine(r.Problem))
+		}
+	}
 }
 
 // checkStoppedPostgres checks that the embedded Postgres is installed. It is not running, so it cannot be queried.

@@ -57,6 +57,9 @@ func (s *Stats) counters() []figure {
 		{"writes_failed_total", "Writes that Postgres refused. Their rows are lost.", float64(s.Writer.Poisoned)},
 		{"database_waits_total", "How often a request waited for a connection of the pool.", float64(s.Database.Waits)},
 		{"database_wait_seconds_total", "Sum of these waits.", s.Database.WaitSeconds},
+		{"database_replica_reads_total", "Searches and pages of exports that a read replica answered.", float64(s.Replicas.Reads)},
+		{"database_replica_fallbacks_total", "Searches and pages of exports that went to the primary because no read replica could answer.",
+			float64(s.Replicas.Fallbacks)},
 		{"page_cache_hits_total", "Pages of messages that were in the cache.", float64(s.Pages.Hits)},
 		{"page_cache_misses_total", "Pages of messages that were read from Postgres.", float64(s.Pages.Misses)},
 	}
@@ -86,6 +89,8 @@ func (s *Stats) families() []family {
 			prometheus.CounterValue, byDirection(sent.Events, received.Events)},
 		{"cluster_bytes_total", "Size of the messages to and from other nodes, without gossip, TLS and TCP.", "direction",
 			prometheus.CounterValue, byDirection(sent.Bytes, received.Bytes)},
+		{"database_replica_usable", "1 if this node uses the read replica, 0 if it is down, lags or is no standby of the primary.", "replica",
+			prometheus.GaugeValue, oneIfTrue(s.Replicas.Usable)},
 	}
 }
 
@@ -115,6 +120,17 @@ func floats[N int64 | uint64](values map[string]N) map[string]float64 {
 	converted := make(map[string]float64, len(values))
 	for label, value := range values {
 		converted[label] = float64(value)
+	}
+	return converted
+}
+
+func oneIfTrue(values map[string]bool) map[string]float64 {
+	converted := make(map[string]float64, len(values))
+	for label, value := range values {
+		converted[label] = 0
+		if value {
+			converted[label] = 1
+		}
 	}
 	return converted
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/httpapi"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol/histogram"
 )
@@ -26,8 +27,9 @@ func examples() Stats {
 	rows.Observe(5)
 	return Stats{
 		Version: "v1", Cluster: cluster.Stats{Activations: map[string]int64{"channel": 7}, MailboxWait: times.Snapshot()},
-		HTTP:   httpapi.Stats{Responses: map[string]uint64{"2xx": 12}},
-		Writer: writebehind.Stats{CommitTime: times.Snapshot(), CommitRows: rows.Snapshot()},
+		Replicas: persistence.ReplicaStats{Usable: map[string]bool{"db2:5432": true, "db3:5432": false}},
+		HTTP:     httpapi.Stats{Responses: map[string]uint64{"2xx": 12}},
+		Writer:   writebehind.Stats{CommitTime: times.Snapshot(), CommitRows: rows.Snapshot()},
 	}
 }
 
@@ -56,8 +58,13 @@ rookery_commit_rows_count 1
 # HELP rookery_actors Actors in memory, by kind.
 # TYPE rookery_actors gauge
 rookery_actors{kind="channel"} 7
+# HELP rookery_database_replica_usable 1 if this node uses the read replica, 0 if it is down, lags or is no standby of the primary.
+# TYPE rookery_database_replica_usable gauge
+rookery_database_replica_usable{replica="db2:5432"} 1
+rookery_database_replica_usable{replica="db3:5432"} 0
 `
-	if err := testutil.GatherAndCompare(newRegistry(examples), strings.NewReader(want), "rookery_commit_rows", "rookery_actors"); err != nil {
+	if err := testutil.GatherAndCompare(newRegistry(examples), strings.NewReader(want), "rookery_commit_rows", "rookery_actors",
+		"rookery_database_replica_usable"); err != nil {
 		t.Error(err)
 	}
 }

@@ -38,6 +38,7 @@ type Stats struct {
 	Writer   writebehind.Stats     // queue of rows for Postgres
 	Pages    persistence.PageStats // cache of message pages
 	Database Pool
+	Replicas persistence.ReplicaStats
 	Voice    Voice
 }
 

@@ -16,8 +16,10 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // waitTimeout limits each wait of a test. It is long, because the machine may be busy.
@@ -187,5 +189,20 @@ func (s *Server) ExecSQL(t testing.TB, sql string, args ...any) {
 	defer func() { _ = db.Close(ctx) }()
 	if _, err := db.Exec(ctx, sql, args...); err != nil {
 		t.Fatal(err)
+	}
+}
+
+// IndexMessages adds all messages to the search index, which the server does only once a minute.
+func (s *Server) IndexMessages(t testing.TB) {
+	t.Helper()
+	db, err := persistence.Open(t.Context(), persistence.Config{URL: s.database, MaxConns: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer db.Close()
+	for more := true; more; {
+		if more, err = db.IndexMessages(t.Context(), protocol.InstantOf(time.Now())); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

@@ -1,12 +1,12 @@
-import { batch, signal } from "@preact/signals";
+import { batch, computed, signal } from "@preact/signals";
 import type { Conversation } from "../state/conversation";
 import type { User } from "../state/user";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import type { Channel, Message, SearchCommunity } from "../wire/types";
+import type { Channel, Message, SearchMessages, SearchPage } from "../wire/types";
 
 /** A filter for messages with files: any files, or those of one type. */
-export type Files = "any" | NonNullable<SearchCommunity["fileType"]>;
+export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
 
 /** The options for the age of a message, in days. */
 export const ages = { day: 1, week: 7, month: 30, year: 365 };
@@ -34,8 +34,14 @@ export const typed = signal("");
 export const filters = signal<Filters>({});
 /** The messages that were found; undefined before the first search. */
 export const results = signal<readonly SearchResult[] | undefined>(undefined);
+/** Whether the last page was full, so that another one may follow. */
+const hasNextPage = signal(false);
+/** The reply with which the server stopped before it had searched all messages. */
+const stopped = signal<SearchPage | undefined>(undefined);
 /** Whether `results` has all messages that the server can find. */
-export const complete = signal(true);
+export const complete = computed(() => !hasNextPage.value && !stopped.value);
+/** How far back the server has searched, if `searchOlder` is the only way to more results. */
+export const searchedBackTo = computed(() => (hasNextPage.value ? undefined : stopped.value?.searchedBackTo));
 export const busy = signal(false);
 export const failure = signal<Failure | undefined>(undefined);
 /** The id of the result that the user is looking at. */
@@ -44,6 +50,10 @@ export const scope = signal<Scope | undefined>(undefined);
 
 const pageSize = 25;
 let lastRequest = 0;
+
+/** Which page to load. The offset starts again with each continuation. */
+type Position = { offset: number; continuationToken?: string };
+let nextPage: Position = { offset: 0 };
 
 /** Sets the text of the search. The panel searches when it opens. */
 export function searchFor(text: string) {
@@ -60,7 +70,7 @@ export function searchIn(next: Scope) {
   if (before && key(before) !== key(next)) {
     batch(() => {
       filters.value = {};
-      results.value = shown.value = undefined;
+      results.value = shown.value = stopped.value = undefined;
     });
   }
   scope.value = next;
@@ -68,35 +78,48 @@ export function searchIn(next: Scope) {
 
 /** Starts the search, with the first page of results. */
 export async function search() {
-  await load(0);
+  await load({ offset: 0 });
 }
 
 /** Loads the next page of results. */
 export async function loadMore() {
-  if (!busy.peek() && !complete.peek()) await load(results.peek()?.length ?? 0);
+  if (!busy.peek() && hasNextPage.peek()) await load(nextPage);
 }
 
-async function load(offset: number) {
+/** Continues the search where the server has stopped. */
+export async function searchOlder() {
+  const continuationToken = stopped.peek()?.continuationToken;
+  if (!busy.peek() && continuationToken) await load({ offset: 0, continuationToken });
+}
+
+async function load(position: Position) {
+  const { offset, continuationToken } = position;
+  const isFirstPage = !offset && !continuationToken;
   const request = ++lastRequest;
   const query = typed.peek().trim();
   const searched = scope.peek();
   if (!query || !searched) {
     batch(() => {
-      results.value = failure.value = undefined;
+      results.value = failure.value = stopped.value = undefined;
       busy.value = false;
     });
     return;
   }
   busy.value = true;
+  if (isFirstPage) stopped.value = undefined; // it belongs to another search
   try {
-    const found = await requestPage(searched, query, offset);
+    const page = await requestPage(searched, query, position);
     if (request !== lastRequest) return;
+    const found = page.messages;
+    nextPage = { offset: offset + found.length, continuationToken };
     batch(() => {
-      // If a message has arrived since the last page, the pages overlap.
-      const before = offset ? (results.peek() ?? []) : [];
+      // Pages overlap if a message has arrived in between, and after a continuation.
+      const before = isFirstPage ? [] : (results.peek() ?? []);
       const known = new Set(before.map(({ id }) => id));
       results.value = [...before, ...found.filter(({ id }) => !known.has(id))];
-      complete.value = found.length < pageSize;
+      hasNextPage.value = found.length === pageSize;
+      // If a later page gets further, its offset can skip matches. So the first stop counts.
+      if (!offset || !stopped.peek()) stopped.value = page.continuationToken ? page : undefined;
       failure.value = undefined;
     });
   } catch (reason) {
@@ -106,17 +129,16 @@ async function load(offset: number) {
   }
 }
 
-function requestPage({ where, communityId }: Scope, query: string, offset: number): Promise<SearchResult[]> {
+function requestPage({ where, communityId }: Scope, query: string, position: Position): Promise<SearchPage> {
   const { channel, author, files, age } = filters.peek();
-  const conditions = {
+  return read("search.messages", {
+    ...(communityId ? { communityId, channelId: channel?.id } : { groupId: where.id }),
+    ...position,
     q: query,
-    offset,
     limit: pageSize,
     authorId: author?.id,
     hasAttachment: files ? ("true" as const) : undefined,
     fileType: files === "any" ? undefined : files,
     after: age && new Date(Date.now() - ages[age] * 86_400_000).toISOString(),
-  };
-  if (communityId) return read("search.community", { communityId, channelId: channel?.id, ...conditions });
-  return read("search.group", { groupId: where.id, ...conditions });
+  });
 }

@@ -8,9 +8,23 @@ import type { Conversation } from "../state/conversation";
 import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { moment } from "../text/format";
+import { searching } from "../text/searching";
 import { FilterChips } from "./filter-chips";
 import { fold } from "./match";
-import { busy, complete, failure, filters, loadMore, results, search, searchIn, typed } from "./query";
+import {
+  busy,
+  complete,
+  failure,
+  filters,
+  loadMore,
+  results,
+  search,
+  searchedBackTo,
+  searchIn,
+  searchOlder,
+  typed,
+} from "./query";
 import { ResultRow } from "./result-row";
 import * as css from "./search.module.css";
 import { focusTextBox } from "./write";
@@ -78,7 +92,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
           />
           <IconButton
             icon={X}
-            label={typed.value ? text.finding.clear : text.common.close}
+            label={typed.value ? searching.clear : text.common.close}
             onClick={() => {
               if (!typed.value) return close();
               typed.value = "";
@@ -96,6 +110,12 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
           </MessageBoundary>
         ))}
       </ul>
+      {searchedBackTo.value && (
+        <div class={css.older}>
+          <p role="status">{searching.searchedBackTo(moment(searchedBackTo.value))}</p>
+          <Button onClick={searchOlder}>{busy.value ? searching.busy : searching.searchOlder}</Button>
+        </div>
+      )}
     </aside>
   );
 }
@@ -108,29 +128,30 @@ function SearchStatus() {
     return (
       <div class={css.none} role="alert">
         <p>{explain(failure.value)}</p>
-        <Button onClick={search}>{text.common.retry}</Button>
+        <Button onClick={searchedBackTo.value ? searchOlder : search}>{text.common.retry}</Button>
       </div>
     );
-  if (!found) return busy.value ? null : <p class={css.hint}>{text.finding.searchHint}</p>;
+  if (!found) return busy.value ? null : <p class={css.hint}>{searching.searchHint}</p>;
   if (found.length > 0)
     return (
       <p class={css.sum} role="status">
-        {text.finding.found(found.length, complete.value)}
+        {searching.found(found.length, complete.value)}
       </p>
     );
+  if (searchedBackTo.value) return <p class={css.sum}>{searching.noneYet}</p>;
   if (busy.value) return null;
   return (
     <div class={css.none} role="status">
       <Nest />
-      <h2>{text.finding.noneTitle(typed.value.trim())}</h2>
-      <p>{hasFilters ? text.finding.noneFiltered : text.finding.noneText}</p>
+      <h2>{searching.noneTitle(typed.value.trim())}</h2>
+      <p>{hasFilters ? searching.noneFiltered : searching.noneText}</p>
       {hasFilters && (
         <Button
           onClick={() => {
             filters.value = {};
           }}
         >
-          {text.finding.withoutFilters}
+          {searching.withoutFilters}
         </Button>
       )}
     </div>

@@ -192,6 +192,7 @@ export interface Operations {
   "search.channel": { in: SearchChannel; out: Message[] };
   "search.community": { in: SearchCommunity; out: FoundMessage[] };
   "search.group": { in: SearchGroup; out: Message[] };
+  "search.messages": { in: SearchMessages; out: SearchPage };
   "session.list": { in: Record<string, never>; out: Session[] };
   "session.listOf": { in: ListUserSessions; out: Session[] };
   "session.login": { in: Login; out: Tokens };
@@ -2363,6 +2364,27 @@ export interface SearchMembers {
   communityId: string;
   query?: string;
   limit?: number;
+  continuationToken?: string;
+}
+
+export interface SearchMessages {
+  communityId?: string | null;
+  channelId?: string | null;
+  groupId?: string | null;
+  q?: string;
+  limit?: number;
+  offset?: number;
+  authorId?: string | null;
+  hasAttachment?: "true" | "false";
+  fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
+  after?: string;
+  before?: string;
+  continuationToken?: string;
+}
+
+export interface SearchPage {
+  messages: FoundMessage[];
+  searchedBackTo?: string;
   continuationToken?: string;
 }
 

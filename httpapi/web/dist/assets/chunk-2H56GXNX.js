@@ -1,1 +1,0 @@
-import{gj as a,hj as t}from"/assets/chunk-BQPCJX3Y.js";var{managing:m}=await(t==="de"?import("/assets/managing-SS5SKW52.js"):import("/assets/managing-DCRNTGSP.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-W4K77EZD.js";import{b as t}from"/assets/chunk-TANU4JES.js";import{b as n}from"/assets/chunk-PGBO22TF.js";import{Sb as e}from"/assets/chunk-BQPCJX3Y.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

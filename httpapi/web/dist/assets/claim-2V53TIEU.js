@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-BTLHHFRC.js";import"/assets/chunk-DQR65JJY.js";import"/assets/chunk-S5R6A67K.js";import"/assets/chunk-FZAWZYT4.js";import"/assets/chunk-W4K77EZD.js";import"/assets/chunk-CFT6PHYR.js";import"/assets/chunk-N5T3X7EC.js";import{fj as c}from"/assets/chunk-BQPCJX3Y.js";import"/assets/chunk-JNWLDPM6.js";export{a as ClaimByNewcomer,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-C6NHETAH.js";import"/assets/chunk-XZYXKKUN.js";import"/assets/chunk-W4K77EZD.js";import"/assets/chunk-PGBO22TF.js";import{fj as d}from"/assets/chunk-BQPCJX3Y.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

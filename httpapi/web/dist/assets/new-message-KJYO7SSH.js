@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-OCHFPBXT.js";import"/assets/chunk-OXZXS5ZB.js";import"/assets/chunk-N5T3X7EC.js";import{fj as c}from"/assets/chunk-BQPCJX3Y.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

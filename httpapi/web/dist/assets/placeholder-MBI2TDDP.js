@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-OKVMQZGV.js";import"/assets/chunk-ACZ57TJF.js";import"/assets/chunk-W4K77EZD.js";import"/assets/chunk-N5T3X7EC.js";import{fj as b}from"/assets/chunk-BQPCJX3Y.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};
