@@ -68,11 +68,7 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 			UNION ALL
 			(` + history + ` AND m.seq > (SELECT seq FROM anchor) ORDER BY m.seq LIMIT $3 + 1)`),
 
-		// If the newest message was deleted, a new one must not get its seq: a read receipt would mark it as read.
-		lastSeq: query(`
-			SELECT coalesce(greatest(
-					(SELECT max(seq) FROM message WHERE ` + column + ` = $1),
-					(SELECT max(last_read_seq) FROM read_receipt WHERE ` + column + ` = $1)), 0)`),
+		lastSeq: query(`SELECT coalesce(max(seq), 0) FROM message WHERE ` + column + ` = $1`), // see KeepSeqRow
 
 		recentSends: query(`
 			SELECT id, author_id, coalesce(nonce, ''), sent_at FROM (

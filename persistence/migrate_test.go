@@ -197,3 +197,35 @@ func TestMigrationNormalisesNames(t *testing.T) {
 		t.Errorf("%+q, want %+q: %v", list, want, err)
 	}
 }
+
+// A conversation continues after the highest seq that a user has read, even if that message was deleted without a trace.
+func TestMigrationKeepsReadSeqs(t *testing.T) {
+	t.Parallel()
+	db := pgtest.Empty(t)
+	if err := db.MigrateTo(t.Context(), 70); err != nil {
+		t.Fatal(err)
+	}
+	user, community := protocol.UserID{1}, protocol.CommunityID{1}
+	run(t, db, `INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'u', 'x')`, user)
+	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'c')`, community)
+	channels := []struct{ stored, read, want int64 }{{5, 3, 5}, {5, 5, 5}, {5, 7, 7}, {0, 2, 2}}
+	for i, c := range channels {
+		id := protocol.ChannelID{byte(i + 1)}
+		run(t, db, `INSERT INTO channel (id, name, community_id) VALUES ($1, $2, $3)`, id, id.String(), community)
+		run(t, db, `INSERT INTO message (id, channel_id, seq) SELECT gen_random_uuid(), $1, generate_series(1, $2::int)`, id, c.stored)
+		run(t, db, `INSERT INTO read_receipt (id, user_id, channel_id, last_read_seq, last_read_sent_at)
+			VALUES (gen_random_uuid(), $1, $2, $3, now())`, user, id, c.read)
+	}
+	if _, err := newMigrator(t, db).Up(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	for i, c := range channels {
+		_, log, err := db.ChannelLog(t.Context(), protocol.ChannelID{byte(i + 1)}, persistence.LogScope{MaxMessages: 10, MaxRecentSends: 10, Now: 1})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if log.LastSeq != c.want || int64(len(log.Messages)) != c.stored {
+			t.Errorf("%+v: last seq %d, %d messages", c, log.LastSeq, len(log.Messages))
+		}
+	}
+}

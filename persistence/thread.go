@@ -7,7 +7,8 @@ import (
 )
 
 // KeepSeqRow reserves a seq by storing an empty message that is marked as deleted, unless a message with this seq exists.
-// Each deletion writes one, because it may remove the row of the newest message. The next activation would then reuse that seq.
+// Each deletion writes one, because it may remove the row of the newest message. The next activation would then reuse that seq,
+// and read receipts would count the new message as read.
 type KeepSeqRow struct {
 	ID  protocol.MessageID
 	In  protocol.Place
