@@ -68,7 +68,11 @@ type NodeAnswer struct {
 
 // AskAllNodes calls AskNode for all members in parallel, this node included. The results are sorted by member id.
 func (n *Node) AskAllNodes(ctx context.Context, name string, msg any) []NodeAnswer {
-	members := n.View().Members
+	return n.AskNodes(ctx, n.View().Members, name, msg)
+}
+
+// AskNodes calls AskNode for the members in parallel. The results have the order of the members.
+func (n *Node) AskNodes(ctx context.Context, members []Member, name string, msg any) []NodeAnswer {
 	answers := make([]NodeAnswer, len(members))
 	var asks sync.WaitGroup
 	for i, m := range members {

@@ -18,6 +18,7 @@
 //   - A draining member runs no actors, because it is about to leave or has not joined completely.
 //   - An ask is a message whose sender waits for the answer. A signal is a control message that this package sends
 //     to another node. Both travel in a wirepb.Envelope, like every message between nodes.
+//   - A node is interested in keys. Publish sends a message only to the nodes that are interested in one of its keys.
 //   - A recovery follows when messages to named actors were lost: the node calls its OnLoss functions.
 //
 // The path of an ask to a virtual actor on another node, and of its answer:

@@ -98,6 +98,12 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 	case signalSentCount: // the sender reports how many messages it has sent to this node's named actors
 		n.handleSentCount(env)
 		n.sendAnswer(sender, askResult{status: statusDone})
+	case signalInterest:
+		n.sendAnswer(sender, askResult{status: n.handleAnnouncement(env)})
+	case signalExtendInterest:
+		if size := len(Key{}); len(env.Body) == 2*size {
+			n.extendOwnInterest(Key(env.Body), Key(env.Body[size:]), func() { n.sendAnswer(sender, askResult{status: statusDone}) })
+		}
 	}
 }
 

@@ -44,8 +44,12 @@ type Node struct {
 	connectionEnds connectionEnds // keeps a failed connection from also closing its successor
 	counters       counters
 
+	interest       ownInterest
+	peerInterestMu sync.RWMutex // guards Member.interest of all members
+
 	resendDelay    time.Duration // until an unanswered ask is sent again; only tests change it
 	compareTimeout time.Duration // for other nodes to confirm that all messages have arrived; only tests change it
+	confirmTimeout time.Duration // for other nodes to confirm new keys; only tests change it
 
 	stopOnPanic    actor.SupervisorStrategy // for virtual actors
 	restartOnPanic actor.SupervisorStrategy // for named actors
@@ -81,7 +85,8 @@ func newNode(cfg Config) *Node {
 	n := &Node{
 		cfg: cfg, log: cfg.Log, kinds: map[string]*hostedKind{},
 		system: newActorSystem(cfg.Log), pendingAsks: newPendingAsks(),
-		resendDelay: defaultResendDelay, compareTimeout: defaultDeliveryCheckTimeout,
+		resendDelay: defaultResendDelay, compareTimeout: defaultDeliveryCheckTimeout, confirmTimeout: defaultConfirmTimeout,
+		interest: ownInterest{keys: map[Key]keyState{}, unusedAt: map[Key]time.Time{}, announcers: map[string]*announcer{}},
 	}
 	n.counters.mailboxWait = histogram.NewTimes()
 	n.ctx, n.cancel = context.WithCancel(context.Background())
@@ -106,6 +111,7 @@ func newNode(cfg Config) *Node {
 // between it lets the program spawn its named actors.
 func (n *Node) start(ctx context.Context) error {
 	n.activations.startIdleReleases()
+	go every(n.ctx, unusedKeysCheckEvery, func() { n.interest.dropKeysUnusedSince(time.Now().Add(-keyLinger)) })
 	if n.cfg.Listen != "" {
 		if err := n.listen(ctx); err != nil {
 			return err

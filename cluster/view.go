@@ -28,6 +28,7 @@ type Member struct {
 	idHash   uint64        // hash of ID; used to choose nodes and to address envelopes
 	endpoint *actor.PID    // the node's inbound endpoint
 	sent     *sentMessages // counts messages to the node's named actors; set by setView
+	interest *peerInterest // set by setView
 }
 
 // Address returns the host:port of the member's remoting.
@@ -244,13 +245,15 @@ func (n *Node) setView(v *View) {
 	for i := range v.Members {
 		m := &v.Members[i]
 		if before := old.view.find(m.ID); before != nil && old.view.self == v.self {
-			m.sent = before.sent // continue to count, because both nodes have the same ids as before
+			m.sent, m.interest = before.sent, before.interest // both nodes have the same ids as before
 		} else {
 			m.sent = &sentMessages{pair: mixHash(hashNode(v.self) ^ m.idHash)} // both nodes compute the same pair
+			m.interest = &peerInterest{keys: map[Key]struct{}{}}
 		}
 	}
 	topo := old.next(v, time.Now())
 	n.topology.Store(topo)
+	n.setAnnouncers(v)
 	for m := range old.view.others() {
 		if v.find(m.ID) == nil {
 			n.lossDetector.ignoreLosses(m.sent) // m's actors have moved, so its lost messages no longer matter

@@ -57,7 +57,7 @@ type DB struct {
 	accounts          joinedRead[accountAt, AccountState]
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
-	presenceAudiences joinedRead[protocol.UserID, []protocol.Topic]  // topics of a user's friends and groups
+	presenceAudiences joinedRead[protocol.UserID, PresenceAudience]
 	overviews         joinedRead[protocol.UserID, protocol.Overview] // a user's communities and unread counts
 
 	searchSlots       chan struct{} // has an element for each running search

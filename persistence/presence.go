@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -21,9 +20,10 @@ const acquaintances = `
 
 var (
 	// selectPresenceAudience returns the topics of the groups of the user $1, and of up to $2 friends. forEachUser rewrites
-	// the query for an array of users. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user.
+	// the query for an array of users. The numbers are protocol.TopicKinds: 4 is a group, 1 is a user. 0 is a member of a group.
 	selectPresenceAudience = query(forEachUser(`
 		SELECT 4, group_id FROM direct_message_group_member WHERE user_id = $1
+		UNION ALL SELECT 0, user_id FROM (` + selectGroupMates + `) AS mates
 		UNION ALL (SELECT 1, friend FROM ` + friendships + ` LIMIT $2)`))
 
 	// selectVisibleUsers reads a VisibleUser for each of the users $2 who shares a community with $1, or is an acquaintance.
@@ -38,20 +38,31 @@ var (
 	selectAcquaintances = query(acquaintances + ` LIMIT $2`)
 )
 
-// PresenceAudience lists the topics of a user's friends and groups of direct messages, to which changes of the user's
-// presence are published. The user's communities receive them too, but are not in the list.
-func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) ([]protocol.Topic, error) {
+// PresenceAudience is who learns that a user goes online or offline, besides the user's communities.
+type PresenceAudience struct {
+	Topics       []protocol.Topic  // of the user's friends and groups of direct messages
+	GroupMembers []protocol.UserID // of all these groups
+}
+
+// PresenceAudience reads the audience of a user. Concurrent calls may share the result, so do not change it.
+func (db *DB) PresenceAudience(ctx context.Context, user protocol.UserID) (PresenceAudience, error) {
 	audience, _, err := db.presenceAudiences.get(ctx, user) // concurrent calls share one query
-	return slices.Clone(audience), TranslateError(err, "list friends and groups of "+user.String())
+	return audience, TranslateError(err, "list friends and groups of "+user.String())
 }
 
 // readPresenceAudiences runs the shared query of PresenceAudience. Users without topics are not in the result.
-func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID) (map[protocol.UserID][]protocol.Topic, error) {
-	audiences := map[protocol.UserID][]protocol.Topic{}
+func (db *DB) readPresenceAudiences(ctx context.Context, users []protocol.UserID) (map[protocol.UserID]PresenceAudience, error) {
+	audiences := map[protocol.UserID]PresenceAudience{}
 	var user protocol.UserID
 	var topic protocol.Topic
 	err := db.forEachJoinedRow(ctx, selectPresenceAudience, []any{users, maxAcquaintances}, fieldPointers(&user, &topic), func() {
-		audiences[user] = append(audiences[user], topic) // runs for each row, after it was scanned into user and topic
+		audience := audiences[user]
+		if topic.Kind == 0 {
+			audience.GroupMembers = append(audience.GroupMembers, topic.ID)
+		} else {
+			audience.Topics = append(audience.Topics, topic)
+		}
+		audiences[user] = audience
 	})
 	return audiences, err
 }

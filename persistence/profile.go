@@ -22,6 +22,11 @@ var (
 		WHERE id = ANY ($1) AND uploaded_by = $2 AND resource_type IN ('USER_AVATAR', 'USER_BANNER') AND deleted_at IS NULL`)
 
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
+
+	// selectGroupMates lists the members of the groups of the user $1, who is among them.
+	selectGroupMates = query(`
+		SELECT DISTINCT mate.user_id FROM direct_message_group_member own
+		JOIN direct_message_group_member mate ON mate.group_id = own.group_id WHERE own.user_id = $1`)
 )
 
 // ProfileChange has the new values of a profile. A field changes only if its patch is Given. A given patch with a nil
@@ -37,9 +42,10 @@ type ProfileChange struct {
 
 // Profile is a changed profile, with the communities and groups of the user, to which the change is published.
 type Profile struct {
-	User        protocol.PublicUser
-	Communities []protocol.CommunityID
-	Groups      []protocol.GroupID // of direct messages
+	User         protocol.PublicUser
+	Communities  []protocol.CommunityID
+	Groups       []protocol.GroupID // of direct messages
+	GroupMembers []protocol.UserID  // of all these groups
 }
 
 // ChangeProfile changes a profile and marks replaced pictures as deleted, in one transaction. It returns NotFound if
@@ -65,6 +71,7 @@ func (db *DB) ChangeProfile(ctx context.Context, id protocol.UserID, c ProfileCh
 		}
 		queueList(b, &p.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, id)
 		queueList(b, &p.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, id)
+		queueList(b, &p.GroupMembers, pgx.RowTo[protocol.UserID], selectGroupMates, id)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}

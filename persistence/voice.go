@@ -16,7 +16,7 @@ var (
 	selectVoiceRoom = query(`
 		SELECT (SELECT id FROM channel WHERE id = $1 AND type = 'VOICE' AND deleted_at IS NULL),
 			(SELECT id FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL),
-			coalesce((SELECT node FROM voice_room WHERE id = $1), '')`)
+			coalesce((SELECT node FROM voice_room WHERE id = $1), ''), (SELECT community_id FROM channel WHERE id = $1)`)
 
 	selectVoiceMutes = query(`SELECT user_id FROM voice_mute WHERE room_id = $1`)
 
@@ -64,16 +64,19 @@ var (
 
 // VoiceRoom is the stored state of a call.
 type VoiceRoom struct {
-	Place   protocol.Place       // the voice channel or group; zero: there is none with this ID
-	Node    string               // the node whose media server hosts the call; empty: none yet
-	Muted   []protocol.UserID    // by a moderator
-	Members []protocol.VoiceUser // who are in the call, according to the last StoreVoiceMembers
+	Place     protocol.Place       // the voice channel or group; zero: there is none with this ID
+	Community protocol.CommunityID // of the channel
+	Node      string               // the node whose media server hosts the call; empty: none yet
+	Muted     []protocol.UserID    // by a moderator
+	Members   []protocol.VoiceUser // who are in the call, according to the last StoreVoiceMembers
 }
 
-// VoiceRoom reads the stored state of the call in a channel or group. If no call is running, only Place is set.
+// VoiceRoom reads the stored state of the call in a channel or group. If no call is running, only Place and Community are set.
 func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, err error) {
 	b := &pgx.Batch{}
-	b.Queue(selectVoiceRoom, id).QueryRow(func(row pgx.Row) error { return row.Scan(&r.Place.Channel, &r.Place.Group, &r.Node) })
+	b.Queue(selectVoiceRoom, id).QueryRow(func(row pgx.Row) error {
+		return row.Scan(&r.Place.Channel, &r.Place.Group, &r.Node, &r.Community)
+	})
 	queueList(b, &r.Muted, pgx.RowTo[protocol.UserID], selectVoiceMutes, id)
 	queueList(b, &r.Members, scanLeadingFields[protocol.VoiceUser], selectVoiceMembers, id)
 	err = db.pool.SendBatch(ctx, b).Close()

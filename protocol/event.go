@@ -31,6 +31,10 @@ func (t Topic) String() string {
 	return topicPrefixes[t.Kind] + AnyID(t.ID).String()
 }
 
+// IsKey reports whether nodes tell each other that they have sockets in the topic. They do that for users and communities.
+// Every socket of another topic is also in one of those, so a new channel or group changes nothing.
+func (t Topic) IsKey() bool { return t.Kind == TopicKindUser || t.Kind == TopicKindCommunity }
+
 // UserTopic returns the topic of all sockets of a user.
 func UserTopic(id UserID) Topic { return Topic{TopicKindUser, id} }
 

@@ -16,6 +16,7 @@ type ReadGrant struct {
 	UnstoredPosition ReadPosition `json:"o"`
 
 	Pending *PendingRead `json:"p,omitempty"` // only after MarkRead; nil: the actor does not store this mark
+	Members []UserID     `json:"u,omitempty"` // of a group, only after MarkRead
 }
 
 // PendingRead means that the actor of a channel stores a mark within a few seconds. Nodes of release 1fa4d355 neither send
@@ -46,14 +47,16 @@ type AdvanceReadPosition struct {
 	ReadByWriting bool `json:"k"`
 
 	Pending *PendingRead `json:"p,omitempty"` // see ReadGrant
+	Members []UserID     `json:"u,omitempty"` // see ReadGrant
 }
 
 // MoveReadPositionBack asks a user actor to count a message and all later ones as unread, after MarkUnread.
 // The answer is *Unread.
 type MoveReadPositionBack struct {
 	In               Place        `json:"i"`
-	Seq              int64        `json:"s"` // of the message
-	UnstoredPosition ReadPosition `json:"o"` // see ReadGrant
+	Seq              int64        `json:"s"`           // of the message
+	UnstoredPosition ReadPosition `json:"o"`           // see ReadGrant
+	Members          []UserID     `json:"u,omitempty"` // see ReadGrant
 }
 
 // SendersHaveRead asks a conversation's actor to mark notifications as read. When Ada writes a message, she counts as

@@ -172,6 +172,9 @@ func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) erro
 // Community returns the community of the channel.
 func (s *State) Community() protocol.CommunityID { return s.settings.Community }
 
+// Members implements conversation.Rules.
+func (s *State) Members() []protocol.UserID { return nil }
+
 // ActionsOf returns the permissions of a caller whom authorize has allowed.
 func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	var asMember protocol.ActionSet // stays empty if the answer about the caller was dropped in the meantime

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/conversation"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -26,6 +27,7 @@ func New() *turn.Kind[State] {
 		Load:      load,
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) }, // cleans up after a crash
 		Authorize: (*State).authorize,
+		Readers:   func(s *State) []cluster.Key { return turn.CommunityReaders(s.settings.Community) },
 		IdleAfter: 10 * time.Minute,
 	}
 	conversationOf := func(s *State) *conversation.State { return s.conversation }

@@ -21,7 +21,10 @@ func (s *State) getCommunity(turn.Turn, protocol.GetCommunity) (turn.Outcome, er
 func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn.Outcome, error) {
 	if exists := !s.notFound; exists {
 		if isRetry := s.roster.has(t.Caller.UserID); isRetry { // the first attempt has made the caller a member
-			return s.joinTopicsThenReply(t.Caller.UserID, new(s.row)), nil
+			return turn.Await(func(ctx context.Context) error {
+				s.expectSocketsOf(ctx, t.Caller.UserID)
+				return nil
+			}, func(turn.Turn) (turn.Outcome, error) { return s.joinTopicsThenReply(t.Caller.UserID, new(s.row)), nil })
 		}
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
@@ -30,6 +33,7 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
+		s.expectSocketsOf(ctx, rows.Founder)
 		return s.db.CreateCommunity(ctx, t.Lease, rows)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -21,13 +22,14 @@ func New() *turn.Kind[State] {
 			if err != nil {
 				return nil, err
 			}
-			return load(ctx, env.DB, id, t)
+			return load(ctx, env.DB, env.Node.ExtendInterest, id, t)
 		},
 		FirstTurn: func(*State, turn.Turn) turn.Outcome {
 			return turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: &checkPresenceTimer{}}}}
 		},
 		Authorize: (*State).authorize,
 		Redeliver: (*State).redeliver,
+		Readers:   func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
 		IdleAfter: 10 * time.Minute, // an activation that is unused for this long stops
 	}
 

@@ -1,6 +1,7 @@
 package community
 
 import (
+	"context"
 	"errors"
 	"maps"
 	"reflect"
@@ -58,7 +59,7 @@ func (w *world) activate(id protocol.CommunityID) {
 	if w.lease.Epoch, err = w.db.TakeLease(w.t.Context(), "community", id.String(), "n1"); err != nil {
 		w.t.Fatal(err)
 	}
-	w.s, err = load(w.t.Context(), w.db, id, w.turn(protocol.Caller{}))
+	w.s, err = load(w.t.Context(), w.db, aloneInCluster, id, w.turn(protocol.Caller{}))
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -187,7 +188,7 @@ func (s *State) snapshot() snapshot {
 // verify compares the state with the one that a new activation would load.
 func (w *world) verify() {
 	w.t.Helper()
-	fresh, err := load(w.t.Context(), w.db, w.s.id, w.turn(protocol.Caller{}))
+	fresh, err := load(w.t.Context(), w.db, aloneInCluster, w.s.id, w.turn(protocol.Caller{}))
 	if err != nil {
 		w.t.Fatal(err)
 	}
@@ -298,3 +299,5 @@ func wantError(t *testing.T, err error, want *protocol.Error) {
 		t.Errorf("error = %v, want %v", err, want)
 	}
 }
+
+func aloneInCluster(context.Context, [16]byte, [16]byte) {}

@@ -40,6 +40,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 		added.Channel = c.ID
 	}
 	return turn.AwaitResult(func(ctx context.Context) (isInstanceOwner bool, err error) {
+		s.expectSocketsOf(ctx, req.UserID)
 		return s.db.AddMember(ctx, t.Lease, added)
 	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
 		s.addRole(added.Role) // does nothing if the role exists
@@ -58,6 +59,7 @@ func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome,
 // again and replies with the membership, because an earlier activation may have failed before it published the member.
 func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.Membership, error) {
+		s.expectSocketsOf(ctx, req.UserID)
 		return s.db.Membership(ctx, s.id, req.UserID)
 	}, func(t turn.Turn, m protocol.Membership) (turn.Outcome, error) {
 		if m.ID != req.ID { // not a retry
@@ -104,6 +106,9 @@ const reloadRetryDelay = time.Second
 func (s *State) reloadMember(_ turn.Turn, m *protocol.ReloadMember) (turn.Outcome, error) {
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		rows, err := s.db.Member(ctx, s.id, m.User)
+		if rows.Membership != nil {
+			s.expectSocketsOf(ctx, m.User)
+		}
 		return func(t turn.Turn) (turn.Outcome, error) {
 			if err != nil {
 				return turn.Outcome{Timers: []turn.Timer{{After: reloadRetryDelay, Msg: m}}}, err

@@ -18,8 +18,9 @@ const generalChannel = "general"
 
 // State is a community in memory. Never modify s.channels or s.roles in place, because replies share these slices.
 type State struct {
-	db *persistence.DB
-	id protocol.CommunityID
+	db             *persistence.DB
+	extendInterest extendInterest
+	id             protocol.CommunityID
 
 	// These fields mirror what Postgres stores.
 	notFound       bool // not created yet, or deleted
@@ -46,14 +47,14 @@ type State struct {
 }
 
 // load reads a community from Postgres. If it is missing, the first request may create it.
-func load(ctx context.Context, db *persistence.DB, id protocol.CommunityID, t turn.Turn) (*State, error) {
+func load(ctx context.Context, db *persistence.DB, extend extendInterest, id protocol.CommunityID, t turn.Turn) (*State, error) {
 	rows, err := db.Community(ctx, id, t.Now)
 	if err != nil {
 		return nil, err
 	}
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
-		db: db, id: id,
+		db: db, extendInterest: extend, id: id,
 		accessVersion:   t.Lease.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,

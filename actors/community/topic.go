@@ -6,12 +6,22 @@ import (
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // The topic of a channel contains the sockets of the members who may access the channel and have the right to read. A
 // socket that connects gets its topics by the same rule from persistence.DB.Topics. When a right changes, the functions
 // below return which sockets the relays have to move (Outcome.MoveSockets).
+
+// extendInterest is cluster.Node.ExtendInterest.
+type extendInterest func(ctx context.Context, from, to cluster.Key)
+
+// expectSocketsOf makes all nodes send the community's events to the nodes with sockets of a new member. It must end before
+// the sockets join the topics, or they would miss the first events. It blocks, so it belongs into a Task.
+func (s *State) expectSocketsOf(ctx context.Context, user protocol.UserID) {
+	s.extendInterest(ctx, user, s.id)
+}
 
 // readableChannels returns the channels whose topics the sockets of a member join.
 func (s *State) readableChannels(user protocol.UserID) (ids []protocol.ChannelID) {

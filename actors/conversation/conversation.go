@@ -21,6 +21,8 @@ type Rules interface {
 	ActionsOf(c protocol.Caller) protocol.ActionSet
 	// Community returns the community whose moderation log records changes by moderators, or the zero id.
 	Community() protocol.CommunityID
+	// Members returns the members of a group, and nil for a channel. Neither side may change the list.
+	Members() []protocol.UserID
 }
 
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the

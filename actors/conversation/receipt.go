@@ -68,11 +68,15 @@ var noMessage protocol.MessageID // for requests that do not name a message
 
 func (s *State) markRead(t turn.Turn, req protocol.MarkRead) (turn.Outcome, error) {
 	out, err := s.checkedReadGrant(t, req.ChannelID, req.DirectMessageGroupID, req.LastReadMessageID)
-	if e := s.byID[req.LastReadMessageID]; err == nil && e != nil && s.channel != nil {
-		grant := out.Reply.(*protocol.ReadGrant)
+	if err != nil {
+		return out, err
+	}
+	grant := out.Reply.(*protocol.ReadGrant)
+	grant.Members = s.rules.Members()
+	if e := s.byID[req.LastReadMessageID]; e != nil && s.channel != nil {
 		grant.Pending = s.addRead(t, e.msg, &out)
 	}
-	return out, err
+	return out, nil
 }
 
 func (s *State) markUnread(t turn.Turn, req protocol.MarkUnread) (turn.Outcome, error) {

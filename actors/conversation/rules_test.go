@@ -67,6 +67,8 @@ func (r *testRules) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	return r.actions[c.UserID]
 }
 
+func (r *testRules) Members() []protocol.UserID { return nil }
+
 func (r *testRules) Community() protocol.CommunityID { return r.community }
 
 // stateWithoutDB returns a channel for turns that need no database. Its filter for notices is on.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/conversation"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -27,6 +28,7 @@ func New() *turn.Kind[State] {
 		Load:      load,
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) },
 		Authorize: (*State).authorize,
+		Readers:   func(s *State) []cluster.Key { return cluster.KeysOf(s.Members()) },
 		Redeliver: (*State).redeliver, // repeats a change of members until all nodes have acknowledged it
 		IdleAfter: 10 * time.Minute,
 	}

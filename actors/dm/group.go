@@ -86,6 +86,14 @@ func (s *State) ActionsOf(protocol.Caller) protocol.ActionSet { return protocol.
 // Community returns the zero id, because groups belong to no community.
 func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{} }
 
+// Members implements conversation.Rules.
+func (s *State) Members() []protocol.UserID {
+	if s.group == nil {
+		return nil
+	}
+	return s.group.Members
+}
+
 // isBlocked reports whether nobody may write, because the group has two members and one blocks the other.
 func (s *State) isBlocked() bool {
 	return s.group != nil && s.group.Blocked && len(s.group.Members) <= 2 // Blocked may stay set after the group has grown
@@ -257,10 +265,7 @@ func (s *State) publishMembers(out turn.Outcome, alsoTo ...protocol.Topic) turn.
 // redeliver makes all nodes move the sockets of the members into the topic, and all others out of it. Package turn
 // calls it when a change of members was stored, but not all nodes have acknowledged it.
 func (s *State) redeliver(turn.Turn) (turn.Outcome, error) {
-	var members []protocol.UserID
-	if s.group != nil {
-		members = s.group.Members
-	}
+	members := s.Members()
 	out := s.joinTopic(members)
 	out.RemoveSockets = []protocol.RemoveSockets{{Topics: s.topics(), Keep: members}}
 	return s.call.WithPermissionCheck(s.publishMembers(out)), nil

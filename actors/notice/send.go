@@ -62,26 +62,39 @@ func (s *Service) dropEventsIfAlone() {
 	}
 }
 
-// sendEvents sends events to all relays and waits until they have arrived, so that the next sender cannot overtake them.
+// sendEvents sends events to the relays of their users and waits until they have arrived, so that the next sender cannot
+// overtake them.
 func (s *Service) sendEvents(ctx context.Context, list []persistence.NotificationEvent) {
-	nodes := s.cfg.Node.View().IDs()
+	var allUsers []cluster.Key
+	publish := func(users []cluster.Key, msg any) {
+		s.cfg.Node.Publish(users, relayName, msg)
+		allUsers = append(allUsers, users...)
+	}
 	for i := range list {
 		e := &list[i]
 		if e.Added != nil { // new notifications
-			s.cfg.Node.SendToNodes(nodes, relayName, e.Added)
+			users := make([]cluster.Key, len(e.Added.Items))
+			for i := range users {
+				users[i] = e.Added.Items[i].User
+			}
+			publish(users, e.Added)
 		}
 		for items := range slices.Chunk(e.NoLongerUnread, persistence.NoticeBatch) { // read, dismissed or deleted notifications
-			s.cfg.Node.SendToNodes(nodes, relayName, &protocol.NotificationsWithdrawn{Items: items})
+			users := make([]cluster.Key, len(items))
+			for i := range users {
+				users[i] = items[i].User
+			}
+			publish(users, &protocol.NotificationsWithdrawn{Items: items})
 		}
 		if e.Receipt != nil && len(e.NoLongerUnread) > 0 { // receiptEvent needs a notification to find the user
-			s.cfg.Node.SendToNodes(nodes, relayName, receiptEvent(e))
+			publish([]cluster.Key{e.NoLongerUnread[0].User}, receiptEvent(e))
 		}
 	}
 	// Messages between two nodes keep their order, so a node that answers has received all events. A node that does not
 	// answer in time has probably failed.
 	ctx, cancel := context.WithTimeout(ctx, arrivalTimeout)
 	defer cancel()
-	s.cfg.Node.AskAllNodes(ctx, confirmerName, &protocol.ConfirmNotices{})
+	s.cfg.Node.AskNodes(ctx, s.cfg.Node.InterestedNodes(allUsers), confirmerName, &protocol.ConfirmNotices{})
 }
 
 // receiptEvent returns the event that informs a user's devices that the user has read messages and their notifications.

@@ -40,8 +40,9 @@ type audiences struct {
 	byTopic      map[protocol.Topic]*audience   // has no empty audiences
 	deleted      map[protocol.Topic][]*audience // those that still have recent events, which former members may have missed
 	subscribers  map[*socket.Socket]*subscriber
-	lastPosition uint64 // position of the last event that the shard has delivered
-	lastStamp    uint64 // see newStamp
+	lastPosition uint64   // position of the last event that the shard has delivered
+	lastStamp    uint64   // see newStamp
+	interest     interest // knows the topics of byTopic that are keys
 }
 
 // newStamp returns a value that no audience and no subscriber has as its stamp. A method tags audiences or subscribers with
@@ -51,15 +52,21 @@ func (rs *audiences) newStamp() uint64 {
 	return rs.lastStamp
 }
 
-func newAudiences() *audiences {
+func newAudiences(in interest) *audiences {
 	return &audiences{
 		byTopic: map[protocol.Topic]*audience{}, deleted: map[protocol.Topic][]*audience{}, subscribers: map[*socket.Socket]*subscriber{},
+		interest: in,
 	}
 }
 
 func (rs *audiences) clear() {
 	rs.mu.Lock()
 	defer rs.mu.Unlock()
+	for t := range rs.byTopic {
+		if t.IsKey() {
+			rs.interest.RemoveInterest(t.ID)
+		}
+	}
 	clear(rs.byTopic)
 	clear(rs.deleted)
 	clear(rs.subscribers)
@@ -105,6 +112,9 @@ func (rs *audiences) removeMember(r *audience, i uint32) {
 		rs.mu.Lock()
 		delete(rs.byTopic, r.topic)
 		rs.mu.Unlock()
+		if r.topic.IsKey() {
+			rs.interest.RemoveInterest(r.topic.ID)
+		}
 		if len(r.recent) > 0 {
 			rs.deleted[r.topic] = append(rs.deleted[r.topic], r)
 		}
@@ -128,6 +138,9 @@ func (rs *audiences) audience(t protocol.Topic) *audience {
 		rs.mu.Lock()
 		rs.byTopic[t] = r
 		rs.mu.Unlock()
+		if t.IsKey() {
+			rs.interest.AddInterest(t.ID)
+		}
 	}
 	return r
 }

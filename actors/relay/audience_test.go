@@ -29,7 +29,7 @@ func (m model) members(t protocol.Topic) map[*socket.Socket]bool {
 func TestAudiencesAgainstModel(t *testing.T) {
 	const topicCount = 8
 	rapid.Check(t, func(t *rapid.T) {
-		rs, want := newAudiences(), model{}
+		rs, want := newAudiences(holders{}), model{}
 		sockets := make([]*socket.Socket, 6)
 		for i := range sockets {
 			sockets[i] = new(socket.Socket)

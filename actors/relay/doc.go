@@ -43,12 +43,12 @@
 // published but did not store (failover.go). A relay that may have lost events aborts all its sockets: the clients
 // reconnect and fetch the current state.
 //
-// A conversation sends its events to every node. Leaving out nodes without readers saves at most 4 % on three nodes, and
-// each login would have to wait until the conversations know its node.
+// Other nodes send only the events of the users and communities that have subscribers here, parked ones included
+// (interest.go). So Subscribe waits until they know about a user or community that is new on this node.
 //
 // # Concurrency
 //
 // The front and the shards are actors: their state is touched only while they handle a message. Any goroutine may call
 // the methods of Relay, which post to the front. Messages of one goroutine, and events of one actor, stay in order up
-// to every socket. Callbacks run on the goroutine of the front or a shard and must not block.
+// to every socket. Callbacks run on any goroutine and must not block.
 package relay

@@ -56,6 +56,8 @@ func (f *front) Receive(ctx actor.Context) {
 		f.startSweepTimer()
 	case *reset:
 		f.reset()
+	case *lateInterest:
+		f.onAllShards(func(s *shard) { s.abortSubscribersOf(m.keys) })
 	case *sweepTimer:
 		f.sweep()
 
@@ -112,7 +114,7 @@ func (f *front) start() {
 	f.recentNotifications, _ = lru.New[uint64, struct{}](maxRecentNotifications) // fails only for a size below 1
 	self := f.ctx.Self()
 	for i := range f.shards {
-		ref := &shardRef{audiences: newAudiences()}
+		ref := &shardRef{audiences: newAudiences(f.relay.node)}
 		props := actor.PropsFromProducer(func() actor.Actor {
 			return &shard{relay: f.relay, ref: ref, front: self, audiences: ref.audiences, updatesDue: map[*subscriber]bool{}}
 		}, actor.WithDispatcher(workers.Dispatcher))

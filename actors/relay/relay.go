@@ -79,6 +79,7 @@ func Start(node *cluster.Node, cfg Config) (*Relay, error) {
 	}
 	r.front = front
 	node.OnLoss(func() { r.post(&reset{}) }) // runs when messages from other nodes may have been lost
+	node.OnLateInterest(func(keys []cluster.Key) { r.post(&lateInterest{keys}) })
 	return r, nil
 }
 

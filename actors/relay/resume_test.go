@@ -213,7 +213,7 @@ func TestManyMissedEvents(t *testing.T) {
 // before it.
 func TestExpiredEventOfFormerAudience(t *testing.T) {
 	for _, audienceSurvives := range []bool{true, false} {
-		rs := newAudiences()
+		rs := newAudiences(holders{})
 		s, other := &subscriber{caller: &protocol.Caller{}}, &subscriber{caller: &protocol.Caller{}}
 		r := rs.audience(newChannel())
 		rs.join(s, r)
@@ -243,7 +243,7 @@ func TestExpiredEventOfFormerAudience(t *testing.T) {
 
 // A client that reconnects late receives no call that has ended.
 func TestShortLivedEvents(t *testing.T) {
-	rs := newAudiences()
+	rs := newAudiences(holders{})
 	s := &subscriber{caller: &protocol.Caller{}, connID: protocol.ConnID{1}}
 	r := rs.audience(newChannel())
 	rs.join(s, r)

@@ -215,7 +215,8 @@ func (s *shard) subscribe(m *subscribe) {
 		s.relay.sockets.Add(1)
 	}
 	s.audiences.setTopics(sub, m.topics)
-	m.onJoined(nil /* no error */)
+	onJoined := m.onJoined
+	s.relay.node.AwaitInterest(keysOf(m.topics), func() { onJoined(nil /* no error */) })
 }
 
 // open implements Relay.Open.

@@ -18,7 +18,7 @@ func init() {
 
 // markRead asks the user actor of the caller to move the read position forward to a message.
 func (s *Service) markRead(c command[protocol.MarkRead], g *protocol.ReadGrant) (_ any, err error) {
-	m := &protocol.AdvanceReadPosition{In: g.In, Message: c.Req.LastReadMessageID, Pending: g.Pending} // In is the channel or group
+	m := &protocol.AdvanceReadPosition{In: g.In, Message: c.Req.LastReadMessageID, Pending: g.Pending, Members: g.Members}
 	if m.Seq, m.SentAt, err = s.messagePosition(c, m.Message, g); err != nil {
 		return nil, err
 	}

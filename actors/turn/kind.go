@@ -53,8 +53,8 @@ type Kind[S any] struct {
 	// Decides whether the caller may use an operation. It is not called if the operation needs no permission, nor if
 	// the permission applies to the whole instance (protocol.ResourceInstance).
 	Authorize func(s *S, t Turn, op *protocol.Operation) Verdict
-	// Returns the ids of the nodes that need the events of this actor. Without this function, all nodes get them.
-	EventNodes func(s *S, now protocol.Instant) []string
+	// Returns the default of Outcome.Readers. May be nil.
+	Readers func(s *S) []cluster.Key
 	// Reports whether an activation must stay in memory although nobody uses it. May be nil.
 	MustStayInMemory func(s *S) bool
 	// How long an unused activation stays in memory. 0 means for ever.

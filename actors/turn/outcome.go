@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/trace"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -31,8 +32,9 @@ type Outcome struct {
 	Events        []protocol.Event
 	RemoveSockets []protocol.RemoveSockets // removes all sockets from topics, except those of some users
 	CloseSockets  []protocol.CloseSockets
-	// True sends these messages to the relays of all nodes, not only of the nodes that need this actor's events.
-	ToAllNodes bool
+	// An event goes only to nodes with sockets of its users and communities. For its other topics, such as a channel, Readers
+	// names users or communities that include all their sockets. Empty: Kind.Readers, and without those, all nodes get it.
+	Readers []cluster.Key
 
 	// Users whose role, ban or sessions changed. Every node drops them from its cache before the reply.
 	InvalidateAccounts []protocol.UserID
@@ -87,8 +89,8 @@ func (o *Outcome) Check(handlerErr error) error {
 
 // publishes reports whether the outcome has something for activation.publish.
 func (o *Outcome) publishes() bool {
-	return len(o.MoveSockets)+len(o.Events)+len(o.RemoveSockets)+len(o.CloseSockets)+len(o.Messages) > 0 ||
-		o.ToAllNodes || o.InvalidatePages
+	return len(o.MoveSockets)+len(o.Events)+len(o.RemoveSockets)+len(o.CloseSockets)+len(o.Readers)+len(o.Messages) > 0 ||
+		o.InvalidatePages
 }
 
 // endsRequest reports whether the outcome has a field, besides Reply, that only the last outcome of a request may have.

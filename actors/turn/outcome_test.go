@@ -29,7 +29,7 @@ var allowedModes = map[string][]mode{
 	"Events":          {last, withAsks},
 	"RemoveSockets":   {last, withAsks},
 	"CloseSockets":    {last, withAsks},
-	"ToAllNodes":      {last, withAsks},
+	"Readers":         {last, withAsks},
 	"InvalidatePages": {last, withAsks},
 	"Messages":        {last, withAsks},
 

@@ -27,12 +27,30 @@ func TestPublishBeforeReply(t *testing.T) {
 		}
 	})
 	var steps []string
-	a := &activation[int]{env: &Env{Node: node}, kind: &Kind[int]{EventNodes: func(*int, protocol.Instant) []string {
+	a := &activation[int]{env: &Env{Node: node}, kind: &Kind[int]{Readers: func(*int) []cluster.Key {
 		steps = append(steps, "publish")
 		return nil
 	}}}
 	a.perform(Outcome{MoveSockets: []protocol.MoveSockets{{}}}, nil, hot, func(any, error) { steps = append(steps, "reply") })
 	if !slices.Equal(steps, []string{"publish", "reply"}) {
 		t.Errorf("steps: %v", steps)
+	}
+}
+
+func TestKeysOfEvent(t *testing.T) {
+	t.Parallel()
+	user, community, reader := cluster.Key{1}, cluster.Key{2}, cluster.Key{3}
+	toUser, toCommunity, toChannel := protocol.UserTopic(user), protocol.CommunityTopic(community), protocol.ChannelTopic(cluster.Key{4})
+	for name, row := range map[string]struct {
+		topics        []protocol.Topic
+		readers, want []cluster.Key
+	}{
+		"users and communities need no readers": {[]protocol.Topic{toUser, toCommunity}, []cluster.Key{reader}, []cluster.Key{user, community}},
+		"a channel has its readers":             {[]protocol.Topic{toChannel, toUser}, []cluster.Key{reader}, []cluster.Key{reader, user}},
+		"without readers, all nodes get it":     {[]protocol.Topic{toChannel, toUser}, nil, nil},
+	} {
+		if got := keysOf(row.topics, row.readers); !slices.Equal(got, row.want) {
+			t.Errorf("%s: %x, want %x", name, got, row.want)
+		}
 	}
 }

@@ -2,8 +2,10 @@ package turn
 
 import (
 	"context"
+	"slices"
 
 	"github.com/rookery-chat/rookery/actors/auth"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -23,31 +25,64 @@ func (a *activation[S]) publish(out Outcome) {
 }
 
 // sendToRelays sends the events of an outcome, and its changes to sockets, to the relays. Handlers rely on the order below.
+// Changes go to all nodes: they are rare, take permissions away, and also concern sockets that are still logging in.
 func (a *activation[S]) sendToRelays(out Outcome) {
 	traceParent := out.span.AsParent() // links the events to the trace of the request
-	var nodes []string
-	if a.kind.EventNodes != nil && !out.ToAllNodes {
-		nodes = a.kind.EventNodes(a.state, a.newTurn().Now) // only the nodes that need this actor's events
-	} else {
-		nodes = a.env.Node.View().IDs()
+	readers := out.Readers
+	if len(readers) == 0 && a.kind.Readers != nil {
+		readers = a.kind.Readers(a.state)
 	}
 	for i := range out.MoveSockets { // before the events, so that sockets that join a topic receive them
-		a.env.Node.SendToNodes(nodes, relayName, &out.MoveSockets[i])
+		a.sendToAllRelays(&out.MoveSockets[i])
 	}
 	for _, e := range out.Events {
 		a.eventCount++
 		serial := protocol.Serial{From: a.eventSource, N: a.eventCount} // identifies the event, so duplicates can be recognized
-		a.env.Node.SendToNodes(nodes, relayName, &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent})
+		fanout := &protocol.Fanout{Event: e, Serial: serial, Trace: traceParent}
+		if keys := keysOf(e.Topics, readers); len(keys) > 0 {
+			a.env.Node.Publish(keys, relayName, fanout)
+		} else {
+			a.sendToAllRelays(fanout)
+		}
 		if isNewChatMessage := !e.Message.IsZero(); isNewChatMessage && a.env.Observer != nil {
 			a.env.Observer.MessagePublished(a.origin()) // for monitoring: counts the chat messages of this actor
 		}
 	}
 	for i := range out.RemoveSockets { // after the events, so that sockets that lose a topic still receive them
-		a.env.Node.SendToNodes(nodes, relayName, &out.RemoveSockets[i])
+		a.sendToAllRelays(&out.RemoveSockets[i])
 	}
 	for i := range out.CloseSockets {
-		a.env.Node.SendToNodes(nodes, relayName, &out.CloseSockets[i])
+		a.sendToAllRelays(&out.CloseSockets[i])
 	}
+}
+
+func (a *activation[S]) sendToAllRelays(msg any) {
+	a.env.Node.SendToNodes(a.env.Node.View().IDs(), relayName, msg)
+}
+
+// CommunityReaders returns the Outcome.Readers for the channels of a community. A zero ID means that it is unknown.
+func CommunityReaders(id protocol.CommunityID) []cluster.Key {
+	if id.IsZero() {
+		return nil
+	}
+	return []cluster.Key{id}
+}
+
+// keysOf returns the users and communities that include all sockets of the topics, or nil if they are unknown.
+func keysOf(topics []protocol.Topic, readers []cluster.Key) (keys []cluster.Key) {
+	needsReaders := slices.ContainsFunc(topics, func(t protocol.Topic) bool { return !t.IsKey() })
+	if needsReaders && len(readers) == 0 {
+		return nil
+	}
+	if needsReaders {
+		keys = slices.Clip(readers) // append must not change readers
+	}
+	for _, t := range topics {
+		if t.IsKey() {
+			keys = append(keys, t.ID)
+		}
+	}
+	return keys
 }
 
 // send sends messages to other actors. Any goroutine may call it.

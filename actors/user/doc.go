@@ -20,9 +20,8 @@
 //     news to it, and whether so few members are online that it publishes the presence of each.
 //  3. The actor publishes one event, userOffline, to these communities, to Ada's friends and to her groups.
 //
-// Events go only to the nodes with sockets of the user, unless the outcome has ToAllNodes.
-// An activation that is not settled sends events to all nodes. It may learn that a socket has closed before any client
-// has registered. It then waits until it is settled to publish the user as offline: other sockets may still register.
+// An activation that is not settled may learn that a socket has closed before any client has registered. It then waits
+// until it is settled to publish the user as offline: other sockets may still register.
 //
 // # Concurrency
 //

@@ -74,7 +74,7 @@ func (s *State) changeFriendship(t turn.Turn, id protocol.FriendshipID, change p
 // deletion the reply is Success, otherwise the friendship.
 func publishFriendship(deleted bool, write func(context.Context) (protocol.Friendship, error)) (turn.Outcome, error) {
 	return turn.AwaitResult(write, func(_ turn.Turn, f protocol.Friendship) (turn.Outcome, error) {
-		out := turn.Outcome{Reply: &f, Events: friendshipEvents(f, deleted), ToAllNodes: true}
+		out := turn.Outcome{Reply: &f, Events: friendshipEvents(f, deleted)}
 		if deleted {
 			out.Reply = &protocol.Success{Success: true}
 		}
@@ -82,8 +82,7 @@ func publishFriendship(deleted bool, write func(context.Context) (protocol.Frien
 	})
 }
 
-// friendshipEvents returns an event for each of the two users. The caller must set ToAllNodes, because the actor of one
-// user does not know which nodes have the sockets of the other.
+// friendshipEvents returns an event for each of the two users.
 func friendshipEvents(f protocol.Friendship, deleted bool) []protocol.Event {
 	eventFor := func(to, other protocol.UserID, direction string) protocol.Event {
 		update := protocol.FriendshipUpdated{UserID: other, FriendshipID: f.ID}
@@ -128,7 +127,6 @@ func (s *State) changeBlock(update protocol.BlockUpdated,
 		return s.db.GroupsAffectedByBlock(ctx, s.id, update.UserID)
 	}, func(_ turn.Turn, groups []protocol.GroupID) (turn.Outcome, error) {
 		out := s.notifyGroups(groups, update.Blocked) // replies with Success once all groups have answered
-		out.ToAllNodes = true
 		if ended != nil {
 			out.Events = friendshipEvents(*ended, true /* deleted */)
 		}

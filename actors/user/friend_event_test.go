@@ -41,8 +41,8 @@ func TestFriendshipEvents(t *testing.T) {
 			}
 			got = append(got, line)
 		}
-		if !slices.Equal(got, events) || !r.toAllNodes {
-			t.Fatalf("events = %q, want %q on all nodes (%t)", got, events, r.toAllNodes)
+		if !slices.Equal(got, events) {
+			t.Fatalf("events = %q, want %q", got, events)
 		}
 	}
 	id := func(r result) protocol.FriendshipID { return r.reply.(*protocol.Friendship).ID }

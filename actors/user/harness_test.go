@@ -35,7 +35,7 @@ type result struct {
 	asks         []turn.Ask
 	messages     []turn.Message
 	timers       []turn.Timer // with a delay
-	toAllNodes   bool         // an outcome was published to all nodes
+	readers      [][16]byte
 }
 
 // newWorld returns a world with the actor of the user ada, who has no sockets and no communities.
@@ -83,7 +83,7 @@ func (w *world) run(out turn.Outcome, err error) result {
 			var then result
 			w.fire(&then, msg)
 			r.events, r.asks, r.timers = append(r.events, then.events...), append(r.asks, then.asks...), append(r.timers, then.timers...)
-			r.toAllNodes = r.toAllNodes || then.toAllNodes
+			r.readers = append(r.readers, then.readers...)
 		}
 	}
 	w.verify()
@@ -129,7 +129,7 @@ func (w *world) complete(r *result, out turn.Outcome, err error) {
 		r.events = append(r.events, out.Events...)
 		r.moveSockets, r.closeSockets = append(r.moveSockets, out.MoveSockets...), append(r.closeSockets, out.CloseSockets...)
 		r.messages = append(r.messages, out.Messages...)
-		r.toAllNodes = r.toAllNodes || out.ToAllNodes
+		r.readers = append(r.readers, out.Readers...)
 		if len(out.Asks) == 0 {
 			r.timers, r.reply = append(r.timers, out.Timers...), out.Reply
 			return
@@ -233,7 +233,7 @@ func fireTimer[M any](w *world, r result) result {
 			var then result
 			w.fire(&then, m)
 			return w.run(turn.Outcome{
-				Events: then.events, Timers: then.timers, ToAllNodes: then.toAllNodes, CloseSockets: then.closeSockets, Messages: then.messages,
+				Events: then.events, Timers: then.timers, Readers: then.readers, CloseSockets: then.closeSockets, Messages: then.messages,
 			}, then.err)
 		}
 	}

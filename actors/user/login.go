@@ -40,7 +40,7 @@ func (s *State) endSessions(t turn.Turn, m *protocol.EndSessions) (turn.Outcome,
 	s.markClosing(m.Logins)
 	out := turn.Outcome{
 		CloseSockets: []protocol.CloseSockets{{User: s.id, Logins: m.Logins, Reason: m.Reason, HasNewLogin: m.HasNewLogin}},
-		ToAllNodes:   true, Timers: s.goOfflineIfNoClient(t),
+		Timers:       s.goOfflineIfNoClient(t),
 	}
 	otherLoginsRemain := len(m.Logins.Only) > 0 || !m.Logins.Except.IsZero()
 	return thenLeaveCalls(t, out, &protocol.LeaveCalls{OnlyOfEndedLogins: otherLoginsRemain}), nil
@@ -63,7 +63,6 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 	s.online, s.gracePeriodEnd = false, 0
 	out, err := s.publishPresence(t, nil /* unused timer message */)
 	out.CloseSockets = []protocol.CloseSockets{{User: s.id, Reason: m.Reason}}
-	out.ToAllNodes = true
 	return thenLeaveCalls(t, out, &protocol.LeaveCalls{}), err // leaves all calls
 }
 

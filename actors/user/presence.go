@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -131,9 +132,12 @@ func (s *State) publishAfterAnswers(online bool, communities []protocol.Communit
 		return s.endPublishing(s.presenceEvent(online, topics))
 	}
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
-		friendsAndGroups, _ := s.db.PresenceAudience(ctx, s.id) // if this fails, at least the communities get the event
-		topics = append(topics, friendsAndGroups...)
-		return func(turn.Turn) (turn.Outcome, error) { return s.endPublishing(s.presenceEvent(online, topics)), nil }, nil
+		audience, _ := s.db.PresenceAudience(ctx, s.id) // if this fails, at least the communities get the event
+		return func(turn.Turn) (turn.Outcome, error) {
+			out := s.presenceEvent(online, append(topics, audience.Topics...))
+			out.Readers = cluster.KeysOf(audience.GroupMembers)
+			return s.endPublishing(out), nil
+		}, nil
 	}}
 }
 
@@ -152,7 +156,7 @@ func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome
 	if online {
 		eventType = protocol.EventUserOnline
 	}
-	return turn.Outcome{ToAllNodes: true, Events: []protocol.Event{eventType.With(protocol.UserPresence{
+	return turn.Outcome{Events: []protocol.Event{eventType.With(protocol.UserPresence{
 		UserID: s.id, Username: s.user.Username, DisplayName: s.user.DisplayName, AvatarID: s.user.AvatarID,
 	}).To(topics...)}}
 }

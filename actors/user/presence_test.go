@@ -23,7 +23,7 @@ func TestPresence(t *testing.T) {
 	}
 
 	first, r := w.connect("n1")
-	if len(r.asks) != 3 || len(r.events) != 1 || !r.toAllNodes {
+	if len(r.asks) != 3 || len(r.events) != 1 {
 		t.Fatalf("first socket: %+v", r)
 	}
 	e := r.events[0]
@@ -64,7 +64,7 @@ func TestPresence(t *testing.T) {
 		w.run(w.s.sweepSockets(w.turn(), &sweepTimer{}))
 		w.disconnect(first)
 		r := fireTimer[*gracePeriodTimer](w, lost)
-		if len(r.events) != 1 || r.events[0].Name != "userOffline" || !slices.Equal(r.events[0].Topics, want) || !r.toAllNodes {
+		if len(r.events) != 1 || r.events[0].Name != "userOffline" || !slices.Equal(r.events[0].Topics, want) {
 			t.Errorf("events = %+v", r.events)
 		}
 		if w.s.user.LastSeen == nil || *w.s.user.LastSeen < w.now-10 || w.s.mustStayInMemory() {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -42,7 +43,7 @@ func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome
 	for _, g := range p.Groups {
 		event.Topics = append(event.Topics, protocol.GroupTopic(g))
 	}
-	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, ToAllNodes: true}, nil
+	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers)}, nil
 }
 
 // reloadProfile rereads the user's row after a change, and informs the communities whether the user is an instance owner.

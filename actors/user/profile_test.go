@@ -54,7 +54,7 @@ func TestProfile(t *testing.T) {
 	if *u.DisplayName != "Ada L." || *u.AvatarID != first || u.BannerID != nil || *u.Bio != "likes numbers" || *u.Status != "busy" {
 		t.Errorf("reply = %+v", u)
 	}
-	if len(r.events) != 1 || !r.toAllNodes || r.events[0].Name != "userProfileUpdated" {
+	if len(r.events) != 1 || !slices.Contains(r.readers, [16]byte(id)) || r.events[0].Name != "userProfileUpdated" {
 		t.Fatalf("events = %+v", r.events)
 	}
 	want := []protocol.Topic{protocol.UserTopic(id), protocol.CommunityTopic(nest), {Kind: protocol.TopicKindGroup, ID: group}}

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -106,7 +107,7 @@ func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persis
 	isGroup := !request.In.Group.IsZero()
 	if isGroup && stored.Moved && !request.ReadByWriting {
 		reader := s.user
-		out.ToAllNodes = true
+		out.Readers = cluster.KeysOf(request.Members)
 		out.Events = append(out.Events, protocol.EventPeerReadUpdated.With(protocol.PeerReadUpdated{
 			ReadReceiptUpdated: event, UserID: reader.ID, Username: reader.Username, DisplayName: reader.DisplayName, AvatarID: reader.AvatarID,
 		}).To(request.In.Topic()))

@@ -146,18 +146,12 @@ func TestSweep(t *testing.T) {
 	stays, r := w.connect("n1")
 	w.connect("n1")
 	w.connect("n2")
-	if got := w.s.eventNodes(w.now); !slices.Equal(got, []string{"n1", "n2", "n3"}) {
-		t.Errorf("eventNodes = %v, want all nodes while sockets may not have registered", got)
-	}
 	w.s.loadedAt -= milliseconds(deadAfter)
-	if got := w.s.eventNodes(w.now); !slices.Equal(got, []string{"n1", "n2"}) {
-		t.Errorf("eventNodes = %v, want the nodes with sockets", got)
-	}
 
 	w.lostNodes["n2"] = true
 	r = fireTimer[*sweepTimer](w, r)
-	if len(w.s.sockets) != 2 || !slices.Equal(w.s.eventNodes(w.now), []string{"n1"}) {
-		t.Errorf("sockets of a node that left: %v", w.s.eventNodes(w.now))
+	if len(w.s.sockets) != 2 || slices.ContainsFunc(w.s.sockets, func(s socket) bool { return s.Node != "n1" }) {
+		t.Errorf("sockets of a node that left: %v", w.s.sockets)
 	}
 	w.now += milliseconds(deadAfter)
 	w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: stays, Node: "n1"}}))
@@ -182,7 +176,7 @@ func TestAccountDeleted(t *testing.T) {
 	first, _ := w.connect("n1")
 	w.exec(`DELETE FROM app_user WHERE id = $1`, w.s.user.ID)
 	r := w.run(w.s.closeDeletedAccount(w.turn(), &protocol.AccountDeleted{Reason: "deleted"}))
-	if r.err != nil || !r.toAllNodes || len(r.closeSockets) != 1 || !reflect.DeepEqual(r.closeSockets[0], protocol.CloseSockets{User: w.s.user.ID, Reason: "deleted"}) {
+	if r.err != nil || len(r.closeSockets) != 1 || !reflect.DeepEqual(r.closeSockets[0], protocol.CloseSockets{User: w.s.user.ID, Reason: "deleted"}) {
 		t.Fatalf("result = %+v", r)
 	}
 	if len(r.events) != 1 || r.events[0].Name != "userOffline" {
@@ -212,9 +206,6 @@ func TestEndSessions(t *testing.T) {
 	r := w.run(w.s.endSessions(w.turn(), &protocol.EndSessions{Logins: onlyLogins(session), Reason: "logout"}))
 	if r.err != nil || len(r.closeSockets) != 1 || !reflect.DeepEqual(r.closeSockets[0], protocol.CloseSockets{User: w.s.user.ID, Logins: onlyLogins(session), Reason: "logout"}) {
 		t.Fatalf("result = %+v", r)
-	}
-	if !r.toAllNodes {
-		t.Error("not every node closes the sockets")
 	}
 	if n, _ := w.s.countClients(); n != 1 || len(r.timers) != 0 {
 		t.Errorf("%d connected clients, timers %v", n, r.timers)

@@ -80,22 +80,6 @@ func (s *State) removeSockets(match func(socket) bool) {
 	}
 }
 
-// eventNodes returns the nodes that must get the user's events: those with sockets of the user. Until the activation is
-// settled, some sockets may be unknown, so eventNodes returns all nodes.
-func (s *State) eventNodes(now protocol.Instant) []string {
-	if !s.isSettled(now) {
-		return s.nodes()
-	}
-	var nodes []string
-	for _, sock := range s.sockets {
-		if !slices.Contains(nodes, sock.Node) {
-			nodes = append(nodes, sock.Node)
-		}
-	}
-	slices.Sort(nodes)
-	return nodes
-}
-
 // mustStayInMemory reports whether the actor must stay in memory even when nobody sends it messages.
 func (s *State) mustStayInMemory() bool {
 	return len(s.sockets) > 0 || s.online || s.publishedOnline || s.publishingPresence

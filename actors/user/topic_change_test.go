@@ -24,7 +24,7 @@ func TestMemberJoined(t *testing.T) {
 	}
 	e := r.events[0]
 	p := payload[protocol.MemberAdded](t, e)
-	if e.Name != "memberAddedToCommunity" || !slices.Equal(e.Topics, []protocol.Topic{own}) || r.toAllNodes {
+	if e.Name != "memberAddedToCommunity" || !slices.Equal(e.Topics, []protocol.Topic{own}) {
 		t.Errorf("event = %+v", e)
 	}
 	if p.UserID != w.s.user.ID || p.CommunityID != nest {

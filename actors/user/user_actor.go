@@ -19,7 +19,6 @@ const (
 func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) *turn.Kind[State] {
 	k := &turn.Kind[State]{
 		Name:             protocol.KindUser,
-		EventNodes:       (*State).eventNodes, // selects the nodes that get the user's events
 		MustStayInMemory: (*State).mustStayInMemory,
 		IdleAfter:        5 * time.Minute, // how long an unused activation stays in memory
 		SmallMailboxes:   true,            // saves memory, because many users are online at the same time

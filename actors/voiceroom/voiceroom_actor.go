@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -64,12 +65,13 @@ func (c *Config) setDefaults() {
 
 // State is a room in memory.
 type State struct {
-	cfg   *Config
-	db    *persistence.DB
-	ask   func(ctx context.Context, kind, id string, msg any) (any, error) // sends a request to another actor
-	id    protocol.AnyID
-	place protocol.Place // the channel or group with this id; zero: there is none, so there can be no call
-	node  string         // the node whose media server has the room; empty: not assigned
+	cfg       *Config
+	db        *persistence.DB
+	ask       func(ctx context.Context, kind, id string, msg any) (any, error) // sends a request to another actor
+	id        protocol.AnyID
+	place     protocol.Place       // the channel or group with this id; zero: there is none, so there can be no call
+	community protocol.CommunityID // of the channel
+	node      string               // the node whose media server has the room; empty: not assigned
 
 	users       []protocol.VoiceUser                 // in the call, as last published
 	connections map[protocol.UserID]string           // each user's SID; the user's id stands in for an unknown SID
@@ -105,6 +107,8 @@ func New(cfg Config) *turn.Kind[State] {
 			s.cfg.Calls.countChange(len(s.users), 0 /* users after */)
 			return turn.Outcome{}
 		},
+		// The few events of a call in a group go to all nodes, because only the group's actor knows the members.
+		Readers:          func(s *State) []cluster.Key { return turn.CommunityReaders(s.community) },
 		MustStayInMemory: func(s *State) bool { return len(s.users) > 0 || s.reconciling },
 		IdleAfter:        2 * time.Minute,
 	}
@@ -137,7 +141,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 	if err != nil {
 		return nil, err
 	}
-	s.place, s.node, s.users = room.Place, room.Node, room.Members
+	s.place, s.community, s.node, s.users = room.Place, room.Community, room.Node, room.Members
 	for _, u := range room.Muted {
 		s.muted[u] = true
 	}

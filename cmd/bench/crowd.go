@@ -25,7 +25,9 @@ const (
 	parallelOpens    = 8 // people who open the client at the same time
 	// crowdWarmUp lets the effects of connecting pass, such as presence events and each person's first read receipt.
 	crowdWarmUp   = 15 * time.Second
-	probeMessages = 100 // see measureNodeWithoutReader
+	// See measureNodeWithoutReader.
+	probeAuthors  = 10
+	probeMessages = 50
 )
 
 // crowdOptions are the flags of the command crowd.
@@ -71,11 +73,11 @@ func runCrowd(ctx context.Context, args []string) {
 
 func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	people := crowd.New("http://" + c.nodes[0].addr)
+	c.measureNodeWithoutReader(ctx, people)
 	// The idle person shows the general channel, in which no one writes during the measurement.
 	idleUser := c.users[o.people]
 	idle := must(people.Open(ctx, c.visit(idleUser, c.generalChannel)))
 	defer idle.Close()
-	c.measureNodeWithoutReader(ctx, idle)
 
 	all := make([]*crowd.Person, o.people)
 	chatCtx, stopChats := context.WithCancel(ctx)
@@ -166,26 +168,32 @@ func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all
 	progress("%d people have opened the client in %.1f s", len(all), time.Since(began).Seconds())
 }
 
-// measureNodeWithoutReader lets the only person online send messages, and measures how many bytes each of them causes on
-// a node that has no use for it. That takes two nodes without clients, because one of them may run the channel's actor.
-func (c *crowdCluster) measureNodeWithoutReader(ctx context.Context, sender *crowd.Person) {
+// measureNodeWithoutReader lets one person after the other send messages, and measures how many bytes each message causes
+// on the nodes without clients. The lowest result is that of a node that runs the actor of neither the channel nor the author.
+func (c *crowdCluster) measureNodeWithoutReader(ctx context.Context, people *crowd.Crowd) {
 	others := c.nodes[1:]
 	if len(others) < 2 {
 		return
 	}
-	received := make([]float64, len(others))
-	for i, node := range others {
-		received[i] = -node.stats(ctx).Cluster.Received.Bytes
-	}
-	for range probeMessages {
-		check(sender.Say(ctx, 0 /* typing time */))
-	}
-	for i, node := range others {
-		received[i] += node.stats(ctx).Cluster.Received.Bytes
+	var results []float64
+	for _, author := range c.users[:min(probeAuthors, len(c.users))] {
+		sender := must(people.Open(ctx, c.visit(author, c.generalChannel)))
+		received := make([]float64, len(others))
+		for i, node := range others {
+			received[i] = -node.stats(ctx).Cluster.Received.Bytes
+		}
+		for range probeMessages {
+			check(sender.Say(ctx, 0 /* typing time */))
+		}
+		for i, node := range others {
+			received[i] += node.stats(ctx).Cluster.Received.Bytes
+		}
+		sender.Close()
+		results = append(results, slices.Min(received)/probeMessages)
 	}
 	c.results.add(result{
-		name:  "bytes per message to a node without a reader or the channel's actor",
-		value: slices.Min(received) / probeMessages, goal: atMost(50),
+		name: "bytes per message to a node without a reader or the channel's actor", value: slices.Min(results), goal: atMost(50),
+		note: fmt.Sprintf("up to %.0f on the node with the author's actor", slices.Max(results)),
 	})
 }
 

@@ -52,6 +52,7 @@ type nodeStats struct {
 	Node       string
 	Nodes      int
 	Goroutines int
+	Cluster    struct{ Received struct{ Events int64 } }
 	Sockets    socket.Stats
 	Relay      relay.Stats
 	Sessions   connection.ResumeStats

@@ -99,6 +99,8 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	old.args = append(old.args, "--join", upgraded.gossip)
 	old.start()
 	w.expectOneCluster(t, "after the return of the old node", nodes)
+	w.expectMarksAgree(t, old, upgraded)
+	w.expectMarksAgree(t, upgraded, old)
 	for _, step := range []struct {
 		name    string
 		node    *node

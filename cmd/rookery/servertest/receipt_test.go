@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
@@ -81,4 +82,27 @@ func TestMarksAreWrittenBehind(t *testing.T) {
 	}
 	phone.api = startNode(t, "--database-url", database, "--files", nodes[0].filesDir()).api().WithToken(token)
 	expectUnread("after a restart", 0, last)
+}
+
+// expectMarksAgree lets new users mark messages as read at one node, and checks their counts at another at once. With
+// several users and channels, their actors are on both nodes.
+func (w *workload) expectMarksAgree(t *testing.T, markAt, countAt *node) {
+	t.Helper()
+	owner := &socketClient{t: t, name: "owner", api: markAt.api().WithToken(w.owner.Token)}
+	for range 3 {
+		name := unique("reader")
+		_, token, err := markAt.api().Register(within(t), name, w.owner.Invite)
+		if err != nil {
+			t.Fatal(err)
+		}
+		laptop := &socketClient{t: t, name: name, api: markAt.api().WithToken(token)}
+		phone := &socketClient{t: t, name: name, api: countAt.api().WithToken(token)}
+		for _, channel := range slices.Repeat(w.channels[:4], 2) { // the first mark in a channel is written through
+			message := owner.send(load.MessageBody(channel, "to be read"))
+			laptop.call("POST", "/api/read-receipts/mark-read", map[string]any{"channelId": channel, "lastReadMessageId": message}, nil)
+			if got := phone.unreadCounts()[channel]; got.UnreadCount != 0 {
+				t.Errorf("after a mark at %s: %+v", markAt.addr, got)
+			}
+		}
+	}
 }

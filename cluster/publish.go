@@ -1,0 +1,86 @@
+package cluster
+
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/protocol/wirepb"
+)
+
+// Key names something in which a node can be interested. See interest.go.
+type Key = [16]byte
+
+// KeysOf converts IDs to keys.
+func KeysOf[ID ~[16]byte](ids []ID) []Key {
+	keys := make([]Key, len(ids))
+	for i, id := range ids {
+		keys[i] = id
+	}
+	return keys
+}
+
+// peerInterest has the keys that another node has announced. Node.peerInterestMu guards it.
+type peerInterest struct {
+	keys       map[Key]struct{}
+	isComplete bool   // until then, the node gets everything
+	lastNumber uint64 // of the last announcement
+}
+
+// wantsAnyOf reports whether the member may be interested in one of the keys. The caller holds Node.peerInterestMu.
+func (m *Member) wantsAnyOf(keys []Key) bool {
+	return m.isSelf || !m.interest.isComplete || slices.ContainsFunc(keys, func(k Key) bool {
+		_, isWanted := m.interest.keys[k]
+		return isWanted
+	})
+}
+
+// Publish is SendToNodes for this node and for the others that are interested in at least one of the keys.
+func (n *Node) Publish(keys []Key, name string, msg any) {
+	view := n.topology.Load().view
+	toAll := view.HasOlderRelease() // its actors do not call ExtendInterest, so the interest of any node may come too late
+	outgoing := outgoingMessage{value: msg}
+	// The lock lasts until msg is in the queues. So when a node's new key is confirmed, all messages that the node has
+	// missed are on their way to the other nodes, from which it can take them over.
+	n.peerInterestMu.RLock()
+	defer n.peerInterestMu.RUnlock()
+	for i := range view.Members {
+		if m := &view.Members[i]; toAll || m.wantsAnyOf(keys) {
+			n.sendToMember(m, actorKey{id: name}, &outgoing)
+		}
+	}
+}
+
+// InterestedNodes returns the members to which Publish sends a message with these keys.
+func (n *Node) InterestedNodes(keys []Key) []Member {
+	view := n.topology.Load().view
+	toAll := view.HasOlderRelease()
+	n.peerInterestMu.RLock()
+	defer n.peerInterestMu.RUnlock()
+	return slices.DeleteFunc(slices.Clone(view.Members), func(m Member) bool { return !toAll && !m.wantsAnyOf(keys) })
+}
+
+// handleAnnouncement applies the announcement of another node. If that node is no member yet, it tries again later.
+func (n *Node) handleAnnouncement(env *wirepb.Envelope) status {
+	var a announcement
+	if err := decoder.Unmarshal(env.Body, &a); err != nil {
+		n.log.Error("cannot decode what another node is interested in; this is a defect of the program", "error", err)
+		return statusLost
+	}
+	sender := n.topology.Load().view.find(a.Node)
+	if sender == nil || sender.isSelf {
+		return statusNotHere
+	}
+	n.peerInterestMu.Lock()
+	defer n.peerInterestMu.Unlock()
+	known := sender.interest
+	if isRepeated := a.Number <= known.lastNumber; isRepeated {
+		return statusDone
+	}
+	for _, k := range a.Added {
+		known.keys[k] = struct{}{}
+	}
+	for _, k := range a.Removed {
+		delete(known.keys, k)
+	}
+	known.lastNumber, known.isComplete = a.Number, a.IsComplete
+	return statusDone
+}
