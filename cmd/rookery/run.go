@@ -80,8 +80,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	if os.Getenv("GOGC") == "" { // tune the garbage collector to the load, unless the operator has configured it
-		countOpenSockets := func() int { return s.socketPoller.Stats().Open }
-		go garbage.Govern(ctx, countOpenSockets)
+		go garbage.Govern(ctx)
 	}
 	httpsListeners, err := https.start(db)
 	if err != nil {

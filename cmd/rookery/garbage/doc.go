@@ -1,7 +1,7 @@
 // Package garbage tunes Go's garbage collector while the server runs.
 //
-// Idle connections should need little memory, and a busy server should spend little time on collections. No single value
-// of GOGC gives both, so a governor changes it with the load.
+// A busy server should spend little time on collections, and idle connections should need little memory. So the collector
+// runs rarely, and a governor returns unused memory to the system when the server is calm.
 //
 // # Concurrency
 //

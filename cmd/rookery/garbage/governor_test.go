@@ -2,28 +2,32 @@ package garbage
 
 import "testing"
 
-// The first seven periods are the example of the comment on governor.
 func TestGovernor(t *testing.T) {
 	t.Parallel()
 	var g governor
-	var state heapState
-	for i, period := range []struct {
-		collections uint64
-		newSockets  int
-		megabytes   uint64
-		want        decision
+	state := heapState{live: 40 << 20}
+	for _, period := range []struct {
+		name                string
+		allocatedMB, heldMB uint64
+		wantRelease         bool
 	}{
-		{9, 5000, 90, wait}, {0, 0, 90, releaseMemory}, {0, 0, 65, wait}, {0, 0, 70, releaseMemory},
-		{8, 0, 90, raiseGOGC}, {2, 0, 180, wait}, {0, 0, 150, releaseMemory},
-		{0, 0, 60, wait},                                // the collection of a release is no load
-		{1, -4000, 60, wait}, {0, 0, 60, releaseMemory}, // the memory of clients that have left
+		{"a reconnect storm", 300, 120, false},
+		{"calm after the storm", 1, 120, true},
+		{"heartbeats", 2, 65, false},
+		{"heartbeats have made much garbage", 2, 70, true},
+		{"users chat", 10, 90, false},
+		{"users still chat", 3, 120, false},
+		{"calm after the chat", 0, 120, true},
+		{"nothing happens", 0, 60, false},
+		{"clients leave", 5, 60, false},
+		{"calm after they left", 0, 60, true},
 	} {
-		state = heapState{state.collections + period.collections, period.megabytes << 20, state.sockets + period.newSockets}
-		if got := g.decide(state); got != period.want {
-			t.Fatalf("period %d: decision %d, want %d", i+1, got, period.want)
+		state.allocated, state.held = state.allocated+period.allocatedMB<<20, period.heldMB<<20
+		if got := g.mustRelease(state); got != period.wantRelease {
+			t.Fatalf("%s: release = %t", period.name, got)
 		}
-		if period.want == releaseMemory {
-			state = heapState{state.collections + 1, 60 << 20, state.sockets}
+		if period.wantRelease {
+			state.held = 60 << 20
 			g.recordRelease(state)
 		}
 	}
