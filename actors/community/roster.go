@@ -249,6 +249,8 @@ func (s *State) composeList(now protocol.Instant) memberList {
 	noRole, offline := len(roles), len(roles)+1 // indexes of the last two groups
 	groupOfSet := s.roster.groupsOfRoleSets(roles, noRole)
 	groups := make([][]protocol.UserID, offline+1)
+	users := make([]protocol.UserID, len(s.roster.byName))
+	groups[offline] = users[:0] // nearly all members of a large community, so it must not grow step by step
 	for _, u := range s.roster.byName {
 		i := offline
 		if _, online := s.online[u]; online {
@@ -256,8 +258,9 @@ func (s *State) composeList(now protocol.Instant) memberList {
 		}
 		groups[i] = append(groups[i], u)
 	}
-	l := memberList{composedAt: now, users: slices.Concat(groups...)}
-	l.online = len(l.users) - len(groups[offline])
+	l := memberList{composedAt: now, users: users, online: len(users) - len(groups[offline])}
+	copy(users[l.online:], groups[offline])
+	copy(users, slices.Concat(groups[:offline]...))
 	for i, members := range groups {
 		if len(members) == 0 {
 			continue
