@@ -25,6 +25,7 @@ const (
 	parallelOpens    = 8 // people who open the client at the same time
 	// crowdWarmUp lets the effects of connecting pass, such as presence events and each person's first read receipt.
 	crowdWarmUp   = 15 * time.Second
+	firstUnreadTime = 30 * time.Microsecond // for each person, after the first message of a channel
 	// See measureNodeWithoutReader.
 	probeAuthors  = 10
 	probeMessages = 50
@@ -92,6 +93,11 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 		})
 	}()
 	c.openClients(ctx, people, all, o.watching)
+	// The first message of a channel goes to everyone, as "unread". A real crowd doesn't begin with that in all channels at once.
+	for _, p := range all[:min(len(all), len(c.channels))] {
+		check(p.Say(ctx, 0 /* typing time */))
+		check(pause(ctx, time.Duration(len(all))*firstUnreadTime))
+	}
 	for _, p := range all {
 		chats.Go(func() { p.Chat(chatCtx, o.interval) })
 	}

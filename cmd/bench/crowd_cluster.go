@@ -59,6 +59,10 @@ func (c *crowdCluster) createCommunity(ctx context.Context, members, channels in
 		c.channels = append(c.channels, channel.ID)
 	}
 	c.insertMembers(ctx, c.db, members)
+	progress("waiting until the server has indexed the names of the members")
+	for isIndexed := false; !isIndexed; check(pause(ctx, time.Second)) {
+		check(c.db.QueryRow(ctx, "SELECT NOT EXISTS (SELECT FROM app_user WHERE folded_name IS NULL)").Scan(&isIndexed))
+	}
 	must(c.db.Exec(ctx, "ANALYZE app_user, membership, role_assignment, channel"))
 	c.writeTokens()
 }
