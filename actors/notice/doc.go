@@ -6,7 +6,7 @@
 //  1. The channel stores the message. In the same transaction it stores a persistence.NoticeRow.
 //  2. The channel calls Wake on its node's Service, and a worker takes the row.
 //  3. One SQL statement creates Ada's notification, an event for her devices, and a job for web push.
-//  4. A goroutine called the sender passes the event to the relay of every node, the actor that serves its sockets.
+//  4. A goroutine called the sender passes the event to the relays of the user's nodes, the actors that serve their sockets.
 //
 // For a message to many users, a worker creates at most 1,000 notifications in one step. The row stores which users are
 // done, and workers handle other messages between the steps.
@@ -19,7 +19,7 @@
 // A Service has two workers and one sender, each with one transaction at a time. Any goroutine may call its methods.
 // Workers skip rows that others have locked. Only one sender in the cluster is active.
 //
-// To keep events in order, the sender waits up to one second for all nodes to confirm a batch before it sends the next.
+// To keep events in order, the sender waits up to one second for those nodes to confirm a batch before it sends the next.
 //
 // # What it does not do
 //

@@ -24,7 +24,7 @@ const (
 	maxCrowdChannels = 500
 	parallelOpens    = 8 // people who open the client at the same time
 	// crowdWarmUp lets the effects of connecting pass, such as presence events and each person's first read receipt.
-	crowdWarmUp   = 15 * time.Second
+	crowdWarmUp     = 15 * time.Second
 	firstUnreadTime = 30 * time.Microsecond // for each person, after the first message of a channel
 	// See measureNodeWithoutReader.
 	probeAuthors  = 10

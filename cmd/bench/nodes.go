@@ -180,7 +180,7 @@ func (c *simulatedCluster) publishFor(ctx context.Context, d time.Duration, even
 	return used
 }
 
-// publish makes every node send events to all nodes, as the actor of a channel does with a new message. It returns when
+// publish makes every node send events to all nodes, as a channel does that has readers on each. It returns when
 // all have arrived.
 func (c *simulatedCluster) publish(ctx context.Context, eventsPerNode int) {
 	ids := make([]string, len(c.nodes))

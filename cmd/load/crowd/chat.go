@@ -25,8 +25,8 @@ func (p *Person) Chat(ctx context.Context, interval time.Duration) {
 		if wasHidden {
 			p.Hide()
 		}
-		skipped := time.Since(due) / interval // after a slow reply, the person doesn't catch up
-		due = due.Add((skipped + 1) * interval)
+		skipped := time.Since(due).Truncate(interval) // after a slow reply, the person doesn't catch up
+		due = due.Add(skipped + interval)
 	}
 }
 
