@@ -306,11 +306,11 @@ func TestReaders(t *testing.T) {
 	}
 }
 
-// A user can read a message that another transaction is deleting. The read receipt then has its seq, but not its ID.
+// A user can read a message that another transaction is deleting. Afterwards no reply names that message.
 func TestReadDuringDeletion(t *testing.T) {
 	t.Parallel()
 	r := newReader(t)
-	m := r.message(1, "x")
+	m, place := r.message(1, "x"), protocol.InChannel(r.channel)
 	r.mustStore(&persistence.MessageRow{Message: m})
 	tx, err := r.db.Pool().Begin(t.Context())
 	if err == nil {
@@ -319,19 +319,22 @@ func TestReadDuringDeletion(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	read := make(chan struct{})
-	go func() {
-		defer close(read)
-		a := persistence.ReadProgress{User: r.me, In: protocol.InChannel(r.channel), Message: m.ID, Seq: 1, SentAt: 1, At: 1}
-		if got, err := r.db.AdvanceReceipt(t.Context(), a); err != nil || !got.Moved || got.Seq != 1 || got.Receipt.LastReadMessageID != nil {
-			t.Errorf("%+v, %v", got, err)
-		}
-	}()
-	r.await(`SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock')`)
-	if err := tx.Commit(t.Context()); err != nil {
-		t.Error(err)
+	progress := persistence.ReadProgress{User: r.me, In: place, Message: m.ID, Seq: 1, SentAt: 1, At: 1}
+	if got, err := r.db.AdvanceReceipt(t.Context(), progress); err != nil || !got.Moved {
+		t.Errorf("during the deletion: %+v, %v", got, err)
 	}
-	<-read
+	if err := tx.Commit(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := r.db.AdvanceReceipt(t.Context(), progress); err != nil || got.Seq != 1 || got.Receipt.LastReadMessageID != nil {
+		t.Errorf("the receipt: %+v, %v", got, err)
+	}
+	if id, err := r.db.LastRead(t.Context(), r.me, place, protocol.ReadPosition{}); err != nil || !id.IsZero() {
+		t.Errorf("the last read message: %v, %v", id, err)
+	}
+	if got, err := r.db.UnreadIn(t.Context(), r.me, place, protocol.ReadPosition{}); err != nil || got.LastReadMessageID != nil {
+		t.Errorf("the counts: %+v, %v", got, err)
+	}
 }
 
 // The overviews of users without unstored read receipts are read together. They must be those that each user gets alone.
