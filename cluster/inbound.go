@@ -92,7 +92,7 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 			if released != nil {
 				released.running.Wait() // until the activation has stopped
 			}
-			n.flush() // wait until the actor's last messages have arrived, even if it had stopped earlier
+			n.Flush() // wait until the actor's last messages have arrived, even if it had stopped earlier
 			n.sendAnswer(sender, askResult{status: statusDone})
 		}()
 	case signalSentCount: // the sender reports how many messages it has sent to this node's named actors

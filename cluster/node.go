@@ -222,7 +222,7 @@ func (n *Node) Drain(ctx context.Context) error {
 	n.drainOnce.Do(func() {
 		n.drainErr = n.HandOver(ctx)
 		if n.membership != nil {
-			n.flush() // wait until other nodes have received the activations' last messages
+			n.Flush() // wait until other nodes have received the activations' last messages
 			n.drainErr = errors.Join(n.drainErr, n.membership.shutdown(true /* announce that this node leaves */))
 		}
 	})

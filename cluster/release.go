@@ -98,7 +98,7 @@ func (h *hostedActor) isIdle(now time.Time) bool {
 //
 //  1. The new node sends a release signal to the previous nodes and holds back messages to the actor.
 //  2. The previous node stops its activation, waits until all other nodes have received what the activation sent
-//     (flush), and answers.
+//     (Flush), and answers.
 //  3. The new node starts the actor.
 //
 // Each step has a timeout, after which the actor starts anyway. Then it may run on two nodes for a moment.
@@ -121,9 +121,9 @@ func (n *Node) releaseAtPreviousNodes(key actorKey, previous []*Member) {
 	wg.Wait()
 }
 
-// flush returns when every other node has received what this node has sent so far, or when Node.compareTimeout has
+// Flush returns when every other node has received what this node has sent so far, or when Node.compareTimeout has
 // passed because a node does not answer.
-func (n *Node) flush() {
+func (n *Node) Flush() {
 	if len(n.topology.Load().view.Members) < 2 {
 		return
 	}
@@ -137,7 +137,7 @@ func (n *Node) flush() {
 	awaitNextRound() // the first caller runs the round, and the others wait for its end
 }
 
-// flushRounds lets calls of flush share their requests to other nodes: a thousand actors that move together need a few
+// flushRounds lets calls of Flush share their requests to other nodes: a thousand actors that move together need a few
 // requests. In each round, the node sends a signal to every other node, and waits for the confirmations.
 // A call during a round waits for the next round, because the current one may have begun before the caller's last message.
 type flushRounds struct {

@@ -27,7 +27,7 @@ type Turn struct {
 type Outcome struct {
 	Reply any // a pointer to the reply type; nil means *protocol.Done
 
-	// Messages to the relays. They are sent before the reply, in this order:
+	// Messages to the relays. They are sent in this order, and changes of topics reach all nodes before the reply:
 	MoveSockets   []protocol.MoveSockets // lets the sockets of some users join and leave topics
 	Events        []protocol.Event
 	RemoveSockets []protocol.RemoveSockets // removes all sockets from topics, except those of some users

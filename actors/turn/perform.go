@@ -35,6 +35,9 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 		a.startTask(out, isStructural, reply)
 		return
 	}
+	if movesSockets := len(out.MoveSockets)+len(out.RemoveSockets) > 0; movesSockets && len(a.env.Node.View().Members) > 1 {
+		reply = a.flushBeforeReply(reply)
+	}
 	if len(out.Asks) > 0 {
 		a.publish(out)
 		a.askAll(out, reply)

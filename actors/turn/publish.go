@@ -113,3 +113,18 @@ func (a *activation[S]) invalidateBeforeReply(users []protocol.UserID, reply rep
 		}()
 	}
 }
+
+// flushBeforeReply returns a reply function that first waits until all nodes have received what this one has sent. Without
+// it, the event of the caller's next request could come from another node, and reach a relay before the sockets have moved.
+func (a *activation[S]) flushBeforeReply(reply replyFunc) replyFunc {
+	return func(value any, err error) {
+		a.pendingWork.Add(1)
+		go func() {
+			a.env.Node.Flush()
+			a.post(func(a *activation[S]) { // see NeedsAcknowledgement
+				a.pendingWork.Add(-1)
+				reply(value, err)
+			})
+		}()
+	}
+}
