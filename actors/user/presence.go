@@ -202,7 +202,11 @@ func (s *State) repeatPresenceReport(t turn.Turn, m *protocol.RepeatMemberPresen
 
 // forcePublishOffline publishes that the user is offline, which an earlier activation has not done.
 func (s *State) forcePublishOffline() turn.Outcome {
-	s.publishedOnline = true // so that publishPresence finds a change
+	s.publishedOnline = true                               // so that publishPresence finds a change
+	if s.mayBeOnlineUntil != 0 && s.user.LastSeen != nil { // otherwise actors that load later would count the user as online again
+		s.mayBeOnlineUntil = 0
+		s.recordSeen(*s.user.LastSeen)
+	}
 	return turn.Outcome{Timers: []turn.Timer{nextTurn(&presenceTimer{})}}
 }
 

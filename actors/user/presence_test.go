@@ -247,3 +247,21 @@ func TestLastSeenAtStop(t *testing.T) {
 		}
 	}
 }
+
+// A user who went offline with a crashed node must not count as online again when actors load later.
+func TestOfflineAfterCrashIsStored(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	nest := w.newCommunity("Nest")
+	w.activate(w.s.user.ID)
+	w.connect("n1")
+	seen := *w.s.user.LastSeen
+	w.db.FlushSeen()
+	w.now += milliseconds(5 * time.Minute)
+	w.activate(w.s.user.ID)
+	w.run(w.s.repeatPresenceReport(w.turn(), &protocol.RepeatMemberPresence{Community: nest}))
+	w.db.FlushSeen()
+	if online, err := w.db.RecentlyOnlineMembers(t.Context(), nest, w.now); err != nil || len(online) != 0 || *w.s.user.LastSeen != seen {
+		t.Errorf("online: %v, %v; last seen %v, want %v", online, err, *w.s.user.LastSeen, seen)
+	}
+}
