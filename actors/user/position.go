@@ -90,10 +90,11 @@ func (s *State) forgetReceipts() {
 	}
 }
 
-// unstoredPositions returns a copy of the positions that may be newer than the ones in Postgres.
-func (s *State) unstoredPositions() (list []persistence.UnstoredReceipt) {
+// unstoredPositions returns a copy of the positions that may be newer than the ones in Postgres. A position that is not
+// stored after maxPending was lost with its channel's node, and counts from other sources do not have it either.
+func (s *State) unstoredPositions(now protocol.Instant) (list []persistence.UnstoredReceipt) {
 	for _, p := range s.positions {
-		if p.Seq > p.receipt.seq {
+		if p.Seq > p.receipt.seq && now-max(p.At, p.markedAt) < milliseconds(maxPending) {
 			list = append(list, p.UnstoredReceipt)
 		}
 	}

@@ -130,7 +130,33 @@ func TestPendingPositionIsNotDropped(t *testing.T) {
 		progress := persistence.ReadProgress{In: protocol.InChannel(protocol.NewID[protocol.ChannelID]()), Seq: 1}
 		r.s.rememberReceipt(r.now, progress, persistence.AdvanceResult{Seq: 1})
 	}
-	if list := r.s.unstoredPositions(); len(list) != 1 || list[0].Seq != 2 || len(r.s.positions) != maxPositions {
+	if list := r.s.unstoredPositions(r.now); len(list) != 1 || list[0].Seq != 2 || len(r.s.positions) != maxPositions {
 		t.Errorf("%d positions, unstored: %+v", len(r.s.positions), list)
+	}
+}
+
+// If the channel's node crashes before it stores a mark, the user's counts must soon agree with Postgres again.
+func TestLostPositionExpires(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	r.mark(1, r.pending())
+	r.mark(2, r.pending())
+	if list := r.s.unstoredPositions(r.now + milliseconds(maxPending)); len(list) != 0 {
+		t.Errorf("still counted: %+v", list)
+	}
+}
+
+func TestOvertakenMarkDoesNotGoBack(t *testing.T) {
+	t.Parallel()
+	r := newReader(t)
+	early, _ := r.s.markRead(r.turn(), &protocol.AdvanceReadPosition{In: r.in, Message: protocol.MessageID{1}, Seq: 1, SentAt: r.now})
+	finishEarly, err := early.Task(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.mark(2, nil)
+	events := r.run(finishEarly(r.turn())).events
+	if len(events) != 1 || payload[protocol.ReadReceiptUpdated](t, events[0]).LastReadMessageID != (protocol.MessageID{2}) {
+		t.Errorf("events = %+v", events)
 	}
 }

@@ -26,8 +26,8 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 }
 
 // countUnread counts unread messages in all conversations that the user may read.
-func (s *State) countUnread(turn.Turn, protocol.ListUnread) (turn.Outcome, error) {
-	positions := s.unstoredPositions()
+func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, error) {
+	positions := s.unstoredPositions(t.Now)
 	return turn.AwaitReply(func(ctx context.Context) ([]protocol.Unread, error) {
 		return s.db.Unread(ctx, s.id, positions)
 	})
@@ -54,7 +54,11 @@ func (s *State) markRead(t turn.Turn, m *protocol.AdvanceReadPosition) (turn.Out
 		if s.receiptsVersion == version {
 			s.rememberReceipt(t.Now, progress, stored)
 		}
-		return s.publishRead(m, stored, stored.Event(progress)), nil
+		event := stored.Event(progress)
+		if p := s.findPosition(m.In); p != nil && p.Seq > stored.Seq { // a later mark has overtaken this one
+			event = receiptEvent(m.In, p.Message, p.At)
+		}
+		return s.publishRead(m, stored, event), nil
 	})
 }
 
@@ -116,11 +120,11 @@ func (s *State) publishRead(request *protocol.AdvanceReadPosition, stored persis
 }
 
 // getOverview replies with the communities and groups with which a native session (one without Socket.IO) begins.
-func (s *State) getOverview(_ turn.Turn, m *protocol.AskOverview) (turn.Outcome, error) {
+func (s *State) getOverview(t turn.Turn, m *protocol.AskOverview) (turn.Outcome, error) {
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	positions := s.unstoredPositions()
+	positions := s.unstoredPositions(t.Now)
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Overview, error) {
 		return s.db.Overview(ctx, s.id, m, positions)
 	}, func(_ turn.Turn, o *protocol.Overview) (turn.Outcome, error) { return turn.Outcome{Reply: o}, nil })
@@ -133,7 +137,7 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	}
 	var shown protocol.CommunityID                   // the community that the client shows
 	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
-	positions := s.unstoredPositions()
+	positions := s.unstoredPositions(t.Now)
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
 		return s.db.FirstScreen(ctx, s.id, shown, positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
