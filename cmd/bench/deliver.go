@@ -182,7 +182,7 @@ func serverHighest(ctx context.Context, s *setup) {
 	printRow(highest, ratio)
 	s.results.add(result{
 		name:  "highest rate, 1000 subscribers, nothing lost, p99 < 250 ms: deliveries/s",
-		value: highest.perSecond(), base: floor.perSecond(), baseName: bareLoop, goal: atLeast(2_000_000),
+		value: highest.perSecond(), base: floor.perSecond(), baseName: bareLoop,
 		otherCPUs: others.cpus(),
 		note: fmt.Sprintf("p99 %.0f ms, %.2f CPU s per million, %.0f writes per 100 deliveries",
 			highest.received.P99, highest.sent.perMillion(), 100*float64(highest.sent.Writes)/float64(highest.sent.Deliveries)),

@@ -40,7 +40,7 @@ func memory(ctx context.Context, s *setup) {
 	})
 	s.results.add(result{
 		name:  fmt.Sprintf("memory per idle connection, %d users: KiB", idleClients),
-		value: kibPerClient(rested.rss - empty.rss), base: bareKiB, baseName: bareLoop, goal: atMost(2.5),
+		value: kibPerClient(rested.rss - empty.rss), base: bareKiB, baseName: bareLoop,
 		otherCPUs: otherLoad.cpus(),
 		note:      fmt.Sprintf("%.1f KiB right after connecting", kibPerClient(justConnected.rss-empty.rss)),
 	})

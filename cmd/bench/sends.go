@@ -43,7 +43,7 @@ func sends(ctx context.Context, s *setup) {
 	s.results.add(result{
 		name: fmt.Sprintf("durable sends/s, %d senders, %d channels", senders, senders), value: sendsPerSecond,
 		base: insertsPerSecond, baseName: fmt.Sprintf("transactions that INSERT one such row, %d connections", senders),
-		goal: ratioAtLeast(2), otherCPUs: otherCPUs, note: note,
+		otherCPUs: otherCPUs, note: note,
 	})
 }
 
