@@ -31,7 +31,6 @@ type goal struct {
 }
 
 func atMost(limit float64) goal       { return goal{limit: limit, isUpper: true} }
-func atLeast(limit float64) goal      { return goal{limit: limit} }
 func ratioAtMost(limit float64) goal  { return goal{limit: limit, isUpper: true, forRatio: true} }
 func ratioAtLeast(limit float64) goal { return goal{limit: limit, forRatio: true} }
 
