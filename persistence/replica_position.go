@@ -20,6 +20,7 @@ var (
 	errNoPrimaryPosition = errors.New("read the position of the primary")
 	errNotStandby        = errors.New("it is not a standby: it was promoted, or is a primary or a logical replica")
 	errOtherDatabase     = errors.New("it is not a copy of this database")
+	errNoPrivileges      = errors.New("its role may not read the messages; use the same role as for the primary")
 	errOtherHistory      = errors.New("it follows another primary, or has not completed a failover yet")
 )
 
@@ -29,6 +30,7 @@ type walPosition struct {
 	IsStandby bool
 	Timeline  int64 // rises with each failover; offsets of different timelines cannot be compared
 	Offset    int64 // in the write-ahead log, in bytes
+	MayRead   bool  // the connection's role has the privilege to read messages
 }
 
 const databaseIdentity = `concat_ws('/', (pg_control_system()).system_identifier, current_database(), current_schema())`
@@ -39,13 +41,13 @@ var (
 	selectPrimaryPosition = query(`
 		SELECT ` + databaseIdentity + `, false, ('x' || left(pg_walfile_name(pg_current_wal_flush_lsn()), 8))::bit(32)::bigint,
 			(CASE current_setting('synchronous_commit') WHEN 'off' THEN pg_current_wal_insert_lsn()
-				ELSE pg_current_wal_flush_lsn() END - '0/0')::bigint`)
+				ELSE pg_current_wal_flush_lsn() END - '0/0')::bigint, true`)
 
 	// The control file shows a new timeline late, but pg_stat_wal_receiver would need privileges.
 	selectReplicaPosition = query(`
 		SELECT ` + databaseIdentity + `, pg_is_in_recovery(),
 			greatest((pg_control_checkpoint()).timeline_id, (pg_control_recovery()).min_recovery_end_timeline)::bigint,
-			coalesce(pg_last_wal_replay_lsn() - '0/0', 0)::bigint`)
+			coalesce(pg_last_wal_replay_lsn() - '0/0', 0)::bigint, coalesce(has_table_privilege(to_regclass('message'), 'SELECT'), true)`)
 )
 
 func (db *DB) primaryPosition(ctx context.Context) (p walPosition, err error) {
@@ -62,6 +64,8 @@ func (p walPosition) checkReached(primary walPosition) error {
 		return errOtherDatabase
 	case !p.IsStandby:
 		return errNotStandby
+	case !p.MayRead:
+		return errNoPrivileges
 	case p.Timeline != primary.Timeline:
 		return errOtherHistory
 	case p.Offset < primary.Offset:

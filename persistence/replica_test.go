@@ -293,6 +293,17 @@ func TestReplica(t *testing.T) {
 		n.expectOneWarning("replica=127.0.0.1:1 ")
 	})
 
+	t.Run("may not read", func(t *testing.T) {
+		run(t, db, `REVOKE SELECT ON message FROM CURRENT_USER`)
+		n := newReplicaNode(t, primary, standby, patient)
+		pgtest.Eventually(t, "the diagnosis names the role", func() bool {
+			found, err := n.DiagnoseReplicas(t.Context(), standby)
+			return err == nil && found[0].Problem != nil && strings.Contains(found[0].Problem.Error(), "may not read")
+		})
+		run(t, db, `GRANT SELECT ON message TO CURRENT_USER`)
+		n.awaitUsable()
+	})
+
 	t.Run("belongs to another database", func(t *testing.T) {
 		n := newReplicaNode(t, pgtest.URL(t), standby, patient)
 		n.awaitLog("not a copy of this database")

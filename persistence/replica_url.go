@@ -35,6 +35,9 @@ func parseReplicaURL(text string) ([]*pgxpool.Config, error) {
 	if len(hosts) > maxReplicas || len(hosts) > 1 && slices.Contains(hosts, "") {
 		return nil, fmt.Errorf("it must name 1 to %d hosts, separated by commas", maxReplicas)
 	}
+	if u.Query().Has("target_session_attrs") {
+		return nil, errors.New("it must not have target_session_attrs, because the server checks each host itself")
+	}
 	configs := make([]*pgxpool.Config, len(hosts))
 	for i, host := range hosts {
 		u.Host = host

@@ -53,10 +53,12 @@ func runCrowd(ctx context.Context, args []string) {
 	flags.DurationVar(&o.duration, "duration", time.Minute, "how long to measure")
 	_ = flags.Parse(args)
 	switch {
+	case flags.NArg() > 0:
+		fail("crowd takes only options, not %q", flags.Arg(0))
 	case o.people < 1 || o.people > maxPeople:
 		fail("--people must be from 1 to %d", maxPeople)
-	case o.members > maxCrowdMembers:
-		fail("--members must be at most %d", maxCrowdMembers)
+	case o.members < 0 || o.members > maxCrowdMembers:
+		fail("--members must be from 0 to %d", maxCrowdMembers)
 	case o.channels < 1 || o.channels > maxCrowdChannels:
 		fail("--channels must be from 1 to %d", maxCrowdChannels)
 	case o.nodes < 1 || o.nodes > maxCrowdNodes:
@@ -126,7 +128,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	otherCPUs := otherLoad.cpus()
 	for _, r := range []result{
 		{name: "Postgres statements per message", value: float64(statementCount) / messages, goal: atMost(12),
-			note: fmt.Sprintf("%d people sent %.0f messages in %.0f s", o.people, messages, seconds)},
+			note: fmt.Sprintf("people: %d, messages: %.0f, seconds: %.0f", o.people, messages, seconds)},
 		{name: "KB of WAL per message", value: (after.walBytes - before.walBytes) / messages / 1e3, goal: atMost(8)},
 		{name: "KB per minute to an idle web client", value: float64(idleBytes) / 1e3 / seconds * 60, goal: atMost(3)},
 		{name: "KB between all nodes per message", value: (after.nodeBytes - before.nodeBytes) / messages / 1e3,

@@ -134,7 +134,7 @@ func (c *config) define(s *settings.Set) {
 	s.Duration(&c.resumeWindow, "resume-window", "ROOKERY_RESUME_WINDOW", 2*time.Minute,
 		"`time` a disconnected client has to reconnect without missing events; 0 disables")
 	s.Int(&c.resumeMemory, "resume-memory", "ROOKERY_RESUME_MEMORY", 64,
-		"`MiB` of recent events that each node keeps for clients that reconnect; the busiest channels lose theirs first")
+		"`MiB` of recent events that each node keeps for clients that reconnect, from 1 to 65536; the busiest channels lose theirs first")
 	s.Bool(&c.debugPanel, "debug-panel", "ADMIN_DEBUG_PANEL", false,
 		"let server owners send events through /api/debug")
 	s.Bool(&c.privatePush, "push-private", "ROOKERY_PUSH_PRIVATE", false,

@@ -25,6 +25,7 @@ func TestCommandsAgreeOnInvalidSettings(t *testing.T) {
 		{"--database-replica-url postgres://127.0.0.1/rookery", "needs --database-url"},
 		{"--database-url postgres://127.0.0.1/rookery --database-replica-url 127.0.0.2", "--database-replica-url: it must look like"},
 		{"--database-url postgres://127.0.0.1/rookery --database-replica-url postgres://127.0.0.2,/rookery", "1 to 8 hosts"},
+		{"--database-url postgres://127.0.0.1/rookery --database-replica-url postgres://127.0.0.2/rookery?target_session_attrs=read-write", "must not have"},
 		{"--files /dev/null/x", "not a directory"},
 		{"--metrics-listen 127.0.0.1:99999", "--metrics-listen"},
 		{"--cluster-listen 127.0.0.1:0 --cluster-advertise 127.0.0.1:99999", "--cluster-advertise"},

@@ -76,7 +76,7 @@ func (e *examination) checkReplicas(ctx context.Context, db *persistence.DB) {
 			e.note(subject, "if this lasts, see pg_stat_replication on the primary and the log of the replica",
 				"%s is not used: %s", r.Address, firstLine(r.Problem))
 		default:
-			e.problem(subject, "run it as a streaming standby of --database-url, or correct --database-replica-url",
+			e.problem(subject, "check that it is running as a streaming standby of --database-url, and that --database-replica-url is correct",
 				"%s is not used: %s", r.Address, firstLine(r.Problem))
 		}
 	}
