@@ -41,8 +41,9 @@ type announcer struct {
 	skipped         uint64 // generation up to which waits have ended because the peer was overdue
 }
 
-func (a *announcer) mustBeWaitedFor(generation uint64) bool {
-	return a.hasSentAll && !a.isOverdue && generation > max(a.confirmed, a.skipped)
+func (a *announcer) holdsUp(w interestWaiter) bool {
+	isSkipped := a.isOverdue || w.generation <= a.skipped
+	return a.hasSentAll && w.generation > a.confirmed && (w.isPatient || !isSkipped)
 }
 
 func (a *announcer) wakeUp() {
@@ -151,7 +152,6 @@ func (own *ownInterest) nextAnnouncement(a *announcer) *announcement {
 func (n *Node) recordConfirmation(a *announcer, confirmed *announcement) {
 	own := &n.interest
 	var late []Key
-	var onLate func([]Key)
 	own.update(func() {
 		if a.isOverdue && a.hasSentAll {
 			a.skipped = own.generation
@@ -162,10 +162,11 @@ func (n *Node) recordConfirmation(a *announcer, confirmed *announcement) {
 			}
 		}
 		a.isOverdue, a.confirmedNumber, a.confirmed = false, confirmed.Number, max(a.confirmed, confirmed.generation)
-		onLate = own.onLate
+		if len(late) > 0 && own.onLate != nil {
+			own.onLate(late)
+		}
 	})
-	if len(late) > 0 && onLate != nil {
-		n.log.Warn("another node answered late; clients that connected to this node in the meantime must reconnect", "node", a.peer.ID)
-		onLate(late)
+	if len(late) > 0 {
+		n.log.Warn("another node answered late; new sessions that began on this node in the meantime must reconnect", "node", a.peer.ID)
 	}
 }

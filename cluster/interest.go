@@ -41,6 +41,7 @@ type keyState struct {
 
 type interestWaiter struct {
 	generation  uint64
+	isPatient   bool
 	onConfirmed func()
 }
 
@@ -74,16 +75,18 @@ func (n *Node) RemoveInterest(k Key) {
 
 // AwaitInterest calls onConfirmed as soon as all other nodes know that this one is interested in the keys, which the
 // caller has added before. onConfirmed runs on any goroutine, possibly before AwaitInterest returns, and must not block.
-func (n *Node) AwaitInterest(keys []Key, onConfirmed func()) {
+//
+// A patient caller also waits for a node that hangs, until it recovers or is declared dead, and so never misses a message.
+func (n *Node) AwaitInterest(keys []Key, isPatient bool, onConfirmed func()) {
 	own := &n.interest
 	own.mu.Lock()
-	var generation uint64
+	w := interestWaiter{isPatient: isPatient, onConfirmed: onConfirmed}
 	for _, k := range keys {
-		generation = max(generation, own.keys[k].generation)
+		w.generation = max(w.generation, own.keys[k].generation)
 	}
-	mustWait := !own.isConfirmed(generation)
+	mustWait := own.mustWait(w)
 	if mustWait {
-		own.waiters = append(own.waiters, interestWaiter{generation, onConfirmed})
+		own.waiters = append(own.waiters, w)
 	}
 	own.mu.Unlock()
 	if !mustWait {
@@ -92,7 +95,7 @@ func (n *Node) AwaitInterest(keys []Key, onConfirmed func()) {
 }
 
 // OnLateInterest sets the function that learns under which keys this node may have missed messages, although
-// AwaitInterest had ended. It must not block.
+// AwaitInterest had ended. It runs before patient waits for these keys end. It must neither block nor call this Node.
 func (n *Node) OnLateInterest(f func([]Key)) {
 	n.interest.mu.Lock()
 	defer n.interest.mu.Unlock()
@@ -130,7 +133,7 @@ func (n *Node) extendOwnInterest(from, to Key, onConfirmed func()) {
 		return
 	}
 	n.AddInterest(to)
-	n.AwaitInterest([]Key{to}, onConfirmed)
+	n.AwaitInterest([]Key{to}, false /* not patient */, onConfirmed)
 	n.RemoveInterest(to)
 }
 
@@ -155,14 +158,14 @@ func (own *ownInterest) markChanged(k Key) {
 	}
 }
 
-// isConfirmed reports whether no node has to be waited for, for the keys up to a generation. The caller holds mu.
-func (own *ownInterest) isConfirmed(generation uint64) bool {
+// mustWait reports whether a node has yet to confirm the keys of w. The caller holds mu.
+func (own *ownInterest) mustWait(w interestWaiter) bool {
 	for _, a := range own.announcers {
-		if a.mustBeWaitedFor(generation) {
-			return false
+		if a.holdsUp(w) {
+			return true
 		}
 	}
-	return true
+	return false
 }
 
 // update runs change under the lock, and then ends the waits that the change has made unnecessary.
@@ -171,7 +174,7 @@ func (own *ownInterest) update(change func()) {
 	change()
 	var ended []func()
 	own.waiters = slices.DeleteFunc(own.waiters, func(w interestWaiter) bool {
-		hasEnded := own.isConfirmed(w.generation)
+		hasEnded := !own.mustWait(w)
 		if hasEnded {
 			ended = append(ended, w.onConfirmed)
 		}

@@ -24,7 +24,7 @@ func awaitInterested(sender, receiver *Node, k Key, want bool) {
 
 func awaitConfirmed(n *Node, keys ...Key) <-chan struct{} {
 	confirmed := make(chan struct{})
-	n.AwaitInterest(keys, func() { close(confirmed) })
+	n.AwaitInterest(keys, false, func() { close(confirmed) })
 	return confirmed
 }
 
@@ -143,7 +143,12 @@ func TestHungNodeIsNotWaitedFor(t *testing.T) {
 	if !isClosed(awaitConfirmed(receiver, after)) {
 		t.Error("a second key waits for the same hung node")
 	}
+	lateBeforePatientEnds := make(chan int, 1)
+	receiver.AwaitInterest([]Key{during, after}, true, func() { lateBeforePatientEnds <- len(late) })
 	release()
+	if n := <-lateBeforePatientEnds; n != 2 {
+		t.Errorf("a patient wait ended after %d late keys, want 2", n)
+	}
 	if got := []Key{<-late, <-late}; !slices.Equal(got, []Key{during, after}) {
 		t.Errorf("late keys: %x", got)
 	}

@@ -19,6 +19,8 @@ type Relay interface {
 	// Subscribe makes topics the only topics of a socket. After onJoined(nil), the socket misses no event of these topics.
 	// conn is the socket's actor. The relay sends it *protocol.CloseSockets and *protocol.MemberListChanged.
 	Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
+	// SubscribeToResume is Subscribe for a socket that is about to resume a session.
+	SubscribeToResume(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error))
 	// Moves counts the commands that the relay has received to move sockets into or out of topics. If the count rises
 	// while a socket is joining its topics, the socket may have missed such a command.
 	Moves() uint64

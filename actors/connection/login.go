@@ -108,7 +108,7 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 func (l *loginAttempt) register(ctx context.Context) (err error) {
 	nodeID := l.server.cfg.Node.ID()
 	connect := l.server.connectMessage(l.caller, false /* not idle */)
-	if l.connected, err = l.server.joinTopics(ctx, l.socket, l.conn.pid, l.caller, connect); err != nil {
+	if l.connected, err = l.server.joinTopics(ctx, l.socket, l.conn.pid, l.caller, connect, l.toResume != nil); err != nil {
 		return err
 	}
 	if nodeID != l.server.cfg.Node.ID() { // the node rejoined the cluster, and the user actor knows only its old id

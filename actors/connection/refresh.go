@@ -90,7 +90,7 @@ func (t *refreshTask) syncTopics(ctx context.Context) error {
 	}
 	t.topicsVersion = unknownVersion // if joining fails, the next refresh tries again
 	request := &protocol.SyncTopics{Conn: t.caller.Conn}
-	current, err := t.server.joinTopics(ctx, t.socket, t.pid, t.caller, request)
+	current, err := t.server.joinTopics(ctx, t.socket, t.pid, t.caller, request, false /* resumes nothing */)
 	if err != nil {
 		return err
 	}
@@ -149,7 +149,7 @@ func (s *Server) askUser(ctx context.Context, caller *protocol.Caller, msg any) 
 // sockets into the new topic, but this socket is not subscribed yet. So unless joinTopics has confirmed that nothing has changed,
 // it asks again, and subscribes again if the answer differs.
 func (s *Server) joinTopics(
-	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any,
+	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, request any, toResume bool,
 ) (*protocol.Connected, error) {
 	const maxRounds = 20           // in case the topics keep changing
 	var joined *protocol.Connected // the topics that the previous round subscribed to
@@ -162,7 +162,7 @@ func (s *Server) joinTopics(
 		if joined != nil && current.Version == joined.Version && current.Checksum == joined.Checksum {
 			return joined, nil // the topics are still those of the previous round
 		}
-		if err := s.subscribe(ctx, sock, conn, caller, current.Topics); err != nil {
+		if err := s.subscribe(ctx, sock, conn, caller, current.Topics, toResume); err != nil {
 			return nil, err
 		}
 		if s.cfg.Relay.Moves() == movesBefore { // the user actor answers only with topics that did not change while it read them
@@ -175,10 +175,14 @@ func (s *Server) joinTopics(
 
 // subscribe makes the topics the only topics of the socket, and waits until it has joined them.
 func (s *Server) subscribe(
-	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic,
+	ctx context.Context, sock *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, toResume bool,
 ) error {
 	joined := make(chan error, 1)
-	s.cfg.Relay.Subscribe(sock, conn, caller, topics, func(err error) { joined <- err })
+	subscribe := s.cfg.Relay.Subscribe
+	if toResume {
+		subscribe = s.cfg.Relay.SubscribeToResume
+	}
+	subscribe(sock, conn, caller, topics, func(err error) { joined <- err })
 	select {
 	case err := <-joined:
 		return err

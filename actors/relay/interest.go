@@ -33,7 +33,11 @@ func (s *shard) abortSubscribersOf(keys []cluster.Key) {
 		topics = append(topics, protocol.UserTopic(k), protocol.CommunityTopic(k))
 	}
 	var affected []*subscriber
-	s.audiences.eachSubscriber(topics, func(sub *subscriber) { affected = append(affected, sub) })
+	s.audiences.eachSubscriber(topics, func(sub *subscriber) {
+		if isStillWaiting := sub.toResume && !sub.greeted; !isStillWaiting {
+			affected = append(affected, sub)
+		}
+	})
 	for _, sub := range affected {
 		s.remove(sub) // so that the session cannot resume
 		sub.socket.Abort()

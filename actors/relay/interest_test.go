@@ -55,6 +55,9 @@ func TestLateInterestEndsOnlyItsSessions(t *testing.T) {
 	stays.open(known)
 	ofLateUser.open(known)
 	ofLateCommunity.open(known, late)
+	resumes, joined := n.connect(socket.SocketIO), make(chan error, 1)
+	n.relay.SubscribeToResume(resumes.socket, resumes.pid, resumes.caller, []protocol.Topic{late}, func(err error) { joined <- err })
+	<-joined
 
 	n.relay.post(&lateInterest{[]cluster.Key{ofLateUser.caller.UserID, late.ID}})
 	for _, c := range []*client{ofLateUser, ofLateCommunity} {
@@ -65,6 +68,8 @@ func TestLateInterestEndsOnlyItsSessions(t *testing.T) {
 			t.Errorf("a session that may lack events: %v", fate)
 		}
 	}
+	n.relay.Open(resumes.socket, resumes.caller, []byte("hello"), nil, nil)
+	resumes.expect("hello")
 	n.publish(event("next", known))
 	stays.expect(`42["next"]`)
 }

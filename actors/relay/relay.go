@@ -112,6 +112,12 @@ func (r *Relay) Subscribe(s *socket.Socket, conn *actor.PID, caller *protocol.Ca
 	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, onJoined: onJoined})
 }
 
+// SubscribeToResume is Subscribe for a socket that is about to resume a session. It waits even for a node that hangs, which
+// takes some seconds at most, because going on without that node could end the session.
+func (r *Relay) SubscribeToResume(s *socket.Socket, conn *actor.PID, caller *protocol.Caller, topics []protocol.Topic, onJoined func(error)) {
+	r.post(&subscribe{socket: s, conn: conn, caller: caller, topics: topics, toResume: true, onJoined: onJoined})
+}
+
 // Moves returns how many MoveSockets and RemoveSockets the relay has received. To detect a missed change of audiences, call it
 // twice: before reading a user's topics, and after Subscribe has called onJoined. Equal counts mean that none was missed.
 func (r *Relay) Moves() uint64 { return r.moves.Load() }
@@ -182,6 +188,7 @@ type (
 		conn     *actor.PID
 		caller   *protocol.Caller
 		topics   []protocol.Topic
+		toResume bool
 		onJoined func(error)
 	}
 	unsubscribe struct {

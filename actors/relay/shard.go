@@ -216,7 +216,8 @@ func (s *shard) subscribe(m *subscribe) {
 	}
 	s.audiences.setTopics(sub, m.topics)
 	onJoined := m.onJoined
-	s.relay.node.AwaitInterest(keysOf(m.topics), func() { onJoined(nil /* no error */) })
+	sub.toResume = m.toResume
+	s.relay.node.AwaitInterest(keysOf(m.topics), m.toResume, func() { onJoined(nil /* no error */) })
 }
 
 // open implements Relay.Open.

@@ -23,6 +23,7 @@ type subscriber struct {
 	stamp      uint64      // lets a loop over audiences recognize a subscriber that it has seen; see audiences.newStamp
 	greeted    bool        // the greeting was sent
 	parked     bool        // its session may resume
+	toResume   bool        // see Relay.SubscribeToResume
 
 	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller
