@@ -67,7 +67,22 @@ func (c *statementCounter) forward(ctx context.Context, conn net.Conn, postgresA
 		_, _ = io.Copy(conn, postgres)
 		_ = conn.Close()
 	}()
-	c.scan(bufio.NewReaderSize(io.TeeReader(conn, postgres), 64<<10))
+	c.scan(bufio.NewReaderSize(&lateTee{from: conn, to: postgres}, 64<<10))
+}
+
+// lateTee is like io.TeeReader, but passes bytes on only when its reader asks for more. So a statement is counted before
+// Postgres can answer it.
+type lateTee struct {
+	from    io.Reader
+	to      io.Writer
+	pending bytes.Buffer
+}
+
+func (t *lateTee) Read(p []byte) (int, error) {
+	if _, err := t.pending.WriteTo(t.to); err != nil {
+		return 0, err
+	}
+	return io.TeeReader(t.from, &t.pending).Read(p)
 }
 
 // scan counts the statements among the messages of one client. Each message has a type, a length and a body, except that
