@@ -16,8 +16,8 @@ import (
 //  3. AwaitInterest waits until all nodes have confirmed the generation of a key. One batch serves all who wait.
 //  4. After RemoveInterest the key stays for keyLinger, so that a client that reconnects need not wait again.
 //
-// A node that confirms nothing for a second is not waited for. If it does confirm later, it may have left this node
-// out in between, and OnLateInterest reports the keys.
+// Only patient callers wait for a node that confirms nothing for a second. If it does confirm later, it may have left this
+// node out in between, and OnLateInterest reports the keys.
 const (
 	keyLinger             = 30 * time.Second
 	defaultConfirmTimeout = time.Second

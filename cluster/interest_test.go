@@ -11,14 +11,25 @@ import (
 func startInterestedPair(t *testing.T) (sender, receiver *Node, texts chan string) {
 	t.Helper()
 	sender, receiver, texts, _ = startSenderAndReceiver(t)
-	awaitInterested(sender, receiver, Key{}, false)
+	awaitLeftOut(t, sender, receiver, Key{})
 	receiver.confirmTimeout = time.Hour
 	return sender, receiver, texts
 }
 
-func awaitInterested(sender, receiver *Node, k Key, want bool) {
-	for slices.ContainsFunc(sender.InterestedNodes([]Key{k}), func(m Member) bool { return m.ID == receiver.ID() }) != want {
-		time.Sleep(time.Millisecond)
+func isInterested(sender, receiver *Node, k Key) bool {
+	return slices.ContainsFunc(sender.InterestedNodes([]Key{k}), func(m Member) bool { return m.ID == receiver.ID() })
+}
+
+// awaitLeftOut polls, because nothing signals that a list is complete or that a key was removed.
+func awaitLeftOut(t *testing.T, sender, receiver *Node, k Key) {
+	t.Helper()
+	tick, deadline := time.Tick(time.Millisecond), time.After(2*time.Minute)
+	for sender.topology.Load().view.find(receiver.ID()) == nil || isInterested(sender, receiver, k) {
+		select {
+		case <-tick:
+		case <-deadline:
+			t.Fatalf("the receiver still gets the messages of the key %x, or is no member", k)
+		}
 	}
 }
 
@@ -79,7 +90,7 @@ func TestPublishFollowsInterest(t *testing.T) {
 
 	receiver.RemoveInterest(wanted)
 	receiver.interest.dropKeysUnusedSince(time.Now())
-	awaitInterested(sender, receiver, wanted, false)
+	awaitLeftOut(t, sender, receiver, wanted)
 	expect("removed", false, wanted)
 }
 
@@ -179,13 +190,12 @@ func TestInterestSurvivesRejoin(t *testing.T) {
 			receiver.AddInterest(wanted)
 			<-awaitConfirmed(receiver, wanted)
 			n := map[string]*Node{"sender": sender, "receiver": receiver}[whoRejoins]
-			oldID := n.ID()
-			n.membership.deadNotices <- deadNotice{DeadID: oldID}
-			for n.ID() == oldID || sender.topology.Load().view.find(receiver.ID()) == nil {
-				time.Sleep(time.Millisecond)
-			}
-			awaitInterested(sender, receiver, Key{2}, false)
-			if !slices.ContainsFunc(sender.InterestedNodes([]Key{wanted}), func(m Member) bool { return m.ID == receiver.ID() }) {
+			rejoined := make(chan struct{}, 16)
+			n.OnLoss(func() { rejoined <- struct{}{} })
+			n.membership.deadNotices <- deadNotice{DeadID: n.ID()}
+			<-rejoined
+			awaitLeftOut(t, sender, receiver, Key{2})
+			if !isInterested(sender, receiver, wanted) {
 				t.Error("the key is lost")
 			}
 		})

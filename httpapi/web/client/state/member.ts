@@ -29,7 +29,7 @@ export class Roster {
   readonly #shown = signal<Reply | undefined>(undefined);
   readonly #failure = signal<Failure | undefined>(undefined);
   #wanted = { offset: 0, count: firstCount };
-  /** Whether the server has to be told of `#wanted`. */
+  /** Whether `#wanted` still has to be sent to the server. */
   #isStale = true;
   #isBusy = false;
   #retryTimer = 0;
