@@ -20,9 +20,12 @@ LONG := ./cmd/rookery/servertest ./httpapi ./persistence ./httpapi/web ./deploy/
 # Packages that share memory between goroutines. The media packages, httpapi, persistence and whole servers do too, but
 # with the race detector they take too long to compile or to run.
 CONCURRENT := ./cluster/... ./persistence/writebehind ./persistence/jobs ./httpapi/ratelimit ./protocol/histogram \
-	$(addprefix ./actors/,connection socket relay turn auth dispatch service job notice push voiceroom activity)
+	$(addprefix ./actors/,connection gateway socket relay turn auth dispatch service job notice push voiceroom activity)
 # The sources of the web client.
 WEB := httpapi/web/client
+# Bots that are written with Discord's libraries: the examples, and those of the tests.
+EXAMPLES := deploy/examples
+TOURS := cmd/rookery/servertest/testdata/bots
 
 .PHONY: help
 help: ## show this help
@@ -45,10 +48,10 @@ run: go postgres build ## install what is missing, build and start the server on
 	@exec bin/rookery serve
 
 .PHONY: test
-test: postgres pgbouncer redis node $(WEB)/node_modules ffmpeg versitygw pebble chromium nspawn build ## install what is missing and run every test
+test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble chromium firefox nspawn bots build ## install what is missing and run every test
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
-		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 45m -p 3 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
+		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
 
 .PHONY: race
 race: postgres redis gcc ## run the tests of the packages with concurrency under the race detector
@@ -59,13 +62,25 @@ web: $(WEB)/node_modules ## build the web client into the files that the server 
 	go run ./httpapi/web/bundle
 
 .PHONY: check
-check: postgres $(WEB)/node_modules ## format, vet, lint and the quick tests, before every commit
+check: postgres $(WEB)/node_modules check-bots ## format, vet, lint and the quick tests, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	go vet ./...
 	go run $(GOLANGCI) run
 	cd $(WEB) && npx tsc && npx biome check --error-on-warnings .
+	node --test $(WEB)/tests/compat/compat.test.mjs
 	go run ./httpapi/web/bundle -tests bin/webtests && node --test bin/webtests/
 	go test -short -timeout 5m ./protocol/... ./actors/rules/... ./actors/turn/...
+
+# Debian's mypy wrongly refuses the arguments of discord.py's decorators.
+.PHONY: check-bots
+check-bots: bots $(WEB)/node_modules
+	$(call need,mypy,/usr/bin/mypy,mypy)
+	$(call need,pyflakes3,/usr/bin/pyflakes3,pyflakes3)
+	for module in $(EXAMPLES)/starboard $(TOURS)/discordgo; do go -C $$module vet || exit 1; done
+	pyflakes3 $(EXAMPLES)/reaction-roles $(TOURS)
+	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles
+	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(TOURS)
+	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js
 
 .PHONY: fuzz
 fuzz: ## fuzz every decoder for 20 seconds each
@@ -74,8 +89,8 @@ fuzz: ## fuzz every decoder for 20 seconds each
 
 .PHONY: soak
 soak: postgres redis node chromium nspawn build ## the fault and load tests at full length, and property tests with new cases
-	RAPID_CHECKS=500 go test -timeout 20m -count=1 $$(git grep -l 'rapid\.Check' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
-	ROOKERY_TEST_SOAK=1 go test -timeout 90m -count=1 -parallel 1 -v ./cmd/rookery/servertest ./deploy/package ./actors/community ./persistence -run 'Test(Package|LargeCommunity|NotifyLargeCommunity|UnreadSize|Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Rolling|Failover|Upgrade)'
+	RAPID_CHECKS=500 go test -timeout 20m -count=1 $$(git grep -l 'rapid\.Check(' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
+	ROOKERY_TEST_SOAK=1 go test -timeout 90m -count=1 -parallel 1 -v ./cmd/rookery/servertest ./deploy/package ./actors/community ./persistence -run 'Test(Package|LargeCommunity|NotifyLargeCommunity|UnreadSize|Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Rolling|Failover|Upgrade|HiddenChannelLeaks|Gateway)'
 
 .PHONY: bench
 bench: postgres build ## benchmarks: ratios within one run
@@ -91,7 +106,7 @@ define need
 		echo "installing $(3)"; $(SUDO) apt-get update -qq && $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(3) >/dev/null; }
 endef
 
-.PHONY: postgres pgbouncer redis gcc node chromium
+.PHONY: postgres pgbouncer redis gcc node chromium firefox
 postgres:
 	$(call need,initdb,/usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb,postgresql)
 pgbouncer:
@@ -100,7 +115,11 @@ redis:
 	$(call need,redis-server,/usr/bin/redis-server,redis-server)
 gcc:
 	$(call need,gcc,/usr/bin/gcc,gcc libc6-dev)
-.PHONY: ffmpeg nspawn versitygw
+.PHONY: alertmanager ffmpeg nspawn versitygw
+# Debian would start Alertmanager on all addresses, now and after each boot. It starts no service that is masked.
+alertmanager: ## for the test of webhooks
+	@command -v prometheus-alertmanager >/dev/null || [ ! -d /run/systemd/system ] || $(SUDO) systemctl mask --quiet prometheus-alertmanager.service
+	$(call need,prometheus-alertmanager,/usr/bin/prometheus-alertmanager,prometheus-alertmanager)
 ffmpeg: ## for the tests of thumbnails
 	$(call need,ffmpeg,/usr/bin/ffmpeg,ffmpeg)
 nspawn: ## for the test that installs the Debian package
@@ -114,8 +133,15 @@ pebble: bin/pebble ## a certificate authority for the tests of HTTPS
 bin/pebble: httpapi/certificate/testdata/pebble/go.mod
 	cd httpapi/certificate/testdata/pebble && go build -o $(CURDIR)/$@ github.com/letsencrypt/pebble/v2/cmd/pebble
 	@touch $@
+.PHONY: bots
+bots: $(EXAMPLES)/tickets/node_modules ## discord.js, discord.py and discordgo for the tests of bots
+	$(call need,discord.py,-d /usr/lib/python3/dist-packages/discord,python3-discord)
+	go -C $(EXAMPLES)/starboard build -o $(CURDIR)/bin/starboard
+	go -C $(TOURS)/discordgo build -o $(CURDIR)/bin/discordgo-tour
 chromium:
 	$(call need,chromium,/usr/bin/chromium,chromium $$(apt-cache search --names-only '^chromium-headless-shell' | cut -d' ' -f1))
+firefox:
+	$(call need,firefox-esr,/usr/bin/firefox-esr,firefox-esr)
 node: cmd/rookery/servertest/testdata/client/node_modules
 	$(call need,node,/usr/bin/node,nodejs npm)
 

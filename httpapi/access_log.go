@@ -3,7 +3,10 @@ package httpapi
 import (
 	"log/slog"
 	"net/http"
+	"strings"
 	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // AccessLog says which requests are logged.
@@ -18,6 +21,24 @@ const (
 
 // slowRequest is the duration from which a request counts as slow. LogFailures logs it even if it succeeded.
 const slowRequest = time.Second
+
+// loggedPath hides the tokens of webhooks, interactions and attachments, also in a mistyped path that has no route. They are the
+// only segments of those paths that are longer than a UUID.
+func loggedPath(path string) string {
+	const uuidLength = 36
+	lower := strings.ToLower(path)
+	mayHaveToken := strings.Contains(lower, "hook") || strings.Contains(lower, "interaction") || strings.Contains(lower, "/cdn/attachments/")
+	if !mayHaveToken && !strings.Contains(path, protocol.WebhookTokenPrefix) {
+		return path
+	}
+	segments := strings.Split(path, "/")
+	for i, segment := range segments {
+		if len(segment) > uuidLength {
+			segments[i] = "TOKEN"
+		}
+	}
+	return strings.Join(segments, "/")
+}
 
 // logAccess logs the request if the configuration demands it.
 func (x *exchange) logAccess() {
@@ -38,7 +59,7 @@ func (x *exchange) logAccess() {
 		return
 	}
 	attributes := []slog.Attr{
-		slog.String("method", x.r.Method), slog.String("path", x.r.URL.Path), slog.String("route", routeName),
+		slog.String("method", x.r.Method), slog.String("path", loggedPath(x.r.URL.Path)), slog.String("route", routeName),
 		slog.Int("status", x.response.status), slog.Int64("bytes", x.response.bytes), slog.Duration("took", took),
 		slog.String("user", userText(x.Caller.UserID)), slog.String("request", x.RequestID),
 	}

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/discordapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/persistence"
@@ -26,10 +27,14 @@ type Config struct {
 	// protocol.Peer, which describes the client. If a function is nil, its path is not served.
 	SocketIO func(w http.ResponseWriter, r *http.Request)
 	NativeWS func(w http.ResponseWriter, r *http.Request)
+	// Gateway is like them, for the websocket of Discord's API. url is its address, as this client reaches it.
+	Gateway func(w http.ResponseWriter, r *http.Request, url string)
 	// Signal serves /rtc, where clients set up voice calls. It also gets requests for /socket.io/voice/rtc, with the
 	// path shortened to /rtc. The context of the request has a protocol.Peer. If Signal is nil, neither path is served.
 	Signal http.HandlerFunc
 	Routes []Route // served besides the operations
+
+	Discord *discordapi.API // nil: Discord's API is not served
 
 	Blobs        *blob.Store         // stores the content of files
 	Files        protocol.FileSigner // verifies signed links to files

@@ -18,6 +18,15 @@ import (
 // handler serves a route. It writes the response, or returns an error that exchange.fail writes.
 type handler func(x *exchange) error
 
+// isForPeople has the names of the operations that bots may not call. Some, such as the export, never reach the dispatcher.
+var isForPeople = func() map[string]bool {
+	names := map[string]bool{}
+	for _, op := range protocol.Operations() {
+		names[op.Name] = !op.AllowsBots()
+	}
+	return names
+}()
+
 // runHandler finds the route of a request, makes the checks that all routes share, and runs the handler. Existing
 // clients rely on the order of the errors: first a malformed body, then an unknown route, then a missing token.
 func (s *Server) runHandler(x *exchange) (err error) {
@@ -37,7 +46,9 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	}
 	if x.route.isLogin {
 		x.Cookies = login.Cookies{Access: s.cookieValues(x.r, accessCookie), Refresh: s.cookieValues(x.r, refreshCookie)}
-		x.TokensInBody = isDesktopClient(x.r.UserAgent()) // this client has no cookies
+		if err = x.readDevice(); err != nil {
+			return err
+		}
 	}
 	x.Input.Query = queryValues(x.r.URL)
 	switch { // for public routes, the caller stays the zero Caller
@@ -48,6 +59,9 @@ func (s *Server) runHandler(x *exchange) (err error) {
 	}
 	if err != nil {
 		return err
+	}
+	if x.Caller.Bot && isForPeople[x.route.name] {
+		return protocol.ErrNotForBots
 	}
 	x.Caller.Address, x.Caller.Agent = addressText(x.address), x.r.UserAgent()
 	x.Name = x.route.name
@@ -73,22 +87,30 @@ func unknownRoute(r *http.Request) error {
 
 // operationHandler returns the handler of an operation that needs nothing special from HTTP. Most operations use it.
 func (s *Server) operationHandler(op *protocol.Operation) handler {
-	status := op.SuccessStatus()
 	return func(x *exchange) error {
 		reply, err := s.performHTTP(x, op)
 		if err != nil {
 			return err
 		}
-		return writeReply(x.w, x.r, status, reply)
+		return x.writeOperationReply(op, reply)
 	}
+}
+
+func (x *exchange) writeOperationReply(op *protocol.Operation, reply any) error {
+	if x.Caller.UsesFlags {
+		return x.writeSemaphoreReply(op, reply)
+	}
+	return writeReply(x.w, x.r, op.SuccessStatus(), reply)
 }
 
 // performHTTP runs an operation for an HTTP request.
 func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	ctx := x.r.Context()
 	switch op {
-	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation:
-		// These replies contain the URL for voice and video. The operation may derive it from Origin, which is this
+	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation,
+		&protocol.WebhookCreate.Operation, &protocol.WebhookRenew.Operation, &protocol.WebhookGet.Operation,
+		&protocol.WebhookList.Operation, &protocol.WebhookListInCommunity.Operation:
+		// These replies contain the URL for voice and video, or of a webhook. The operation may derive it from Origin, which is this
 		// server's address as the client sees it.
 		ctx = protocol.WithPeer(ctx, protocol.Peer{Address: x.Caller.Address, Agent: x.Caller.Agent, Origin: s.origin(x.r)})
 	}
@@ -152,10 +174,10 @@ func (s *Server) accessTokens(r *http.Request) []string {
 	return s.cookieValues(r, accessCookie)
 }
 
-// bearerToken returns the token of the Authorization header, or "" if it has another scheme.
+// bearerToken returns the token of the Authorization header, or "" if its scheme is neither Bearer nor Bot.
 func bearerToken(r *http.Request) string {
 	scheme, token, ok := strings.Cut(r.Header.Get("Authorization"), " ")
-	if !ok || !strings.EqualFold(scheme, "Bearer") {
+	if !ok || !strings.EqualFold(scheme, "Bearer") && !strings.EqualFold(scheme, "Bot") {
 		return ""
 	}
 	return strings.TrimSpace(token)

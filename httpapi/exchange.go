@@ -108,7 +108,7 @@ func (x *exchange) finish() {
 
 func (x *exchange) log(level slog.Level, text string, err error) {
 	x.s.log.LogAttrs(x.r.Context(), level, text, slog.Any("error", err),
-		slog.String("method", x.r.Method), slog.String("path", x.r.URL.Path),
+		slog.String("method", x.r.Method), slog.String("path", loggedPath(x.r.URL.Path)),
 		slog.String("user", userText(x.Caller.UserID)), slog.String("request", x.RequestID))
 }
 

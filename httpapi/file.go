@@ -58,6 +58,11 @@ func (s *Server) authenticateLink(x *exchange, signature, expires, userID string
 	if err != nil {
 		return protocol.Caller{}, errLinkUser
 	}
+	return s.linkCaller(x, user)
+}
+
+// linkCaller returns the caller for a genuine link, unless its user was deleted or banned.
+func (s *Server) linkCaller(x *exchange, user protocol.UserID) (protocol.Caller, error) {
 	caller := protocol.Caller{UserID: user}
 	account, err := s.cfg.DB.AccountState(x.r.Context(), caller.UserID, protocol.InstantOf(s.now()))
 	switch {

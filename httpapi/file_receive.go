@@ -36,6 +36,7 @@ type upload struct {
 	allowance persistence.UploadAllowance // the user's free quota and the size limit for a file, read before the upload
 
 	fields    map[string]string // of the form, without the file
+	formSize  int64             // Content-Length of a form that has only this file; not positive: unknown
 	hasFile   bool              // the form contains a file
 	name      string
 	mimeType  string
@@ -50,30 +51,36 @@ type upload struct {
 }
 
 // receive reads the form: the file, and fields before or after it.
-func (u *upload) receive() (err error) {
-	kind, params := mediaType(u.x.r)
-	if kind != "multipart/form-data" {
+func (u *upload) receive() error {
+	if kind, _ := mediaType(u.x.r); kind != "multipart/form-data" {
 		return protocol.ErrFileRequired
 	}
+	if u.formSize = u.x.r.ContentLength; u.formSize > maxUploadForm {
+		u.x.w.Header()["Connection"] = []string{"close"} // the body stays unread
+		return protocol.ErrFileTooLarge(u.allowance.Limit)
+	}
+	return u.x.readParts(maxParts, u.receivePart)
+}
+
+// readParts passes each of at most limit parts of a multipart body to receive, with the reader from which it comes.
+func (x *exchange) readParts(limit int, receive func(*multipart.Part, *pacedReader) error) (err error) {
+	_, params := mediaType(x.r)
 	// body wraps the body of the request. It sets deadlines on the connection, so a read fails if the client is too slow.
 	// body.budget is how many more bytes the client may send. When the budget is used up, a read fails with errBudget.
-	body, resetDeadlines := u.s.receiveBody(u.x, maxPartHeaders /* the first budget */)
+	body, resetDeadlines := x.s.receiveBody(x, maxPartHeaders /* the first budget */)
 	defer resetDeadlines()
 	defer func() {
 		if err != nil { // the connection cannot be used again, because the body was not read to its end
-			u.x.w.Header()["Connection"] = []string{"close"}
+			x.w.Header()["Connection"] = []string{"close"}
 		}
 	}()
-	if u.x.r.ContentLength > maxUploadForm {
-		return protocol.ErrFileTooLarge(u.allowance.Limit)
-	}
 	boundary := params["boundary"]
 	if boundary == "" {
 		return errBadMultipart
 	}
 	// File names can contain control characters, which package multipart refuses. The cleaner removes them.
 	parts := multipart.NewReader(newPartHeaderCleaner(body, boundary), boundary)
-	for range maxParts + 1 { // the extra iteration reads the end of the form
+	for range limit + 1 { // the extra iteration reads the end of the form
 		body.budget = maxPartHeaders
 		// Not NextPart, because that would decode content that is marked as quoted-printable.
 		part, err := parts.NextRawPart()
@@ -81,7 +88,7 @@ func (u *upload) receive() (err error) {
 			return nil
 		}
 		if err == nil {
-			err = u.receivePart(part, body)
+			err = receive(part, body)
 		}
 		if err != nil {
 			return receiveError(err)
@@ -128,16 +135,9 @@ func (w storageWriter) Write(p []byte) (int, error) {
 // receivePart reads one part of the form: the file or another field. body is the reader from which the part comes.
 func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	if part.FileName() == "" { // not the file
-		body.budget = maxFieldSize + maxPartHeaders // package multipart reads beyond the end of the field
-		value, err := io.ReadAll(io.LimitReader(part, maxFieldSize+1))
-		switch {
-		case err != nil:
-			return err
-		case len(value) > maxFieldSize:
-			return errFieldTooLong
-		}
-		u.fields[part.FormName()] = string(value)
-		return nil
+		value, err := readField(part, body, maxFieldSize)
+		u.fields[part.FormName()] = value
+		return err
 	}
 	fileFieldName := protocol.FileUpload.Multipart
 	if part.FormName() != fileFieldName || u.hasFile {
@@ -145,7 +145,17 @@ func (u *upload) receivePart(part *multipart.Part, body *pacedReader) error {
 	}
 	u.hasFile, u.name = true, filecheck.CleanName(part.FileName())
 	body.budget = protocol.MaxUpload + maxPartHeaders
-	return u.receiveContent(part)
+	return u.receiveContent(part, part.Header.Get("Content-Type"))
+}
+
+// readField reads a part of at most limit bytes.
+func readField(part *multipart.Part, body *pacedReader, limit int64) (string, error) {
+	body.budget = limit + maxPartHeaders // package multipart reads beyond the end of the field
+	value, err := io.ReadAll(io.LimitReader(part, limit+1))
+	if err == nil && int64(len(value)) > limit {
+		err = errFieldTooLong
+	}
+	return string(value), err
 }
 
 // writeSize is how many bytes are buffered before they are written to the storage. Without the buffer, writes would be
@@ -155,9 +165,9 @@ const writeSize = 64 << 10
 // receiveContent detects the type of the file and stores its content without metadata. Unless Content-Length already
 // shows that the file is too large, a file that is damaged or exceeds u.allowance is still read to its end, because the
 // error for the client depends on its size. But reading always stops at protocol.MaxUpload.
-func (u *upload) receiveContent(part *multipart.Part) error {
-	u.received = countingReader{r: part, instanceLimit: u.allowance.Limit}
-	mimeType, content, err := filecheck.Clean(&u.received, part.Header.Get("Content-Type"), u.s.cfg.RefusedTypes)
+func (u *upload) receiveContent(file io.Reader, declaredType string) error {
+	u.received = countingReader{r: file, instanceLimit: u.allowance.Limit}
+	mimeType, content, err := filecheck.Clean(&u.received, declaredType, u.s.cfg.RefusedTypes)
 	if err != nil {
 		return err
 	}
@@ -182,7 +192,7 @@ func (u *upload) receiveContent(part *multipart.Part) error {
 // checkAnnouncedSize refuses a file whose Content-Length exceeds a limit, with the error that check would return after
 // the whole upload. mayShrink means that metadata is removed, so the file may need less of the quota.
 func (u *upload) checkAnnouncedSize(mayShrink bool) error {
-	announced := u.x.r.ContentLength // -1: unknown
+	announced := u.formSize
 	smallest := announced - maxFormOverhead
 	if smallest <= 0 {
 		return nil

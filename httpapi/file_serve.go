@@ -45,6 +45,10 @@ func (s *Server) serveFile(x *exchange) error {
 	if err != nil {
 		return err
 	}
+	return s.sendGranted(x, grant)
+}
+
+func (s *Server) sendGranted(x *exchange, grant *protocol.FileGrant) error {
 	f := &grant.File
 	disposition := "attachment"
 	mimeType, inline := protocol.SentType(f.MimeType) // a safe type, and whether browsers may display the file

@@ -57,7 +57,9 @@ func (s *Server) uploadHandler(op *protocol.Operation, handle func(*exchange) (a
 	}
 }
 
-// receiveFile receives a file and stores it. The steps are:
+func (s *Server) receiveFile(x *exchange) (any, error) { return s.storeUpload(x, (*upload).receive) }
+
+// storeUpload receives a file and stores it. The steps are:
 //
 //  1. receive writes the content to the storage while it arrives. The fields that say what the file is
 //     for may come after the file, so they cannot be checked first.
@@ -65,7 +67,7 @@ func (s *Server) uploadHandler(op *protocol.Operation, handle func(*exchange) (a
 //  3. store adds the row to Postgres. From then on other requests can find the file.
 //
 // If a step fails, discard deletes the content.
-func (s *Server) receiveFile(x *exchange) (any, error) {
+func (s *Server) storeUpload(x *exchange, receive func(*upload) error) (*protocol.File, error) {
 	ctx := x.r.Context()
 	allowance, err := s.cfg.DB.UploadAllowance(ctx, x.Caller.UserID) // the size limit for a file, and the user's free quota
 	if err != nil {
@@ -73,7 +75,7 @@ func (s *Server) receiveFile(x *exchange) (any, error) {
 	}
 	u := &upload{s: s, x: x, allowance: allowance, checksum: sha256.New(), fields: map[string]string{}}
 	defer u.discard()
-	if err := u.receive(); err != nil {
+	if err := receive(u); err != nil {
 		return nil, err
 	}
 	f, err := u.check()

@@ -37,7 +37,7 @@ func TestRateLimitHeaders(t *testing.T) {
 		call(t, addr, "POST", "/api/users", `{}`)
 	}
 	a = call(t, addr, "POST", "/api/users", `{}`)
-	if a.status != 429 || a.body != `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED"}` ||
+	if a.status != 429 || !strings.HasPrefix(a.body, `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED","retryable":true,"retryAfterMs":`) ||
 		a.header.Get("Retry-After-short") != "1" || a.header.Get("X-RateLimit-Limit-short") != "" {
 		t.Errorf("over the limit: got %d %s %v, want 429 with Retry-After-short", a.status, a.body, a.header)
 	}
@@ -217,8 +217,8 @@ func TestUpgrades(t *testing.T) {
 		{"/socket.io/?EIO=4&transport=websocket", nil, 400, `{"code":3,"message":"Bad request"}`},
 		{"/socket.io/?EIO=3&transport=websocket", upgrade, 400, `{"code":5,"message":"Unsupported protocol version"}`},
 		{socketIO, append(upgrade, "Origin: https://evil.test"), 101, ""},
-		{"/ws", nil, 400, `{"message":"A websocket upgrade is expected","error":"Bad Request","statusCode":400,"errorCode":"BAD_REQUEST"}`},
-		{"/ws", append(upgrade, "Origin: https://evil.test"), 403, `{"message":"Origin is not allowed","error":"Forbidden","statusCode":403,"errorCode":"ORIGIN_NOT_ALLOWED"}`},
+		{"/ws", nil, 400, `{"message":"A websocket upgrade is expected","error":"Bad Request","statusCode":400,"errorCode":"BAD_REQUEST","retryable":false}`},
+		{"/ws", append(upgrade, "Origin: https://evil.test"), 403, `{"message":"Origin is not allowed","error":"Forbidden","statusCode":403,"errorCode":"ORIGIN_NOT_ALLOWED","retryable":false}`},
 		{"/ws", append(upgrade, "Origin: https://a.test"), 101, ""},
 		{"/ws", append(upgrade, "Origin: http://"+addr), 101, ""},
 		{"/ws", upgrade, 101, ""},

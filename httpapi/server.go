@@ -12,8 +12,10 @@ import (
 
 	"golang.org/x/time/rate"
 
+	"github.com/rookery-chat/rookery/httpapi/discordapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // Timeouts of connections. readTimeout and writeTimeout must be longer than the longest operation.
@@ -139,6 +141,9 @@ func (s *Server) addRoutes() {
 		addPage(documentPath, defaultLimits, s.serveDocument) // the OpenAPI document
 		addPage(docsPath, noLimits, s.serveDocs)              // the HTML page that shows it
 	}
+	if s.cfg.Discord != nil {
+		s.addDiscordRoutes()
+	}
 	for _, extra := range s.cfg.Routes {
 		s.router.add(extra.Method, extra.Path, &route{
 			name: extra.Method + " " + extra.Path, rate: extra.Rate, public: true, rawBody: extra.RawBody,
@@ -155,17 +160,20 @@ func (s *Server) addRoutes() {
 // or that depends on the address of the server or the client. It returns nil for all other operations.
 func (s *Server) specialHandler(op *protocol.Operation) handler {
 	return map[string]handler{
-		protocol.AccountResetLink.Name: s.makeResetLink,
-		protocol.OnboardingGet.Name:    s.serveSetupStatus,
-		protocol.OnboardingSetup.Name:  s.setUp,
-		protocol.AccountExport.Name:    s.exportAccount,
-		protocol.FileUpload.Name:       s.uploadHandler(op, s.receiveFile),
-		protocol.ImportPart.Name:       s.uploadHandler(op, s.receiveImportPart),
-		protocol.FileGet.Name:          s.serveFile,
-		protocol.FileThumbnail.Name:    s.serveThumbnail,
-		protocol.ReplayPlaylist.Name:   s.servePlaylist,
-		protocol.ReplaySegment.Name:    s.serveSegment,
-		protocol.ReplayStream.Name:     s.downloadReplay,
+		protocol.AccountResetLink.Name:  s.makeResetLink,
+		protocol.OnboardingGet.Name:     s.serveSetupStatus,
+		protocol.OnboardingSetup.Name:   s.setUp,
+		protocol.AccountExport.Name:     s.exportAccount,
+		protocol.FileUpload.Name:        s.uploadHandler(op, s.receiveFile),
+		protocol.ImportPart.Name:        s.uploadHandler(op, s.receiveImportPart),
+		protocol.FileGet.Name:           s.serveFile,
+		protocol.FileThumbnail.Name:     s.serveThumbnail,
+		protocol.ReplayPlaylist.Name:    s.servePlaylist,
+		protocol.ReplaySegment.Name:     s.serveSegment,
+		protocol.SearchInChannel.Name:   s.searchHandler(op),
+		protocol.SearchInGroup.Name:     s.searchHandler(op),
+		protocol.SearchInCommunity.Name: s.searchHandler(op),
+		protocol.ReplayStream.Name:      s.downloadReplay,
 	}[op.Name]
 }
 
@@ -186,8 +194,12 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveSocketIO(x)
 	case r.URL.Path == "/ws" || r.URL.Path == "/ws/":
 		s.serveNativeWS(x)
+	case s.cfg.Gateway != nil && strings.TrimSuffix(r.URL.Path, "/") == discord.GatewayPath:
+		s.serveGateway(x)
 	case s.cfg.Signal != nil && isSignal(r.URL.Path): // voice signaling, with which clients set up calls
 		s.upgrade(x, s.cfg.Signal)
+	case s.isUnknownDiscordRoute(r):
+		_ = s.serveDiscord(x, discordapi.Unknown) // fails only with errors for the client
 	default:
 		s.serveRoute(x)
 	}

@@ -159,7 +159,7 @@ var transport = &http.Transport{DisableCompression: true, MaxIdleConnsPerHost: 3
 const (
 	withToken        = "Authorization: Bearer good" // of ada
 	someID           = "0b9e6c1a-3f4d-4b7e-9a55-0c6f2f1f9a10"
-	unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`
+	unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED","retryable":false}`
 	createdBody      = `{"id":"x"}`
 )
 
@@ -206,7 +206,7 @@ func TestConventions(t *testing.T) {
 	}{
 		{"created", "POST", "/api/community", `{}`, []string{withToken}, 201, createdBody},
 		{"any case, one slash", "POST", "/API/Community/", `{}`, []string{withToken}, 201, createdBody},
-		{"two slashes", "POST", "/api/community//", `{}`, []string{withToken}, 404, `{"message":"Cannot POST /api/community//","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND"}`},
+		{"two slashes", "POST", "/api/community//", `{}`, []string{withToken}, 404, `{"message":"Cannot POST /api/community//","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND","retryable":false}`},
 		{"no content", "DELETE", "/api/messages/" + someID, ``, []string{withToken}, 204, ``},
 		{"empty answer", "GET", "/api/invite/public/x", ``, nil, 200, ``},
 		{"a literal segment takes precedence over a parameter", "DELETE", "/api/messages/reactions", `{"messageId":"x"}`, []string{withToken}, 200, ``},
@@ -214,40 +214,40 @@ func TestConventions(t *testing.T) {
 		{"HEAD is GET", "HEAD", "/api/community/mine", ``, []string{withToken}, 200, ``},
 		{"no HTML escapes", "GET", "/api/community/mine", ``, []string{withToken}, 200,
 			`[{"id":"00000000-0000-0000-0000-000000000000","name":"<&>","createdAt":"1970-01-01T00:00:00.000Z","avatar":null,"banner":null,"description":null,"messageRetentionDays":null,"fileRetentionDays":null,"logRetentionDays":null}]`},
-		{"unknown route", "GET", "/api/nope?x=1&y=%20", ``, []string{withToken}, 404, `{"message":"Cannot GET /api/nope?x=1\u0026y=%20","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND"}`},
-		{"unknown route without a token", "GET", "/nope", ``, nil, 404, `{"message":"Cannot GET /nope","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND"}`},
-		{"unknown method", "PUT", "/api/auth/login", `{}`, nil, 404, `{"message":"Cannot PUT /api/auth/login","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND"}`},
-		{"body before route", "POST", "/api/nope", `{bad`, nil, 400, `{"message":"invalid character 'b' looking for beginning of object key string in JSON at position 2","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY"}`},
-		{"body before token", "POST", "/api/community", `{"a":`, nil, 400, `{"message":"Unexpected end of JSON input","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY"}`},
-		{"body is a text", "POST", "/api/community", `"x"`, []string{withToken}, 400, `{"message":"Unexpected token \"\\\"\", the body must be a JSON object or array","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY"}`},
+		{"unknown route", "GET", "/api/nope?x=1&y=%20", ``, []string{withToken}, 404, `{"message":"Cannot GET /api/nope?x=1\u0026y=%20","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND","retryable":false}`},
+		{"unknown route without a token", "GET", "/nope", ``, nil, 404, `{"message":"Cannot GET /nope","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND","retryable":false}`},
+		{"unknown method", "PUT", "/api/auth/login", `{}`, nil, 404, `{"message":"Cannot PUT /api/auth/login","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND","retryable":false}`},
+		{"body before route", "POST", "/api/nope", `{bad`, nil, 400, `{"message":"invalid character 'b' looking for beginning of object key string in JSON at position 2","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY","retryable":false}`},
+		{"body before token", "POST", "/api/community", `{"a":`, nil, 400, `{"message":"Unexpected end of JSON input","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY","retryable":false}`},
+		{"body is a text", "POST", "/api/community", `"x"`, []string{withToken}, 400, `{"message":"Unexpected token \"\\\"\", the body must be a JSON object or array","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY","retryable":false}`},
 		{"body is a list", "POST", "/api/community", `[]`, []string{withToken}, 201, createdBody},
 		{"body of another type", "POST", "/api/community", `<x/>`, []string{withToken, "Content-Type: text/xml"}, 201, createdBody},
 		{"body is spaces", "POST", "/api/community", `  `, []string{withToken}, 201, createdBody},
-		{"body too large", "POST", "/api/community", big, nil, 413, `{"message":"request entity too large","statusCode":413,"limit":102400,"errorCode":"PAYLOAD_TOO_LARGE"}`},
-		{"body too deep", "POST", "/api/community", strings.Repeat("[", 50000) + strings.Repeat("]", 50000), nil, 400, `{"message":"JSON is nested too deep","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY"}`},
-		{"foreign charset", "POST", "/api/community", `{}`, []string{withToken, "Content-Type: application/json; charset=utf-16"}, 400, `{"message":"unsupported charset \"utf-16\"","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY"}`},
-		{"body on GET", "GET", "/api/community/" + someID, `{"a":1}`, []string{withToken}, 404, `{"message":"Community not found","error":"Not Found","statusCode":404,"errorCode":"COMMUNITY_NOT_FOUND"}`},
+		{"body too large", "POST", "/api/community", big, nil, 413, `{"message":"request entity too large","statusCode":413,"limit":102400,"errorCode":"PAYLOAD_TOO_LARGE","retryable":false}`},
+		{"body too deep", "POST", "/api/community", strings.Repeat("[", 50000) + strings.Repeat("]", 50000), nil, 400, `{"message":"JSON is nested too deep","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY","retryable":false}`},
+		{"foreign charset", "POST", "/api/community", `{}`, []string{withToken, "Content-Type: application/json; charset=utf-16"}, 400, `{"message":"unsupported charset \"utf-16\"","error":"Bad Request","statusCode":400,"errorCode":"MALFORMED_BODY","retryable":false}`},
+		{"body on GET", "GET", "/api/community/" + someID, `{"a":1}`, []string{withToken}, 404, `{"message":"Community not found","error":"Not Found","statusCode":404,"errorCode":"COMMUNITY_NOT_FOUND","retryable":false}`},
 		{"no token", "POST", "/api/community", `{}`, nil, 401, unauthorizedBody},
 		{"bad token", "POST", "/api/community", `{}`, []string{"Authorization: Bearer x"}, 401, unauthorizedBody},
 		{"scheme in any case", "POST", "/api/community", `{}`, []string{"Authorization: bEARER good"}, 201, createdBody},
 		{"cookie", "POST", "/api/community", `{}`, []string{"Cookie: a=b; access_token=good"}, 201, createdBody},
 		{"header before cookie", "POST", "/api/community", `{}`, []string{"Authorization: Bearer x", "Cookie: access_token=good"}, 401, unauthorizedBody},
 		{"cookie with another scheme in the header", "POST", "/api/community", `{}`, []string{"Authorization: good", "Cookie: access_token=good"}, 201, createdBody},
-		{"401 with a text", "POST", "/api/community", `{}`, []string{"Authorization: Bearer revoked"}, 401, `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED"}`},
+		{"401 with a text", "POST", "/api/community", `{}`, []string{"Authorization: Bearer revoked"}, 401, `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED","retryable":false}`},
 		{"token cannot be checked", "POST", "/api/community", `{}`, []string{"Authorization: Bearer broken"}, 503,
-			`{"message":"Service temporarily unavailable, please retry","error":"Service Unavailable","statusCode":503,"errorCode":"UNAVAILABLE"}`},
-		{"validation", "POST", "/api/messages/reactions", `{}`, []string{withToken}, 400, `{"message":["a must be a string","b"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED",` +
+			`{"message":"Service temporarily unavailable, please retry","error":"Service Unavailable","statusCode":503,"errorCode":"UNAVAILABLE","retryable":true}`},
+		{"validation", "POST", "/api/messages/reactions", `{}`, []string{withToken}, 400, `{"message":["a must be a string","b"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED","retryable":false,` +
 			`"details":{"brokenRules":[{"field":"a","rule":"isString"},{"field":"b","rule":"isIn"}]}}`},
-		{"conflict", "POST", "/api/membership", `{}`, []string{withToken}, 409, `{"message":"User is already a member of this community","error":"Conflict","statusCode":409,"errorCode":"ALREADY_MEMBER"}`},
-		{"forbidden", "GET", "/api/messages/" + someID, ``, []string{withToken}, 403, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN"}`},
-		{"bad path uuid", "GET", "/api/channels/community/x", ``, []string{withToken}, 400, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
-		{"internal", "PATCH", "/api/messages/" + someID, `{}`, []string{withToken}, 500, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL"}`},
-		{"panic", "GET", "/api/membership/community/" + someID, ``, []string{withToken}, 500, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL"}`},
+		{"conflict", "POST", "/api/membership", `{}`, []string{withToken}, 409, `{"message":"User is already a member of this community","error":"Conflict","statusCode":409,"errorCode":"ALREADY_MEMBER","retryable":false}`},
+		{"forbidden", "GET", "/api/messages/" + someID, ``, []string{withToken}, 403, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN","retryable":false}`},
+		{"bad path uuid", "GET", "/api/channels/community/x", ``, []string{withToken}, 400, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED","retryable":false}`},
+		{"internal", "PATCH", "/api/messages/" + someID, `{}`, []string{withToken}, 500, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL","retryable":true}`},
+		{"panic", "GET", "/api/membership/community/" + someID, ``, []string{withToken}, 500, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL","retryable":true}`},
 		{"hello", "GET", "/api", ``, nil, 200, `Hello World!`},
 		{"alive", "GET", "/healthz", ``, nil, 200, "ok\n"},
 		{"ready", "GET", "/readyz", ``, nil, 200, "ok\n"},
 		{"health", "GET", "/api/health", ``, nil, 200, `{"status":"ok","info":{},"error":{},"details":{}}`},
-		{"polling", "GET", "/socket.io/?EIO=4&transport=polling", ``, nil, 404, `{"message":"Cannot GET /socket.io/?EIO=4\u0026transport=polling","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND"}`},
+		{"polling", "GET", "/socket.io/?EIO=4&transport=polling", ``, nil, 404, `{"message":"Cannot GET /socket.io/?EIO=4\u0026transport=polling","error":"Not Found","statusCode":404,"errorCode":"NOT_FOUND","retryable":false}`},
 	}
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {

@@ -43,6 +43,9 @@ func (s *Server) loginHandler(op *protocol.Operation, run login.Handler) handler
 // The access token has SameSite=Lax, so that links from other sites work, for example to a file. The refresh token has
 // SameSite=Strict: browsers never send it with a request that comes from another site.
 func (s *Server) setTokenCookies(x *exchange, reply *login.Reply) {
+	if x.Device.HasNoCookies {
+		return
+	}
 	if reply.AccessToken != "" {
 		s.setCookies(x, accessCookie, reply.AccessToken, protocol.AccessTokenLifetime, "Lax")
 		s.setCookies(x, refreshCookie, reply.RefreshToken, protocol.RefreshLifetime, "Strict")
@@ -64,7 +67,7 @@ func (s *Server) authenticateLogout(x *exchange) error {
 	if clientErr, _ := errors.AsType[*protocol.Error](err); clientErr == protocol.ErrUnauthorized {
 		caller, err = s.callerOfExpiredToken(x.r)
 	}
-	x.Caller.UserID, x.Caller.Session, x.Caller.Token = caller.UserID, caller.Session, caller.Token
+	x.Caller.UserID, x.Caller.Session, x.Caller.Token, x.Caller.Bot = caller.UserID, caller.Session, caller.Token, caller.Bot
 	return err
 }
 

@@ -253,10 +253,10 @@ func (c *client) isLoggedIn() bool {
 
 // unauthorizedText is the body of a 401 with a specific reason and text.
 func unauthorizedText(reason, text string) string {
-	return fmt.Sprintf(`{"message":%q,"error":"Unauthorized","statusCode":401,"errorCode":%q}`, text, reason)
+	return fmt.Sprintf(`{"message":%q,"error":"Unauthorized","statusCode":401,"errorCode":%q,"retryable":false}`, text, reason)
 }
 
-const unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`
+const unauthorizedBody = `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED","retryable":false}`
 
 // TestLogin checks the tokens and cookies of a login, and that all failures get the same answer.
 func TestLogin(t *testing.T) {
@@ -705,7 +705,7 @@ func TestSessions(t *testing.T) {
 	foreign := protocol.NewID[protocol.UserID]()
 	server.exec(`INSERT INTO app_user (id, username, password_hash) VALUES ($1, 'bob', 'x')`, foreign)
 	bob := server.client(chrome)
-	token, err := server.auth.IssueAccess(foreign, "bob", "USER", protocol.NewID[protocol.SessionID]())
+	token, err := server.auth.IssueAccess(foreign, "bob", "USER", protocol.NewID[protocol.SessionID](), false /* usesFlags */)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -720,7 +720,7 @@ func TestSessions(t *testing.T) {
 		if c == web {
 			id = "00000000-0000-4000-8000-000000000000"
 		}
-		c.call("DELETE", "/api/auth/sessions/"+id, "").check("foreign or unknown session", 404, `{"message":"Session not found","error":"Not Found","statusCode":404,"errorCode":"SESSION_NOT_FOUND"}`)
+		c.call("DELETE", "/api/auth/sessions/"+id, "").check("foreign or unknown session", 404, `{"message":"Session not found","error":"Not Found","statusCode":404,"errorCode":"SESSION_NOT_FOUND","retryable":false}`)
 	}
 	server.takeEnded()
 	web.call("DELETE", "/api/auth/sessions/"+firefoxID, "").check("revoke", 200, `{"message":"Session revoked successfully"}`)

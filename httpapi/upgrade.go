@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
@@ -23,6 +24,8 @@ const (
 	// fullRetryAfter is how long a client must wait if its network has too many open sockets.
 	fullRetryAfter = 10 * time.Second
 )
+
+var errNoUpgrade = protocol.BadRequest(protocol.ReasonBadRequest, "A websocket upgrade is expected")
 
 // socketCounts counts the open sockets of this node by network.
 type socketCounts struct {
@@ -110,13 +113,23 @@ func (s *Server) serveNativeWS(x *exchange) {
 	case s.cfg.NativeWS == nil:
 		x.fail(unknownRoute(x.r))
 	case !isUpgrade(x.r):
-		x.fail(protocol.BadRequest(protocol.ReasonBadRequest, "A websocket upgrade is expected"))
+		x.fail(errNoUpgrade)
 	case !s.isOriginAllowed(x.r):
 		s.warnOfOrigin(x.r)
 		x.fail(protocol.Forbidden(protocol.ReasonOriginNotAllowed, "Origin is not allowed"))
 	default:
 		s.upgrade(x, s.cfg.NativeWS)
 	}
+}
+
+// serveGateway upgrades the request of a bot. The origin does not matter, because the gateway accepts no cookies.
+func (s *Server) serveGateway(x *exchange) {
+	if !isUpgrade(x.r) {
+		x.fail(errNoUpgrade)
+		return
+	}
+	gatewayURL := "ws" + strings.TrimPrefix(s.origin(x.r), "http") + discord.GatewayPath
+	s.upgrade(x, func(w http.ResponseWriter, r *http.Request) { s.cfg.Gateway(w, r, gatewayURL) })
 }
 
 // isOriginAllowed accepts pages of this server, trusted origins, and programs, which send no origin.

@@ -17,8 +17,9 @@ var (
 	// Both arrays are wrapped in subqueries (usersArg wraps $1). That hides their length, so Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
-			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now)
-		FROM unnest(` + usersArg + `, (SELECT $2::timestamptz[])) AS k (user_id, now) JOIN app_user u ON u.id = k.user_id`)
+			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now), b.owner_id, b.token_hash
+		FROM unnest(` + usersArg + `, (SELECT $2::timestamptz[])) AS k (user_id, now) JOIN app_user u ON u.id = k.user_id
+		LEFT JOIN bot b ON b.user_id = u.id`)
 
 	// lockAccount makes new logins and other changes of the account wait until the transaction ends. Transactions that
 	// change how much storage the user uses run it before they lock files: another order could cause a deadlock.
@@ -69,6 +70,9 @@ type AccountState struct {
 	Banned   bool
 	Actions  protocol.ActionSet // what the user's instance roles allow; these roles are unrelated to the field Role
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
+
+	BotOwner     protocol.UserID // zero for people
+	BotTokenHash []byte          // a protocol.BotTokenHash; nil: none
 }
 
 // accountAt is a request to DB.accounts, which batches concurrent reads. now decides which revoked tokens have expired.
@@ -96,11 +100,11 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 	var key accountAt
 	var s AccountState
 	var actions []string
-	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked}
+	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked, &s.BotOwner, &s.BotTokenHash}
 	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
 		s.Actions = protocol.ParseActionSet(actions)
 		states[key] = s
-		s.Revoked = nil // so that the next row gets its own array
+		s.Revoked, s.BotTokenHash = nil, nil // so that the next row gets its own arrays
 	})
 	return states, err
 }

@@ -62,7 +62,7 @@ var (
 
 // fileNotShown is an SQL condition: the file f belongs to no user, community or message, and is no attachment or picture.
 const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message_id IS NULL
-	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isAvatarOrBanner
+	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isSharedPicture
 
 // detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
 // Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
@@ -74,7 +74,10 @@ var detachStatements = []string{
 	setNull("message", "deleted_by"),
 	removeUserMentions,
 	deleteRows("message_reaction", "user_id"),
+	deleteVotesOfUser,
 	deleteRows("thread_subscriber", "user_id"),
+	deleteRows("post_read", "user_id"),
+	removeThreadCreator,
 	deleteRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
 	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user
@@ -88,8 +91,11 @@ var detachStatements = []string{
 	deleteRows("user_block", "blocker_id"),
 	deleteRows("user_block", "blocked_id"),
 	setNull("channel_membership", "added_by"),
+	setNull("custom_emoji", "created_by"),
+	setNull("webhook", "created_by"),
 	setNull("community_ban", "moderator_id"),
 	setNull("community_timeout", "moderator_id"),
+	setNull("community_voice_mute", "moderator_id"),
 	setNull("moderation_log", "moderator_id"),
 	setNull("moderation_log", "target_user_id"),
 	setNull("app_user", "banned_by"),
@@ -137,7 +143,8 @@ func (db *DB) BeginAccountErasure(ctx context.Context, lease Lease, d AccountDel
 	return db.beginDeletion(ctx, lease, d, markErasing, errBeingDeleted)
 }
 
-// beginDeletion runs markSQL and ends all sessions. It returns errOtherKind if the other kind of deletion has begun.
+// beginDeletion runs markSQL for the user and their bots, and ends all sessions.
+// It returns errOtherKind if the other kind of deletion has begun.
 func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion, markSQL string,
 	errOtherKind error) error {
 	return db.fencedTx(ctx, lease, "begin to delete account", func(tx pgx.Tx) error {
@@ -147,8 +154,17 @@ func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion,
 		if err := execExpectingChange(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
 			return err
 		}
+		bots, err := Collect(ctx, tx, pgx.RowTo[protocol.UserID], selectBotIDsOf, d.User)
+		if err != nil {
+			return err
+		}
+		for _, bot := range bots {
+			if _, err := tx.Exec(ctx, markSQL, bot, d.At); err != nil {
+				return err
+			}
+		}
 		keepNone := protocol.SessionID{}
-		_, err := endSessionsExcept(ctx, tx, d.User, keepNone, d.At)
+		_, err = endSessionsExcept(ctx, tx, d.User, keepNone, d.At)
 		return err
 	})
 }

@@ -29,6 +29,8 @@ func busyUser(t *testing.T, m *messages) protocol.UserID {
 	for _, sql := range []string{
 		`INSERT INTO message_mention (message_id, user_id) SELECT id, $1 FROM message WHERE seq % 2 = 1`,
 		`INSERT INTO message_reaction (id, message_id, emoji, user_id) SELECT gen_random_uuid(), id, 'x', $1 FROM message`,
+		`WITH p AS (INSERT INTO poll (message_id, ends_at) SELECT id, now() FROM message RETURNING message_id)
+			INSERT INTO poll_vote (message_id, user_id, answers) SELECT message_id, $1, 1 FROM p`,
 		`INSERT INTO thread_subscriber (id, user_id, parent_message_id) SELECT gen_random_uuid(), $1, id FROM message`,
 		`INSERT INTO notification (id, user_id, author_id, type) SELECT gen_random_uuid(), id, $1, 'SPECIAL_MENTION' FROM app_user`,
 		`INSERT INTO notification (id, user_id, author_id, type) SELECT gen_random_uuid(), $1, id, 'SPECIAL_MENTION' FROM app_user`,

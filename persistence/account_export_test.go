@@ -23,12 +23,18 @@ func TestExportIsComplete(t *testing.T) {
 	notExported := map[string]string{
 		"alias_group_member":    "the community's own list of people",
 		"channel_membership":    "the channel's own list of members",
+		"permission_override":   "the channel's own settings",
 		"community_ban":         "moderation_log has it",
 		"community_timeout":     "moderation_log has it",
+		"community_voice_mute":  "moderation_log has it",
 		"thread_subscriber":     "follows from the messages",
 		"message_mention":       "the messages of others",
 		"egress_session":        "recordings of at most 18 minutes",
 		"instance_invite_usage": "the invite of somebody else",
+		"invite_registration":   "a counter for the last 24 hours",
+		"bot_command":           "bots have no export",
+		"interaction":           "lasts 15 minutes, and has nothing that the user has entered",
+		"private_answer":        "the messages of others, for at most a day",
 		"account_export":        "this export",
 		"password_reset":        "secret",
 		"placeholder_claim":     "secret",
@@ -59,7 +65,7 @@ func TestExportIsComplete(t *testing.T) {
 	}
 }
 
-// addFileMessage stores a message of ada with a file and her reaction, which all have the given name.
+// addFileMessage stores a message of ada with a file, a poll, her vote and her reaction, which all have the given name.
 func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, group protocol.GroupID) (id protocol.MessageID) {
 	s.t.Helper()
 	id = protocol.NewID[protocol.MessageID]()
@@ -69,6 +75,10 @@ func (s *claimScene) addFileMessage(name string, channel protocol.ChannelID, gro
 		VALUES ($1, $2, 'text/plain', 'OTHER', 1, 'c', $3, 'MESSAGE_ATTACHMENT', 'p')`, id, name, s.ada)
 	run(s.t, s.db, `INSERT INTO message_attachment (id, message_id, file_id) VALUES ($1, $1, $1)`, id)
 	run(s.t, s.db, `INSERT INTO message_reaction (id, message_id, emoji, user_id) VALUES ($1, $1, left($2, 30), $3)`, id, name, s.ada)
+	poll := &protocol.Poll{Question: name, Answers: []protocol.PollAnswer{{Text: "a"}, {Text: "b"}, {Text: "c"}}}
+	run(s.t, s.db, `UPDATE message SET extra = $2 WHERE id = $1`, id, (&protocol.MessageExtra{Poll: poll}).AppendJSON(nil))
+	run(s.t, s.db, `INSERT INTO poll (message_id, ends_at) VALUES ($1, now())`, id)
+	run(s.t, s.db, `INSERT INTO poll_vote (message_id, user_id, answers) VALUES ($1, $2, $3)`, id, s.ada, persistence.NewAnswerSet(0, 2))
 	return id
 }
 
@@ -84,7 +94,8 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 	run(t, s.db, `INSERT INTO channel (id, name, community_id, is_private) VALUES ($1, 'hidden channel', $2, true)`, private, s.community.Community.ID)
 	run(t, s.db, `INSERT INTO channel_notification_override (id, user_id, channel_id, level) VALUES ($2, $1, $2, 'all')`, s.ada, private)
 	run(t, s.db, `INSERT INTO direct_message_group (id, name, is_group) VALUES ($1, 'Rowers', true), ($2, 'hidden group', true)`, ownGroup, formerGroup)
-	run(t, s.db, `INSERT INTO direct_message_group_member (id, group_id, user_id) VALUES ($1, $1, $2)`, ownGroup, s.ada)
+	run(t, s.db, `INSERT INTO direct_message_group_member (id, group_id, user_id, muted_until, closed_seq)
+		VALUES ($1, $1, $2, 'infinity', 1000)`, ownGroup, s.ada)
 	inChannel := s.addFileMessage("in-channel.txt", general, noGroup)
 	s.addFileMessage("Con.txt", general, noGroup)
 	s.addFileMessage("../in:group.", noChannel, ownGroup)
@@ -112,7 +123,10 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 		"messages.jsonl":      {"in-channel.txt", "in:group", `"channelName" : "general"`, `"communityName" : "Nest"`, `"fileIds" : ["` + inChannel.String()},
 		"files.jsonl":         {`"path" : "files/` + inChannel.String() + `/in-channel.txt"`, `"messageId" : "` + inChannel.String(), `"channelName" : "general"`},
 		"reactions.jsonl":     {"in-channel.txt"},
-		"conversations.jsonl": {"Rowers", `"ada"`},
+		"votes.jsonl":         {`"question" : "in-channel.txt"`, `"answers" : ["a","c"]`},
+		"conversations.jsonl": {"Rowers", `"ada"`, `"muted" : true, "mutedUntil" : null, "closed" : true`},
+		"memberships.jsonl":   {`"muted" : false`},
+		"profile.jsonl":       {`"availability" : "online"`},
 	} {
 		for _, want := range wanted {
 			if !strings.Contains(parts[name].String(), want) {

@@ -21,7 +21,7 @@ var (
 	// selectOpensHidden returns whether the account $2 gives access to anything that the user $1 has no access to. It is
 	// false if $1 is an instance owner. In the order of the conditions, this is about:
 	//   - communities in which $1 cannot read
-	//   - channels: private ones with $2 as a member, and those with messages of $2, whose files and deletion stay with $2
+	//   - channels: private and hidden ones that $2 can read, and those with messages of $2, whose files and deletion stay with $2
 	//   - direct messages, likewise
 	//   - permissions in communities, such as for the moderation log. A placeholder loses its roles when it is claimed.
 	selectOpensHidden = query(`
@@ -31,6 +31,8 @@ var (
 			OR EXISTS (SELECT FROM channel ch JOIN community o ON o.id = ch.community_id AND o.deleted_at IS NULL
 				WHERE ch.deleted_at IS NULL AND ch.id NOT IN (SELECT id FROM readable_channels($1)) AND ch.id IN (
 					SELECT channel_id FROM channel_membership WHERE user_id = $2
+					UNION SELECT channel_id FROM permission_override WHERE user_id = $2 AND 'READ_CHANNEL' = ANY (allow)
+					UNION SELECT id FROM readable_channels($2) WHERE EXISTS (SELECT FROM app_user WHERE id = $2 AND NOT placeholder)
 					UNION SELECT channel_id FROM message WHERE author_id = $2))
 			OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND NOT ` + inGroup("$1") + `
 				AND (` + inGroup("$2") + ` OR g.id IN (SELECT DISTINCT direct_message_group_id FROM message WHERE author_id = $2)))
@@ -55,7 +57,7 @@ var (
 
 // communityActions returns a query: each community of a user with each action that the user's roles allow in it.
 func communityActions(user string) string {
-	return `SELECT a.community_id, unnest(r.actions) FROM role_assignment a JOIN role r ON r.id = a.role_id
+	return `SELECT a.community_id, unnest(` + roleActions + `) FROM role_assignment a JOIN role r ON r.id = a.role_id
 		JOIN community o ON o.id = a.community_id AND o.deleted_at IS NULL WHERE a.user_id = ` + user
 }
 

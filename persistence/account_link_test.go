@@ -63,7 +63,7 @@ func TestLinksOpenNothingHidden(t *testing.T) {
 		"deleted community": {`WITH c AS (INSERT INTO community (id, name, deleted_at) VALUES (gen_random_uuid(), gen_random_uuid()::text, now()) RETURNING id)
 			INSERT INTO membership (id, user_id, community_id) SELECT gen_random_uuid(), $1, id FROM c`, false, false},
 		"creator who may not read": {`UPDATE role SET actions = array_remove(actions, 'READ_MESSAGE') WHERE $1::uuid IS NOT NULL`, true, true},
-		"permission in the community": {`WITH r AS (UPDATE role SET actions = '{BAN_USER}' WHERE name = 'Member' RETURNING id, community_id)
+		"permission in the community": {`WITH r AS (UPDATE role SET actions = '{READ_USER}' WHERE name = 'Member' RETURNING id, community_id)
 			INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), $1, community_id, id FROM r`, true, false},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -25,7 +25,9 @@ func (db *DB) MessagesAround(ctx context.Context, in protocol.Place, id protocol
 	var list []message
 	page := &StoredPage{}
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
-		page.includeSeq(row.m.Seq) // records the page's range of seqs: a change in that range makes a cached page stale
+		if err := page.include(&row); err != nil {
+			return err
+		}
 		list = append(list, message{row.m.Seq, row.appendJSON(nil)})
 		return nil
 	})

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/jackc/pgx/v5"
@@ -8,17 +9,20 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// channelColumns are the fields of protocol.Channel.
+const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
+	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum`
+
 var (
 	// selectChannels lists the channels of a community, text channels before voice channels.
 	selectChannels = query(`
-		SELECT id, name, community_id, created_at, type, position, slowmode_seconds, is_private, message_retention_days,
-			file_retention_days
-		FROM channel WHERE community_id = $1 AND deleted_at IS NULL ORDER BY type, position, created_at, id`)
+		SELECT ` + channelColumns + `
+		FROM channel c WHERE community_id = $1 AND deleted_at IS NULL ORDER BY type, position, created_at, id`)
 
 	// selectPrivateChannels lists the private channels of a community, each with the ids of its members.
 	selectPrivateChannels = query(`
 		SELECT cm.channel_id, array_agg(cm.user_id) FROM channel c JOIN channel_membership cm ON cm.channel_id = c.id
-		WHERE c.community_id = $1 AND c.is_private AND c.deleted_at IS NULL GROUP BY cm.channel_id`)
+		WHERE c.community_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL GROUP BY cm.channel_id`)
 
 	selectDeletedChannels = query(`
 		SELECT id FROM channel WHERE community_id = $1 AND deleted_at IS NOT NULL ORDER BY deleted_at DESC LIMIT $2`)
@@ -26,19 +30,18 @@ var (
 	selectCommunityOfChannel = query(`SELECT community_id FROM channel WHERE id = $1 AND deleted_at IS NULL`)
 
 	insertChannel = query(`
-		INSERT INTO channel (id, name, community_id, created_at, type, position, slowmode_seconds, is_private)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`)
+		INSERT INTO channel (id, name, community_id, created_at, type, position, slowmode_seconds, is_private,
+			category_id, topic, preset, permissions_synced, forum)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`)
 
 	updateChannel = query(`
-		UPDATE channel SET name = $2, position = $3, slowmode_seconds = $4, is_private = $5, message_retention_days = $6,
-			file_retention_days = $7
+		WITH hidden AS (SELECT FROM permission_override WHERE channel_id = $1 AND 'READ_CHANNEL' = ANY (deny))
+		UPDATE channel SET name = $2, position = $3, slowmode_seconds = $4, message_retention_days = $6,
+			is_private = $5 OR EXISTS (SELECT FROM hidden), private_by_override = NOT $5 AND EXISTS (SELECT FROM hidden),
+			file_retention_days = $7, topic = $8, archived_at = $9
 		WHERE id = $1`)
 
 	selectChannelUsers = query(`SELECT user_id FROM channel_membership WHERE channel_id = $1`)
-
-	moveChannels = query(`
-		UPDATE channel c SET position = n.position
-		FROM unnest($1::uuid[], $2::integer[]) AS n (id, position) WHERE c.id = n.id`)
 
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
@@ -50,14 +53,18 @@ var (
 // queueChannel adds the inserts of a channel and of its creator's membership to a batch. The memberships of a public
 // channel have no effect until it becomes private: then only members may enter it.
 func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
-	b.Queue(insertChannel, c.ID, c.Name, c.CommunityID, c.CreatedAt, c.Type, c.Position, c.SlowmodeSeconds, c.IsPrivate)
+	b.Queue(insertChannel, c.ID, c.Name, c.CommunityID, c.CreatedAt, c.Type, c.Position, c.SlowmodeSeconds, c.IsPrivate,
+		c.CategoryID, c.Topic, cmp.Or(c.Preset, protocol.PresetNormal), c.PermissionsSynced, c.Forum)
 	b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, creator, c.ID, creator /* added by */)
 }
 
-// CreateChannel stores a channel and makes its creator a member. It returns a conflict if the name is taken.
-func (db *DB) CreateChannel(ctx context.Context, lease Lease, c protocol.Channel, creator protocol.UserID) error {
+// CreateChannel stores a channel and makes its creator a member. It returns a conflict if the name is taken. layout has
+// its overrides, and the channels that make room for it.
+func (db *DB) CreateChannel(ctx context.Context, lease Lease, c protocol.Channel, creator protocol.UserID,
+	layout LayoutChange) error {
 	b := &pgx.Batch{}
 	queueChannel(b, c, creator)
+	queueLayoutChange(b, layout)
 	return db.fencedBatch(ctx, lease, "create channel", b)
 }
 
@@ -68,7 +75,10 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 	editor protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
-		updated.MessageRetentionDays, updated.FileRetentionDays)
+		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt)
+	if old.IsPrivate && !updated.IsPrivate {
+		b.Queue(deleteUngatedMembers, []protocol.ChannelID{updated.ID})
+	}
 	if updated.IsPrivate && !old.IsPrivate {
 		if !editor.IsZero() {
 			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), now, editor, updated.ID, editor /* added by */)
@@ -77,15 +87,6 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 	}
 	err = db.fencedBatch(ctx, lease, "update channel", b)
 	return members, err
-}
-
-// MoveChannels stores the positions of the channels.
-func (db *DB) MoveChannels(ctx context.Context, lease Lease, moved []protocol.Channel) error {
-	ids, positions := make([]protocol.ChannelID, len(moved)), make([]int, len(moved))
-	for i, c := range moved {
-		ids[i], positions[i] = c.ID, c.Position
-	}
-	return db.fencedExec(ctx, lease, "move channels", moveChannels, ids, positions)
 }
 
 // DeleteChannel marks a channel as deleted. PurgeDeleted deletes its rows later.
@@ -122,7 +123,7 @@ var (
 
 	selectChannelMembershipsOf = query(`
 		SELECT ` + channelMemberColumns + ` FROM channel_membership cm JOIN channel c ON c.id = cm.channel_id
-		WHERE cm.user_id = $1 AND c.is_private AND c.deleted_at IS NULL ORDER BY cm.joined_at, cm.id`)
+		WHERE cm.user_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL ORDER BY cm.joined_at, cm.id`)
 
 	deleteChannelMember = query(`DELETE FROM channel_membership WHERE channel_id = $1 AND user_id = $2`)
 	selectUserExists    = query(`SELECT EXISTS (SELECT FROM app_user WHERE id = $1)`)

@@ -10,9 +10,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isAvatarOrBanner is an SQL condition: the file f is the picture of a community or a group. It ignores pictures of users.
-const isAvatarOrBanner = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
+// isSharedPicture is an SQL condition: the file f is the picture of a community, group or emoji. It ignores pictures of users.
+const isSharedPicture = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.banner_file_id = f.id)
+	OR EXISTS (SELECT FROM custom_emoji e WHERE e.file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
 const communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
@@ -47,7 +48,7 @@ var (
 			AND ($3 = '' OR (resource_type = $3 AND (community_id IS NULL OR community_id = $4))) FOR SHARE`)
 
 	markUnusedImagesDeleted = query(`
-		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isAvatarOrBanner)
+		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isSharedPicture)
 
 	markCommunityDeleted = query(`UPDATE community SET deleted_at = $2 WHERE id = $1`)
 	markChannelsDeleted  = query(`UPDATE channel SET deleted_at = $2 WHERE community_id = $1 AND deleted_at IS NULL`)
@@ -61,12 +62,16 @@ var (
 type CommunityRows struct {
 	Community       *protocol.Community // nil: there is no such community
 	Channels        []protocol.Channel  // in the order in which clients show them
+	Categories      []protocol.Category // likewise
 	Members         []MemberGroup
 	Order           MemberOrder // for sorting the members: by name, and by who was online recently
 	PrivateChannels []PrivateChannel
+	Overrides       []OverrideList
 	Roles           []protocol.Role   // oldest first
 	Owners          []protocol.UserID // members who are owners of the instance
 	Timeouts        []Timeout         // that have not expired
+	Joining         JoiningRows
+	Emoji           []protocol.CustomEmoji
 }
 
 // MemberGroup lists the members of a community who have the same roles.
@@ -96,10 +101,14 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
 	queueRowOrZero(b, &r.Order, selectMemberOrder, id, now)
 	queueList(b, &r.Channels, scanStruct[protocol.Channel], selectChannels, id)
+	queueList(b, &r.Categories, scanStruct[protocol.Category], selectCategories, id)
 	queueList(b, &r.PrivateChannels, scanStruct[PrivateChannel], selectPrivateChannels, id)
+	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverrides, id)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
 	queueList(b, &r.Owners, pgx.RowTo[protocol.UserID], selectMemberOwners, id)
 	queueList(b, &r.Timeouts, scanStruct[Timeout], selectTimeouts, id, now)
+	queueRowOrZero(b, &r.Joining, selectJoining, id)
+	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
 	err := db.pool.SendBatch(ctx, b).Close()
 	if r.Community == nil { // the other queries also find rows of a community that is marked as deleted
 		r = CommunityRows{}
@@ -109,11 +118,14 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 
 // NewCommunity is a community with everything that it has from the start.
 type NewCommunity struct {
-	Community protocol.Community
-	Founder   protocol.UserID // becomes the first member
-	Channels  []protocol.Channel
-	Roles     []protocol.Role
-	Admin     protocol.RoleID // the role that the founder gets, one of Roles
+	Community  protocol.Community
+	Founder    protocol.UserID // becomes the first member
+	Categories []protocol.Category
+	Channels   []protocol.Channel
+	Roles      []protocol.Role
+	Admin      protocol.RoleID // the role that the founder gets, one of Roles
+	Joining    protocol.JoiningSettings
+	Overrides  []OverrideChange
 }
 
 // CreateCommunity stores a community in one transaction. It returns a conflict if the name is taken, and NotFound if
@@ -134,13 +146,16 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 	c := created.Community
 	b := &pgx.Batch{}
 	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description)
-	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID)
+	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID, false /* no bot */)
+	b.Queue(updateJoining, c.ID, created.Joining.Rules, created.Joining.JoinChannelID) // only now, or the founder would be pending
+	queueLayoutChange(b, LayoutChange{Categories: created.Categories})
 	for _, ch := range created.Channels {
 		queueChannel(b, ch, created.Founder)
 	}
 	for _, r := range created.Roles {
 		b.Queue(insertRole, roleArgs(c.ID, r)...)
 	}
+	queueLayoutChange(b, LayoutChange{Overrides: created.Overrides})
 	b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()
 }

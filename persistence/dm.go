@@ -13,7 +13,8 @@ import (
 // These columns ensure that two users have only one such conversation, even if one of them has left it.
 var (
 	selectGroup = query(`
-		SELECT name, avatar_file_id, is_group, created_at, pair_low, pair_high, EXISTS (SELECT FROM voice_room WHERE id = $1)
+		SELECT name, avatar_file_id, is_group, created_at, pair_low, pair_high, EXISTS (SELECT FROM voice_room WHERE id = $1),
+			` + groupRefusalColumns + `, ` + groupHasBots + `
 		FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL`)
 
 	selectExistingGroup = query(`SELECT id FROM direct_message_group WHERE id = $1 AND deleted_at IS NULL`)
@@ -66,7 +67,7 @@ var groupsAsShown = `
 		g.pair_low IS NOT NULL AND (SELECT count(*) FROM app_user u WHERE u.id IN (g.pair_low, g.pair_high)) < 2,
 		(SELECT coalesce(json_agg(json_build_object('id', m.id, 'groupId', m.group_id, 'userId', m.user_id,
 			'joinedAt', ` + iso("m.joined_at") + `, 'user', json_build_object(
-				'id', u.id, 'username', u.username, 'displayName', u.display_name, 'avatarUrl', u.avatar_file_id))
+				'id', u.id, 'username', u.username, 'displayName', u.display_name, 'avatarUrl', u.avatar_file_id, 'bot', u.bot))
 			ORDER BY m.joined_at, m.id), '[]')
 			FROM direct_message_group_member m JOIN app_user u ON u.id = m.user_id WHERE m.group_id = g.id),
 		last.id, last.author_id, last.spans, last.sent_at
@@ -94,7 +95,9 @@ type Group struct {
 	Pair      [2]protocol.UserID // the users of a one-to-one conversation, even after they left; zero for other groups
 	Members   []protocol.UserID  // in the order of joining
 	Blocked   bool               // nobody can write: the group has only two users, and one blocks the other
-	HasCall   bool               // a call is running
+	Refusals  GroupRefusals
+	HasCall   bool // a call is running
+	HasBots   bool
 }
 
 // GroupLog reads a group and its newest messages (the Log, limited by scope) in one round trip. A nil *Group means no such group.
@@ -103,7 +106,8 @@ func (db *DB) GroupLog(ctx context.Context, id protocol.GroupID, scope LogScope)
 	log, members, blocked := &Log{}, []protocol.UserID{}, false
 	b := &pgx.Batch{}
 	queueRowOrNil(b, &g, func(row pgx.CollectableRow) (r Group, err error) {
-		err = row.Scan(&r.Name, &r.Avatar, &r.IsGroup, &r.CreatedAt, &r.Pair[0], &r.Pair[1], &r.HasCall)
+		err = row.Scan(&r.Name, &r.Avatar, &r.IsGroup, &r.CreatedAt, &r.Pair[0], &r.Pair[1], &r.HasCall,
+			&r.Refusals.NotAccepted, &r.Refusals.ByOwnSetting, &r.HasBots)
 		return r, err
 	}, selectGroup, id)
 	queueList(b, &members, pgx.RowTo[protocol.UserID], selectGroupMembers, id)
@@ -153,10 +157,17 @@ func (db *DB) OpenGroup(ctx context.Context, n NewGroup) (id protocol.GroupID, e
 		if err := lockNewMembers(ctx, tx, n.Creator, n.Members); err != nil {
 			return err
 		}
+		if len(n.Members) == 2 { // in a larger group, the others can reply whatever the creator's setting is
+			if err := refuseIf(ctx, tx, protocol.ErrDMOwnPrivacy, selectExcludesAny, n.Creator, n.Members); err != nil {
+				return err
+			}
+		}
 		a, b := n.pair()
 		lookup, args := selectExistingGroup, []any{n.ID}
 		if isOneToOne := !a.IsZero(); isOneToOne {
 			lookup, args = selectGroupOfPair, []any{a, b}
+		} else if err := refuseBots(ctx, tx, n.Members...); err != nil {
+			return err
 		}
 		if err := tx.QueryRow(ctx, lookup, args...).Scan(&id); !errors.Is(err, pgx.ErrNoRows) {
 			return err // either the query failed, or the group exists: then err is nil and id is set
@@ -186,7 +197,7 @@ func newMembershipIDs(users []protocol.UserID) []protocol.AnyID {
 }
 
 // lockNewMembers locks the users whom adder wants to make members of a group. It returns NotFound if one of them has no
-// account or is being deleted, and ErrForbidden if one of them blocks adder or is blocked by adder.
+// account or is being deleted, ErrForbidden if one of them blocks adder or is blocked by adder, and ErrDMNotAccepted.
 func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users []protocol.UserID) error {
 	tag, err := tx.Exec(ctx, lockFutureMembers, users)
 	if err != nil {
@@ -195,7 +206,10 @@ func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users
 	if tag.RowsAffected() != int64(len(users)) {
 		return errNoUser
 	}
-	return refuseIf(ctx, tx, protocol.ErrForbidden, selectBlockWithAny, adder, users)
+	if err := refuseIf(ctx, tx, protocol.ErrForbidden, selectBlockWithAny, adder, users); err != nil {
+		return err
+	}
+	return refuseIf(ctx, tx, protocol.ErrDMNotAccepted, selectNotAcceptedByAny, adder, users)
 }
 
 // ReturnToGroup makes users who have left a one-to-one conversation members again. Call OpenGroup first: it checks for blocks.
@@ -209,6 +223,9 @@ func (db *DB) ReturnToGroup(ctx context.Context, lease Lease, id protocol.GroupI
 func (db *DB) AddToGroup(ctx context.Context, lease Lease, id protocol.GroupID, adder protocol.UserID,
 	users []protocol.UserID, at protocol.Instant) error {
 	return db.fencedTx(ctx, lease, "add to direct message group", func(tx pgx.Tx) error {
+		if err := refuseBots(ctx, tx, users...); err != nil {
+			return err
+		}
 		if err := lockNewMembers(ctx, tx, adder, users); err != nil {
 			return err
 		}

@@ -18,12 +18,14 @@ var violations = map[string]*protocol.Error{
 	"community_avatar_file_id_fkey":         protocol.NotFound(protocol.ReasonFileNotFound, "File not found"),
 	"community_banner_file_id_fkey":         protocol.NotFound(protocol.ReasonFileNotFound, "File not found"),
 	"channel_community_id_name_key":         protocol.Conflict(protocol.ReasonChannelNameTaken, "Channel with this name already exists in the community"),
+	"custom_emoji_community_id_name_key":    protocol.Conflict(protocol.ReasonEmojiNameTaken, "An emoji with this name already exists in this community"),
 	"membership_user_id_community_id_key":   protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this community"),
 	"membership_user_id_fkey":               protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"),
 	"channel_membership_user_id_fkey":       protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
 	"membership_community_id_fkey":          protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"),
 	"app_user_username_key":                 protocol.Conflict(protocol.ReasonUsernameTaken, "A user with this username already exists."),
-	"app_user_placeholder_check":            errPlaceholder, // placeholders have no password and no role
+	"app_user_placeholder_check":            errPlaceholder,          // placeholders have no password and no role
+	"app_user_bot_check":                    protocol.ErrTargetIsBot, // neither have bots
 	"app_user_email_key":                    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
 	"user_appearance_settings_user_id_fkey": protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
 	"role_community_id_name_key":            protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists in this community"),

@@ -28,7 +28,15 @@ type exportPart struct {
 
 // iso is an SQL expression: the time in a column as ISO 8601, as clients get it.
 func iso(column string) string {
-	return `to_char(` + column + ` AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"')`
+	return `to_char(` + column + ` AT TIME ZONE 'UTC', ` + isoFormat + `)`
+}
+
+const isoFormat = `'YYYY-MM-DD"T"HH24:MI:SS.MS"Z"'`
+
+// muteFields returns arguments for json_build_object. membership is the alias of a table with the column muted_until.
+func muteFields(membership string) string {
+	until := membership + `.muted_until`
+	return `'muted', coalesce(` + until + ` > now(), false), 'mutedUntil', ` + iso(`nullif(`+until+`, 'infinity')`)
 }
 
 // An export has only what its user may read now. Otherwise it would be a way around a ban or a private channel, for the
@@ -58,9 +66,10 @@ const (
 var exportParts = []exportPart{
 	{"profile.jsonl", query(`
 		SELECT json_build_object('id', id, 'username', username, 'displayName', display_name, 'email', email,
-			'verified', verified, 'role', role, 'bio', bio, 'status', status, 'avatarUrl', avatar_file_id,
+			'verified', verified, 'role', role, 'bio', bio, 'status', status, 'availability', availability, 'avatarUrl', avatar_file_id,
 			'bannerUrl', banner_file_id, 'createdAt', ` + iso("created_at") + `, 'lastSeen', ` + iso("last_seen") + `,
-			'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes)
+			'directMessagesFrom', dm_privacy, 'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
+			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)},
 	{"appearance.jsonl", query(`
 		SELECT json_build_object('themeMode', theme_mode, 'accentColor', accent_color, 'intensity', intensity)
@@ -71,8 +80,8 @@ var exportParts = []exportPart{
 			'defaultChannelLevel', default_channel_level, 'dmNotifications', dm_notifications)
 		FROM user_notification_settings WHERE user_id = $1`)},
 	{"memberships.jsonl", query(`
-		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `,
-			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
+		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,
+			'nickname', m.nickname, 'pending', m.pending, 'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
 		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 AND c.deleted_at IS NULL
 		ORDER BY m.joined_at, m.id`)},
@@ -87,7 +96,7 @@ var exportParts = []exportPart{
 		FROM user_block b JOIN app_user u ON u.id = b.blocked_id WHERE b.blocker_id = $1 ORDER BY b.created_at, b.id`)},
 	{"sessions.jsonl", query(`
 		SELECT json_build_object('deviceName', device_name, 'userAgent', user_agent,
-			'ipAddress', ip_address, 'createdAt', ` + iso("created_at") + `,
+			'ipAddress', ip_address, 'deviceId', device_id, 'createdAt', ` + iso("created_at") + `,
 			'lastUsedAt', ` + iso("last_used_at") + `, 'expiresAt', ` + iso("expires_at") + `)
 		FROM refresh_token WHERE user_id = $1 AND consumed_at IS NULL ORDER BY last_used_at, id`)},
 	{"networks.jsonl", query(`
@@ -107,6 +116,7 @@ var exportParts = []exportPart{
 		WHERE r.user_id = $1 AND f.deleted_at IS NULL ORDER BY r.captured_at, r.id`)},
 	{"conversations.jsonl", query(`
 		SELECT json_build_object('directMessageGroupId', g.id, 'joinedAt', ` + iso("own.joined_at") + `, 'name', g.name,
+			` + muteFields("own") + `, 'closed', ` + hasClosedGroup + `,
 			'members', (SELECT jsonb_agg(jsonb_build_object('userId', u.id, 'username', u.username) ORDER BY u.id)
 				FROM direct_message_group_member s JOIN app_user u ON u.id = s.user_id WHERE s.group_id = g.id))
 		FROM direct_message_group_member own JOIN direct_message_group g ON g.id = own.group_id
@@ -122,6 +132,8 @@ var exportParts = []exportPart{
 		FROM read_receipt r LEFT JOIN readable ON readable.id = r.channel_id
 		WHERE r.user_id = $1 AND (readable.id IS NOT NULL OR r.direct_message_group_id IN (` + ownGroups + `))
 		ORDER BY r.last_read_at, r.id`)},
+	{"readPosts.jsonl", exportPostReads},
+	{"threadNames.jsonl", exportThreadNames},
 	{"receivedNotifications.jsonl", query(`
 		SELECT json_build_object('type', type, 'messageId', message_id, 'channelId', channel_id,
 			'directMessageGroupId', direct_message_group_id, 'authorId', author_id, 'read', read,
@@ -136,11 +148,25 @@ var exportParts = []exportPart{
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)},
 	{"moderation.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'action', action, 'reason', reason,
+			'voiceMute', metadata->'voiceMute' IS NOT NULL,
 			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
 		FROM moderation_log WHERE target_user_id = $1
 			OR moderator_id = $1 AND (` + isInstanceOwner + ` OR community_id IN (
 				SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", protocol.ActionViewModerationLogs) + `)))
 		ORDER BY created_at, id`)},
+	{"emoji.jsonl", query(`
+		SELECT json_build_object('id', e.id, 'name', e.name, 'communityId', e.community_id, 'fileId', e.file_id,
+			'createdAt', ` + iso("e.created_at") + `)
+		FROM custom_emoji e JOIN community c ON c.id = e.community_id AND c.deleted_at IS NULL
+		WHERE e.created_by = $1 AND EXISTS (SELECT FROM membership m WHERE m.user_id = $1 AND m.community_id = c.id)
+		ORDER BY e.created_at, e.id`)},
+	{"bots.jsonl", query(`
+		SELECT json_build_object('id', u.id, 'username', u.username, 'name', u.display_name, 'description', u.bio,
+			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `, 'tokenUsedAt', ` + iso("b.token_used_at") + `)
+		FROM bot b JOIN app_user u ON u.id = b.user_id WHERE b.owner_id = $1 ORDER BY u.created_at, u.id`)},
+	{"webhooks.jsonl", query(`
+		SELECT json_build_object('id', w.id, 'name', w.name, 'channelId', w.channel_id, 'createdAt', ` + iso("w.created_at") + `)
+		FROM webhook w WHERE w.created_by = $1 AND ` + readsChannel("$1", "w.channel_id") + ` ORDER BY w.created_at, w.id`)},
 	{"invites.jsonl", query(`
 		SELECT json_build_object('code', code, 'uses', uses, 'maxUses', max_uses,
 			'validUntil', ` + iso("valid_until") + `, 'createdAt', ` + iso("created_at") + `)

@@ -31,7 +31,7 @@ var selectReadableConversations = query(withReadable + ` SELECT ARRAY (SELECT id
 
 const inReadableConversation = `(m.channel_id IN (SELECT unnest($2::uuid[])) OR m.direct_message_group_id IN (SELECT unnest($3::uuid[])))`
 
-var pagedExportParts = []pagedExportPart{{
+var pagedExportParts = []pagedExportPart{exportedVotes, {
 	file: "reactions.jsonl",
 	list: query(`
 		SELECT DISTINCT m.id FROM message_reaction r JOIN message m ON m.id = r.message_id
@@ -48,6 +48,7 @@ var pagedExportParts = []pagedExportPart{{
 		SELECT json_build_object('id', m.id, 'channelId', m.channel_id, 'directMessageGroupId', m.direct_message_group_id,
 			'parentMessageId', m.parent_message_id, 'sentAt', ` + iso("m.sent_at") + `, 'editedAt', ` + iso("m.edited_at") + `,
 			'deletedAt', ` + iso("m.deleted_at") + `, 'spans', m.spans, 'extra', m.extra,
+			'replyToId', m.reply_to_id, 'replyNotifies', m.reply_notifies,
 			'channelName', ch.name, 'communityId', o.id, 'communityName', o.name,
 			'fileIds', ARRAY (SELECT a.file_id FROM message_attachment a JOIN file f ON f.id = a.file_id
 				WHERE a.message_id = m.id AND f.deleted_at IS NULL ORDER BY a.position))

@@ -34,16 +34,25 @@ type FileAccess struct {
 	CommunityMember bool // the user is a member of that community
 
 	// Shared is true for a public clip, and for the picture of one of the user's groups. For another clip, or for an
-	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file.
+	// attachment that was uploaded before its message, it is true if the user may read a message that shows the file,
+	// or was given the file in an interaction.
 	Shared bool
 }
+
+// quotaLeft is an SQL expression: how many more bytes the user u may store. A user and their bots share the user's quota.
+// Only u is locked during an upload, so simultaneous uploads can exceed the shared quota together.
+const quotaLeft = `least(u.storage_quota_bytes - u.storage_used_bytes, (
+	SELECT o.storage_quota_bytes - o.storage_used_bytes - (
+		SELECT sum(a.storage_used_bytes)::bigint FROM bot b JOIN app_user a ON a.id = b.user_id WHERE b.owner_id = o.id)
+	FROM app_user o WHERE o.id = coalesce((SELECT owner_id FROM bot WHERE user_id = u.id), u.id)))`
 
 var (
 	// selectUploadAllowance returns an UploadAllowance. If instance_settings has no row yet, Limit is 500 MiB (524288000 bytes).
 	selectUploadAllowance = query(`
-		SELECT coalesce((SELECT max(max_file_size_bytes) FROM instance_settings), 524288000),
-			u.storage_quota_bytes - u.storage_used_bytes
-		FROM app_user u WHERE u.id = $1`)
+		SELECT coalesce((SELECT max(max_file_size_bytes) FROM instance_settings), 524288000), remaining FROM (
+			SELECT ` + quotaLeft + ` AS remaining FROM app_user u WHERE u.id = $1
+			UNION ALL SELECT ` + webhookQuotaLeft + ` FROM (SELECT ` + webhookCommunity("$1") + ` AS id) AS home WHERE home.id IS NOT NULL
+		) AS uploader`)
 
 	// insertFile inserts nothing if the file exceeds the quota. It locks the user, so that simultaneous uploads cannot
 	// exceed the quota together. A trigger keeps storage_used_bytes up to date.
@@ -51,13 +60,13 @@ var (
 		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, uploaded_at, resource_type,
 			user_id, community_id, message_id, storage_type, storage_path, width, height)
 		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16
-		FROM app_user u WHERE u.id = $7 AND u.storage_used_bytes + $5 <= u.storage_quota_bytes FOR NO KEY UPDATE`)
+		FROM app_user u WHERE u.id = $7 AND $5 <= ` + quotaLeft + ` FOR NO KEY UPDATE`)
 
-	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f.
+	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f, or the webhook $1 has sent it.
 	seesAttachment = `EXISTS (SELECT FROM message_attachment a JOIN message m ON m.id = a.message_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND (
 			EXISTS (SELECT FROM direct_message_group_member s WHERE s.user_id = $1 AND s.group_id = m.direct_message_group_id)
-			OR ` + readsChannel("$1", "m.channel_id") + `))`
+			OR ` + readsChannel("$1", "m.channel_id") + ` OR m.extra ->> 'webhookId' = $1::uuid::text))`
 
 	// showingCommunity is an SQL expression: a community whose picture is the file f. DESC puts those of the user $1 first.
 	showingCommunity = `(SELECT o.id FROM community o WHERE o.avatar_file_id = f.id OR o.banner_file_id = f.id
@@ -70,7 +79,7 @@ var (
 			m.id IS NOT NULL AND m.deleted_at IS NULL AND ` + threadVisible + ` AS message_visible,
 			m.channel_id IS NOT NULL AS in_channel,
 			c.id IS NOT NULL AND c.deleted_at IS NULL AS channel_exists,
-			coalesce(c.is_private, false) AS channel_private,
+			coalesce(` + isGated + `, false) AS channel_private,
 			EXISTS (SELECT FROM channel_membership s WHERE s.user_id = $1 AND s.channel_id = m.channel_id) AS channel_member,
 			` + readsChannel("$1", "m.channel_id") + ` AS reads_channel,
 			EXISTS (SELECT FROM direct_message_group_member s
@@ -79,7 +88,8 @@ var (
 			EXISTS (SELECT FROM membership s JOIN community o ON o.id = s.community_id
 				WHERE s.user_id = $1 AND s.community_id = home.id AND o.deleted_at IS NULL) AS community_member,
 			(f.resource_type = 'REPLAY_CLIP' OR (f.resource_type = 'MESSAGE_ATTACHMENT' AND f.message_id IS NULL))
-				AND (EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public) OR ` + seesAttachment + `)
+				AND (EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id AND r.is_public) OR ` + seesAttachment + `
+					OR ` + isInInteraction + `)
 			OR f.resource_type = 'GROUP_AVATAR' AND EXISTS (SELECT FROM direct_message_group g
 				JOIN direct_message_group_member s ON s.group_id = g.id AND s.user_id = $1 WHERE g.avatar_file_id = f.id) AS shared
 		FROM file f
@@ -97,7 +107,7 @@ type UploadAllowance struct {
 	Remaining int64 // the unused part of the user's quota; negative after the quota was reduced
 }
 
-// UploadAllowance reads how much a user may upload. For an unknown user it returns a protocol.NotFound.
+// UploadAllowance reads how much a user, or the caller of a webhook, may upload. For an unknown user it returns a protocol.NotFound.
 func (db *DB) UploadAllowance(ctx context.Context, user protocol.UserID) (UploadAllowance, error) {
 	return readRowOrError(ctx, db, "read quota of user", errNoUser, scanStruct[UploadAllowance], selectUploadAllowance, user)
 }
@@ -115,7 +125,12 @@ func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path stri
 	if err != nil || inserted.RowsAffected() > 0 {
 		return err
 	}
-	// There is no such user, or the quota is exceeded.
+	inserted, err = poolOrTx.Exec(ctx, insertWebhookFile, f.ID, f.Filename, f.MimeType, f.FileType, f.Size, f.Checksum,
+		f.UploadedByID, f.UploadedAt, f.ResourceType, f.StorageType, path, f.Width, f.Height)
+	if err != nil || inserted.RowsAffected() > 0 {
+		return err
+	}
+	// There is no such user or webhook, or the quota is exceeded.
 	allowance, err := firstRowOrNil(ctx, poolOrTx, scanStruct[UploadAllowance], selectUploadAllowance, f.UploadedByID)
 	switch {
 	case err != nil:
@@ -143,14 +158,14 @@ const recordUnpublishedDeletion = `untold_after = CASE
 
 var lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
 
-// selectIsAvatarOrBanner must run after lockFile: until the file is locked, a community or group can make it its picture.
-var selectIsAvatarOrBanner = query(`SELECT ` + isAvatarOrBanner + ` FROM file f WHERE f.id = $1`)
+// selectIsSharedPicture must run after lockFile: until the file is locked, a community or group can make it its picture.
+var selectIsSharedPicture = query(`SELECT ` + isSharedPicture + ` FROM file f WHERE f.id = $1`)
 
 var markFileDeleted = query(`
 	UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
 
 // DeleteFile marks a file as deleted and returns it. It returns ErrForeignFile if the user has not uploaded the file,
-// and ErrFileInUse while a community or group shows it as its picture. Pictures of users can always be deleted.
+// and ErrFileInUse while it is the picture of a community, group or emoji. Pictures of users can always be deleted.
 func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.UserID,
 	at protocol.Instant) (protocol.File, error) {
 	var f protocol.File
@@ -165,7 +180,7 @@ func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.
 		if uploader != user {
 			return protocol.ErrForeignFile
 		}
-		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectIsAvatarOrBanner, id); err != nil {
+		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectIsSharedPicture, id); err != nil {
 			return err
 		}
 		return tx.QueryRow(ctx, markFileDeleted, id, at).Scan(fieldPointers(&f)...)
@@ -247,8 +262,10 @@ func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit i
 // selectAttachable returns two columns for each existing file of $1: the file as JSON, and whether the user $2 may attach
 // it. Users may attach the files that they uploaded as attachments. But they may not attach a file that is older than
 // attachWindow (24 hours) and that no message shows, because a job may delete such a file at any moment.
+// A webhook names only the files of its own request.
 var selectAttachable = query(`
-	SELECT (` + attachmentText + `)::json, coalesce(f.uploaded_by = $2, false) AND f.resource_type = 'MESSAGE_ATTACHMENT'
+	SELECT (` + attachmentText + `)::json, f.resource_type = 'MESSAGE_ATTACHMENT'
+		AND coalesce(f.uploaded_by = $2, f.community_id = ` + webhookCommunity("$2") + `, false)
 		AND (f.uploaded_at > now() - ` + attachWindow + ` OR EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id))
 	FROM file f WHERE f.id = ANY ($1) AND f.deleted_at IS NULL`)
 

@@ -28,7 +28,7 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.banner_file_id = f.id)
 	AND NOT EXISTS (SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
-	AND NOT ` + isAvatarOrBanner + `)` // isAvatarOrBanner covers only communities and groups
+	AND NOT ` + isSharedPicture + `)`
 
 // filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.
 const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days))`
@@ -42,9 +42,15 @@ const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHME
 		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL), false))`
 
+// isExpiredPreview is like isExpired, for the image of a link preview.
+const isExpiredPreview = `(f.deleted_at IS NULL AND f.resource_type = 'LINK_PREVIEW'
+	AND EXISTS (SELECT FROM message m CROSS JOIN instance_settings i
+		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
+		WHERE m.id = f.message_id AND NOT m.pinned AND m.sent_at < $2::timestamptz - ` + filePeriod + `))`
+
 var (
 	sweepUnused  = newFileSweep(isUnused)
-	sweepExpired = newFileSweep(isExpired)
+	sweepExpired = newFileSweep(`(` + isExpired + ` OR ` + isExpiredPreview + `)`)
 
 	selectHasRetention = query(`
 		SELECT EXISTS (SELECT FROM instance_settings WHERE file_retention_days IS NOT NULL)

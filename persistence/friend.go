@@ -99,6 +99,9 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		if err := refuseIf(ctx, tx, errPlaceholder, selectIsPlaceholder, f.UserBID); err != nil {
 			return err
 		}
+		if err := refuseBots(ctx, tx, f.UserBID); err != nil {
+			return err
+		}
 		errBlocked := protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user") // if either user has blocked the other
 		if err := refuseIf(ctx, tx, errBlocked, selectBlockWithAny, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
 			return err

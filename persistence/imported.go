@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"crypto/sha256"
+	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -36,7 +37,7 @@ var adoptCommunities = query(`
 		FROM role r JOIN imported ON imported.id = r.community_id WHERE ` + hasKind(protocol.RoleCommunityAdmin) + `
 	), entered AS (
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id) SELECT gen_random_uuid(), $2, $1, c.id
-		FROM channel c JOIN imported ON imported.id = c.community_id WHERE c.is_private AND c.deleted_at IS NULL RETURNING id, channel_id
+		FROM channel c JOIN imported ON imported.id = c.community_id WHERE ` + isGated + ` AND c.deleted_at IS NULL RETURNING id, channel_id
 	)
 	INSERT INTO import_row (kind, id, run_id) SELECT 'channel_membership', entered.id, r.run_id
 	FROM entered JOIN import_row r ON r.kind = 'channel' AND r.id = entered.channel_id`)
@@ -69,4 +70,18 @@ func ImportedTokenHash(token protocol.AnyID) [sha256.Size]byte {
 func tokenHashes(token protocol.AnyID, ownHash [sha256.Size]byte) [][]byte {
 	importedHash := ImportedTokenHash(token)
 	return [][]byte{ownHash[:], importedHash[:]}
+}
+
+// ImportedID returns the id of an imported record: a hash of the origin, the table and the keys. The id is the same in
+// each import, so a record can refer to another one without a database query.
+func ImportedID[Key ~string](origin, table string, keys ...Key) protocol.AnyID {
+	sum := sha256.New()
+	fmt.Fprintf(sum, "%q %q", origin, table)
+	for _, k := range keys {
+		fmt.Fprintf(sum, " %q", string(k))
+	}
+	id := protocol.AnyID(sum.Sum(nil)[:16])
+	id[6] = id[6]&0x0f | 0x80 // UUID version 8: a custom format
+	id[8] = id[8]&0x3f | 0x80 // UUID variant of RFC 9562
+	return id
 }

@@ -19,15 +19,16 @@ var (
 			max_file_size_bytes = coalesce($7, max_file_size_bytes),
 			message_retention_days = CASE WHEN $8 THEN $9 ELSE message_retention_days END,
 			log_retention_days = CASE WHEN $10 THEN $11 ELSE log_retention_days END,
-			file_retention_days = CASE WHEN $12 THEN $13 ELSE file_retention_days END`)
+			file_retention_days = CASE WHEN $12 THEN $13 ELSE file_retention_days END,
+			member_invites = coalesce($14, member_invites)`)
 
 	selectStats = query(`
-		SELECT (SELECT count(*) FROM app_user WHERE NOT placeholder),
+		SELECT (SELECT count(*) FROM app_user WHERE NOT placeholder AND NOT bot),
 			(SELECT count(*) FROM community WHERE deleted_at IS NULL),
 			(SELECT count(*) FROM channel WHERE deleted_at IS NULL),
 			(SELECT count(*) FROM message WHERE deleted_at IS NULL),
 			(SELECT count(*) FROM instance_invite WHERE NOT disabled AND (valid_until IS NULL OR valid_until >= $1)),
-			(SELECT count(*) FROM app_user WHERE banned AND NOT placeholder)`)
+			(SELECT count(*) FROM app_user WHERE banned AND NOT placeholder AND NOT bot)`)
 )
 
 // UpdateInstance changes those settings of the instance that are given in c.
@@ -36,7 +37,7 @@ func (db *DB) UpdateInstance(ctx context.Context, lease Lease, c protocol.Update
 	return db.fencedExec(ctx, lease, "update instance settings", updateInstance, at, c.Name,
 		c.Description.Given, c.Description.Value, c.RegistrationMode, c.DefaultStorageQuotaBytes, c.MaxFileSizeBytes,
 		c.MessageRetentionDays.Given, c.MessageRetentionDays.Value, c.LogRetentionDays.Given, c.LogRetentionDays.Value,
-		c.FileRetentionDays.Given, c.FileRetentionDays.Value)
+		c.FileRetentionDays.Given, c.FileRetentionDays.Value, c.MemberInvites)
 }
 
 // Stats counts users, communities, channels, messages, invites and bans. It reads every message, so call it rarely.
@@ -62,7 +63,7 @@ var (
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,
 			s.created_at, s.updated_at, s.vapid_public_key, s.vapid_subject,
-			s.message_retention_days, s.file_retention_days, s.log_retention_days,
+			s.message_retention_days, s.file_retention_days, s.log_retention_days, s.member_invites,
 			EXISTS (SELECT FROM app_user WHERE NOT placeholder), EXISTS (SELECT FROM instance_invite WHERE NOT disabled),
 			coalesce(t.value, ''), t.expires_at
 		FROM instance_settings s LEFT JOIN instance_secret t ON t.name = '` + setupTokenName + `'`)
@@ -78,7 +79,7 @@ var (
 	selectSetupDone = query(`
 		SELECT EXISTS (SELECT FROM app_user WHERE NOT placeholder) OR EXISTS (SELECT FROM instance_invite WHERE NOT disabled)`)
 
-	setInstanceName = query(`UPDATE instance_settings SET name = $1, description = $2, updated_at = $3`)
+	setFirstSettings = query(`UPDATE instance_settings SET name = $1, description = $2, updated_at = $3, member_invites = true`)
 
 	insertWelcome = query(`
 		INSERT INTO message (id, channel_id, seq, author_id, sent_at, search_text, spans) VALUES ($1, $2, 1, $3, $4, $5, $6)`)
@@ -99,6 +100,7 @@ type InstanceRows struct {
 	MessageRetentionDays *int    // age at which messages are deleted; nil: never
 	FileRetentionDays    *int    // age at which files of messages are deleted; nil: with their messages
 	LogRetentionDays     *int    // age at which logs are deleted; nil: never
+	MemberInvites        bool
 
 	HasUsers          bool
 	HasInvites        bool   // there is an invite that is not disabled
@@ -172,7 +174,7 @@ func (db *DB) SetUpInstance(ctx context.Context, lease Lease, n NewInstance) err
 			}
 		}
 		b := &pgx.Batch{}
-		b.Queue(setInstanceName, n.Name, n.Description, n.At)
+		b.Queue(setFirstSettings, n.Name, n.Description, n.At)
 		b.Queue(ensureInstanceAssignment, protocol.NewRandomID[protocol.AnyID](), n.Admin, protocol.RoleInstanceAdmin)
 		if n.Community != nil && n.Welcome != "" {
 			id := protocol.NewID[protocol.MessageID]() // not random: the IDs of messages are sorted by time

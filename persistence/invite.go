@@ -30,9 +30,10 @@ func isMember(userID string) string {
 }
 
 // mayInviteInto is an SQL condition: the user u may invite others into the community c. Instance owners always may.
-// A member may if one of their roles allows it: a role in c, or a role in the instance.
-var mayInviteInto = `(u.role = 'OWNER' OR c.id IN (` + permittedCommunities("u.id", protocol.ActionCreateInvite) + `)
-		OR ` + isMember("u.id") + ` AND 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("u.id") + `))`
+// A member who is not pending may if one of their roles allows it: a role in c, or a role in the instance.
+var mayInviteInto = `(u.role = 'OWNER' OR EXISTS (SELECT FROM membership m WHERE m.user_id = u.id AND m.community_id = c.id AND NOT m.pending)
+		AND (c.id IN (` + permittedCommunities("u.id", protocol.ActionCreateInvite) + `)
+			OR 'CREATE_INSTANCE_INVITE' = ANY (` + instanceActions("u.id") + `)))`
 
 // creatorMayStillInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
 // the communities into which the invite leads. The schema calls these its default communities.
@@ -71,13 +72,15 @@ var (
 
 	// redeemInvite counts a use of the invite $1 by a new user at the time $2. It returns no row if the invite cannot be used.
 	// Parallel uses wait for each other at the row lock, so they cannot exceed max_uses. The creator must still have the right
-	// to invite to the instance. If registration is open ($3), the right to invite into a community is enough.
+	// to invite to the instance. If registration is open ($3) or member_invites is on, the right to invite into a community is
+	// enough. The second column is the creator if only member_invites allows the use.
 	redeemInvite = query(`
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
 			AND (max_uses IS NULL OR uses < max_uses)
-			AND (` + mayInviteToInstance("i.created_by") + ` OR ($3 AND ` + creatorMayStillInvite + `))
-		RETURNING id`)
+			AND (` + mayInviteToInstance("i.created_by") + `
+				OR (($3 OR (SELECT member_invites FROM instance_settings)) AND ` + creatorMayStillInvite + `))
+		RETURNING id, CASE WHEN NOT ($3 OR ` + mayInviteToInstance("i.created_by") + `) THEN created_by END`)
 
 	// lockInviteForUser reads the invite $1 for the user $2, who has an account: whether the invite can be used at the
 	// time $3, whether the user has ever used it, and whether the user has used it after the time $4. It locks the invite.
@@ -97,7 +100,7 @@ var (
 	// selectInvitedCommunities returns the communities into which the invite $1 leads and its creator may still invite,
 	// and for each whether the user $2 is a member and whether the user is banned there at the time $3.
 	selectInvitedCommunities = query(`
-		SELECT c.id, ` + isMember("$2") + `, EXISTS (SELECT FROM community_ban b
+		SELECT c.id, c.name, ` + isMember("$2") + `, EXISTS (SELECT FROM community_ban b
 			WHERE b.community_id = c.id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3))
 		FROM instance_invite i JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
@@ -110,7 +113,7 @@ var (
 
 	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
-		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND ` + mayInviteToInstance("i.created_by") + `)
+		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND (s.member_invites OR ` + mayInviteToInstance("i.created_by") + `))
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.
@@ -300,6 +303,7 @@ func (db *DB) DeleteCommunityInvite(ctx context.Context, lease Lease, community 
 // InvitedCommunity is a community into which an invite leads.
 type InvitedCommunity struct {
 	ID       protocol.CommunityID
+	Name     string
 	IsMember bool // the user is a member already
 	Banned   bool // the community has banned the user, who may still be a member
 }
@@ -309,7 +313,7 @@ type InvitedCommunity struct {
 const acceptAgainWindow protocol.Instant = 10 * 60 * 1000 // milliseconds
 
 // AcceptInvite returns the communities into which an invite leads a user who has an account. The caller makes the user
-// a member there. AcceptInvite leaves out communities that have banned the user, unless the user is still a member. It
+// a member of those that have not banned the user. It
 // counts the use of the invite, unless the user has used it before or is a member of all these communities. It returns
 // NotFound if the code is unknown, expired or used up, and Forbidden if bans exclude all communities.
 func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserID,
@@ -329,11 +333,11 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		if err != nil {
 			return err
 		}
-		hasCommunities := len(invited) > 0
-		communities = slices.DeleteFunc(invited, func(c InvitedCommunity) bool { return c.Banned && !c.IsMember })
-		canJoin := slices.ContainsFunc(communities, func(c InvitedCommunity) bool { return !c.IsMember })
+		communities = invited
+		isMember := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return c.IsMember })
+		canJoin := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned })
 		switch {
-		case hasCommunities && len(communities) == 0: // bans exclude all communities
+		case len(invited) > 0 && !isMember && !canJoin: // bans exclude all communities
 			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		case !canJoin || usedBefore: // success, but it does not count as a use
 			return nil

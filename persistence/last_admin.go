@@ -10,7 +10,7 @@ import (
 )
 
 // A community must keep a Community Admin who can log in. Banned users, accounts that are being deleted (they are banned
-// too) and placeholders cannot. Postgres decides this, because the actors of the community and of the instance both
+// too), bots and placeholders cannot. Postgres decides this, because the actors of the community and of the instance both
 // remove admins.
 
 // adminRoles is the end of a query: the Community Admin roles r of the user $1, in the community $2 (null: in any).
@@ -25,7 +25,7 @@ var (
 	selectLastAdminOf = query(`
 		SELECT c.name FROM ` + adminRoles + ` AND ARRAY[$1] = ARRAY (
 			SELECT u.id FROM role_assignment a JOIN app_user u ON u.id = a.user_id
-			WHERE a.role_id = r.id AND NOT u.banned AND NOT u.placeholder LIMIT 2)
+			WHERE a.role_id = r.id AND NOT u.banned AND NOT u.placeholder AND NOT u.bot LIMIT 2)
 		ORDER BY c.name LIMIT 10`)
 )
 

@@ -26,7 +26,7 @@ func TestLastAdminStays(t *testing.T) {
 	community := pgtest.TakeLease(t, s.db, "community", id.String())
 	bob, eve := addUser(t, s.db, "bob"), addUser(t, s.db, "eve")
 	own := persistence.AccountDeletion{User: s.ada, By: s.ada, At: s.now}
-	refusal := protocol.Conflict(protocol.ReasonConflict, "last admin")
+	refusal := protocol.Conflict(protocol.ReasonLastAdmin, "last admin")
 	expectRefusals := func(when string) {
 		t.Helper()
 		_, err := s.db.LeaveCommunity(ctx, community, id, s.ada, refusal)

@@ -8,6 +8,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const membershipColumns = `m.id, m.user_id, m.community_id, m.joined_at, m.nickname, m.pending`
+
+// membersWhere returns a part of searchMembersByName: its result for one SQL condition on the member m and the user u.
+func membersWhere(condition string) string {
+	return `(SELECT m.id FROM membership m JOIN app_user u ON u.id = m.user_id
+		WHERE m.community_id = $6 AND (` + condition + `) AND ` + afterUser + ` ORDER BY ` + byUsername + ` LIMIT $5)`
+}
+
 var (
 	// selectMemberGroups groups the members by their roles: each row has a set of roles, and the members with exactly
 	// these roles. A community may have 100,000 members, but has few different sets.
@@ -21,31 +29,36 @@ var (
 
 	// selectMembers returns up to $4 members of the community $1 that follow the cursor (joined_at $2, id $3).
 	selectMembers = query(`
-		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
+		SELECT ` + membershipColumns + `, ` + publicUserColumns + `
 		FROM membership m JOIN app_user u ON u.id = m.user_id
 		WHERE m.community_id = $1 AND (m.joined_at, m.id) > (coalesce($2, '-infinity'::timestamptz), $3::uuid) ORDER BY m.joined_at, m.id LIMIT $4`)
 
 	// searchMembersByName returns up to $5 members of the community $6 whose names contain a text, starting after the
 	// user $4. $1 to $3 are search patterns for the text (nameArgs). For an empty text, $1 is '%%' and everybody matches.
+	// It has a UNION, because Postgres would use no index for an OR of conditions on two tables.
 	searchMembersByName = query(`
-		SELECT m.id, m.user_id, m.community_id, m.joined_at, ` + publicUserColumns + `
-		FROM membership m JOIN app_user u ON u.id = m.user_id
-		WHERE m.community_id = $6 AND ($1 = '%%' OR ` + nameContains + `) AND ` + afterUser + `
+		SELECT ` + membershipColumns + `, ` + publicUserColumns + `
+		FROM (` + membersWhere(`$1 = '%%' OR `+nameContains) + `
+			UNION ` + membersWhere(`$1 <> '%%' AND m.nickname IS NOT NULL AND m.folded_nickname LIKE $1`) + `) AS found
+		JOIN membership m ON m.id = found.id JOIN app_user u ON u.id = m.user_id
 		ORDER BY ` + byUsername + ` LIMIT $5`)
 
 	selectMembershipsOf = query(`
-		SELECT m.id, m.user_id, m.community_id, m.joined_at, c.id, c.name, c.description, c.avatar_file_id
+		SELECT ` + membershipColumns + `, c.id, c.name, c.description, c.avatar_file_id
 		FROM membership m JOIN community c ON c.id = m.community_id
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
 	selectMemberRow = query(`
-		SELECT id, user_id, community_id, joined_at FROM membership WHERE community_id = $1 AND user_id = $2`)
+		SELECT ` + membershipColumns + ` FROM membership m WHERE m.community_id = $1 AND m.user_id = $2`)
 
 	selectPrivateChannelsOfMember = query(`
 		SELECT c.id FROM channel_membership cm JOIN channel c ON c.id = cm.channel_id
-		WHERE c.community_id = $1 AND cm.user_id = $2 AND c.is_private AND c.deleted_at IS NULL`)
+		WHERE c.community_id = $1 AND cm.user_id = $2 AND ` + isGated + ` AND c.deleted_at IS NULL`)
 
-	insertMembership = query(`INSERT INTO membership (id, joined_at, user_id, community_id) VALUES ($1, $2, $3, $4)`)
+	// insertMembership leaves it to a trigger whether a person must accept the rules. A bot ($5) never must.
+	insertMembership = query(`
+		INSERT INTO membership (id, joined_at, user_id, community_id, pending) VALUES ($1, $2, $3, $4, CASE WHEN $5 THEN false END)
+		RETURNING pending`)
 
 	deleteMemberChannels = query(`
 		DELETE FROM channel_membership cm USING channel c
@@ -64,16 +77,16 @@ var (
 	selectIsInstanceOwner = query(`SELECT role = 'OWNER' FROM app_user WHERE id = $1`)
 
 	// lockNewMember prevents the deletion of the user $1 until the transaction ends. It returns whether the user is a
-	// placeholder, whether the user is an owner of the instance, and whether the community $2 bans the user at the time $3.
+	// placeholder, a bot, or an owner of the instance, and whether the community $2 bans the user at the time $3.
 	lockNewMember = query(`
-		SELECT placeholder, role = 'OWNER', EXISTS (SELECT FROM community_ban
+		SELECT placeholder, bot, role = 'OWNER', EXISTS (SELECT FROM community_ban
 			WHERE community_id = $2 AND user_id = $1 AND active AND (expires_at IS NULL OR expires_at > $3))
 		FROM app_user WHERE id = $1 FOR KEY SHARE`)
 )
 
 func scanMember(row pgx.CollectableRow) (protocol.Membership, error) {
 	m := protocol.Membership{User: &protocol.PublicUser{}}
-	err := row.Scan(fieldPointers(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, m.User)...)
+	err := row.Scan(fieldPointers(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, &m.Nickname, &m.Pending, m.User)...)
 	return m, err
 }
 
@@ -81,7 +94,7 @@ func scanMember(row pgx.CollectableRow) (protocol.Membership, error) {
 func scanOwnMembership(row pgx.CollectableRow) (protocol.Membership, error) {
 	m := protocol.Membership{Community: &protocol.MemberCommunity{}}
 	c := m.Community
-	err := row.Scan(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, &c.ID, &c.Name, &c.Description, &c.Avatar)
+	err := row.Scan(&m.ID, &m.UserID, &m.CommunityID, &m.JoinedAt, &m.Nickname, &m.Pending, &c.ID, &c.Name, &c.Description, &c.Avatar)
 	return m, err
 }
 
@@ -90,8 +103,8 @@ func (db *DB) Members(ctx context.Context, community protocol.CommunityID, after
 	return listRows(ctx, db, "list members", scanMember, selectMembers, community, after.JoinedAt, zeroNotNull(after.ID), limit)
 }
 
-// SearchMembers lists at most limit members whose username or display name contains the text, by username. Case and
-// accents do not count (see package fulltext).
+// SearchMembers lists at most limit members whose username, display name or nickname contains the text, by username. Case
+// and accents do not count (see package fulltext).
 func (db *DB) SearchMembers(ctx context.Context, community protocol.CommunityID, text string, after protocol.UserID, limit int) ([]protocol.Membership, error) {
 	return listRows(ctx, db, "search members", scanMember, searchMembersByName, append(nameArgs(text), after, limit, community)...)
 }
@@ -117,35 +130,46 @@ type NewMember struct {
 	CreateRole bool               // the community does not have this role any more, so AddMember must create it
 	Channel    protocol.ChannelID // zero: none
 	AddedBy    protocol.UserID    // stored as the user who has added the member to Channel
+
+	BotRole    *protocol.Role  // the new role of a bot; nil: the member must be a person
+	MovedRoles []protocol.Role // that make room for BotRole
 }
 
-// AddMember stores a membership and reports whether the member is an owner of the instance. It returns NotFound if the
+// AddedMember is what Postgres knows about a new member.
+type AddedMember struct{ IsInstanceOwner, IsPending bool }
+
+// AddMember stores a membership. It returns NotFound if the
 // user does not exist, Conflict if it is a placeholder, and Forbidden if the user is banned from the community.
-func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (isInstanceOwner bool, err error) {
+func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added AddedMember, err error) {
 	m := n.Membership
 	err = db.fencedTx(ctx, lease, "add member", func(tx pgx.Tx) error {
-		var placeholder, banned bool
-		err := tx.QueryRow(ctx, lockNewMember, m.UserID, m.CommunityID, m.JoinedAt).Scan(&placeholder, &isInstanceOwner, &banned)
+		var placeholder, bot, banned bool
+		err := tx.QueryRow(ctx, lockNewMember, m.UserID, m.CommunityID, m.JoinedAt).Scan(&placeholder, &bot, &added.IsInstanceOwner, &banned)
 		switch {
 		case err != nil:
 			return replaceNoRows(err, protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"))
 		case placeholder: // a community may offer a link to claim a placeholder only if it is in no other community
 			return errPlaceholder
+		case bot && n.BotRole == nil:
+			return protocol.ErrTargetIsBot
 		case banned:
 			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		}
 		b := &pgx.Batch{}
-		b.Queue(insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID)
+		queueRowOrZero(b, &added.IsPending, insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot)
 		if n.CreateRole {
 			b.Queue(insertRole, roleArgs(m.CommunityID, n.Role)...)
 		}
 		b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), m.UserID, m.CommunityID, n.Role.ID)
+		if bot {
+			queueBotRole(b, n)
+		}
 		if !n.Channel.IsZero() {
 			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
 		}
 		return tx.SendBatch(ctx, b).Close()
 	})
-	return isInstanceOwner, err
+	return added, err
 }
 
 // LostAccess lists the alias groups to which a removed member belonged.
@@ -158,6 +182,7 @@ type LostAccess struct {
 func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.UserID, lost *LostAccess) {
 	b.Queue(deleteMemberChannels, community, user)
 	b.Queue(deleteMemberRoles, community, user)
+	b.Queue(deleteBotRole, community, user)
 	queueList(b, &lost.Aliases, pgx.RowTo[protocol.AliasGroupID], deleteMemberAliases, community, user)
 	b.Queue(deleteMembership, community, user)
 }
@@ -195,6 +220,7 @@ type MemberRows struct {
 	Membership      *protocol.Membership // nil: not a member
 	Roles           []protocol.Role
 	PrivateChannels []protocol.ChannelID // private channels that the member may enter
+	Overrides       []OverrideList       // only the entries for the member
 	IsInstanceOwner bool
 }
 
@@ -205,6 +231,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	queueRowOrNil(b, &r.Membership, scanLeadingFields[protocol.Membership], selectMemberRow, community, user)
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRolesInCommunity, user, community)
 	queueList(b, &r.PrivateChannels, pgx.RowTo[protocol.ChannelID], selectPrivateChannelsOfMember, community, user)
+	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverridesOfMember, community, user)
 	queueRowOrZero(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())
@@ -212,9 +239,9 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 
 // selectMemberOrder returns one row with two lists: all members sorted by name, and those who may be online at the time $2.
 // folded_name holds "username\ndisplay name", and is NULL in rows from earlier releases. The name is the first of these
-// that is not empty: the display name in folded_name, display_name in lower case, username in lower case.
+// that is not empty: the folded nickname, the display name in folded_name, display_name in lower case, username in lower case.
 var selectMemberOrder = query(`
-	SELECT coalesce(array_agg(u.id ORDER BY coalesce(nullif(split_part(u.folded_name, E'\n', 2), ''),
+	SELECT coalesce(array_agg(u.id ORDER BY coalesce(m.folded_nickname, nullif(split_part(u.folded_name, E'\n', 2), ''),
 			lower(coalesce(nullif(u.display_name, ''), u.username))) COLLATE "C", u.id), '{}'),
 		coalesce(array_agg(u.id) FILTER (WHERE ` + mayBeOnlineUntil + ` > $2), '{}')
 	FROM membership m JOIN app_user u ON u.id = m.user_id WHERE m.community_id = $1`)

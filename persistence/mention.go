@@ -11,7 +11,9 @@ type mention struct {
 	Message protocol.MessageID
 	User    protocol.UserID
 	Alias   protocol.AnyID // an alias group
-	Special string         // protocol.SpecialHere: members who are online; protocol.SpecialChannel: all members
+	// Special is protocol.SpecialHere for members who are online, protocol.SpecialChannel for all members, or the ID of a
+	// role for its members. Clients can't pass an ID as a specialKind, because it is too long.
+	Special string
 }
 
 func appendMentions(list []mention, message protocol.MessageID, spans []protocol.Span) []mention {
@@ -21,6 +23,9 @@ func appendMentions(list []mention, message protocol.MessageID, spans []protocol
 		}
 		if s.AliasID != nil {
 			list = append(list, mention{Message: message, Alias: *s.AliasID})
+		}
+		if s.RoleID != nil {
+			list = append(list, mention{Message: message, Special: s.RoleID.String()})
 		}
 		if s.SpecialKind != nil {
 			list = append(list, mention{Message: message, Special: *s.SpecialKind})

@@ -19,7 +19,7 @@ const messageColumns = `
 	r.emoji, r.users,
 	(SELECT string_agg(` + attachmentText + `, ',' ORDER BY a.position, a.id)
 		FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND f.deleted_at IS NULL),
-	m.extra`
+	m.extra, m.reply_notifies, ` + originalColumn
 
 // messageTable is the FROM for messageColumns. The reactions are in the order in which they were made.
 const messageTable = ` FROM message m LEFT JOIN LATERAL (
@@ -90,7 +90,9 @@ var (
 
 	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field NotFound.
 	selectChannelSettings = query(`
-		SELECT community_id, slowmode_seconds, is_private, false, type = 'VOICE' FROM channel WHERE id = $1 AND deleted_at IS NULL`)
+		SELECT community_id, slowmode_seconds, ` + isGated + `, false, type = 'VOICE', archived_at IS NOT NULL, forum - 'guidelines',
+			EXISTS (SELECT FROM role r WHERE r.community_id = c.community_id AND r.bot_id IS NOT NULL)
+		FROM channel c WHERE id = $1 AND deleted_at IS NULL`)
 
 	// In a channel with slow mode, a user must wait between two messages. Replies do not count.
 	// selectLastSends returns the users who must wait in the channel $1 at the time $3, and when each last sent a message.

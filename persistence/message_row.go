@@ -11,7 +11,7 @@ type MessageRow struct {
 const selectNewMessages = `SELECT n.id, n.channel_id, n.group_id, n.seq, (SELECT u.id FROM app_user u WHERE u.id = n.author_id),
 			n.sent_at, n.deleted_at, nullif(n.nonce, ''), n.pending`
 
-// insertMessages stores messages that mention nobody and have no Extra (embeds and stickers). That is the common case,
+// insertMessages stores messages that mention and quote nobody and have no Extra. That is the common case,
 // and this statement is faster than insertRichMessages.
 var insertMessages = newStatement(Statement{
 	Name:  "insert messages",
@@ -25,7 +25,7 @@ var insertMessages = newStatement(Statement{
 	Args: messageArgs,
 })
 
-// insertRichMessages stores messages that mention somebody or have an Extra, and insertReplies stores replies in
+// insertRichMessages stores messages that mention or quote somebody or have an Extra, and insertReplies stores replies in
 // threads. They are separate statements, because a reply must be stored after the first message of its thread.
 var (
 	insertRichMessages = newStatement(Statement{
@@ -41,10 +41,13 @@ var (
 var insertAnyMessages = `
 	WITH added AS (
 		INSERT INTO message (id, channel_id, direct_message_group_id, seq, author_id, sent_at, deleted_at, nonce, pending_attachments, search_text,
-			parent_message_id, spans, extra)
-		` + selectNewMessages + `, message_search_text(known.spans, n.search_text), n.parent_id, coalesce(known.spans, '[]'), n.extra
+			parent_message_id, spans, extra, reply_to_id, reply_notifies)
+		` + selectNewMessages + `, message_search_text(known.spans, n.search_text), n.parent_id, coalesce(known.spans, '[]'), n.extra,
+			n.reply_to_id, n.reply_notifies
 		FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::bigint[], $5::uuid[], $6::timestamptz[], $7::timestamptz[], $8::text[], $9::int[], $10::text[], $11::json[],
-			$12::uuid[], $13::json[]) AS n (id, channel_id, group_id, seq, author_id, sent_at, deleted_at, nonce, pending, search_text, spans, parent_id, extra)
+			$12::uuid[], $13::json[], $14::uuid[], $15::boolean[])
+			AS n (id, channel_id, group_id, seq, author_id, sent_at, deleted_at, nonce, pending, search_text, spans, parent_id, extra,
+				reply_to_id, reply_notifies)
 		CROSS JOIN LATERAL message_spans_known(n.spans) AS known (spans)
 		ON CONFLICT (id) DO NOTHING
 		RETURNING id, parent_message_id, seq, sent_at
@@ -53,12 +56,14 @@ var insertAnyMessages = `
 		FROM (SELECT parent_message_id, count(*)::int AS replies, (array_agg(sent_at ORDER BY seq DESC))[1] AS at
 			FROM added WHERE parent_message_id IS NOT NULL GROUP BY 1) AS c
 		WHERE p.id = c.parent_message_id
-	)` + insertMentions(`$14::uuid[], $15::uuid[], $16::uuid[], $17::text[]`, `added` /* only for these messages */)
+	)` + insertMentions(`$16::uuid[], $17::uuid[], $18::uuid[], $19::text[]`, `added` /* only for these messages */)
 
 func anyMessageArgs(rows []Row) []any {
 	parents := Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ParentMessageID })
-	args := append(messageArgs(rows), parents, Column(rows, (*MessageRow).ExtraJSON))
-	return append(args, mentionArgs(rows, (*MessageRow).spans)...) // $14 to $17, for the rows of the table message_mention
+	args := append(messageArgs(rows), parents, Column(rows, (*MessageRow).ExtraJSON),
+		Column(rows, func(r *MessageRow) *protocol.MessageID { return r.Message.ReplyToID }),
+		Column(rows, func(r *MessageRow) bool { return r.Message.ReplyNotifies }))
+	return append(args, mentionArgs(rows, (*MessageRow).spans)...) // $16 to $19, for the rows of the table message_mention
 }
 
 // messageArgs returns the arguments $1 to $11 of the statements that insert messages.
@@ -85,7 +90,7 @@ func (r *MessageRow) Statement() *Statement {
 	if r.Message.ParentMessageID != nil {
 		return insertReplies
 	}
-	if r.Message.Extra != nil || len(appendMentions(nil, r.Message.ID, r.Message.Spans)) > 0 {
+	if r.Message.Extra != nil || r.Message.ReplyToID != nil || len(appendMentions(nil, r.Message.ID, r.Message.Spans)) > 0 {
 		return insertRichMessages
 	}
 	return insertMessages

@@ -18,20 +18,25 @@ func isBackdatedIn(place string) string {
 	return `m.position_at IS NOT NULL AND coalesce(m.channel_id, m.direct_message_group_id) = ` + place
 }
 
-// selectFirstSince returns the seq of the earliest message in the history of the place $1 that was sent at the time $2 or
-// later. Times have no index, so "bisection" searches by seq: all messages up to low are too early.
-var selectFirstSince = forChannelsAndGroups(func(column string) string {
-	const matches = ` AND m.sent_at >= $2 AND m.parent_message_id IS NULL AND m.deleted_at IS NULL`
-	return query(`
+// bisection begins a query that searches the place $1 by seq, because times have no index. isEarly is a condition for the
+// message m. It holds for all messages up to the largest low in the table "bisection".
+func bisection(column, isEarly string) string {
+	return `
 		WITH RECURSIVE bisection (low, high) AS (
 			SELECT 0::bigint, (SELECT max(seq) + 1 FROM message WHERE ` + column + ` = $1)
 			UNION ALL
 			SELECT CASE WHEN middle.is_early THEN (low + high) / 2 ELSE low END, CASE WHEN middle.is_early THEN high ELSE (low + high) / 2 END
 			FROM bisection, LATERAL (
-				SELECT ` + PositionTime + ` < $2 AS is_early FROM message m
+				SELECT ` + isEarly + ` AS is_early FROM message m
 				WHERE m.` + column + ` = $1 AND m.seq >= (low + high) / 2 ORDER BY m.seq LIMIT 1
 			) AS middle WHERE high - low > 1
-		)
+		)`
+}
+
+// selectFirstSince returns the seq of the earliest message in the history of the place $1 that was sent at the time $2 or later.
+var selectFirstSince = forChannelsAndGroups(func(column string) string {
+	const matches = ` AND m.sent_at >= $2 AND m.parent_message_id IS NULL AND m.deleted_at IS NULL`
+	return query(bisection(column, PositionTime+` < $2`) + `
 		SELECT seq FROM (
 			(SELECT m.seq, m.sent_at FROM message m
 				WHERE m.` + column + ` = $1 AND m.seq > (SELECT max(low) FROM bisection)` + matches + ` ORDER BY m.seq LIMIT 1)

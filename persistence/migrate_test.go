@@ -30,8 +30,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 36 tables have the data of users, 32 are internal, and one has the versions of the migrations.
-	if want := 36 + 32 + 1; tables != want {
+	// 47 tables have the data of users, 38 are internal, and one has the versions of the migrations.
+	if want := 47 + 38 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }

@@ -17,10 +17,13 @@ var (
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`)
 
 	putBan = query(`
-		INSERT INTO community_ban (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, true)
+		INSERT INTO community_ban (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active, delete_messages_since)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, true, $8)
 		ON CONFLICT (community_id, user_id) DO UPDATE SET active = true, moderator_id = excluded.moderator_id,
-			reason = excluded.reason, created_at = excluded.created_at, expires_at = excluded.expires_at`)
+			reason = excluded.reason, created_at = excluded.created_at, expires_at = excluded.expires_at,
+			delete_messages_since = least(community_ban.delete_messages_since, excluded.delete_messages_since)`)
+
+	selectNoSuchUser = query(`SELECT NOT EXISTS (SELECT FROM app_user WHERE id = $1 AND leaving_at IS NULL)`)
 
 	endBan = query(`UPDATE community_ban SET active = false WHERE community_id = $1 AND user_id = $2 AND active`)
 
@@ -43,8 +46,9 @@ type ModerationAct struct {
 	Metadata  json.RawMessage // a JSON object; nil: none
 	At        protocol.Instant
 
-	ErrIfOwner  error // returned if the target is an instance owner; nil: instance owners are treated like other users
-	ErrIfAbsent error // returned if there is no ban or timeout to end
+	ErrIfOwner     error // returned if the target is an instance owner; nil: instance owners are treated like other users
+	ErrIfUnchanged error // returned if there is no ban or timeout to end, or a mute is already as requested
+	ErrIfNoUser    error // returned if the target has no account; nil: not checked
 }
 
 // moderate runs the statements of b and writes act to the moderation log, in one transaction.
@@ -55,14 +59,24 @@ func (db *DB) moderate(ctx context.Context, lease Lease, act ModerationAct, b *p
 		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
 			return err
 		}
+		if err := refuseIf(ctx, tx, act.ErrIfNoUser, selectNoSuchUser, act.Target); err != nil {
+			return err
+		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
 
-// BanMember stores a ban until a time (0: for ever) and ends the membership. lost lists the user's former alias groups.
-func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, until protocol.Instant) (lost LostAccess, err error) {
+// BanTerms are the choices of the moderator who bans a user.
+type BanTerms struct {
+	Until               protocol.Instant // 0: forever
+	DeleteMessagesSince protocol.Instant // starts a BanCleanup; 0: the messages stay
+}
+
+// BanMember stores a ban and ends the membership, if there is one. lost lists the user's former alias groups.
+func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, terms BanTerms) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
-	b.Queue(putBan, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At, until)
+	b.Queue(putBan, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At,
+		terms.Until, terms.DeleteMessagesSince)
 	queueRemoval(b, act.Community, act.Target, &lost)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
@@ -78,19 +92,20 @@ func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (l
 
 // UnbanMember ends a ban, even an expired one. The user does not become a member again.
 func (db *DB) UnbanMember(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.endBanOrTimeout(ctx, lease, act, endBan)
+	return db.moderateIfChanged(ctx, lease, act, endBan, act.Community, act.Target)
 }
 
 // RemoveTimeout ends a timeout. It also succeeds for an expired one, whose row still exists.
 func (db *DB) RemoveTimeout(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.endBanOrTimeout(ctx, lease, act, deleteTimeout)
+	return db.moderateIfChanged(ctx, lease, act, deleteTimeout, act.Community, act.Target)
 }
 
-func (db *DB) endBanOrTimeout(ctx context.Context, lease Lease, act ModerationAct, statement string) error {
+// moderateIfChanged is moderate for one statement. It fails with act.ErrIfUnchanged if that affects no row.
+func (db *DB) moderateIfChanged(ctx context.Context, lease Lease, act ModerationAct, statement string, args ...any) error {
 	b := &pgx.Batch{}
-	b.Queue(statement, act.Community, act.Target).Exec(func(done pgconn.CommandTag) error {
+	b.Queue(statement, args...).Exec(func(done pgconn.CommandTag) error {
 		if done.RowsAffected() == 0 {
-			return act.ErrIfAbsent
+			return act.ErrIfUnchanged
 		}
 		return nil
 	})
@@ -109,27 +124,32 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValueOrZero[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// banOrTimeoutListQuery builds the query for one page. $1 is the community, $2 the current time, $3 the last row of the
-// previous page (p) and $4 the limit. b is the ban or timeout, u its target user, and o the moderator.
-func banOrTimeoutListQuery(table, condition string) string {
+// sanctionListQuery builds the query for one page. $1 is the community, $2 the current time, $3 the last row of the
+// previous page (p) and $4 the limit. b is the ban, timeout or mute, u its target user, and o the moderator.
+// Each of the columns must end with a comma.
+func sanctionListQuery(table, columns, condition string) string {
 	return query(`
-		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.reason, b.created_at, b.expires_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
+		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.created_at, ` + columns + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
 		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
 		WHERE b.community_id = $1 AND ` + condition + `
 			AND ($3::uuid IS NULL OR (b.created_at, b.id) < (SELECT p.created_at, p.id FROM ` + table + ` p WHERE p.id = $3))
 		ORDER BY b.created_at DESC, b.id DESC LIMIT $4`)
 }
 
+const isCurrentBan = `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`
+
 var (
-	selectBanList       = banOrTimeoutListQuery("community_ban", `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`)
-	selectTimeoutList   = banOrTimeoutListQuery("community_timeout", `b.expires_at > $2`)
+	selectBanList       = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan)
+	selectBan           = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan+` AND b.user_id = $5`)
+	selectTimeoutList   = sanctionListQuery("community_timeout", "b.reason, b.expires_at, ", `b.expires_at > $2`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
 	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing.
 	selectModerationLog = query(`
 		SELECT l.id, l.community_id, l.moderator_id, l.target_user_id, l.target_message_id, l.action, l.reason, coalesce(l.metadata, 'null'), l.created_at,
-			` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
+			m.channel_id, m.parent_message_id, m.author_id, coalesce(m.seq, 0), m.sent_at, ` + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
 		FROM moderation_log l LEFT JOIN app_user u ON u.id = l.target_user_id LEFT JOIN app_user o ON o.id = l.moderator_id
+		LEFT JOIN message m ON m.id = l.target_message_id
 		WHERE l.community_id = $1 AND ($2 = '' OR l.action = $2)
 		ORDER BY l.created_at DESC, l.id DESC LIMIT $3 OFFSET $4`)
 
@@ -137,10 +157,11 @@ var (
 )
 
 // joinedUserColumns returns the columns of a protocol.PublicUser for a LEFT JOIN, which gives nulls for a missing user.
-// Three Go fields cannot hold null, so their columns get a default: u.role becomes coalesce(u.role, ...).
+// Some Go fields cannot hold null, so their columns get a default: u.role becomes coalesce(u.role, ...).
 func joinedUserColumns(alias string) string {
 	columns := strings.ReplaceAll(userColumns(alias), alias+".username", "coalesce("+alias+".username, '')")
 	columns = strings.ReplaceAll(columns, alias+".role", "coalesce("+alias+".role, '')")
+	columns = strings.ReplaceAll(columns, alias+".bot", "coalesce("+alias+".bot, false)")
 	return strings.ReplaceAll(columns, alias+".placeholder", "coalesce("+alias+".placeholder, false)")
 }
 
@@ -159,18 +180,22 @@ func scanWithUsers(row pgx.CollectableRow, user, moderator **protocol.PublicUser
 
 func scanBan(row pgx.CollectableRow) (protocol.Ban, error) {
 	b := protocol.Ban{Active: true} // selectBanList returns only active bans
-	err := scanWithUsers(row, &b.User, &b.Moderator, &b.ID, &b.CommunityID, &b.UserID, &b.ModeratorID, &b.Reason, &b.CreatedAt, &b.ExpiresAt)
+	err := scanWithUsers(row, &b.User, &b.Moderator, &b.ID, &b.CommunityID, &b.UserID, &b.ModeratorID, &b.CreatedAt, &b.Reason, &b.ExpiresAt)
 	return b, err
 }
 
 func scanTimeout(row pgx.CollectableRow) (t protocol.Timeout, err error) {
-	err = scanWithUsers(row, &t.User, &t.Moderator, &t.ID, &t.CommunityID, &t.UserID, &t.ModeratorID, &t.Reason, &t.CreatedAt, &t.ExpiresAt)
+	err = scanWithUsers(row, &t.User, &t.Moderator, &t.ID, &t.CommunityID, &t.UserID, &t.ModeratorID, &t.CreatedAt, &t.Reason, &t.ExpiresAt)
 	return t, err
 }
 
 func scanModerationEntry(row pgx.CollectableRow) (e protocol.ModerationEntry, err error) {
+	var m protocol.MessageRef
 	err = scanWithUsers(row, &e.TargetUser, &e.Moderator, &e.ID, &e.CommunityID, &e.ModeratorID, &e.TargetUserID, &e.TargetMessageID,
-		&e.Action, &e.Reason, &e.Metadata, &e.CreatedAt)
+		&e.Action, &e.Reason, &e.Metadata, &e.CreatedAt, &m.ChannelID, &m.ParentMessageID, &m.AuthorID, &m.Seq, &m.SentAt)
+	if e.TargetMessageID != nil {
+		m.ID, e.TargetMessage = *e.TargetMessageID, &m
+	}
 	return e, err
 }
 
@@ -178,6 +203,15 @@ func scanModerationEntry(row pgx.CollectableRow) (e protocol.ModerationEntry, er
 func (db *DB) Bans(ctx context.Context, community protocol.CommunityID, now protocol.Instant, after protocol.AnyID,
 	limit int) ([]protocol.Ban, error) {
 	return listRows(ctx, db, "list bans", scanBan, selectBanList, community, now, after, limit)
+}
+
+// Ban returns the ban of a user, or nil if there is none or it has expired.
+func (db *DB) Ban(ctx context.Context, community protocol.CommunityID, user protocol.UserID, now protocol.Instant) (*protocol.Ban, error) {
+	bans, err := listRows(ctx, db, "read a ban", scanBan, selectBan, community, now, protocol.AnyID{} /* from the start */, 1, user)
+	if len(bans) == 0 {
+		return nil, err
+	}
+	return &bans[0], err
 }
 
 // Timeouts lists at most limit timeouts that have not expired, newest first.

@@ -20,27 +20,30 @@ type Notice struct {
 	After   *protocol.UserID // the last user of the previous batch; nil: this is the first batch
 	In      protocol.Place
 	Parent  *protocol.MessageID // the message to which this one replies; nil: it is not a reply
-	Author  *protocol.UserID    // nil: the account was deleted
+	Author  *protocol.UserID    // nil: a webhook, or the account was deleted
 	Seq     int64
 	Spans   []byte // JSON
 	Deleted bool   // nobody is notified, because the message, its thread, its author or its channel was deleted
 
-	Community     protocol.CommunityID
-	ChannelName   *string
-	Private       bool // the channel is private
-	AuthorProfile protocol.Author
+	Community      protocol.CommunityID
+	ChannelName    *string
+	Private        bool // the channel is private
+	ViewOverridden bool // overrides decide who sees the channel
+	AuthorProfile  protocol.Author
+	AuthorNickname *string
 
-	MentionedUsers   []protocol.UserID
-	MentionedAliases []protocol.AnyID // alias groups
-	MentionsHere     bool             // the message mentions @here: all members who are online
-	MentionsChannel  bool             // the message mentions @channel: all members
-	HasLevelAllUsers bool             // some users have the notification level "all": every message notifies them
+	MentionedUsers   []protocol.UserID // with the user whom an inline reply notifies
+	MentionedAliases []protocol.AnyID  // alias groups
+	MentionedRoles   []protocol.RoleID
+	MentionsHere     bool // the message mentions @here: all members who are online
+	MentionsChannel  bool // the message mentions @channel: all members
+	HasLevelAllUsers bool // some users have the notification level "all": every message notifies them
 }
 
 // NotifiesOnlyLevelAll reports whether only users with the notification level "all" are notified: the message is in a
 // channel, mentions nobody and is not a reply.
 func (n *Notice) NotifiesOnlyLevelAll() bool {
-	mentions := len(n.MentionedUsers)+len(n.MentionedAliases) > 0 || n.MentionsHere || n.MentionsChannel
+	mentions := len(n.MentionedUsers)+len(n.MentionedAliases)+len(n.MentionedRoles) > 0 || n.MentionsHere || n.MentionsChannel
 	return n.Parent == nil && n.In.Group.IsZero() && !mentions
 }
 
@@ -54,26 +57,32 @@ var (
 		SELECT n.message_id, n.after_user, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
-			c.community_id, c.name, coalesce(c.is_private, false), a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
-			mentions.users, mentions.aliases, coalesce(mentions.here, false), coalesce(mentions.everybody, false),
+			c.community_id, c.name, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),
+			a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
+			` + nicknameOf("a.id", "c.community_id") + `,
+			array_remove(mentions.users || ` + repliedUser + `, NULL), mentions.aliases,
+			ARRAY (SELECT r.id FROM role r WHERE mentions.kinds IS NOT NULL AND r.community_id = c.community_id AND r.id::text = ANY (mentions.kinds)),
+			coalesce(mentions.here, false), coalesce(mentions.everybody, false),
 			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL
 				AND (EXISTS (SELECT FROM channel_notification_override o WHERE o.channel_id = m.channel_id AND o.level = 'all')
 					OR EXISTS (SELECT FROM user_notification_settings s JOIN membership h ON h.user_id = s.user_id AND h.community_id = c.community_id
 						WHERE s.default_channel_level = 'all'))
-				AND (c.is_private OR (SELECT count(*) FROM (SELECT FROM membership h WHERE h.community_id = c.community_id LIMIT $1 + 1) AS h) <= $1)
+				AND (` + isGated + ` OR (SELECT count(*) FROM (SELECT FROM membership h WHERE h.community_id = c.community_id LIMIT $1 + 1) AS h) <= $1)
 		FROM (
 			SELECT message_id, after_user FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
 		) AS n
 		JOIN message m ON m.id = n.message_id
-		LEFT JOIN app_user a ON a.id = m.author_id
+		LEFT JOIN LATERAL ` + senderOf("m.author_id", "m.id") + ` AS a ON true
 		LEFT JOIN channel c ON c.id = m.channel_id
 		LEFT JOIN community co ON co.id = c.community_id
 		LEFT JOIN LATERAL (
 			SELECT array_agg(x.user_id) FILTER (WHERE x.user_id IS NOT NULL) AS users,
 				array_agg(g.id) FILTER (WHERE g.community_id = c.community_id) AS aliases,
+				array_agg(x.special_kind) FILTER (WHERE x.special_kind IS NOT NULL) AS kinds,
 				bool_or(x.special_kind = 'here') AS here, bool_or(x.special_kind = 'channel') AS everybody
 			FROM message_mention x LEFT JOIN alias_group g ON g.id = x.alias_id WHERE x.message_id = m.id
+				AND m.extra -> 'forwarded' IS NULL -- the mentions in a forward notify no one
 		) AS mentions ON true`)
 
 	deleteNotice = query(`DELETE FROM notice WHERE message_id = $1`)
@@ -102,6 +111,7 @@ func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1)
 //	$8 mentioned users, also by @here   $9 mentioned alias groups   $10 whether all members are mentioned
 //	$11 whether users with the level "all" are notified
 //	$12 last user of the previous batch   $13 size of a batch   $14 now   $15 seq of the message
+//	$16 whether overrides decide who sees the channel   $17 mentioned roles
 //
 // The statement has these steps. OFFSET 0 in a subquery makes Postgres do one index lookup for each user.
 //
@@ -123,21 +133,24 @@ func notifyStatement(candidates string) string {
 			WHEN $3::uuid IS NOT NULL THEN CASE -- the message is in a group
 				WHEN NOT coalesce(s.dm_notifications, true) THEN NULL
 				WHEN p.subscribed THEN 'THREAD_REPLY' -- the user has subscribed to the thread
-				WHEN $4::uuid IS NULL OR p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' END -- not a reply, or a mention
+				WHEN p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' -- a mention
+				WHEN $4::uuid IS NULL AND NOT ` + hasMutedGroup("p.user_id", "$3::uuid") + ` THEN 'DIRECT_MESSAGE' END
 			WHEN p.subscribed THEN 'THREAD_REPLY' -- from here on, the message is in a channel
 			WHEN coalesce(o.level, s.default_channel_level, 'mentions') = 'none' THEN NULL
 			WHEN $10::boolean OR p.user_id = ANY ($8::uuid[])
+				OR cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
 				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
-			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
+			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all'
+				AND NOT ` + hasMutedCommunity("p.user_id", "$6::uuid") + ` THEN 'CHANNEL_MESSAGE' END AS type
 		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
-		CROSS JOIN LATERAL (SELECT FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL OFFSET 0) AS u
+		CROSS JOIN LATERAL (SELECT FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL AND NOT bot OFFSET 0) AS u
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
-		WHERE p.user_id <> $5::uuid -- the user is not the author, has not blocked the author, and may read the place
+		WHERE p.user_id IS DISTINCT FROM $5::uuid -- the user is not the author, has not blocked the author, and may read the place
 			AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
-				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean)`) + ` END
+				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean, $16::boolean)`) + ` END
 	), added AS (
 		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id, created_at, read)
 		SELECT gen_random_uuid(), user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
@@ -168,9 +181,10 @@ var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
 	notifyGroup     = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
-	// notifyMentioned checks only the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
+	// notifyMentioned checks only the mentioned users, the members of mentioned alias groups and roles, and a thread's subscribers.
 	notifyMentioned = query(notifyStatement(nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
 		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
+		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m
 		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)))
 
 	// nextMembers and nextChannelMembers return the users whom notifyCommunity and notifyChannel will handle next.
@@ -266,7 +280,8 @@ func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned 
 	n := &r.Notice
 	rows, _ := tx.Query(ctx, n.statement(), // ForEachRow returns the error
 		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7 of notifyStatement
-		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, r.At, n.Seq) // $8 to $15
+		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, r.At, n.Seq, n.ViewOverridden, // $8 to $16
+		n.MentionedRoles)
 	var added protocol.AddedNotification
 	var hasPush bool
 	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &hasPush, &r.More}, func() error {

@@ -24,37 +24,45 @@ func updateNotification(set string) string {
 	SELECT ` + notificationColumns + ` FROM changed n`
 }
 
+// readNotificationsWhere returns a statement that marks the notifications of the user $1 that meet a condition as read.
+func readNotificationsWhere(condition string) string {
+	return `
+	WITH changed AS (
+		UPDATE notification SET read = true WHERE user_id = $1 AND NOT read AND NOT dismissed AND ` + condition + ` RETURNING id, user_id
+	), event AS (` + storeNoLongerUnreadFrom(`changed`) + `)
+	SELECT count(*) FROM changed`
+}
+
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
-		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id
-	FROM listed n JOIN app_user a ON a.id = n.author_id
+		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END
+	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 	LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + conversationReadable + `
 	ORDER BY n.created_at DESC, n.id DESC`
 
 var (
-	// selectNotifications and countNotifications leave out read notifications if $2, unreadOnly, is true.
+	// selectNotifications and countNotifications leave out read notifications if $2, unreadOnly, is true. Their last
+	// argument includes dismissed ones.
 	selectNotifications = query(`
 		WITH listed AS (
-			SELECT * FROM notification WHERE user_id = $1 AND NOT dismissed AND NOT (read AND $2::boolean)
+			SELECT * FROM notification WHERE user_id = $1 AND (NOT dismissed OR $5::boolean) AND NOT (read AND $2::boolean)
 			ORDER BY created_at DESC, id DESC LIMIT $3 OFFSET $4
 		)` + selectShownNotifications)
 
 	countNotifications = query(`
-		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)) AS total, count(*) FILTER (WHERE NOT read) AS unread
-		FROM notification WHERE user_id = $1 AND NOT dismissed`)
+		SELECT count(*) FILTER (WHERE NOT (read AND $2::boolean)) AS total, count(*) FILTER (WHERE NOT read AND NOT dismissed) AS unread
+		FROM notification WHERE user_id = $1 AND (NOT dismissed OR $3::boolean)`)
 
 	countUnreadNotifications = query(`SELECT count(*) FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed`)
 	readNotification         = query(updateNotification(`read = true`))
 	dismissNotification      = query(updateNotification(`dismissed = true`))
 
-	readNotifications = query(`
-		WITH changed AS (
-			UPDATE notification SET read = true WHERE user_id = $1 AND NOT read AND NOT dismissed RETURNING id, user_id
-		), event AS (` + storeNoLongerUnreadFrom(`changed`) + `)
-		SELECT count(*) FROM changed`)
+	readNotifications       = query(readNotificationsWhere(`true`))
+	readThreadNotifications = query(readNotificationsWhere(`parent_message_id = $2`))
+	readGroupNotifications  = query(readNotificationsWhere(`direct_message_group_id = $2`))
 
 	// withdrawBatch turns a SELECT of IDs into a statement that withdraws these notifications.
 	deleteNotification = withdrawBatch(`SELECT id FROM notification WHERE id = $1 AND user_id = $2`)
@@ -78,10 +86,11 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID)
+	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID, &n.ChannelName)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}
+	n.AuthorID = n.Author.ID // the row has none for a webhook
 	if messageID != nil {
 		m.ID, m.Spans = *messageID, spans
 		n.Message = &m
@@ -94,11 +103,11 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 
 // Notifications reads a page of a user's notifications, newest first, and counts the notifications on all pages.
 func (db *DB) Notifications(
-	ctx context.Context, user protocol.UserID, unreadOnly bool, limit, offset int,
+	ctx context.Context, user protocol.UserID, unreadOnly, withDismissed bool, limit, offset int,
 ) (p protocol.NotificationPage, err error) {
 	b := &pgx.Batch{}
-	queueList(b, &p.Notifications, scanShownNotification, selectNotifications, user, unreadOnly, limit, offset)
-	b.Queue(countNotifications, user, unreadOnly).QueryRow(func(row pgx.Row) error { return row.Scan(&p.Total, &p.UnreadCount) })
+	queueList(b, &p.Notifications, scanShownNotification, selectNotifications, user, unreadOnly, limit, offset, withDismissed)
+	b.Queue(countNotifications, user, unreadOnly, withDismissed).QueryRow(func(row pgx.Row) error { return row.Scan(&p.Total, &p.UnreadCount) })
 	err = db.pool.SendBatch(ctx, b).Close()
 	return p, TranslateError(err, "list notifications of "+user.String())
 }
@@ -130,6 +139,12 @@ func (db *DB) ReadNotifications(ctx context.Context, user protocol.UserID) (int,
 	return readValueOrZero[int](ctx, db, "read notifications", readNotifications, user)
 }
 
+// ReadThreadNotifications is ReadNotifications for the replies to one message.
+func (db *DB) ReadThreadNotifications(ctx context.Context, user protocol.UserID, parent protocol.MessageID) (int, error) {
+	defer db.wakeNotificationWorkers()
+	return readValueOrZero[int](ctx, db, "read notifications of a thread", readThreadNotifications, user, parent)
+}
+
 // DeleteNotification deletes a notification. It returns NotFound if the user has no such notification.
 func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id protocol.AnyID) error {
 	defer db.wakeNotificationWorkers()
@@ -152,7 +167,7 @@ func (db *DB) ClearNotifications(ctx context.Context, user protocol.UserID) (pro
 
 const (
 	settingsColumns = `s.id, s.user_id, s.desktop_enabled, s.play_sound, s.sound_type, s.do_not_disturb, s.dnd_start_time, s.dnd_end_time,
-	s.default_channel_level, s.dm_notifications, s.time_zone, s.created_at, s.updated_at`
+	s.default_channel_level, s.dm_notifications, s.time_zone, s.time_zone, s.created_at, s.updated_at`
 	overrideColumns = `o.id, o.user_id, o.channel_id, o.level, o.created_at, o.updated_at`
 )
 

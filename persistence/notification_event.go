@@ -177,7 +177,8 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 	event, err := protocol.EncodeAddedNotifications(protocol.NewNotification{
 		MessageID: &notice.Message, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 		CommunityID: notice.Community.Ptr(), ChannelName: notice.ChannelName,
-		AuthorID: notice.AuthorProfile.ID, Author: &notice.AuthorProfile, CreatedAt: r.At,
+		AuthorID: notice.AuthorProfile.ID, Author: &notice.AuthorProfile, CreatedAt: r.At, ParentMessageID: notice.Parent,
+		AuthorNickname: notice.AuthorNickname,
 		Message: &protocol.NoticeMessage{
 			ID: notice.Message, Spans: notice.Spans, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 		},
@@ -207,11 +208,14 @@ var (
 
 	// messageStillNotifies is an SQL condition: the message of the notification n exists, and one of these holds:
 	//   - n needs no mention: it is a CHANNEL_MESSAGE, a THREAD_REPLY, or a DIRECT_MESSAGE outside of a thread.
-	//   - The message mentions the user, an alias group of the user, or everybody (special_kind: @channel or @here).
+	//   - The message mentions the user, an alias group or a role of the user, or everybody (special_kind: @channel or @here).
 	//     @here counts as everybody, because it is not known who was online.
+	//   - The message is an inline reply that notifies the user.
 	messageStillNotifies = `(` + RowExists(`FROM message m WHERE m.id = n.message_id AND m.deleted_at IS NULL`) + ` AND (
 		n.type IN ('CHANNEL_MESSAGE', 'THREAD_REPLY') OR n.type = 'DIRECT_MESSAGE' AND n.parent_message_id IS NULL
-		OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IS NOT NULL
+		OR ` + RowExists(`FROM message m WHERE m.id = n.message_id AND n.user_id = `+repliedUser) + `
+		OR ` + RowExists(`FROM message_mention x WHERE x.message_id = n.message_id AND (x.user_id = n.user_id OR x.special_kind IN ('here', 'channel')
+			OR `+RowExists(`FROM role_assignment a WHERE a.user_id = n.user_id AND a.role_id::text = x.special_kind`)+`
 			OR `+RowExists(`FROM alias_group_member g WHERE g.alias_group_id = x.alias_id AND g.user_id = n.user_id`)+`)`) + `))`
 )
 

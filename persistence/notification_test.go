@@ -28,7 +28,7 @@ func TestNotificationOfUnreadableMessage(t *testing.T) {
 		{"not in the private channel", `UPDATE channel SET is_private = true`, false},
 	} {
 		r.exec(tt.change)
-		page, err := r.db.Notifications(t.Context(), r.me, false, 10, 0)
+		page, err := r.db.Notifications(t.Context(), r.me, false, false, 10, 0)
 		if err != nil || len(page.Notifications) != 1 {
 			t.Fatalf("%s: %+v, %v", tt.when, page, err)
 		}

@@ -20,9 +20,20 @@ type StoredPage struct {
 	// If a message from LowestSeq to HighestSeq changes, the page is stale (see CachedPages). The range also includes
 	// the first message of the next page, because More depends on it. Both are 0 if the page is empty.
 	LowestSeq, HighestSeq int64
+	quotedSeqs            []int64 // the page is also stale if one of these messages changes, because it quotes them
 }
 
-func (p *StoredPage) covers(seq int64) bool { return p.LowestSeq <= seq && seq <= p.HighestSeq }
+func (p *StoredPage) covers(seq int64) bool {
+	return p.LowestSeq <= seq && seq <= p.HighestSeq || slices.Contains(p.quotedSeqs, seq)
+}
+
+// include records on which messages the page depends if it has a row.
+func (p *StoredPage) include(row *messageScan) error {
+	err := row.resolveQuote()
+	p.includeSeq(row.m.Seq)
+	p.quotedSeqs = append(p.quotedSeqs, row.quotedSeqs...)
+	return err
+}
 
 func (p *StoredPage) includeSeq(seq int64) {
 	if p.HighestSeq == 0 { // the range is still empty
@@ -68,7 +79,9 @@ func buildPage(rows pgx.Rows, listName string, in protocol.Place, limit int, rev
 	messages := make([][]byte, 0, limit) // parts of buffer: the JSON of each message, after a comma
 	var lastSeq int64
 	_, err := pgx.ForEachRow(rows, row.targets(), func() error {
-		page.includeSeq(row.m.Seq)
+		if err := page.include(&row); err != nil {
+			return err
+		}
 		if len(messages) == limit { // the page is full, so this row belongs to the next page
 			page.More = true
 			return nil
@@ -104,6 +117,8 @@ type messageScan struct {
 	extra              pgtype.DriverBytes // a protocol.MessageExtra; empty: none
 	emoji              []string           // users[i] has reacted with emoji[i]
 	users              []protocol.UserID
+	original           pgtype.DriverBytes // see originalColumn
+	quotedSeqs         []int64            // set by resolveQuote
 }
 
 // targets returns pointers for Rows.Scan, in the order of messageColumns.
@@ -111,7 +126,8 @@ func (r *messageScan) targets() []any {
 	m := &r.m
 	return []any{&m.ID, &m.ChannelID, &m.DirectMessageGroupID, &m.AuthorID, &m.SentAt, &m.EditedAt, &m.DeletedAt,
 		&m.PendingAttachments, &m.SearchText, &m.Pinned, &m.PinnedAt, &m.PinnedBy, &m.DeletedBy, &m.DeletedByReason,
-		&m.ParentMessageID, &m.ReplyCount, &m.LastReplyAt, &m.Seq, &m.Nonce, &r.spans, &r.emoji, &r.users, &r.attachments, &r.extra}
+		&m.ParentMessageID, &m.ReplyCount, &m.LastReplyAt, &m.Seq, &m.Nonce, &r.spans, &r.emoji, &r.users, &r.attachments, &r.extra,
+		&m.ReplyNotifies, &r.original}
 }
 
 // userReactions returns the reactions of all users, in the order in which they were made.
@@ -122,22 +138,38 @@ func (r *messageScan) userReactions() (list []protocol.Reacted) {
 	return list
 }
 
-// appendJSON appends the message to b, as clients get it.
+// appendJSON appends the message to b, as clients get it. Call resolveQuote first.
 func (r *messageScan) appendJSON(b []byte) []byte {
+	r.m.ClientNonce = protocol.ClientNonceOf(r.m.Nonce)
 	b = r.m.AppendHead(b) // the opening brace and all fields except those below
 	b = append(append(b, `,"spans":`...), r.spans...)
 	b = protocol.AppendReactions(append(b, `,"reactions":`...), protocol.GroupReactions(r.userReactions()))
 	b = append(append(b, `,"attachments":[`...), r.attachments...)
-	b = append(b, ']')
+	b = r.m.AppendReplyFields(append(b, ']'))
 	if len(r.extra) > 0 {
 		b = append(append(b, `,"extra":`...), r.extra...)
+		b = r.appendDerivedFromExtra(b)
 	}
 	return append(b, '}')
 }
 
+// appendDerivedFromExtra decodes the extra only if it has a link preview or a webhook.
+func (r *messageScan) appendDerivedFromExtra(b []byte) []byte {
+	var extra protocol.MessageExtra
+	hasAny := bytes.Contains(r.extra, []byte(`"link":`)) || bytes.Contains(r.extra, []byte(`"webhookId":`))
+	if !hasAny || json.Unmarshal(r.extra, &extra) != nil {
+		return b
+	}
+	return protocol.AppendDerivedFromExtra(b, extra.LinkPreviews(), extra.Webhook())
+}
+
 // message returns the message with all its JSON fields decoded.
 func (r *messageScan) message() (MessageWithReactions, error) {
+	if err := r.resolveQuote(); err != nil {
+		return MessageWithReactions{}, err
+	}
 	m := MessageWithReactions{Message: r.m, UserReactions: r.userReactions()}
+	m.ClientNonce = protocol.ClientNonceOf(m.Nonce)
 	m.Spans, m.Attachments = []protocol.Span{}, []protocol.Attachment{}
 	if err := json.Unmarshal(r.spans, &m.Spans); err != nil {
 		return m, fmt.Errorf("read spans of message %s: %w", m.ID, err)
@@ -152,6 +184,7 @@ func (r *messageScan) message() (MessageWithReactions, error) {
 		if err := json.Unmarshal(r.extra, &m.Extra); err != nil {
 			return m, fmt.Errorf("read embeds and stickers of message %s: %w", m.ID, err)
 		}
+		m.SetExtra(m.Extra)
 	}
 	m.Reactions = protocol.GroupReactions(m.UserReactions)
 	return m, nil

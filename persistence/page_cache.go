@@ -3,6 +3,7 @@ package persistence
 import (
 	"container/list"
 	"encoding/json"
+	"slices"
 	"sync"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -144,7 +145,7 @@ func (p *CachedPages) Put(g protocol.PageGrant, page *StoredPage, since PageMark
 	if hasNoKey || isNewest || isEmpty || len(page.Text) > maxPageBytes || p.Stale(page, since) {
 		return
 	}
-	p.highest = max(p.highest, page.HighestSeq)
+	p.highest = slices.Max(append([]int64{p.highest, page.HighestSeq}, page.quotedSeqs...))
 	c := p.cache
 	c.mu.Lock()
 	defer c.mu.Unlock()

@@ -106,11 +106,14 @@ type NewReset struct {
 	FromCommandLine bool // the link was made on the server's machine, with the account By
 }
 
-// StoreReset stores a reset link in place of the account's older one. It refuses placeholders (imported users without
-// login), and links that would open something that is hidden from r.By.
+// StoreReset stores a reset link in place of the account's older one. It refuses bots, placeholders (imported users
+// without login), and links that would open something that is hidden from r.By.
 func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 	event := linkEvent{Type: protocol.ResetLinkCreated, User: r.User, Creator: r.By, FromCommandLine: r.FromCommandLine, At: r.At}
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
+		if err := refuseBots(ctx, tx, r.User); err != nil {
+			return err
+		}
 		err := execExpectingChange(ctx, tx, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires, r.FromCommandLine)
 		if err != nil {
 			return err

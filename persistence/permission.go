@@ -3,8 +3,8 @@ package persistence
 import "github.com/rookery-chat/rookery/protocol"
 
 // No statement decides by itself what a user may do in a community or channel. It names one of the SQL functions
-// community_permission, channel_permission and readable_channels in its FROM clause. migrations/00080_permission.sql
-// defines them, and says how to call them so that Postgres inlines them. The arguments below are SQL expressions.
+// community_permission, channel_permission and readable_channels in its FROM clause. Migration 80 and that of overrides
+// define them, and the first says how to call them so that Postgres inlines them. The arguments below are SQL expressions.
 
 // isInstanceOwner is an SQL condition: the user $1 is an owner of the instance.
 const isInstanceOwner = `EXISTS (SELECT FROM app_user u WHERE u.id = $1 AND u.role = 'OWNER')`

@@ -33,6 +33,8 @@ type communityModel struct {
 type channelModel struct {
 	id               protocol.ChannelID
 	private, deleted bool
+	view             map[int]bool // overrides that allow or deny READ_CHANNEL, by the index of the target in communityModel.overrides
+	viewChanged      bool
 }
 
 type userModel struct {
@@ -42,15 +44,36 @@ type userModel struct {
 }
 
 func (m *communityModel) member(u userModel) rules.Member {
-	member := rules.Member{Joined: u.joined, InstanceOwner: u.instanceOwner}
+	member := rules.Member{User: u.id, Joined: u.joined, InstanceOwner: u.instanceOwner}
 	for _, i := range u.roles {
+		member.Roles = append(member.Roles, m.roles[i].ID)
 		member.RoleActions = member.RoleActions.Union(protocol.ParseActionSet(m.roles[i].Actions))
 	}
 	return member
 }
 
 func (m *communityModel) channel(u userModel, i int) rules.Channel {
-	return rules.Channel{Private: m.channels[i].private, Entered: slices.Contains(u.entered, i)}
+	return rules.Channel{Private: m.channels[i].private, Entered: slices.Contains(u.entered, i), Overrides: rules.NewOverrides(m.overrides(i))}
+}
+
+// overrides returns those of a channel for everyone, each role and each user. All also name an action that doesn't matter.
+func (m *communityModel) overrides(channel int) []protocol.Override {
+	list := []protocol.Override{{}}
+	for i := range m.roles {
+		list = append(list, protocol.Override{RoleID: &m.roles[i].ID})
+	}
+	for i := range m.users {
+		list = append(list, protocol.Override{UserID: &m.users[i].id})
+	}
+	for i := range list {
+		list[i].Allow = []string{"SPEAK"}
+		if allows, isNamed := m.channels[channel].view[i]; allows {
+			list[i].Allow = append(list[i].Allow, "READ_CHANNEL")
+		} else if isNamed {
+			list[i].Deny = []string{"READ_CHANNEL"}
+		}
+	}
+	return list
 }
 
 // reads reports whether package rules lets a user read a channel. Actors have no deleted channels to ask it about.
@@ -69,7 +92,9 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 	}
 	for _, c := range m.channels {
 		b.Queue(`INSERT INTO channel (id, name, community_id, is_private, deleted_at) VALUES ($1::uuid, $1::text, $2, $3, CASE WHEN $4 THEN now() END)
-			ON CONFLICT (id) DO UPDATE SET is_private = excluded.is_private, deleted_at = excluded.deleted_at`, c.id, m.id, c.private, c.deleted)
+			ON CONFLICT (id) DO UPDATE SET is_private = excluded.is_private OR channel.private_by_override,
+				private_by_override = channel.private_by_override AND NOT excluded.is_private, deleted_at = excluded.deleted_at`,
+			c.id, m.id, c.private, c.deleted)
 	}
 	for _, u := range m.users {
 		roles, channels := []protocol.RoleID{}, []protocol.ChannelID{}
@@ -91,6 +116,12 @@ func (m *communityModel) store(ctx context.Context, db *persistence.DB) error {
 		b.Queue(`WITH lost AS (DELETE FROM channel_membership WHERE user_id = $1 AND channel_id <> ALL ($2))
 			INSERT INTO channel_membership (id, user_id, channel_id, joined_at) SELECT gen_random_uuid(), $1, unnest($2::uuid[]), '2020-01-01'
 			ON CONFLICT DO NOTHING`, u.id, channels)
+	}
+	for i, c := range m.channels {
+		persistence.QueueOverrides(b, persistence.OverrideChange{
+			Channels: []protocol.ChannelID{c.id}, Preset: protocol.PresetCustom, Overrides: m.overrides(i), ViewChanged: c.viewChanged,
+		})
+		m.channels[i].viewChanged = false
 	}
 	return db.Pool().SendBatch(ctx, b).Close()
 }
@@ -116,6 +147,9 @@ func (m *communityModel) randomFacts(t *rapid.T) (facts []func()) {
 			func() { u.joined = rapid.IntRange(1, 4).Draw(t, "outsider if 4") != 4 },
 			func() {
 				r.Actions = rapid.SliceOfDistinct(rapid.SampledFrom(modelActions), rapid.ID).Draw(t, "actions")
+			},
+			func() {
+				c.view, c.viewChanged = rapid.MapOfN(rapid.IntRange(0, 2*modelSize), rapid.Bool(), 0, 4).Draw(t, "overrides"), true
 			},
 			func() { u.roles = indexes.Draw(t, "roles") },
 			func() { u.entered = indexes.Draw(t, "channels") })
@@ -201,7 +235,8 @@ func TestPermissionsAgreeWithRules(t *testing.T) {
 func (m *communityModel) queueComparison(b *pgx.Batch, u userModel, i int) {
 	b.Queue(`SELECT
 		ARRAY (SELECT a FROM unnest($3::text[]) AS a, community_permission($1, a) AS p WHERE p.community_id = c.community_id AND p.granted),
-		ARRAY (SELECT a FROM unnest($3::text[]) AS a, channel_permission($1, a, c.community_id, c.id, c.is_private)),
+		ARRAY (SELECT a FROM unnest('{READ_CHANNEL,READ_MESSAGE}'::text[]) AS a,
+			channel_permission($1, a, c.community_id, c.id, c.is_private AND NOT c.private_by_override, c.view_overridden)),
 		(SELECT count(*) FROM readable_channels($1) AS readable WHERE readable.id = c.id)
 		FROM channel c WHERE c.id = $2`, u.id, m.channels[i].id, protocol.EveryAction().Names(),
 	).QueryRow(func(row pgx.Row) error {
@@ -210,8 +245,9 @@ func (m *communityModel) queueComparison(b *pgx.Batch, u userModel, i int) {
 		if err := row.Scan(&inCommunity, &inChannel, &timesReadable); err != nil {
 			return err
 		}
+		others := protocol.EveryAction().Without(protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage))
 		if protocol.ParseActionSet(inCommunity) != rules.CommunityActions(m.member(u)) ||
-			protocol.ParseActionSet(inChannel) != rules.ChannelActions(m.member(u), m.channel(u, i)) ||
+			protocol.ParseActionSet(inChannel) != rules.ChannelActions(m.member(u), m.channel(u, i)).Without(others) ||
 			timesReadable > 1 || (timesReadable == 1) != m.reads(u, i) {
 			return fmt.Errorf("for %+v in channel %d of %+v, SQL has %v in the community and %v in the channel, which is readable %d times",
 				u, i, m, inCommunity, inChannel, timesReadable)
@@ -225,7 +261,8 @@ func (m *communityModel) queueComparison(b *pgx.Batch, u userModel, i int) {
 func TestQueriesFollowRules(t *testing.T) {
 	t.Parallel()
 	const reader, lister, manager, onlyMessages = 0, 1, 2, 3 // roles
-	entered := []int{1, 3}
+	const everyone = 0                                       // target of an override
+	entered := []int{1, 3, 6}
 	users := map[string]userModel{
 		"member":                         {joined: true, roles: []int{reader}},
 		"member of private channels":     {joined: true, roles: []int{lister, reader}, entered: entered},
@@ -241,7 +278,10 @@ func TestQueriesFollowRules(t *testing.T) {
 	}
 	for _, deleted := range []bool{false, true} {
 		r := newReader(t) // r.user writes the messages
-		m := newCommunityModel(4, []channelModel{{}, {private: true}, {deleted: true}, {private: true, deleted: true}}, nil)
+		m := newCommunityModel(4, []channelModel{{}, {private: true}, {deleted: true}, {private: true, deleted: true},
+			{view: map[int]bool{everyone: false, 1 + lister: true}}, {view: map[int]bool{1 + onlyMessages: true}},
+			{private: true, view: map[int]bool{1 + reader: false}},
+		}, nil)
 		m.deleted = deleted
 		m.roles[reader].Actions, m.roles[lister].Actions = []string{"READ_MESSAGE", "READ_CHANNEL"}, []string{"READ_CHANNEL"}
 		m.roles[manager].Actions, m.roles[onlyMessages].Actions = []string{"UPDATE_CHANNEL"}, []string{"READ_MESSAGE"}
@@ -259,6 +299,10 @@ func TestQueriesFollowRules(t *testing.T) {
 		r.notifyAll()
 		for n, u := range m.users {
 			seen := r.whatUserSees(u.id, m.channels)
+			mayList := false
+			for i, c := range m.channels {
+				mayList = mayList || !c.deleted && rules.ChannelActions(m.member(u), m.channel(u, i)).Has(protocol.ChannelList.Permission)
+			}
 			for i, c := range m.channels {
 				exists, reads, member := !m.deleted && !c.deleted, m.reads(u, i), m.member(u)
 				for query, want := range map[string]bool{
@@ -268,8 +312,7 @@ func TestQueriesFollowRules(t *testing.T) {
 					// An export is a request, and those of instance owners may read everything.
 					"export": reads || exists && u.instanceOwner,
 					// The first screen lists what the operation channel.list does.
-					"listed": exists && rules.CommunityActions(member).Has(protocol.ChannelList.Permission) &&
-						rules.ListsChannel(member, m.channel(u, i)),
+					"listed": exists && mayList && rules.ListsChannel(member, m.channel(u, i)),
 				} {
 					if got := seen[query+c.id.String()]; got != want {
 						t.Errorf("%s, %+v, community deleted: %t: %s is %t", names[n], c, deleted, query, got)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"errors"
+	"strconv"
 
 	"github.com/jackc/pgx/v5"
 
@@ -67,11 +68,16 @@ var (
 
 	sweepClaims = query(`DELETE FROM placeholder_claim WHERE expires_at < $1`)
 
-	// dropPlaceholderRoles takes all roles from the placeholder $1, except the default role for members.
-	// Otherwise the link could hand out roles that its creator has no right to assign.
+	// dropPlaceholderRoles takes roles from the placeholder $1, because the link may reach the wrong person, and could hand
+	// out roles that its creator $2 has no right to assign. Member stays. So do roles without permissions, if the creator is
+	// an instance owner ($3) or a Community Admin above them.
 	dropPlaceholderRoles = query(`
 		DELETE FROM role_assignment a USING role r
-		WHERE r.id = a.role_id AND a.user_id = $1 AND NOT ` + hasKind(protocol.RoleMember))
+		WHERE r.id = a.role_id AND a.user_id = $1 AND NOT ` + hasKind(protocol.RoleMember) + `
+			AND NOT (r.kind IS NULL AND r.community_id IS NOT NULL AND ` + GrantsNothing + ` AND ($3 OR EXISTS (
+				SELECT FROM role_assignment held JOIN role admin ON admin.id = held.role_id
+				WHERE held.user_id = $2 AND held.community_id = r.community_id AND admin.kind = 'COMMUNITY_ADMIN'
+					AND coalesce(admin.position, ` + strconv.Itoa(protocol.PositionAdmin) + `) < r.position)))`)
 
 	// recordCommunityClaim records that $1 was claimed with a link whose creator is no instance owner. run_id 0: no import.
 	recordCommunityClaim = query(`
@@ -191,10 +197,10 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 	return shown, TranslateError(err, "describe claim link")
 }
 
-// prepareClaim queues statements that remove the placeholder's roles, except Member. Unless the link is from an
+// prepareClaim queues statements that remove the roles which the link must not pass on. Unless the link is from an
 // instance owner, they also record the claim for CommunityClaims.
 func prepareClaim(b *pgx.Batch, c *claim) {
-	b.Queue(dropPlaceholderRoles, c.Placeholder)
+	b.Queue(dropPlaceholderRoles, c.Placeholder, c.By, c.ByOwner)
 	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}

@@ -45,10 +45,10 @@ var (
 	// Member. It leaves out communities that have banned the user. Where the user is a member already, nothing changes.
 	moveMemberships = query(`
 		WITH former AS (
-			DELETE FROM membership WHERE user_id = $1 RETURNING community_id
+			DELETE FROM membership WHERE user_id = $1 RETURNING community_id, nickname, folded_nickname, pending
 		), joined AS (
-			INSERT INTO membership (id, joined_at, user_id, community_id)
-			SELECT gen_random_uuid(), $3, $2, f.community_id FROM former f
+			INSERT INTO membership (id, joined_at, user_id, community_id, nickname, folded_nickname, pending)
+			SELECT gen_random_uuid(), $3, $2, f.community_id, f.nickname, f.folded_nickname, f.pending FROM former f
 			WHERE NOT EXISTS (SELECT FROM community_ban b
 				WHERE b.community_id = f.community_id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3))
 			ON CONFLICT (user_id, community_id) DO NOTHING RETURNING community_id
@@ -106,14 +106,17 @@ var moveStatements = []string{
 		WITH moved AS (
 			UPDATE message SET author_id = $3
 			WHERE id = ANY (ARRAY (SELECT id FROM message WHERE author_id = $1 LIMIT $2 FOR NO KEY UPDATE SKIP LOCKED))
-			RETURNING coalesce(channel_id, direct_message_group_id) AS context_id, seq, search_text
+			RETURNING coalesce(channel_id, direct_message_group_id) AS context_id, id, seq, search_text
 		), changed AS (
-			INSERT INTO search_changed (context_id, seq) SELECT context_id, seq FROM moved WHERE search_text IS NOT NULL
+			INSERT INTO search_changed (context_id, seq) SELECT context_id, seq FROM moved m WHERE ` + mayBeIndexed + `
 			ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at
 		)
 		SELECT seq FROM moved`),
 	moveRows("message", "pinned_by"),
 	moveRows("file", "uploaded_by"),
+	moveThreadCreator,
+	moveRows("custom_emoji", "created_by"),
+	moveRows("webhook", "created_by"),
 	// A mention is stored twice: in the JSON of the message's spans, and in message_mention.
 	query(`
 		WITH mentioning AS (
@@ -184,12 +187,16 @@ func (db *DB) BeginMerge(
 		prepareClaim(b, claim) // removes the roles that the link must not pass on
 		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, claim.Placeholder)
 		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, claim.Placeholder)
+		b.Queue(moveOverrides, claim.Placeholder, account) // first, because the end of a membership drops what they allow
 		b.Queue(moveMemberships, claim.Placeholder, account, now)
+		b.Queue(moveRoles, claim.Placeholder, account)
 		b.Queue(moveChannelMemberships, claim.Placeholder, account, now)
 		b.Queue(moveAliasMemberships, claim.Placeholder, account)
 		b.Queue(moveGroupMemberships, claim.Placeholder, account, now)
 		b.Queue(movePairs, claim.Placeholder, account)
 		b.Queue(moveLinkEvents, claim.Placeholder, account)
+		b.Queue(supersedeSnowflake, claim.Placeholder, account)
+		b.Queue(moveSnowflake, claim.Placeholder, account)
 		b.Queue(markMerging, claim.Placeholder, account)
 		b.Queue(recordClaim, claim.Placeholder, account)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {

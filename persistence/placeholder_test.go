@@ -82,7 +82,7 @@ func TestClaimLinkNeedsItsCreator(t *testing.T) {
 		"creator without the role":    `DELETE FROM role_assignment`,
 		"creator who left":            `DELETE FROM membership WHERE user_id <> (SELECT id FROM app_user WHERE placeholder)`,
 		"banned creator":              `UPDATE app_user SET banned = true WHERE NOT placeholder`,
-		"expired":                     `UPDATE placeholder_claim SET expires_at = now() - interval '1 second'`,
+		"expired":                     `UPDATE placeholder_claim SET expires_at = now() - interval '1 hour'`,
 		"placeholder that is leaving": `UPDATE app_user SET banned = true, leaving_at = now() WHERE placeholder`,
 		"placeholder with messages to others": `WITH g AS (INSERT INTO direct_message_group (id, is_group) VALUES (gen_random_uuid(), true) RETURNING id)
 			INSERT INTO direct_message_group_member (id, group_id, user_id) SELECT gen_random_uuid(), g.id, u.id FROM g, app_user u WHERE placeholder`,

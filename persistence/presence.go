@@ -36,6 +36,8 @@ var (
 		) AS wanted WHERE community_id IS NOT NULL OR id IN (` + acquaintances + `)`)
 
 	selectAcquaintances = query(acquaintances + ` LIMIT $2`)
+
+	updateAvailability = query(`UPDATE app_user SET availability = $2 WHERE id = $1`)
 )
 
 // PresenceAudience is who learns that a user goes online or offline, besides the user's communities.
@@ -83,4 +85,9 @@ func (db *DB) UsersWithVisiblePresence(ctx context.Context, viewer protocol.User
 // Acquaintances lists a user, the user's friends and the members of the user's groups: at most maxAcquaintances in all.
 func (db *DB) Acquaintances(ctx context.Context, user protocol.UserID) ([]protocol.UserID, error) {
 	return listRows(ctx, db, "list acquaintances of "+user.String(), pgx.RowTo[protocol.UserID], selectAcquaintances, user, maxAcquaintances)
+}
+
+// SetAvailability stores the availability that a user has chosen.
+func (db *DB) SetAvailability(ctx context.Context, user protocol.UserID, a protocol.Availability) error {
+	return db.exec(ctx, "store availability", updateAvailability, user, a)
 }

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/jackc/pgx/v5"
@@ -16,10 +17,12 @@ var (
 		UPDATE app_user SET display_name = $2, avatar_file_id = $3, banner_file_id = $4, bio = $5, status = $6, status_updated_at = $7
 		WHERE id = $1`)
 
-	// markProfileImagesDeleted marks the files $1 as deleted if the user $2 has uploaded them for a profile.
+	// markProfileImagesDeleted marks the files $1 as deleted if they were uploaded for a profile, by or for the user $2.
 	markProfileImagesDeleted = query(`
 		UPDATE file SET deleted_at = $3
-		WHERE id = ANY ($1) AND uploaded_by = $2 AND resource_type IN ('USER_AVATAR', 'USER_BANNER') AND deleted_at IS NULL`)
+		WHERE id = ANY ($1) AND $2 IN (uploaded_by, user_id) AND resource_type IN ('USER_AVATAR', 'USER_BANNER') AND deleted_at IS NULL`)
+
+	giveFileToUser = query(`UPDATE file SET user_id = $2 WHERE id = $1`)
 
 	selectGroupIDs = query(`SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY group_id`)
 
@@ -37,6 +40,7 @@ type ProfileChange struct {
 	Banner      protocol.Patch[protocol.FileID]
 	Bio         protocol.Patch[string]
 	Status      protocol.Patch[string]
+	BotOwner    protocol.UserID // who changes the profile of their bot, and has uploaded the pictures; zero: the user does
 	At          protocol.Instant
 }
 
@@ -95,7 +99,11 @@ func applyProfile(ctx context.Context, tx pgx.Tx, u *protocol.PublicUser, c Prof
 		if before != nil {
 			replaced = append(replaced, *before)
 		}
-		return checkAvatarOrBanner(ctx, tx, after, u.ID, purpose, protocol.CommunityID{} /* for no community */)
+		err := checkAvatarOrBanner(ctx, tx, after, cmp.Or(c.BotOwner, u.ID), purpose, protocol.CommunityID{} /* for no community */)
+		if err == nil && !c.BotOwner.IsZero() { // so that it is deleted with the bot
+			_, err = tx.Exec(ctx, giveFileToUser, after, u.ID)
+		}
+		return err
 	}
 	avatar, banner := c.Avatar.Or(u.AvatarID), c.Banner.Or(u.BannerID)
 	if err := changeImage(protocol.FileUserAvatar, u.AvatarID, avatar); err != nil {

@@ -43,6 +43,7 @@ var purges = []purge{
 		rows: []string{
 			withdrawBatch(`SELECT id FROM notification WHERE channel_id = $1 LIMIT $2`),
 			deleteRows("read_receipt", "channel_id"),
+			deleteRows("post_read", "channel_id"),
 			deleteRows("channel_notification_override", "channel_id"),
 			deleteRows("channel_membership", "channel_id"),
 		},
@@ -71,6 +72,7 @@ var purges = []purge{
 			deleteRows("moderation_log", "community_id"),
 			deleteRows("community_ban", "community_id"),
 			deleteRows("community_timeout", "community_id"),
+			deleteRows("community_voice_mute", "community_id"),
 			deleteRows("membership", "community_id"),
 		},
 		self: query(`DELETE FROM community WHERE id = $1`),

@@ -15,6 +15,13 @@ const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s
 // recipientColumns are those of a Recipient, from the subscription s and the notification settings t, which may be missing.
 const recipientColumns = subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone`
 
+// acceptsPushes returns an SQL condition: a user has neither the availability "do not disturb", nor muted the community or
+// the group. All arguments are SQL text.
+func acceptsPushes(user, community, group string) string {
+	return `NOT (` + RowExists(`FROM app_user busy WHERE busy.id = `+user+` AND busy.availability = 'dnd'`) + `
+		OR ` + hasMutedCommunity(user, community) + ` OR ` + hasMutedGroup(user, group) + `)`
+}
+
 var (
 	// agreeVAPID stores the instance's keys for push services (type VAPID), unless it has some. It keeps an existing subject.
 	agreeVAPID = query(`
@@ -51,15 +58,17 @@ var (
 	selectDelivery = query(`
 		WITH readable AS (
 			SELECT n.id AS id, n.user_id AS user_id, n.type, n.channel_id, n.direct_message_group_id, c.community_id, c.name,
-				a.username, a.display_name, m.spans, n.created_at, m.id AS message_id
-			FROM notification n JOIN app_user a ON a.id = n.author_id
+				a.username, coalesce(` + nicknameOf("a.id", "c.community_id") + `, a.display_name) AS display_name,
+				m.spans, n.created_at, m.id AS message_id
+			FROM notification n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 			LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 			LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
 			WHERE n.id = $1 AND NOT n.read AND NOT n.dismissed AND (n.message_id IS NULL OR (m.id IS NOT NULL AND ` + conversationReadable + `))
 		)
 		SELECT n.*, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
-		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id`)
+		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
+		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.direct_message_group_id"))
 
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
@@ -69,6 +78,7 @@ var (
 		JOIN push_subscription s ON s.user_id = g.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = g.user_id
 		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
+			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "g.group_id") + `
 			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
 
 	// selectPushes returns pairs: one of the notifications $1, and a push subscription of its user. With OFFSET 0
@@ -137,9 +147,9 @@ type Delivery struct {
 	Group             *protocol.GroupID
 	Community         *protocol.CommunityID
 	ChannelName       *string
-	AuthorName        string // username
-	AuthorDisplayName *string
-	Spans             []byte // JSON; nil if Message is nil
+	AuthorName        string  // username
+	AuthorDisplayName *string // or the nickname in the community
+	Spans             []byte  // JSON; nil if Message is nil
 	At                protocol.Instant
 	Message           *protocol.MessageID // nil: the notification has no message, such as a test notification
 	Recipient
@@ -156,7 +166,8 @@ type Recipient struct {
 }
 
 // PushDelivery reads everything that a delivery needs. It returns nil if the user has read or dismissed the notification or
-// lost access to the message, or if the notification, the message or the subscription was deleted.
+// lost access to the message, if the notification, the message or the subscription was deleted, or if the user wants no
+// pushes from there now.
 func (db *DB) PushDelivery(ctx context.Context, notification, subscription protocol.AnyID) (*Delivery, error) {
 	return readRowOrNil(ctx, db, "read delivery", scanStruct[Delivery], selectDelivery, notification, subscription)
 }

@@ -43,3 +43,21 @@ var deleteReactions = newStatement(Statement{
 
 // Statement implements Row.
 func (*DeleteReactionRow) Statement() *Statement { return deleteReactions }
+
+// ClearReactionsRow deletes the reactions to a message with one emoji.
+type ClearReactionsRow struct {
+	Message protocol.MessageID
+	Emoji   string
+	User    *protocol.UserID // nil: of all users
+}
+
+var clearReactions = newStatement(Statement{
+	Name: "clear reactions",
+	SQL: `
+	DELETE FROM message_reaction r
+	USING unnest($1::uuid[], $2::text[], $3::uuid[]) AS d (message_id, emoji, user_id)
+	WHERE r.message_id = d.message_id AND r.emoji = d.emoji AND (d.user_id IS NULL OR r.user_id = d.user_id)`,
+})
+
+// Statement implements Row.
+func (*ClearReactionsRow) Statement() *Statement { return clearReactions }

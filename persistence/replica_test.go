@@ -199,7 +199,7 @@ func TestReplica(t *testing.T) {
 			n.checkSearch(s)
 		}
 		n.checkExport(s)
-		n.expectCounts(10+2+2 /* two lists, and the pages */, 0)
+		n.expectCounts(10+3+2 /* three lists, and the pages */, 0)
 		if log := n.logged(); log != "" {
 			t.Errorf("logged %s", log)
 		}
@@ -219,7 +219,7 @@ func TestReplica(t *testing.T) {
 		searching.expectCounts(0, 2)
 		searching.expectOneWarning("lags behind")
 		exporting.checkExport(s)
-		exporting.expectCounts(0, 4)
+		exporting.expectCounts(0, 5)
 		if found, err := db.DiagnoseReplicas(t.Context(), standby); err != nil || len(found) != 1 || found[0].Problem == nil {
 			t.Errorf("diagnosis: %v, %v", found, err)
 		}

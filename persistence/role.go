@@ -9,9 +9,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// roleColumns are the columns of a protocol.Role in the table r.
-const roleColumns = `r.id, r.name, r.actions, r.created_at, r.is_default, coalesce(r.kind, '')`
-
 // hasKind returns an SQL condition: the role r is the default role of a kind.
 func hasKind(kind protocol.RoleKind) string {
 	return `r.kind IS NOT DISTINCT FROM '` + string(kind) + `'`
@@ -23,8 +20,14 @@ var (
 		SELECT ` + roleColumns + ` FROM role r WHERE community_id = $1 ORDER BY created_at, id`)
 
 	insertRole = query(`
-		INSERT INTO role (id, name, community_id, is_default, actions, created_at, kind)
-		VALUES ($1, $2, $3, $4, $5, $6, nullif($7, ''))`)
+		INSERT INTO role (id, name, community_id, is_default, actions, created_at, kind,
+			granted_actions, withheld_actions, position, color, hoist, mentionable, self_assignable, bot_id)
+		VALUES ($1, $2, $3, $4, $5, $6, nullif($7, ''), $8, $9, nullif($10, 0), $11, $12, $13, $14, $15)`)
+
+	updateRole = query(`
+		UPDATE role SET name = $2, is_default = $4, actions = $5, created_at = $6, kind = nullif($7, ''), granted_actions = $8,
+			withheld_actions = $9, position = nullif($10, 0), color = $11, hoist = $12, mentionable = $13, self_assignable = $14, bot_id = $15
+		WHERE id = $1 AND community_id IS NOT DISTINCT FROM $3`)
 
 	// ensureInstanceRole inserts nothing if the role exists, because several nodes may start at the same time.
 	ensureInstanceRole = query(`
@@ -39,7 +42,6 @@ var (
 		SELECT $1, $2, id FROM role WHERE community_id IS NULL AND kind = $3
 		ON CONFLICT (user_id, role_id) WHERE community_id IS NULL DO NOTHING`)
 
-	updateRole             = query(`UPDATE role SET name = $2, actions = $3, is_default = $4, kind = nullif($5, '') WHERE id = $1`)
 	deleteRole             = query(`DELETE FROM role WHERE id = $1`)
 	deleteAssignment       = query(`DELETE FROM role_assignment WHERE user_id = $1 AND community_id = $2 AND role_id = $3`)
 	selectRoleExists       = query(`SELECT EXISTS (SELECT FROM role WHERE id = $1)`)
@@ -65,21 +67,11 @@ func selectRolesOf(community string) string {
 		WHERE a.user_id = $1 AND a.community_id = ` + community + ` ORDER BY r.created_at, r.id`)
 }
 
-// roleArgs returns the arguments of insertRole.
-func roleArgs(community protocol.CommunityID, r protocol.Role) []any {
-	return []any{r.ID, r.Name, community, r.IsDefault, r.Actions, r.CreatedAt, r.Kind}
-}
-
-// CreateRole stores a role of a community.
-func (db *DB) CreateRole(ctx context.Context, lease Lease, community protocol.CommunityID, r protocol.Role) error {
-	return db.fencedExec(ctx, lease, "create role", insertRole, roleArgs(community, r)...)
-}
-
 // UpdateRoles stores changed and new roles of a community in one transaction.
 func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.CommunityID, changed, added []protocol.Role) error {
 	b := &pgx.Batch{}
 	for _, r := range changed {
-		b.Queue(updateRole, r.ID, r.Name, r.Actions, r.IsDefault, r.Kind)
+		b.Queue(updateRole, roleArgs(community, r)...)
 	}
 	for _, r := range added {
 		b.Queue(insertRole, roleArgs(community, r)...)
@@ -145,7 +137,7 @@ var (
 	// selectInstanceRights returns a row for each instance role of the user $1, or one row without a role.
 	selectInstanceRights = query(`
 		SELECT u.role = 'OWNER', u.banned, r.id, coalesce(r.name, ''), coalesce(r.actions, '{}'), r.created_at, coalesce(r.is_default, false),
-			coalesce(r.kind, '')
+			coalesce(r.kind, ''), ` + roleSettings + `
 		FROM app_user u LEFT JOIN role_assignment a ON a.user_id = u.id AND a.community_id IS NULL LEFT JOIN role r ON r.id = a.role_id
 		WHERE u.id = $1 ORDER BY r.created_at, r.id`)
 
@@ -259,7 +251,7 @@ func (db *DB) UpdateInstanceRole(
 		if err := refuseTakenRoleName(ctx, tx, r); err != nil {
 			return err
 		}
-		if _, err := tx.Exec(ctx, updateRole, r.ID, r.Name, r.Actions, r.IsDefault, r.Kind); err != nil {
+		if _, err := tx.Exec(ctx, updateRole, roleArgs(protocol.CommunityID{} /* none */, r)...); err != nil {
 			return err
 		}
 		updated = r
@@ -303,6 +295,9 @@ func (db *DB) AssignInstanceRole(
 		}
 		if user.IsZero() { // would be stored as NULL; for other unknown users, the foreign key returns an error
 			return errNoUser
+		}
+		if err := refuseBots(ctx, tx, user); err != nil {
+			return err
 		}
 		_, err := tx.Exec(ctx, insertAssignment, protocol.NewRandomID[protocol.AnyID](), user, protocol.CommunityID{} /* none */, id)
 		return err

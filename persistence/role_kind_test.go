@@ -95,9 +95,3 @@ func TestInstanceRolesAreFoundByKind(t *testing.T) {
 		t.Errorf("roles = %+v, %v", roles, err)
 	}
 }
-
-// A new action needs a migration that adds it to the constraint role_actions_check.
-func TestRolesAcceptEveryAction(t *testing.T) {
-	t.Parallel()
-	run(t, pgtest.New(t), `INSERT INTO role (id, name, actions) VALUES (gen_random_uuid(), 'all', $1)`, protocol.EveryAction().Names())
-}

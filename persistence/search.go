@@ -58,6 +58,7 @@ var (
 // MessageSearch is a request for messages.
 type MessageSearch struct {
 	Query    string
+	AnyText  bool                 // instead of a Query: every message that passes the filters is a WholeMatch
 	Channels []protocol.ChannelID // to search in; the caller has checked that the user may read them
 	Group    protocol.GroupID     // if not zero, this group is searched instead of Channels
 
@@ -87,7 +88,7 @@ func (db *DB) SearchMessages(ctx context.Context, q MessageSearch) (result Searc
 		conversations = []protocol.AnyID{protocol.AnyID(q.Group)}
 	}
 	from, err := parseContinuation(q.Continuation)
-	if err != nil || query.Empty() || len(conversations) == 0 {
+	if err != nil || (query.Empty() && !q.AnyText) || len(conversations) == 0 {
 		return result, err
 	}
 	timeout := searchTimeout + time.Second // longer, so that Postgres ends a slow statement first
@@ -211,7 +212,7 @@ func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) er
 		if _, known := s.isHit[h.messageKey]; known { // a changed message may also be a candidate
 			return nil
 		}
-		if match := s.query.Match(fulltext.Fold(text)); match != fulltext.NoMatch {
+		if match := s.match(text); match != fulltext.NoMatch {
 			s.isHit[h.messageKey] = struct{}{}
 			s.hits[match] = append(s.hits[match], h)
 		}
@@ -226,6 +227,13 @@ func (s *search) addHits(rows pgx.Rows, takenFrom map[messageKey]*candidates) er
 		s.hits[match] = hits[:keep]
 	}
 	return err
+}
+
+func (s *search) match(text string) fulltext.Match {
+	if s.request.AnyText {
+		return fulltext.WholeMatch
+	}
+	return s.query.Match(fulltext.Fold(text))
 }
 
 func newestFirst(a, b hit) int {

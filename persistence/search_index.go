@@ -12,7 +12,7 @@ import (
 )
 
 // The search index lists the messages that have each term. A term is the hash of something to search for: an author,
-// a file type, or up to three letters of a word. In all tables of the index, context_id is the ID of a conversation.
+// a file type, or up to three letters of a word or file name. In all tables of the index, context_id is the ID of a conversation.
 //   - search_state says up to which seq a conversation is indexed.
 //   - search_segment divides the indexed messages into segments: ranges of consecutive seqs.
 //   - search_shard has the terms of a segment with their messages, divided into several rows by the term's hash.
@@ -62,7 +62,7 @@ var (
 
 	// selectIndexedTexts returns an empty text for deleted messages.
 	selectIndexedTexts = query(`
-		SELECT m.seq, m.sent_at, m.author_id, CASE WHEN m.deleted_at IS NULL THEN coalesce(m.search_text, '') ELSE '' END,
+		SELECT m.seq, m.sent_at, m.author_id, CASE WHEN m.deleted_at IS NULL THEN ` + searchedText + ` ELSE '' END,
 			(SELECT array_agg(f.file_type) FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id)
 		FROM ` + messagesInRange)
 
@@ -70,7 +70,7 @@ var (
 	// segment begins with the first message that has at least $4 bytes of text before it.
 	selectSegmentEnd = query(`
 		SELECT coalesce(min(seq) - 1, $3) FROM (
-			SELECT seq, sum(octet_length(search_text)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
+			SELECT seq, sum(octet_length(` + searchedText + `)) OVER (ORDER BY seq ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS text_before
 			FROM ` + messagesInRange + `
 		) AS m WHERE text_before >= $4`)
 
@@ -128,7 +128,7 @@ const searchConversationDeleted = `NOT EXISTS (SELECT FROM channel WHERE id = en
 const recordDeletedForSearch = `
 		INSERT INTO search_changed (context_id, seq)
 		SELECT coalesce(m.channel_id, m.direct_message_group_id), m.seq FROM message m
-		WHERE m.id IN (SELECT id FROM deleted) AND m.search_text IS NOT NULL
+		WHERE m.id IN (SELECT id FROM deleted) AND ` + mayBeIndexed + `
 		ON CONFLICT (context_id, seq) DO UPDATE SET at = search_changed.at`
 
 // authorTerm is the term of all messages of an author.

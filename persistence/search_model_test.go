@@ -23,6 +23,7 @@ type modelMessage struct {
 	author  protocol.UserID
 	text    string
 	file    string // type of the attachment; "": none
+	name    string // of the attachment
 	deleted bool
 }
 
@@ -127,9 +128,10 @@ func (s *searchModel) attach(m *modelMessage) {
 		return
 	}
 	m.file = []string{"IMAGE", "VIDEO"}[s.random.IntN(2)]
+	m.name = s.randomText() + ".bin"
 	file := protocol.NewID[protocol.FileID]()
 	s.exec(`INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, resource_type, storage_path)
-		VALUES ($1, 'f', 'f/f', $2, 1, '', $3, 'MESSAGE_ATTACHMENT', 'p')`, file, m.file, m.author)
+		VALUES ($1, $4, 'f/f', $2, 1, '', $3, 'MESSAGE_ATTACHMENT', 'p')`, file, m.file, m.author, m.name)
 	s.mustStore(&persistence.AttachedRow{ID: protocol.NewID[protocol.AnyID](), Message: m.id, File: file})
 }
 
@@ -142,7 +144,10 @@ func (s *searchModel) expected(q persistence.MessageSearch) []protocol.MessageID
 	}
 	var results []result
 	for _, m := range s.all {
-		match := parsed.Match(fulltext.Fold(m.text))
+		match := parsed.Match(fulltext.Fold(m.text + "\n" + m.name))
+		if q.AnyText {
+			match = fulltext.WholeMatch
+		}
 		switch {
 		case m.deleted, match == fulltext.NoMatch, !slices.Contains(q.Channels, m.channel),
 			!q.Author.IsZero() && m.author != q.Author, q.FileType != "" && m.file != q.FileType,
@@ -186,6 +191,9 @@ func (s *searchModel) randomSearch() persistence.MessageSearch {
 		q.Query = string(letters[s.random.IntN(len(letters)):])
 	}
 	sometimes := func() bool { return s.random.IntN(6) == 0 }
+	if sometimes() {
+		q.Query, q.AnyText = "", true
+	}
 	if sometimes() {
 		q.Channels = s.channels[1:2]
 	}

@@ -8,17 +8,25 @@ type searchStatements struct {
 }
 
 // searchedColumns are the columns that a search reads of a message m. Each statement selects the conversation ID before them.
-const searchedColumns = `m.seq, m.id, m.sent_at, ` + PositionTime + `, m.search_text`
+const searchedColumns = `m.seq, m.id, m.sent_at, ` + PositionTime + `, ` + searchedText
+
+// attachedFiles selects the files f of a message m.
+const attachedFiles = `message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND f.deleted_at IS NULL`
+
+// searchedText is the text by which a search finds a message m: its own, and the names of its files.
+const searchedText = `concat_ws(E'\n', m.search_text, (SELECT string_agg(f.filename, E'\n') FROM ` + attachedFiles + `))`
+
+// mayBeIndexed is true if a message m has something that the index may list.
+const mayBeIndexed = `(m.search_text IS NOT NULL OR EXISTS (SELECT FROM message_attachment a WHERE a.message_id = m.id))`
 
 // searchFilters apply the filters of a MessageSearch to a message m: $1 author, $2 sent after, $3 sent before, $4 has
 // attachment, $5 file type. NULL means any.
-const searchFilters = ` m.deleted_at IS NULL AND m.search_text IS NOT NULL
+const searchFilters = ` m.deleted_at IS NULL AND (m.search_text IS NOT NULL OR EXISTS (SELECT FROM ` + attachedFiles + `))
 	AND ` + threadVisible + `
 	AND ($1::uuid IS NULL OR m.author_id = $1)
 	AND ($2::timestamptz IS NULL OR m.sent_at > $2) AND ($3::timestamptz IS NULL OR m.sent_at < $3)
-	AND ($4::boolean IS NULL OR $4 = EXISTS (SELECT FROM message_attachment a WHERE a.message_id = m.id))
-	AND ($5::text IS NULL OR EXISTS (SELECT FROM message_attachment a JOIN file f ON f.id = a.file_id
-		WHERE a.message_id = m.id AND f.file_type = $5))`
+	AND ($4::boolean IS NULL OR $4 = EXISTS (SELECT FROM ` + attachedFiles + `))
+	AND ($5::text IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = $5))`
 
 var searches = forChannelsAndGroups(func(column string) searchStatements { // column: where a message has its conversation ID
 	return searchStatements{
@@ -43,7 +51,7 @@ var (
 	// selectSearchSegments returns the segments of the conversations $1 that may have messages from between $2 and $3.
 	// A segment indexes a range of messages of one conversation (context_id). Its data is split into rows called shards.
 	selectSearchSegments = query(`
-		SELECT context_id, first_seq, shards, oldest_at, newest_at, version FROM search_segment
+		SELECT context_id, first_seq, last_seq - first_seq + 1, shards, oldest_at, newest_at, version FROM search_segment
 		WHERE context_id = ANY ($1::uuid[]) AND ($2::timestamptz IS NULL OR newest_at > $2) AND ($3::timestamptz IS NULL OR oldest_at < $3)
 		ORDER BY newest_at DESC, first_seq DESC, context_id`)
 

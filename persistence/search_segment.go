@@ -33,6 +33,7 @@ func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
 // divided into shards by term, so that a search reads only the shards with its terms.
 type segment struct {
 	segmentPosition
+	length int // number of seqs
 	shards int
 	oldest protocol.Instant // time of the oldest message
 	terms  *searchTerms     // the terms to look up in this segment
@@ -49,10 +50,10 @@ type candidates struct {
 
 func (s *search) scanSegment(row pgx.CollectableRow) (seg segment, err error) {
 	var version int
-	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.shards, &seg.oldest, &seg.newest, &version)
+	err = row.Scan(&seg.conversation, &seg.firstSeq, &seg.length, &seg.shards, &seg.oldest, &seg.newest, &version)
 	seg.whole.newest, seg.part.newest = seg.newest, seg.newest
 	seg.terms = &s.terms
-	if version < fulltext.Version { // an earlier release built the segment, and indexed other terms for the same text
+	if version == 0 { // an earlier release built the segment, and indexed other terms for the same text
 		seg.terms = &s.termsVersion0 // the terms that such a release makes of the query
 	}
 	return seg, err
@@ -137,8 +138,8 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 
 // setCandidates sets seg.whole and seg.part. Both begin with all messages, and each term removes those that lack it.
 func (seg *segment) setCandidates(shards map[shardKey][]byte) error {
-	seg.whole.Fill()
-	seg.part.Fill()
+	seg.whole.Fill(seg.length)
+	seg.part.Fill(seg.length)
 	for i, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
 		messages, err := fulltext.Find(shards[seg.shardOf(term)], term)
 		if err != nil {

@@ -65,6 +65,45 @@ func TestSearchInSeveralSegments(t *testing.T) {
 	}
 }
 
+// A message without text is found by its file: once a segment of version 1 has been built again, and without an
+// index. It is not found when the file is deleted.
+func TestSearchFindsFileNames(t *testing.T) {
+	t.Parallel()
+	s := newSearchModel(t)
+	for range 200 {
+		s.add("hello")
+	}
+	m := s.all[0]
+	s.attach(m)
+	s.exec(`UPDATE message SET search_text = NULL WHERE id = $1`, m.id)
+	m.text, m.name = "", "Jahresbericht_2024.PDF"
+	check := func() {
+		t.Helper()
+		for _, query := range []string{"jahresbericht", "bericht pdf", "Jahresbericht_2024.pdf"} {
+			s.check(persistence.MessageSearch{Query: query, Channels: s.channels, Limit: 10})
+		}
+		s.check(persistence.MessageSearch{AnyText: true, HasAttachment: new(true), Channels: s.channels, Limit: 10})
+	}
+	s.index()
+	s.exec(`UPDATE file SET filename = $1`, m.name) // the index doesn't have this name
+	s.exec(`UPDATE search_segment SET version = 1`)
+	s.index()
+	check()
+
+	s.exec(`DELETE FROM search_state; DELETE FROM search_segment; DELETE FROM search_shard`)
+	check()
+
+	s.index()
+	s.exec(`UPDATE file SET deleted_at = now()`)
+	m.deleted = true
+	check()
+
+	s.mustStore(&persistence.DeleteMessageRow{ID: m.id, At: 1})
+	if n := s.count(`SELECT count(*) FROM search_changed`); n != 1 {
+		t.Errorf("%d messages will be removed from the index, want 1", n)
+	}
+}
+
 // No segment has more text than the limit allows, not even when segments are merged or messages become longer.
 func TestSearchInLongMessages(t *testing.T) {
 	t.Parallel()

@@ -24,9 +24,11 @@ import (
 const (
 	// reuseGrace is how long a consumed refresh token may be used again, because several tabs of a browser share the
 	// same token. A later use means that somebody has stolen it.
-	reuseGrace  = 10 * time.Second
-	maxReplaced = 1000 // replaced sessions that are remembered for one user
-	maxSessions = 250  // sessions of one user, not counting replaced ones
+	reuseGrace = 10 * time.Second
+	// deviceReuseGrace is reuseGrace for a client with a device ID, which repeats a refresh after 10 seconds without an answer.
+	deviceReuseGrace = 30 * time.Second
+	maxReplaced      = 1000 // replaced sessions that are remembered for one user
+	maxSessions      = 250  // sessions of one user, not counting replaced ones
 )
 
 var (
@@ -81,8 +83,8 @@ var (
 	takeOtherReplaced = query(`DELETE FROM replaced_session WHERE user_id = $1 AND session_id IS DISTINCT FROM $2 RETURNING session_id`)
 
 	insertRefreshToken = query(`
-		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address)
-		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9)`)
+		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address, device_id)
+		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10)`)
 
 	// rotateRefreshToken consumes the refresh token $1 of the user $2 at the time $4, and inserts the next token, $5. It does
 	// nothing if $1 was already consumed. The stored hash must be one of $3: imported tokens have another kind of hash.
@@ -92,13 +94,13 @@ var (
 			UPDATE refresh_token t SET consumed_at = $4, replaced_by = $5 FROM account
 			WHERE t.id = $1 AND t.user_id = account.id AND t.token_hash = ANY ($3::bytea[]) AND t.consumed_at IS NULL AND t.expires_at > $4
 			RETURNING t.user_id, t.family_id)
-		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address)
-		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10 FROM used
+		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address, device_id)
+		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10, $11 FROM used
 		RETURNING family_id`)
 
 	// lockUsedRefreshToken locks a consumed token, so that only one of several requests reports it as stolen.
 	lockUsedRefreshToken = query(`
-		SELECT family_id, consumed_at FROM refresh_token
+		SELECT family_id, consumed_at, device_id FROM refresh_token
 		WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[]) AND consumed_at IS NOT NULL AND expires_at > $4
 		FOR UPDATE`)
 
@@ -126,6 +128,9 @@ var (
 			ORDER BY family_id, last_used_at DESC, id DESC) AS latest
 		ORDER BY last_used_at DESC, id DESC`)
 
+	selectSessionOfDevice = query(`
+		SELECT family_id FROM refresh_token WHERE user_id = $1 AND device_id = $2 AND consumed_at IS NULL ORDER BY last_used_at DESC LIMIT 1`)
+
 	selectSessionByTokenID = query(`
 		SELECT family_id FROM refresh_token
 		WHERE id = $1 AND user_id = $2 AND consumed_at IS NULL AND expires_at > $3`)
@@ -147,9 +152,10 @@ type RefreshToken struct {
 	TokenHash  [32]byte // SHA-256 of the token
 	At         protocol.Instant
 	Expires    protocol.Instant
-	DeviceName string // name of the session in the list that the user sees
-	UserAgent  string // the header User-Agent
-	IPAddress  string // empty: unknown
+	DeviceID   protocol.AnyID // zero: the client sends none
+	DeviceName string         // name of the session in the list that the user sees
+	UserAgent  string         // the header User-Agent
+	IPAddress  string         // empty: unknown
 
 	// Only for OpenSession:
 	Session         protocol.SessionID // the new session
@@ -157,8 +163,9 @@ type RefreshToken struct {
 	Network         string             // the client's IPv4 address or IPv6 prefix, to remember it (known_network.go)
 }
 
-// OpenSession stores a new session after a login whose password was checked against hash. The session t.ReplacedSession
-// cannot be refreshed any more. ok is false if the account was banned or deleted, or its password changed, since the check.
+// OpenSession stores a new session after a login whose password was checked against hash. The earlier session of t.DeviceID, or
+// else t.ReplacedSession, cannot be refreshed any more.
+// ok is false if the account was banned or deleted, or its password changed, since the check.
 func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		found, err := tx.Exec(ctx, lockForLogin, t.User, hash)
@@ -166,12 +173,18 @@ func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok 
 			return err
 		}
 		ok = true
+		if !t.DeviceID.IsZero() {
+			err := tx.QueryRow(ctx, selectSessionOfDevice, t.User, t.DeviceID).Scan(&t.ReplacedSession)
+			if err = replaceNoRows(err, nil); err != nil {
+				return err
+			}
+		}
 		b := &pgx.Batch{}
 		b.Queue(replaceSession, t.User, t.ReplacedSession, t.Session, t.At, maxSessions-1) // leaves room for the new session
 		b.Queue(inheritSubscriptions, t.User, t.ReplacedSession, t.Session)
 		b.Queue(trimReplaced, t.User, maxReplaced)
 		b.Queue(insertRefreshToken, t.ID, t.User, t.Session, t.TokenHash[:], t.At, t.Expires,
-			t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress))
+			t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress), t.DeviceID)
 		b.Queue(storeNetwork, t.User, t.Network, t.At)
 		b.Queue(trimNetworks, t.User, maxNetworks)
 		return tx.SendBatch(ctx, b).Close()
@@ -191,7 +204,7 @@ type Rotation struct {
 func (db *DB) RotateSession(ctx context.Context, old protocol.AnyID, oldHash [32]byte, next RefreshToken) (Rotation, error) {
 	var r Rotation
 	err := db.pool.QueryRow(ctx, rotateRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At, next.ID,
-		next.TokenHash[:], next.Expires, next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress)).Scan(&r.Session)
+		next.TokenHash[:], next.Expires, next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress), next.DeviceID).Scan(&r.Session)
 	switch {
 	case err == nil:
 		r.Valid = true
@@ -216,14 +229,19 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 		return r, replaceNoRows(err, nil) // no row: the user is banned or deleted
 	}
 	var consumed protocol.Instant
-	err := tx.QueryRow(ctx, lockUsedRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At).Scan(&r.Session, &consumed)
+	var device protocol.AnyID
+	err := tx.QueryRow(ctx, lockUsedRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At).Scan(&r.Session, &consumed, &device)
 	if err != nil {
 		return r, replaceNoRows(err, nil) // no row: the token is unknown or has expired
 	}
-	if next.At.Time().Sub(consumed.Time()) <= reuseGrace {
+	grace := reuseGrace
+	if !device.IsZero() && device == next.DeviceID {
+		grace = deviceReuseGrace
+	}
+	if next.At.Time().Sub(consumed.Time()) <= grace {
 		r.Valid = true
 		_, err = tx.Exec(ctx, insertRefreshToken, next.ID, next.User, r.Session, next.TokenHash[:], next.At, next.Expires,
-			next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress))
+			next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress), next.DeviceID)
 		return r, err
 	}
 	r.Stolen = true
@@ -278,6 +296,8 @@ func nullIfEmpty(s string) *string {
 var selectEndedSessions = query(`
 	SELECT user_id, sessions FROM (
 		SELECT id AS user_id, '{}'::uuid[] AS sessions, banned_at AS at FROM app_user WHERE banned AND banned_at > $1
+		UNION ALL
+		SELECT b.user_id, '{}', o.banned_at FROM bot b JOIN app_user o ON o.id = b.owner_id WHERE o.banned AND o.banned_at > $1
 		UNION ALL
 		SELECT user_id, array_agg(id ORDER BY id), max(revoked_at) FROM revoked_token WHERE revoked_at > $1 GROUP BY user_id
 	) AS ended ORDER BY at DESC, cardinality(sessions) LIMIT $2`)

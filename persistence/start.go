@@ -9,29 +9,34 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// viewableChannels is a query: the channels s in which the user $1 has READ_CHANNEL.
+const viewableChannels = `SELECT s.id FROM channel s,
+	channel_permission($1, 'READ_CHANNEL', s.community_id, s.id, s.is_private AND NOT s.private_by_override, s.view_overridden)
+	WHERE s.deleted_at IS NULL`
+
 var (
 	// selectStartChannels returns up to $3 channels of the list of the user $1 (see rules.ListsChannel), with zeros in place
 	// of the unread counts. The channels of the community $2 come first, because IS DISTINCT FROM is false for them.
 	// OFFSET 0 makes Postgres check the permissions in a community once, and not for each channel.
 	selectStartChannels = query(`
-		SELECT c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, c.is_private, c.message_retention_days,
-			c.file_retention_days, 0, 0, NULL::uuid, o.level -- FirstScreen fills in the unread messages
+		SELECT ` + channelColumns + `, 0, 0, NULL::uuid, o.level -- FirstScreen fills in the unread messages
 		FROM (
 			SELECT m.community_id, m.joined_at, m.id,
-				m.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `) AS lists_all
+				m.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `)
+					AND (m.community_id IN (` + permittedCommunities("$1", protocol.ActionReadChannel) + `)
+						OR EXISTS (` + viewableChannels + ` AND s.community_id = m.community_id)) AS lists_all
 			FROM membership m JOIN community co ON co.id = m.community_id
-			WHERE m.user_id = $1 AND co.deleted_at IS NULL
-				AND m.community_id IN (` + permittedCommunities("$1", protocol.ActionReadChannel) + `) OFFSET 0
+			WHERE m.user_id = $1 AND co.deleted_at IS NULL OFFSET 0
 		) AS own JOIN channel c ON c.community_id = own.community_id
 		LEFT JOIN channel_notification_override o ON o.user_id = $1 AND o.channel_id = c.id
-		WHERE c.deleted_at IS NULL AND (own.lists_all OR c.id IN (
-			SELECT s.id FROM channel s, channel_permission($1, 'READ_CHANNEL', s.community_id, s.id, s.is_private)))
+		WHERE c.deleted_at IS NULL AND (own.lists_all OR c.id IN (` + viewableChannels + `))
 		ORDER BY own.community_id IS DISTINCT FROM $2, own.joined_at, own.id, c.type, c.position, c.created_at, c.id LIMIT $3`)
 
 	// selectUnreadSums adds up the unread messages ($2) and mentions ($3) of the channels $1 by community.
 	selectUnreadSums = query(`
 		SELECT c.community_id, sum(u.unread)::int, sum(u.mentions)::int
-		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id GROUP BY 1`)
+		FROM unnest($1::uuid[], $2::int[], $3::int[]) AS u (id, unread, mentions) JOIN channel c ON c.id = u.id
+		WHERE c.archived_at IS NULL GROUP BY 1`)
 
 	// selectStartCalls returns the channel or the group of each running call that the user $1 may see.
 	selectStartCalls = query(`
@@ -39,6 +44,15 @@ var (
 		UNION ALL
 		SELECT NULL, r.id FROM voice_room r JOIN direct_message_group_member g ON g.group_id = r.id AND g.user_id = $1
 		LIMIT $2`)
+
+	selectUnreadNotifications = query(`
+		SELECT id, type, channel_id, direct_message_group_id, parent_message_id FROM notification
+		WHERE user_id = $1 AND NOT read AND NOT dismissed ORDER BY created_at DESC, id DESC LIMIT $2`)
+
+	countFriendRequests = query(`SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f`)
+
+	selectAvailabilityAndPending = query(`
+		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending) FROM app_user WHERE id = $1`)
 )
 
 // FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
@@ -50,6 +64,7 @@ func (db *DB) FirstScreen(
 	s := &protocol.Start{Communities: []protocol.StartCommunity{}, DirectMessages: []protocol.StartGroup{}, Calls: []protocol.StartCall{}}
 	var communities []protocol.Community
 	var channels []protocol.StartChannel
+	var categories []startCategory
 	var groups []protocol.DirectGroup
 	var channelUnreads, groupUnreads []protocol.Unread
 	countArgs := unreadArgs(user, unstored, protocol.MaxOverviewUnread)
@@ -57,6 +72,7 @@ func (db *DB) FirstScreen(
 	queueRowOrZero(b, &s.User, selectPublicUser, user)
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
 	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
+	queueList(b, &categories, scanStruct[startCategory], selectStartCategories, user)
 	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
 	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
@@ -64,12 +80,20 @@ func (db *DB) FirstScreen(
 	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
 	queueRowOrZero(b, &s.Notifications.Unread, countUnreadNotifications, user)
 	queueRowOrZero(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
+	queueList(b, &s.Notifications.UnreadItems, scanStruct[protocol.UnreadNotification], selectUnreadNotifications, user, protocol.MaxNotifications)
+	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
+	b.Queue(selectAvailabilityAndPending, user).QueryRow(func(row pgx.Row) error {
+		return replaceNoRows(row.Scan(&s.Availability, &s.PendingCommunities), nil)
+	})
+	queueList(b, &s.Mutes, scanStruct[protocol.Mute], selectMutes, user)
+	queueList(b, &s.ClosedDirectMessages, pgx.RowTo[protocol.GroupID], selectClosedGroups, user)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, TranslateError(err, "read first screen of "+user.String())
 	}
 	if err := db.fillCommunities(ctx, s, communities, channels, channelUnreads); err != nil {
 		return nil, err
 	}
+	fillCategories(s, categories)
 	unread := make(map[protocol.GroupID]protocol.Unread, len(groupUnreads))
 	for _, u := range groupUnreads {
 		unread[*u.DirectMessageGroupID] = u
@@ -110,7 +134,9 @@ func (db *DB) fillCommunities(
 		u, community := unreadOf[c.ID], &s.Communities[i]
 		c.Unread, c.Mentions, c.LastReadMessageID = u.UnreadCount, u.MentionCount, u.LastReadMessageID
 		community.Channels = append(community.Channels, c)
-		community.Unread, community.Mentions = community.Unread+u.UnreadCount, community.Mentions+u.MentionCount
+		if c.ArchivedAt == nil {
+			community.Unread, community.Mentions = community.Unread+u.UnreadCount, community.Mentions+u.MentionCount
+		}
 	}
 	if !tooMany {
 		return nil

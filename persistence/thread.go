@@ -3,6 +3,8 @@ package persistence
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -107,4 +109,29 @@ func (db *DB) ThreadPage(ctx context.Context, g protocol.ThreadGrant) (*StoredPa
 // IsSubscribedToThread reports whether a user gets notifications for the replies to a message.
 func (db *DB) IsSubscribedToThread(ctx context.Context, user protocol.UserID, parent protocol.MessageID) (bool, error) {
 	return readValueOrZero[bool](ctx, db, "look for a subscription", selectSubscribed, user, parent)
+}
+
+// ThreadPosition is the place of a thread in the list of a channel's threads. The zero value is before the first one.
+type ThreadPosition struct {
+	LastReplyAt protocol.Instant
+	ID          protocol.MessageID
+}
+
+var selectThreads = query(`SELECT ` + messageColumns + messageTable + `
+	WHERE m.channel_id = $1 AND m.reply_count > 0 AND m.deleted_at IS NULL
+		AND (m.last_reply_at, m.id) < (coalesce($2::timestamptz, 'infinity'), $3::uuid)
+	ORDER BY m.last_reply_at DESC, m.id DESC LIMIT $4`)
+
+// Threads lists at most limit messages of a channel that have replies, the one with the latest reply first.
+func (db *DB) Threads(ctx context.Context, channel protocol.ChannelID, after ThreadPosition, limit int) ([]protocol.Message, error) {
+	return listRows(ctx, db, "list threads of "+channel.String(), scanThread, selectThreads, channel, after.LastReplyAt, after.ID, limit)
+}
+
+func scanThread(row pgx.CollectableRow) (protocol.Message, error) {
+	var scan messageScan
+	if err := row.Scan(scan.targets()...); err != nil {
+		return protocol.Message{}, err
+	}
+	scanned, err := scan.message()
+	return scanned.Message, err
 }

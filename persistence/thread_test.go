@@ -37,7 +37,7 @@ func TestDeleteLongThread(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		notes, err := m.db.Notifications(t.Context(), m.user, false, 1, 0)
+		notes, err := m.db.Notifications(t.Context(), m.user, false, false, 1, 0)
 		if err != nil {
 			t.Fatal(err)
 		}

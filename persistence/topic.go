@@ -7,7 +7,7 @@ import (
 )
 
 // selectTopics returns the topicRows of the users in usersArg, the array $1. The second column is a protocol.TopicKind.
-// Public channels are returned once per community, not once per user.
+// Public channels without overrides about seeing them are returned once per community, not once per user.
 var selectTopics = query(`
 	WITH joined AS MATERIALIZED (
 		SELECT u.id AS user_id, p.community_id, p.granted AS may_read
@@ -17,12 +17,18 @@ var selectTopics = query(`
 	SELECT user_id, 2 /* community */, community_id, may_read FROM joined
 	UNION ALL
 	SELECT community_id, 3 /* public channel */, id, false FROM channel
-	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL AND NOT is_private
+	WHERE community_id = ANY (ARRAY (SELECT DISTINCT community_id FROM joined WHERE may_read)) AND deleted_at IS NULL
+		AND NOT is_private AND NOT view_overridden
+	UNION ALL
+	SELECT j.user_id, 3 /* public channel with overrides */, c.id, false
+	FROM joined j JOIN channel c ON c.community_id = j.community_id,
+		channel_permission(j.user_id, 'READ_MESSAGE', c.community_id, c.id, false, c.view_overridden)
+	WHERE (c.view_overridden OR c.private_by_override) AND NOT ` + isGated + ` AND c.deleted_at IS NULL
 	UNION ALL
 	SELECT cm.user_id, 3 /* private channel */, p.id, false
 	FROM channel_membership cm JOIN channel p ON p.id = cm.channel_id JOIN community c ON c.id = p.community_id,
-		channel_permission(cm.user_id, 'READ_MESSAGE', p.community_id, p.id, p.is_private)
-	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND p.deleted_at IS NULL AND c.deleted_at IS NULL
+		channel_permission(cm.user_id, 'READ_MESSAGE', p.community_id, p.id, true, p.view_overridden)
+	WHERE cm.user_id = ANY (` + usersArg + `) AND p.is_private AND NOT p.private_by_override AND p.deleted_at IS NULL AND c.deleted_at IS NULL
 	UNION ALL
 	SELECT user_id, 4 /* group */, group_id, false FROM direct_message_group_member WHERE user_id = ANY (` + usersArg + `)
 	UNION ALL

@@ -29,11 +29,18 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 // channelsSince returns a query: each channel c of the FROM clause "from", with the time since which the user $1 can read
 // it. For a public channel, that is when the user joined the community. For a private one, it is when the user entered the
 // channel. If a private channel has become public (opened_at), users who had not entered it can read it only since then.
+// A user who has never read a channel may have got sight of it with the last change of its overrides, or with a role.
 func channelsSince(from string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
-		WHEN c.is_private THEN entered.joined_at
-		WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END) AS since
+		WHEN ` + isGated + ` THEN entered.joined_at
+		WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END,
+		CASE WHEN (c.view_overridden OR c.view_changed_at IS NOT NULL)
+			AND NOT ` + RowExists(`FROM read_receipt seen WHERE seen.user_id = $1 AND seen.channel_id = c.id`) + `
+		THEN greatest(c.view_changed_at, (
+			SELECT min(coalesce(a.assigned_at, '-infinity')) FROM role_assignment a
+			JOIN permission_override o ON o.channel_id = c.id AND o.target_id = a.role_id
+			WHERE a.user_id = $1 AND a.community_id = c.community_id AND 'READ_CHANNEL' = ANY (o.allow))) END) AS since
 	FROM ` + from + `
 	LEFT JOIN membership joined ON joined.user_id = $1 AND joined.community_id = c.community_id
 	LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id`

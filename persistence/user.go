@@ -12,7 +12,7 @@ import (
 )
 
 const publicUserColumns = `u.id, u.username, u.role, u.avatar_file_id, u.banner_file_id, u.last_seen, u.display_name, u.bio,
-	u.status, u.placeholder`
+	u.status, u.placeholder, u.bot`
 
 // userColumns returns publicUserColumns with another table alias than u.
 func userColumns(alias string) string { return strings.ReplaceAll(publicUserColumns, "u.", alias+".") }
@@ -28,7 +28,7 @@ var (
 	selectUsersWithCommunities = query(`
 		SELECT ` + publicUserColumns + `, ARRAY (
 			SELECT m.community_id FROM membership m JOIN community c ON c.id = m.community_id
-			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id), ` + mayBeOnlineUntil + `
+			WHERE m.user_id = u.id AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id), ` + mayBeOnlineUntil + `, u.availability
 		FROM app_user u WHERE u.id = ANY (` + usersArg + `)`)  // usersArg is $1, an array of user IDs
 
 	// lockInstance makes registrations and the set-up of the instance wait for each other, so that only one user
@@ -95,6 +95,7 @@ type UserRows struct {
 	Communities []protocol.CommunityID
 	// Until this time the user may have sockets, judging by last_seen. 0: the user has never connected.
 	MayBeOnlineUntil protocol.Instant
+	Availability     protocol.Availability
 }
 
 // User reads a user with the IDs of the user's communities.
@@ -109,8 +110,9 @@ func (db *DB) readUsers(ctx context.Context, ids []protocol.UserID) (map[protoco
 	var user protocol.PublicUser
 	var communities []protocol.CommunityID
 	var until protocol.Instant
-	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities, &until), func() {
-		users[user.ID] = UserRows{User: new(user), Communities: communities, MayBeOnlineUntil: until}
+	var availability protocol.Availability
+	err := db.forEachJoinedRow(ctx, selectUsersWithCommunities, []any{ids}, fieldPointers(&user, &communities, &until, &availability), func() {
+		users[user.ID] = UserRows{User: new(user), Communities: communities, MayBeOnlineUntil: until, Availability: availability}
 		user, communities, until = protocol.PublicUser{}, nil, 0 // so that the next row gets its own memory
 	})
 	return users, err
@@ -180,10 +182,15 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	var invite protocol.InviteID
 	isOpen := mode == RegistrationOpen // then an invite is optional, and invites to a community are accepted too
 	if n.InviteCode != "" || !isOpen {
-		err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite)
+		var invitingMember protocol.UserID // zero unless the limits for invites of members apply
+		err := tx.QueryRow(ctx, redeemInvite, n.InviteCode, n.At, isOpen).Scan(&invite, &invitingMember)
 		if errors.Is(err, pgx.ErrNoRows) {
 			return inviteRefusal(ctx, tx, n.InviteCode, n.At)
-		} else if err != nil {
+		}
+		if err == nil && !invitingMember.IsZero() {
+			err = countMemberInvite(ctx, tx, invitingMember, n.At)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -202,7 +209,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	b := &pgx.Batch{}
 	b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, n.ID, n.At)
 	b.Queue(joinInvitedCommunities, invite, n.ID, n.At)
-	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, n.MemberRole.Actions, n.At)
+	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, protocol.WithoutSplits(n.MemberRole.Actions), n.At)
 	b.Queue(assignInvitedRoles, n.ID)
 	b.Queue(enterInvitedChannels, n.ID, n.At, n.ChannelName)
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, n.ID)

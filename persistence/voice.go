@@ -28,8 +28,10 @@ var (
 	// If $3 is null, it checks no tickets.
 	selectVoiceUsers = query(`
 		SELECT u.id, u.username, u.display_name, u.avatar_file_id, u.role = 'OWNER',
-			CASE WHEN u.role <> 'OWNER' THEN (SELECT o.expires_at FROM channel c
-				JOIN community_timeout o ON o.community_id = c.community_id AND o.user_id = u.id WHERE c.id = $1) END
+			CASE WHEN u.role <> 'OWNER' THEN (SELECT greatest(
+				(SELECT o.expires_at FROM community_timeout o WHERE o.community_id = c.community_id AND o.user_id = u.id),
+				(SELECT now() + interval '1 day' FROM community_voice_mute v WHERE v.community_id = c.community_id AND v.user_id = u.id))
+				FROM channel c WHERE c.id = $1) END
 		FROM unnest($2::uuid[], $3::uuid[]) AS p (user_id, ticket_id)
 		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL
 		WHERE $3 IS NULL OR EXISTS (
@@ -86,15 +88,16 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 // VoiceProfile is a user who is in a call or wants to join it.
 type VoiceProfile struct {
 	User            protocol.VoiceUser
-	IsInstanceOwner bool             // if so, TimeoutUntil is always 0
-	TimeoutUntil    protocol.Instant // a moderator has forbidden the user to speak until then; can be in the past; 0: none
+	IsInstanceOwner bool // if so, SilencedUntil is always 0
+	// The end of a timeout, which can be in the past; 0: none. During a voice mute it is always at least a day ahead.
+	SilencedUntil protocol.Instant
 }
 
 // VoiceUsers reads the profiles of users. It leaves out users who are banned or deleted, or whose ticket for the call
 // is invalid because their login session has ended. tickets[i] belongs to users[i]; nil: tickets are not checked.
 func (db *DB) VoiceUsers(ctx context.Context, room protocol.AnyID, users []protocol.UserID, tickets []protocol.AnyID) ([]VoiceProfile, error) {
 	return listRows(ctx, db, "read users of a call", func(row pgx.CollectableRow) (p VoiceProfile, err error) {
-		err = row.Scan(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.TimeoutUntil)
+		err = row.Scan(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.SilencedUntil)
 		return p, err
 	}, selectVoiceUsers, room, users, tickets)
 }

@@ -12,10 +12,16 @@ type AskAccess struct {
 type Access struct {
 	User         UserID          `json:"u"`
 	Actions      ActionSet       `json:"a"` // what the user may do; empty when the user cannot see the channel
+	HasSplits    bool            `json:"h"` // false: the community's node knows no splits, so Actions lacks them
+	Mentionable  *[]RoleID       `json:"r"` // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
 	Member       bool            `json:"m"` // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"` // a moderator forbids the user to write until this time; 0: no timeout
 	Settings     ChannelSettings `json:"s"`
 	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
+
+	// Why Actions lacks something, so that a refusal can say it.
+	Denied  ActionSet `json:"d"` // by overrides
+	Pending bool      `json:"p"` // the user has not accepted the community's rules
 }
 
 // ChannelSettings is the part of a channel's row that the channel's actor needs. The community owns the row.
@@ -25,6 +31,9 @@ type ChannelSettings struct {
 	Private   bool        `json:"p"`
 	NotFound  bool        `json:"x"` // the channel is deleted or never existed
 	Voice     bool        `json:"v"` // a voice channel
+	Archived  bool        `json:"a"`
+	Forum     *Forum      `json:"f,omitempty"` // without its guidelines; nil: not a forum
+	HasBots   bool        `json:"b,omitempty"` // the community has a bot, so the channel publishes the events for bots
 }
 
 // AccessChanged asks a channel to drop Access values from its cache. The channel answers with *Done. The community

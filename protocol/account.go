@@ -38,7 +38,7 @@ type ResetLink struct {
 
 // ResetPassword sets a new password. The token of a reset link proves that the caller may do so.
 type ResetPassword struct {
-	Token       string `json:"token" rule:"trim,max=128,string,nonempty"`
+	Token       string `json:"token" cbor:"-" rule:"trim,max=128,string,nonempty"`
 	NewPassword string `json:"newPassword" rule:"nfc,max=128,min=8,string"`
 
 	// The edge hashes Token and NewPassword. Then it empties both and sets the fields below.

@@ -14,6 +14,18 @@ type Caller struct {
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
+	// UsesFlags is true for current clients of Semaphore Chat, which write and read the flags of spans instead of Markdown.
+	UsesFlags bool `cbor:",omitempty"`
+
+	// Bot is true for a bot. Its token is its only login, so Session and Token are the same.
+	Bot bool `cbor:",omitempty"`
+
+	// Answers is set while a bot sends or changes an answer to an interaction.
+	Answers *InteractionSource `cbor:",omitempty"`
+
+	// Webhook is set for a webhook. UserID is then the webhook's ID, which no user has.
+	Webhook *WebhookAuthor `cbor:",omitempty"`
+
 	// Operator is true for requests from the command line on the server's machine, such as "rookery user". They use the
 	// account of an instance owner, and may reset its password without knowing it. Only the edge uses this field.
 	Operator bool `cbor:"-"`
@@ -21,6 +33,9 @@ type Caller struct {
 
 // Anonymous reports whether nobody is logged in.
 func (c Caller) Anonymous() bool { return c.UserID.IsZero() }
+
+// IsProgram reports whether the caller is no person, and so may send a RichContent.
+func (c Caller) IsProgram() bool { return c.Bot || c.Webhook != nil }
 
 // Network returns NetworkOf for the caller's address, or "" if the address is unknown. The edge has already converted an
 // address such as ::ffff:192.0.2.1 to IPv4.

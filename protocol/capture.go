@@ -22,6 +22,8 @@ type (
 		Destination string     `json:"destination" rule:"enum=library;dm;channel|Destination must be library\\, dm\\, or channel"`
 		ChannelID   *ChannelID `json:"targetChannelId" rule:"optional,uuid"`
 		GroupID     *GroupID   `json:"targetDirectMessageGroupId" rule:"optional,uuid"`
+		// Caption is the text of the message, which then notifies like any other. Without the field, the server describes the clip.
+		Caption *string `json:"caption" rule:"optional,atMost=2000,string"`
 	}
 )
 

@@ -6,6 +6,15 @@ const (
 	ChannelVoice = "VOICE"
 )
 
+// Presets name the usual sets of permission overrides. They are only labels: the overrides decide.
+const (
+	PresetNormal       = "NORMAL"
+	PresetReadOnly     = "READ_ONLY"
+	PresetAnnouncement = "ANNOUNCEMENT"
+	PresetModsOnly     = "MODS_ONLY"
+	PresetCustom       = "CUSTOM"
+)
+
 // MaxChannels is the largest number of channels in a community.
 const MaxChannels = 500
 
@@ -24,6 +33,14 @@ type Channel struct {
 	// channel has no period of its own. If the community or the instance has a shorter period, that one counts.
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
+
+	CategoryID        *CategoryID `json:"categoryId"`
+	Topic             *string     `json:"topic"`      // formatted like a message
+	ArchivedAt        *Instant    `json:"archivedAt"` // null: not archived. An archived channel can only be read
+	Preset            string      `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+	PermissionsSynced bool        `json:"permissionsSynced"` // the channel gets each change of its category's overrides
+
+	Forum *Forum `json:"forum,omitempty"` // absent unless the channel is a forum
 }
 
 // CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
@@ -34,6 +51,12 @@ type CreateChannel struct {
 	Type            string      `json:"type" rule:"enum=TEXT;VOICE"`
 	Position        *float64    `json:"position" rule:"optional,number"`                        // accepted and ignored
 	SlowmodeSeconds *float64    `json:"slowmodeSeconds" rule:"optional,max=21600,min=0,number"` // at most 6 hours; a fraction is cut off
+	CategoryID      *CategoryID `json:"categoryId" rule:"optional,uuid"`                        // the channel gets its permissions
+	Topic           *string     `json:"topic" rule:"optional,trim,max=1024,string"`
+
+	// The channel's first overrides, as in SetOverrides. Without them it is synced with its category.
+	Preset    *string     `json:"preset" rule:"optional,enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
+	Overrides *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 
 	ID ChannelID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
@@ -55,6 +78,9 @@ type UpdateChannel struct {
 	SlowmodeSeconds *int      `json:"slowmodeSeconds" rule:"optional,max=21600,min=0,int"` // at most 6 hours
 	Position        *int      `json:"position" rule:"optional,min=0,int"`
 	IsPrivate       *bool     `json:"isPrivate" rule:"optional,bool"`
+	Archived        *bool     `json:"archived" rule:"optional,bool"`
+
+	Topic Patch[string] `json:"topic" rule:"optional,trim,max=1024,string"` // an empty text removes it, like null
 
 	// A short retention period deletes many messages or files. So to change these two fields, the caller also needs the
 	// permission to delete the channel.
@@ -68,13 +94,24 @@ type DeleteChannel GetChannel
 // ListMentionable returns the channels that the caller can read, and so mention in a message.
 type ListMentionable ListChannels
 
-// MoveChannelUp swaps a channel with the previous one of the same type.
+// MoveChannel moves a channel to a place among the channels of its type in a category. The place is named by a neighbor,
+// so it stays right if the caller's list lacks channels or is out of date.
+type MoveChannel struct {
+	ID         ChannelID   `path:"id" json:"id" rule:"pathUUID"`
+	CategoryID *CategoryID `json:"categoryId" rule:"optional,uuid"` // null: no category
+	BeforeID   *ChannelID  `json:"beforeId" rule:"optional,uuid"`   // the channel that will follow it there; null: none
+
+	// SyncPermissions replaces the channel's overrides with those of the category. Without it, the channel keeps its own.
+	SyncPermissions *bool `json:"syncPermissions" rule:"optional,bool"`
+}
+
+// MoveChannelUp swaps a channel with the previous one of the same type, whose category it enters.
 type MoveChannelUp struct {
 	ID          ChannelID   `path:"id" json:"id" rule:"pathUUID"`
 	CommunityID CommunityID `json:"communityId" rule:"uuid,string,nonempty"`
 }
 
-// MoveChannelDown swaps a channel with the next one of the same type.
+// MoveChannelDown swaps a channel with the next one of the same type, whose category it enters.
 type MoveChannelDown MoveChannelUp
 
 // Operations on channels. The community's actor owns the list of its channels and their settings. The actor of each
@@ -103,6 +140,10 @@ var (
 	ChannelDelete = Define[DeleteChannel, None](Operation{
 		Name: "channel.delete", Method: "DELETE", Path: "/api/channels/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionDeleteChannel,
+	})
+	ChannelMove = Define[MoveChannel, []Channel](Operation{
+		Name: "channel.move", Method: "POST", Path: "/api/channels/{id}/move", Status: 200,
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateChannel,
 	})
 	ChannelMoveUp = Define[MoveChannelUp, []Channel](Operation{
 		Name: "channel.moveUp", Method: "POST", Path: "/api/channels/{id}/move-up", Status: 200,
@@ -134,8 +175,8 @@ type ChannelDeleted struct {
 	ChannelID   ChannelID   `json:"channelId"`
 }
 
-// ChannelsReordered is the payload of the event channelsReordered. It contains only public channels. For each
-// private channel, its readers receive channelUpdated.
+// ChannelsReordered is the payload of the event channelsReordered. It contains only the channels that are neither private
+// nor hidden from anyone. For each other channel, its readers receive channelUpdated.
 type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`

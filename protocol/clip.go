@@ -33,6 +33,8 @@ type (
 		Destination string     `json:"destination" rule:"enum=channel;dm|Destination must be channel or dm"`
 		ChannelID   *ChannelID `json:"targetChannelId" rule:"optional,uuid"`
 		GroupID     *GroupID   `json:"targetDirectMessageGroupId" rule:"optional,uuid"`
+		// Caption is the text of the message, which then notifies like any other. Without the field, the server describes the clip.
+		Caption *string `json:"caption" rule:"optional,atMost=2000,string"`
 	}
 )
 

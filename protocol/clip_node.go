@@ -13,7 +13,8 @@ type (
 		User    UserID    `json:"u"`
 		Owner   bool      `json:"o"` // the user is an instance owner
 		Clip    AnyID     `json:"c"`
-		Message MessageID `json:"m"` // the id that the new message gets
+		Message MessageID `json:"m"`           // the id that the new message gets
+		Caption *string   `json:"t,omitempty"` // as in ShareClip
 	}
 	// ClipPosted means that the message with the clip is stored.
 	ClipPosted struct {

@@ -23,6 +23,10 @@ type CreateCommunity struct {
 	Avatar      *string `json:"avatar" rule:"optional,string"` // id of a picture that the caller has uploaded
 	Banner      *string `json:"banner" rule:"optional,string"` // likewise
 
+	// Template chooses the first categories, channels and permissions. Without one, there is only the channel "general".
+	Template *string `json:"template" rule:"optional,enum=FRIENDS;CLUB;PUBLIC"`
+	Language *string `json:"language" rule:"optional,enum=en;de"` // of the template's names; null: English
+
 	ID CommunityID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
@@ -104,7 +108,7 @@ var (
 	})
 	CommunityDelete = Define[DeleteCommunity, None](Operation{
 		Name: "community.delete", Method: "DELETE", Path: "/api/community/{id}", Status: 204,
-		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity,
+		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity, PeopleOnly: true,
 	})
 	// CommunityList returns only the oldest communities, at most MaxCommunities.
 	CommunityList = Define[None, []Community](Operation{

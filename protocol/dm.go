@@ -49,6 +49,19 @@ type AddDirectMembers struct {
 // LeaveDirect removes the caller from a group.
 type LeaveDirect GetDirect
 
+// CloseDirect hides a group from the caller's list until someone writes there. The caller stays a member, and dm.list
+// still returns the group: clients hide those in Start.ClosedDirectMessages.
+type CloseDirect GetDirect
+
+// ReopenDirect reverts CloseDirect.
+type ReopenDirect GetDirect
+
+// DirectClosed is the payload of the event dmClosedUpdated. A message or reply reopens a group without this event.
+type DirectClosed struct {
+	DirectMessageGroupID GroupID `json:"directMessageGroupId"`
+	Closed               bool    `json:"closed"`
+}
+
 // ListGroupMessages returns a page of a group's messages.
 type ListGroupMessages struct {
 	GroupID           GroupID `path:"groupId" json:"groupId" rule:"pathUUID"`
@@ -85,6 +98,7 @@ type DirectUser struct {
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
 	AvatarID    *FileID `json:"avatarUrl"`
+	Bot         bool    `json:"bot,omitempty"`
 }
 
 // LastDirectMessage is the newest message of a group.
@@ -108,7 +122,7 @@ type GroupMembers struct {
 // Permission below, such as ActionDeleteMessage for leaving, only requires that the caller is a member.
 var (
 	DirectSend = Define[SendMessage, Message](Operation{
-		Name: "dm.send", Event: "sendDirectMessage", AckHasReply: true,
+		Name: "dm.send", Method: "POST", Path: "/api/messages/dm", Event: "sendDirectMessage", AckHasReply: true,
 		EventGroup: MessageEvents, // the Socket.IO events that share a rate limit with this one
 
 		Home: KindDM, Key: "directMessageGroupId", Permission: ActionCreateMessage,
@@ -137,15 +151,22 @@ var (
 	})
 	DirectAdd = DefineGranted[AddDirectMembers, DirectGrant, DirectGroup](Operation{
 		Name: "dm.addMembers", Method: "POST", Path: "/api/direct-messages/{id}/members",
-		Home: KindDM, Key: "id", Permission: ActionCreateMessage,
+		Home: KindDM, Key: "id", Permission: ActionCreateMessage, PeopleOnly: true,
 	})
 	DirectLeave = Define[LeaveDirect, None](Operation{
 		Name: "dm.leave", Method: "DELETE", Path: "/api/direct-messages/{id}/members/me", Status: 204,
 		Home: KindDM, Key: "id", Permission: ActionDeleteMessage,
 	})
+	DirectClose = Define[CloseDirect, None](Operation{
+		Name: "dm.close", Method: "PUT", Path: "/api/direct-messages/{id}/closed", Status: 204, Home: KindUser, Key: KeyCaller,
+	})
+	DirectReopen = Define[ReopenDirect, None](Operation{
+		Name: "dm.reopen", Method: "DELETE", Path: "/api/direct-messages/{id}/closed", Status: 204, Home: KindUser, Key: KeyCaller,
+	})
 )
 
 // Events.
 var (
-	EventDMGroupUpdated = DefineEvent[GroupMembers]("dmGroupUpdated")
+	EventDMGroupUpdated  = DefineEvent[GroupMembers]("dmGroupUpdated")
+	EventDMClosedUpdated = DefineEvent[DirectClosed]("dmClosedUpdated")
 )

@@ -12,7 +12,11 @@ type GroupOpened struct {
 }
 
 // PairBlocked notifies a group of two that one member has blocked or unblocked the other. The answer is *Done. From
-// then on, the group refuses messages if Blocked is true, and accepts them otherwise.
+// then on, the group refuses messages if Blocked is true, and accepts them otherwise. It also reads again what the
+// PrivacySettings of the members allow.
 type PairBlocked struct {
 	Blocked bool `json:"b"`
 }
+
+// RefreshRefusals is a message of a group of two to itself: read again what the PrivacySettings of the members allow.
+type RefreshRefusals struct{}

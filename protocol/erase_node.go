@@ -1,10 +1,17 @@
 package protocol
 
-// EraseMessages asks a conversation to delete messages, because their retention period has ended or because their
-// author erases them. The answer is *Done when they are deleted in Postgres.
+// EraseMessages asks a conversation to delete messages, because their retention period has ended, because their
+// author erases them, or because of a ban. The answer is *Done when they are deleted in Postgres.
 type EraseMessages struct {
-	Messages []MessageID `json:"m"` // at most MaxErased
-	Expired  bool        `json:"e"` // true if retention is the reason; then pinned messages and those with replies stay
+	Messages []MessageID `json:"m"`           // at most MaxErased
+	Expired  bool        `json:"e"`           // true if retention is the reason; then pinned messages and those with replies stay
+	Removal  *Removal    `json:"r,omitempty"` // set for a ban; then the text stays in Postgres as a record
+}
+
+// Removal says which moderator has removed messages, and why.
+type Removal struct {
+	By     UserID  `json:"b"`
+	Reason *string `json:"r"`
 }
 
 // MaxErased is the largest number of messages in one EraseMessages.

@@ -19,6 +19,7 @@ const (
 	CodeBadRequest     Code = "bad_request"  // any other mistake in the request
 	CodeNotFound       Code = "not_found"
 	CodeConflict       Code = "conflict"  // the name is taken, or the current state does not allow the change
+	CodeGone           Code = "gone"      // the message that an earlier request with the same clientNonce sent was deleted
 	CodeTooLarge       Code = "too_large" // the body or the websocket frame exceeds its limit
 	CodeRateLimited    Code = "rate_limited"
 	CodeSlowMode       Code = "slow_mode"       // the user must wait for Error.RetryAfter before writing here again
@@ -40,7 +41,7 @@ var statuses = map[Code]int{
 	CodeNotFound: 404, CodeConflict: 409, CodeTooLarge: 413, CodeRateLimited: 429,
 	CodeSlowMode: 403, CodeTimedOut: 403, CodeUnavailable: 503, CodeDeadline: 503,
 	CodeInternal: 500, CodeUnknownRoute: 404, CodeMalformed: 400, CodeMethodNotFound: 404,
-	CodeSessionExpired: 401, CodeFileTooLarge: 413, CodeUnprocessable: 422, CodeUnsupported: 501,
+	CodeSessionExpired: 401, CodeFileTooLarge: 413, CodeUnprocessable: 422, CodeUnsupported: 501, CodeGone: 410,
 }
 
 // Status returns the HTTP status of the code.
@@ -162,21 +163,21 @@ func Invalid(fields []FieldError) *Error {
 
 var statusNames = map[int]string{
 	400: "Bad Request", 401: "Unauthorized", 403: "Forbidden", 404: "Not Found", 409: "Conflict",
-	413: "Payload Too Large", 422: "Unprocessable Entity", 501: "Not Implemented", 503: "Service Unavailable",
+	410: "Gone", 413: "Payload Too Large", 422: "Unprocessable Entity", 501: "Not Implemented", 503: "Service Unavailable",
 }
 
 // HTTPBody returns the body of a REST response.
 func (e *Error) HTTPBody() []byte {
 	type response struct {
-		Message    any           `json:"message"`
-		Error      string        `json:"error,omitempty"`
-		StatusCode int           `json:"statusCode"`
-		Limit      int64         `json:"limit,omitempty"`
-		ErrorCode  Reason        `json:"errorCode"`
-		Details    *ErrorDetails `json:"details,omitempty"`
+		Message    any    `json:"message"`
+		Error      string `json:"error,omitempty"`
+		StatusCode int    `json:"statusCode"`
+		Limit      int64  `json:"limit,omitempty"`
+		ErrorFields
+		Details *ErrorDetails `json:"details,omitempty"`
 	}
 	status := e.Status()
-	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit, ErrorCode: e.ErrorCode(), Details: e.ShownDetails()}
+	b := response{Message: e.Message, StatusCode: status, Limit: e.Limit, ErrorFields: e.ShownFields(), Details: e.ShownDetails()}
 	omitErrorKey := e.OmitErrorKey || e.Code == CodeTooLarge || status == 429 || status == 500 // as existing clients expect
 	if !omitErrorKey {
 		b.Error = statusNames[status]
@@ -212,11 +213,11 @@ func (e *Error) Exception(event string, data json.RawMessage) []byte {
 		data = nil
 	}
 	out, err := json.Marshal(struct {
-		Status    string `json:"status"`
-		Message   string `json:"message"`
-		Cause     cause  `json:"cause"`
-		ErrorCode Reason `json:"errorCode"`
-	}{"error", e.exceptionMessage(event), cause{Pattern: event, Data: data}, e.ErrorCode()})
+		Status  string `json:"status"`
+		Message string `json:"message"`
+		Cause   cause  `json:"cause"`
+		ErrorFields
+	}{"error", e.exceptionMessage(event), cause{Pattern: event, Data: data}, e.ShownFields()})
 	if err != nil { // data was not JSON
 		return []byte(`{"status":"error","message":"Internal server error","cause":{"pattern":` + strconv.Quote(event) + `}}`)
 	}

@@ -1,5 +1,7 @@
 package protocol
 
+import "time"
+
 // ErrorDetails repeats as data what the text of an error says, so that clients can say it in their own words. The reason
 // of the error determines which fields are set.
 type ErrorDetails struct {
@@ -36,4 +38,19 @@ func (e *Error) ShownDetails() *ErrorDetails {
 		details.BrokenRules[i] = BrokenRule{Field: f.Field, Rule: f.Rule, Limit: f.Limit}
 	}
 	return &details
+}
+
+// ErrorFields tell programs what has failed and whether to try again, over REST and Socket.IO.
+type ErrorFields struct {
+	ErrorCode    Reason `json:"errorCode"`
+	Retryable    bool   `json:"retryable"`
+	RetryAfterMs int64  `json:"retryAfterMs,omitempty"`
+}
+
+// ShownFields returns the ErrorFields of an error. As in Semaphore Chat, more errors are retryable than for Retryable.
+func (e *Error) ShownFields() ErrorFields {
+	return ErrorFields{
+		ErrorCode: e.ErrorCode(), Retryable: e.Retryable() || e.Code == CodeInternal || e.Code == CodeSlowMode,
+		RetryAfterMs: (e.RetryAfter + time.Millisecond - 1).Milliseconds(),
+	}
 }

@@ -64,6 +64,8 @@ type Event struct {
 	Seq          int64     `json:"q"`          // of a new message or thread reply; 0: the event has none
 	Rev          int64     `json:"v"`          // counts the changes to the conversation's messages, such as edits
 	Message      MessageID `json:"m,omitzero"` // id of a new message
+
+	BotsOnly bool `json:"b,omitempty"` // the sockets of people do not get the event; see ToBots
 }
 
 // To returns the event with the sockets of these topics as its receivers.

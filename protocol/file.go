@@ -19,6 +19,7 @@ const (
 	FileEmoji           = "CUSTOM_EMOJI"
 	FileClip            = "REPLAY_CLIP"
 	FileMessageAvatar   = "MESSAGE_AVATAR" // shown in place of the author's picture; belongs to a community
+	FilePreview         = "LINK_PREVIEW"   // the image of a link preview; belongs to a message, and has no uploader
 )
 
 // Storage types. They say where the content of a file is stored.
@@ -54,7 +55,7 @@ type File struct {
 	UploadedByID *UserID      `json:"uploadedById"`
 	UploadedAt   Instant      `json:"uploadedAt"`
 	DeletedAt    *Instant     `json:"deletedAt"`
-	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR"`
+	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW"`
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
@@ -72,7 +73,7 @@ const PreviewRevision = 2
 
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
 type UploadFile struct {
-	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR,nonempty"`
+	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"` // the user, community, group or message that the file is for; empty: not known yet
 }
 

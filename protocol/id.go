@@ -20,15 +20,18 @@ type (
 	userTag       struct{}
 	communityTag  struct{}
 	channelTag    struct{}
+	categoryTag   struct{}
 	messageTag    struct{}
 	groupTag      struct{}
 	roleTag       struct{}
 	fileTag       struct{}
+	emojiTag      struct{}
 	sessionTag    struct{}
 	inviteTag     struct{}
 	aliasGroupTag struct{}
 	friendshipTag struct{}
 	connTag       struct{}
+	webhookTag    struct{}
 	anyTag        struct{}
 )
 
@@ -37,15 +40,18 @@ type (
 	UserID       = ID[userTag]
 	CommunityID  = ID[communityTag]
 	ChannelID    = ID[channelTag]
+	CategoryID   = ID[categoryTag]
 	MessageID    = ID[messageTag]
 	GroupID      = ID[groupTag]
 	RoleID       = ID[roleTag]
 	FileID       = ID[fileTag]
+	EmojiID      = ID[emojiTag]
 	SessionID    = ID[sessionTag]
 	InviteID     = ID[inviteTag]
 	AliasGroupID = ID[aliasGroupTag]
 	FriendshipID = ID[friendshipTag]
 	ConnID       = ID[connTag]
+	WebhookID    = ID[webhookTag]
 	AnyID        = ID[anyTag]
 )
 

@@ -6,6 +6,7 @@ type InstanceSettings struct {
 	Name                     string  `json:"name"`
 	Description              *string `json:"description"`
 	RegistrationMode         string  `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
+	MemberInvites            bool    `json:"memberInvites"` // with INVITE_ONLY: invites to a community let people register
 	CreatedAt                Instant `json:"createdAt"`
 	UpdatedAt                Instant `json:"updatedAt"`
 	DefaultStorageQuotaBytes int64   `json:"defaultStorageQuotaBytes"` // the storage quota that each new user gets
@@ -34,6 +35,7 @@ type UpdateInstanceSettings struct {
 	Name                     *string       `json:"name" rule:"optional,name,max=100,string"`
 	Description              Patch[string] `json:"description" rule:"optional,max=500,string"`
 	RegistrationMode         *string       `json:"registrationMode" rule:"optional,enum=OPEN;INVITE_ONLY;CLOSED"`
+	MemberInvites            *bool         `json:"memberInvites" rule:"optional,bool"`
 	DefaultStorageQuotaBytes *int64        `json:"defaultStorageQuotaBytes" rule:"optional,numeric,min=0,number,whole"`
 	MaxFileSizeBytes         *int64        `json:"maxFileSizeBytes" rule:"optional,numeric,atMost=1073741824,min=0,number,whole"` // at most 1 GiB (MaxUpload)
 	MessageRetentionDays     Patch[int]    `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`

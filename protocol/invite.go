@@ -85,11 +85,25 @@ type AcceptInvite GetInvite
 
 // AcceptedInvite lists the communities of the invite, also those that the caller had joined before.
 type AcceptedInvite struct {
-	CommunityIDs []CommunityID `json:"communityIds"`
+	CommunityIDs []CommunityID   `json:"communityIds"`
+	Joined       []InviteOutcome `json:"joined"`
+	Skipped      []InviteOutcome `json:"skipped"`
 }
 
-// CreateCommunityInvite creates an invite to one community. New users can register with it only if
-// registration is open, or if the creator may also create invites to the instance.
+// InviteOutcome is a community of an accepted invite.
+type InviteOutcome struct {
+	ID     CommunityID `json:"id"`
+	Name   string      `json:"name"`
+	Reason string      `json:"reason,omitempty" enum:"already_member,banned"` // why it was skipped
+}
+
+// ListInvites returns the caller's invites, or all invites to an instance owner.
+type ListInvites struct {
+	CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"` // only those that lead there
+}
+
+// CreateCommunityInvite creates an invite to one community. New users can register with it only if registration is open,
+// if InstanceSettings.MemberInvites is on, or if the creator may also create invites to the instance.
 type CreateCommunityInvite struct {
 	ID InviteID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 
@@ -115,7 +129,7 @@ var (
 		Name: "invite.create", Method: "POST", Path: "/api/invite",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionCreateInstanceInvite,
 	})
-	InviteList = Define[None, []Invite](Operation{
+	InviteList = Define[ListInvites, []Invite](Operation{
 		Name: "invite.list", Method: "GET", Path: "/api/invite", Home: KindEdge, Permission: ActionReadInstanceInvite,
 	})
 	InviteGet = Define[GetInvite, Invite](Operation{

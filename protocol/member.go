@@ -11,7 +11,10 @@ type Membership struct {
 	UserID      UserID      `json:"userId"`
 	CommunityID CommunityID `json:"communityId"`
 	JoinedAt    Instant     `json:"joinedAt"`
-	User        *PublicUser `json:"user,omitempty"` // only in lists of members
+	Nickname    *string     `json:"nickname,omitempty"`
+	Pending     bool        `json:"pending,omitempty"` // the member has yet to accept the rules; see JoiningSettings
+	User        *PublicUser `json:"user,omitempty"`    // only in lists of members
+	Roles       []Role      `json:"roles,omitempty"`   // only in a MemberPage
 
 	Community *MemberCommunity `json:"community,omitempty"` // only in lists of the caller's memberships
 }
@@ -39,16 +42,33 @@ type ListMembers struct {
 	// "2025-03-01T12:00:00.000Z,<uuid>". It is empty for the first page. Backslashes escape the commas in the rule.
 	After string `query:"after" json:"after" rule:"optionalBlank,pattern=^[0-9-]{10}T[0-9:]{8}[.][0-9]{3}Z\\,[0-9a-fA-F-]{36}$|after must be joinedAt and id of a member\\, with a comma between them"`
 	Limit int    `query:"limit" json:"limit" rule:"queryWindow=1000"` // 1000 is both the default and the maximum
+	// ContinuationToken works like After, and is empty for the first page. If it is present, the reply is a MemberPage with
+	// at most MaxMemberPage members.
+	ContinuationToken *string `query:"continuationToken" json:"continuationToken,omitempty" rule:"optional,max=100,string"`
 }
 
-// MaxMembers is the largest page of ListMembers.
-const MaxMembers = 1000
+// MemberPage is the reply to ListMembers with a continuation token.
+type MemberPage struct {
+	Members           []Membership `json:"members"`
+	ContinuationToken string       `json:"continuationToken,omitempty"` // present if the page is full
+}
+
+// The largest pages of ListMembers.
+const (
+	MaxMembers    = 1000
+	MaxMemberPage = 500
+)
 
 // MemberCursor is the position just after a membership in the list of members. It stays valid if that member leaves.
 // The zero MemberCursor is the start of the list.
 type MemberCursor struct {
 	JoinedAt Instant
 	ID       AnyID
+}
+
+// String returns the text that ParseMemberCursor parses.
+func (c MemberCursor) String() string {
+	return c.JoinedAt.Time().UTC().Format(instantLayout) + "," + c.ID.String()
 }
 
 // ParseMemberCursor parses ListMembers.After. For invalid text it returns the start of the list.
@@ -62,7 +82,7 @@ func ParseMemberCursor(text string) MemberCursor {
 	return MemberCursor{JoinedAt: InstantOf(at), ID: membership}
 }
 
-// SearchMembers returns members whose name contains a text, or all members for an empty text.
+// SearchMembers returns members whose username, display name or nickname contains a text, or all members for an empty text.
 type SearchMembers struct {
 	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Query             string      `query:"query" json:"query" rule:"optional,string"`
@@ -135,6 +155,7 @@ var (
 type MemberAdded struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
+	Pending     bool        `json:"pending,omitempty"` // as in Membership
 }
 
 // RoleAssigned is the payload of the event roleAssigned.

@@ -10,6 +10,7 @@ type MembersGrant struct {
 type MemberJoined struct {
 	Community CommunityID `json:"c"`
 	Channels  []ChannelID `json:"ch"` // those that the user may read
+	Pending   bool        `json:"p"`  // the user has yet to accept the rules
 }
 
 // MemberLeft notifies a user actor that the user has left a community. The user's sockets leave the
@@ -67,4 +68,5 @@ type NotMember struct {
 type ReloadMember struct {
 	User           UserID `json:"u"`
 	AccountDeleted bool   `json:"g"` // the account was deleted: the community removes the user from members and messages
+	Registered     bool   `json:"r"` // the user has joined by registering with an invite
 }

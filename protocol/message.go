@@ -15,44 +15,6 @@ const (
 	DefaultPage    = 50     // messages per page when the client asks for no number
 )
 
-// Types of spans. A span is a part of a message: plain text or a mention.
-const (
-	SpanPlaintext = "PLAINTEXT"
-	SpanUser      = "USER_MENTION"
-	SpanSpecial   = "SPECIAL_MENTION"
-	SpanCommunity = "COMMUNITY_MENTION"
-	SpanAlias     = "ALIAS_MENTION"
-)
-
-// SpanTypes lists all types of spans.
-var SpanTypes = []string{SpanPlaintext, SpanUser, SpanSpecial, SpanCommunity, SpanAlias}
-
-// SpanInput is a span as clients send it. Unknown fields are ignored.
-type SpanInput struct {
-	Type        string  `json:"type" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION"`
-	Text        *string `json:"text"`
-	UserID      *string `json:"userId"`
-	SpecialKind *string `json:"specialKind"`
-	CommunityID *string `json:"communityId"`
-	AliasID     *string `json:"aliasId"`
-}
-
-// Span is a part of a message. Type says which of the other fields are set.
-type Span struct {
-	ID          AnyID     `json:"id"`
-	MessageID   MessageID `json:"messageId"`
-	Position    int       `json:"position"` // index in the message
-	Type        string    `json:"type" enum:"PLAINTEXT,USER_MENTION,SPECIAL_MENTION,COMMUNITY_MENTION,ALIAS_MENTION"`
-	Text        *string   `json:"text"`
-	UserID      *UserID   `json:"userId"`
-	SpecialKind *string   `json:"specialKind"` // "here" or "channel"
-	CommunityID *AnyID    `json:"communityId"` // id of a community, or of a channel when the text is a #channel
-	AliasID     *AnyID    `json:"aliasId"`     // id of an alias group
-}
-
-// DeletedUserMention is the text of a mention whose user was deleted. Functions in the database write it too.
-const DeletedUserMention = "@Deleted user"
-
 // Reaction is an emoji on a message, with the users who added it.
 type Reaction struct {
 	Emoji   string   `json:"emoji"`
@@ -91,7 +53,8 @@ type Message struct {
 	PinnedBy             *UserID      `json:"pinnedBy"`
 	DeletedBy            *UserID      `json:"deletedBy"`
 	DeletedByReason      *string      `json:"deletedByReason"`
-	ParentMessageID      *MessageID   `json:"parentMessageId"` // for thread replies: the message that the thread belongs to
+	ParentMessageID      *MessageID   `json:"parentMessageId"`       // for thread replies: the message that the thread belongs to
+	ClientNonce          string       `json:"clientNonce,omitempty"` // if the request had one
 	ReplyCount           int          `json:"replyCount"`
 	LastReplyAt          *Instant     `json:"lastReplyAt"`
 	Spans                []Span       `json:"spans"`
@@ -100,7 +63,15 @@ type Message struct {
 	Seq                  int64        `json:"-" cbor:"seq"`   // position in the conversation
 	Nonce                string       `json:"-" cbor:"nonce"` // chosen by the sending client, to recognise a retry
 
-	Extra *MessageExtra `json:"extra,omitempty"` // only in messages of bots and webhooks, and in imported messages
+	// An inline reply has either the first two of these fields, or the third. Set them with SetQuote.
+	ReplyToID      *MessageID `json:"replyToId,omitempty"`
+	ReplyTo        *Quote     `json:"replyTo,omitempty"`
+	ReplyToDeleted bool       `json:"replyToDeleted,omitempty"` // the message is an inline reply whose original was deleted
+	ReplyNotifies  bool       `json:"replyNotifies,omitempty"`  // the inline reply counts as a mention of the original's author
+
+	Extra        *MessageExtra   `json:"extra,omitempty"`        // absent in most messages
+	LinkPreviews []LinkPreview   `json:"linkPreviews,omitempty"` // derived from Extra
+	Webhook      *MessageWebhook `json:"webhook,omitempty"`      // derived from Extra
 }
 
 // SendMessage sends a message to a channel or a direct message group.
@@ -114,6 +85,13 @@ type SendMessage struct {
 	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
 	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message.
 	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
+
+	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"`   // makes it an inline reply to this message of the conversation
+	SilentReply bool       `json:"silentReply" rule:"optional,bool"` // the inline reply does not notify the original's author
+	// ClientNonce works like Nonce, and the message repeats it, so that the client recognizes its message in an event.
+	ClientNonce string `json:"clientNonce,omitempty" rule:"optional,uuid"`
+
+	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
 
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
@@ -149,6 +127,8 @@ type EditMessage struct {
 	ID          MessageID    `path:"id" json:"id" rule:"pathUUID"`
 	Spans       *[]SpanInput `json:"spans" rule:"optional,arrayMin=1|At least one span is required,array,spans"`
 	Attachments *[]FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
+
+	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
 }
 
 // DeleteMessage deletes a message with its thread, reactions and attachments.
@@ -243,6 +223,7 @@ type (
 		MessageID            MessageID  `json:"messageId"`
 		ChannelID            *ChannelID `json:"channelId"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId"`
+		LastSeq              *int64     `json:"lastSeq,omitempty"` // only for the last message of a channel, see LastMessageDeleted
 	}
 	// ReactionAdded is the payload of reactionAdded.
 	ReactionAdded struct {

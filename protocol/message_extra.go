@@ -14,7 +14,7 @@ const (
 	MaxEmbedText        = 20_000 // texts of all embeds of a message together, without links
 )
 
-// MessageExtra is additional content that only messages of bots, messages of webhooks and imported messages have.
+// MessageExtra is additional content of a message, such as link previews, or the embeds of bots, webhooks and imports.
 // Embed.Description and EmbedField.Value can contain the same Markdown as messages; other texts are plain. All links
 // begin with http:// or https://.
 //
@@ -25,6 +25,9 @@ const (
 // The pictures of embeds and stickers are attachments of the message. So everybody who can read the message can read
 // the pictures, and they are deleted with the message. Clients do not show these pictures a second time among the
 // attachments, and never load a picture from another server.
+//
+// Link previews differ in two ways: the text doesn't describe them, and their pictures aren't listed as attachments.
+// Neither are the pictures that the server has fetched for a program's embeds.
 type MessageExtra struct {
 	Name          string     `json:"name,omitempty"`     // shown in place of the author's name
 	AvatarID      *FileID    `json:"avatarId,omitempty"` // shown in place of the author's picture
@@ -33,7 +36,30 @@ type MessageExtra struct {
 	Embeds        []Embed    `json:"embeds,omitempty"`
 	Stickers      []Sticker  `json:"stickers,omitempty"`
 	FallbackSpans int        `json:"fallbackSpans,omitempty"`
+
+	WebhookID   *WebhookID         `json:"webhookId,omitempty"`
+	Interaction *InteractionSource `json:"interaction,omitempty"` // that the message answers
+
+	// These come from a RichContent.
+	Components   []ActionRow `json:"components,omitempty"`
+	Silent       bool        `json:"silent,omitempty"`
+	NoPreviews   bool        `json:"noPreviews,omitempty"`
+	OriginalText string      `json:"originalText,omitempty"`
+
+	// RemovedPreviews are the links in the text whose previews the author or a moderator has removed.
+	RemovedPreviews []string `json:"removedPreviews,omitempty"`
+
+	Thread *NamedThread `json:"thread,omitempty"` // if the thread below the message has a name, as each post of a forum has
+
+	Poll      *Poll      `json:"poll,omitempty"`
+	EndedPoll *EndedPoll `json:"endedPoll,omitempty"` // with AnnouncesPollResults
+
+	// Announces is what the server announces about the author. Clients say that in the reader's language, in place of the text.
+	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS"`
 }
+
+// AnnouncesJoin means that the author of a message has joined the community.
+const AnnouncesJoin = "JOIN"
 
 // Size estimates how many bytes of memory e uses, so that caches can limit their size. It returns 0 for nil.
 func (e *MessageExtra) Size() int {
@@ -41,14 +67,20 @@ func (e *MessageExtra) Size() int {
 		return 0
 	}
 	const extraSize, stickerSize, embedSize, fieldSize = 256, 96, 512, 48 // estimated bytes, without the long texts
-	size := extraSize + len(e.Name) + stickerSize*len(e.Stickers)
+	size := extraSize + len(e.Name) + len(e.OriginalText) + stickerSize*len(e.Stickers) + e.Poll.size() + ComponentsSize(e.Components)
+	if e.EndedPoll != nil {
+		size += e.EndedPoll.Poll.size()
+	}
 	for i := range e.Embeds {
 		embed := &e.Embeds[i]
 		size += embedSize + len(embed.Author) + len(embed.AuthorURL) + len(embed.Title) + len(embed.URL) +
-			len(embed.Description) + len(embed.Footer)
+			len(embed.Description) + len(embed.Footer) + len(embed.Link) + len(embed.Site) + len(embed.AuthorIconURL) + len(embed.FooterIconURL)
 		for _, f := range embed.Fields {
 			size += fieldSize + len(f.Name) + len(f.Value)
 		}
+	}
+	for _, link := range e.RemovedPreviews {
+		size += len(link)
 	}
 	return size
 }
@@ -59,6 +91,8 @@ type Forwarded struct {
 	SentAt    *Instant   `json:"sentAt,omitempty"`
 	ChannelID *ChannelID `json:"channelId,omitempty"` // of the original, if it is on this server
 	MessageID *MessageID `json:"messageId,omitempty"`
+	Title     string     `json:"title,omitempty"`   // the name of the original's thread
+	Deleted   bool       `json:"deleted,omitempty"` // the original was deleted, so the forward has lost its content
 }
 
 // Embed is a card in a message, such as the report of a program or the preview of a page. All fields may be absent.
@@ -74,6 +108,15 @@ type Embed struct {
 	Thumbnail   *EmbedPicture `json:"thumbnail,omitempty"` // shown beside the text
 	Footer      string        `json:"footer,omitempty"`
 	Time        *Instant      `json:"time,omitempty"` // shown beside the footer
+
+	// Clients don't show these. They are stored for the program that reads its message again.
+	AuthorIconURL string `json:"authorIconUrl,omitempty"`
+	FooterIconURL string `json:"footerIconUrl,omitempty"`
+
+	// Link makes the embed a link preview. It is the address as it stands in the text of the message. The texts of a
+	// preview are plain. The preview of a direct link to an image has only Link and Image.
+	Link string `json:"link,omitempty"`
+	Site string `json:"site,omitempty"` // name of the website of a link preview
 }
 
 // EmbedField is a row of an embed, or a cell if it is inline.
@@ -85,8 +128,13 @@ type EmbedField struct {
 
 // EmbedPicture is a picture of an embed. Clients show the file. If there is none, they show the URL as a link.
 type EmbedPicture struct {
-	FileID *FileID `json:"fileId,omitempty"` // an attachment of the message
+	FileID *FileID `json:"fileId,omitempty"` // an attachment of the message, or a fetched file of type LINK_PREVIEW
 	URL    string  `json:"url,omitempty"`
+
+	// Only fetched pictures have these fields, because no attachment describes their files.
+	MimeType string `json:"mimeType,omitempty"`
+	Width    int    `json:"width,omitempty"` // pixels
+	Height   int    `json:"height,omitempty"`
 }
 
 // Sticker is a picture that was sent as a message. Without a file clients show its name.

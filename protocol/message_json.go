@@ -20,26 +20,40 @@ func (m *Message) AppendJSON(b []byte) []byte {
 	b = AppendReactions(b, m.Reactions)
 	b = append(b, `,"attachments":`...)
 	b = AppendAttachments(b, m.Attachments)
+	b = m.AppendReplyFields(b)
 	if m.Extra != nil {
 		b = m.Extra.AppendJSON(append(b, `,"extra":`...))
 	}
-	return append(b, '}')
+	return append(AppendDerivedFromExtra(b, m.LinkPreviews, m.Webhook), '}')
+}
+
+// AppendDerivedFromExtra appends the fields linkPreviews and webhook to an open object, unless they are empty.
+func AppendDerivedFromExtra(b []byte, previews []LinkPreview, webhook *MessageWebhook) []byte {
+	if len(previews) > 0 {
+		b = appendReflected(append(b, `,"linkPreviews":`...), previews)
+	}
+	if webhook != nil {
+		b = appendReflected(append(b, `,"webhook":`...), webhook)
+	}
+	return b
 }
 
 // AppendJSON appends the MessageExtra as a JSON object. It uses encoding/json, because few messages have one.
-func (e *MessageExtra) AppendJSON(b []byte) []byte {
+func (e *MessageExtra) AppendJSON(b []byte) []byte { return appendReflected(b, e) }
+
+func appendReflected(b []byte, value any) []byte {
 	var text bytes.Buffer
 	encoder := json.NewEncoder(&text)
 	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(e); err != nil {
+	if err := encoder.Encode(value); err != nil {
 		panic("protocol: " + err.Error()) // a type that JSON cannot represent
 	}
 	return append(b, bytes.TrimSuffix(text.Bytes(), []byte{'\n'})...)
 }
 
 // AppendHead appends the JSON object up to "lastReplyAt" and leaves it open. It is for callers that get the other parts
-// from Postgres as JSON. They must append ,"spans":[...],"reactions":[...],"attachments":[...], then ,"extra":{...} if
-// the message has a MessageExtra, and finally the closing brace.
+// from Postgres as JSON. They must append ,"spans":[...],"reactions":[...],"attachments":[...], AppendReplyFields, then ,"extra":{...} if
+// the message has a MessageExtra, then AppendDerivedFromExtra, and finally the closing brace.
 func (m *Message) AppendHead(b []byte) []byte {
 	b = appendID(append(b, `{"id":`...), &m.ID)
 	b = appendID(append(b, `,"channelId":`...), m.ChannelID)
@@ -56,8 +70,34 @@ func (m *Message) AppendHead(b []byte) []byte {
 	b = appendID(append(b, `,"deletedBy":`...), m.DeletedBy)
 	b = appendText(append(b, `,"deletedByReason":`...), m.DeletedByReason)
 	b = appendID(append(b, `,"parentMessageId":`...), m.ParentMessageID)
+	if m.ClientNonce != "" {
+		b = jsontext.AppendString(append(b, `,"clientNonce":`...), m.ClientNonce)
+	}
 	b = strconv.AppendInt(append(b, `,"replyCount":`...), int64(m.ReplyCount), 10)
 	return appendInstant(append(b, `,"lastReplyAt":`...), m.LastReplyAt)
+}
+
+// AppendReplyFields appends the fields of an inline reply, each after a comma. Other messages have none.
+func (m *Message) AppendReplyFields(b []byte) []byte {
+	if m.ReplyToID != nil {
+		b = appendID(append(b, `,"replyToId":`...), m.ReplyToID)
+	}
+	if q := m.ReplyTo; q != nil {
+		b = appendID(append(b, `,"replyTo":{"id":`...), &q.ID)
+		b = appendID(append(b, `,"authorId":`...), q.AuthorID)
+		b = AppendSpans(append(b, `,"spans":`...), q.Spans)
+		b = appendInstant(append(b, `,"sentAt":`...), &q.SentAt)
+		b = appendInstant(append(b, `,"deletedAt":`...), q.DeletedAt)
+		if q.ParentMessageID != nil {
+			b = appendID(append(b, `,"parentMessageId":`...), q.ParentMessageID)
+		}
+		if q.Name != "" {
+			b = jsontext.AppendString(append(b, `,"name":`...), q.Name)
+		}
+		b = append(b, '}')
+	}
+	b = appendIf(b, m.ReplyToDeleted, `,"replyToDeleted":true`)
+	return appendIf(b, m.ReplyNotifies, `,"replyNotifies":true`)
 }
 
 // AppendSpans appends spans as a JSON array. This form must not change, because Postgres stores it and queries
@@ -78,6 +118,21 @@ func AppendSpans(b []byte, spans []Span) []byte {
 		b = appendText(append(b, `,"specialKind":`...), s.SpecialKind)
 		b = appendID(append(b, `,"communityId":`...), s.CommunityID)
 		b = appendID(append(b, `,"aliasId":`...), s.AliasID)
+		if s.RoleID != nil {
+			b = appendID(append(b, `,"roleId":`...), s.RoleID)
+		}
+		if s.ChannelID != nil {
+			b = appendID(append(b, `,"channelId":`...), s.ChannelID)
+		}
+		if s.EmojiID != nil {
+			b = appendID(append(b, `,"emojiId":`...), s.EmojiID)
+		}
+		b = appendIf(b, s.Bold, `,"bold":true`)
+		b = appendIf(b, s.Italic, `,"italic":true`)
+		b = appendIf(b, s.Strikethrough, `,"strikethrough":true`)
+		b = appendIf(b, s.Code, `,"code":true`)
+		b = appendIf(b, s.Literal, `,"literal":true`)
+		b = appendIf(b, s.Fallback, `,"fallback":true`)
 		b = append(b, '}')
 	}
 	return append(b, ']')
@@ -129,6 +184,13 @@ func AppendAttachments(b []byte, list []Attachment) []byte {
 		b = append(b, '}')
 	}
 	return append(b, ']')
+}
+
+func appendIf(b []byte, condition bool, text string) []byte {
+	if condition {
+		return append(b, text...)
+	}
+	return b
 }
 
 func appendID[T any](b []byte, id *ID[T]) []byte {

@@ -26,7 +26,12 @@ func TestAppendJSONMatchesEncodingJSON(t *testing.T) {
 		for i := range m.Reactions {
 			m.Reactions[i].UserIDs = append([]protocol.UserID{}, m.Reactions[i].UserIDs...)
 		}
-		for _, at := range []*protocol.Instant{&m.SentAt, m.EditedAt, m.DeletedAt, m.PinnedAt, m.LastReplyAt} {
+		times := []*protocol.Instant{&m.SentAt, m.EditedAt, m.DeletedAt, m.PinnedAt, m.LastReplyAt}
+		if quote := m.ReplyTo; quote != nil {
+			quote.Spans = append([]protocol.Span{}, quote.Spans...)
+			times = append(times, &quote.SentAt, quote.DeletedAt)
+		}
+		for _, at := range times {
 			if at != nil {
 				*at %= 4_000_000_000_000 // years of four digits
 			}

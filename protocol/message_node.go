@@ -25,3 +25,9 @@ type Typing struct {
 	Conn   ConnID `json:"c"` // the socket on which the user types; it does not get the event userTyping
 	Active bool   `json:"a"` // the user has started typing; false: the user has stopped
 }
+
+// SeqGrant lets the edge read messages of a conversation from Postgres.
+type SeqGrant struct {
+	In      Place `json:"c"`
+	LastSeq int64 `json:"s"`
+}

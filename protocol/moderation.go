@@ -2,7 +2,8 @@ package protocol
 
 import "encoding/json"
 
-// Actions in the moderation log.
+// Actions in the moderation log. Clients of earlier releases fail on any other value, so newer kinds of entries take
+// the closest of these, and LogDetails tells them apart.
 const (
 	LogBan           = "BAN_USER"
 	LogUnban         = "UNBAN_USER"
@@ -13,6 +14,23 @@ const (
 	LogPin           = "PIN_MESSAGE"
 	LogUnpin         = "UNPIN_MESSAGE"
 )
+
+// LogDetails is the metadata of an entry of the moderation log.
+type LogDetails struct {
+	DurationSeconds      int      `json:"durationSeconds,omitempty"`      // of a timeout
+	ExpiresAt            *Instant `json:"expiresAt,omitempty"`            // of a ban or timeout
+	DeleteMessageSeconds int      `json:"deleteMessageSeconds,omitempty"` // of a ban
+	VoiceMute            bool     `json:"voiceMute,omitempty"`            // LogTimeout or LogRemoveTimeout is about a voice mute
+	AuthorID             *UserID  `json:"authorId,omitempty"`             // of the messages, if they all have the same
+	MessageCount         int      `json:"messageCount,omitempty"`         // LogDeleteMessage is about RemoveMessages
+	ReactionCount        int      `json:"reactionCount,omitempty"`        // LogDeleteMessage is about ClearReactions
+}
+
+// JSON returns the object that the log stores.
+func (d LogDetails) JSON() json.RawMessage {
+	text, _ := json.Marshal(d) // cannot fail for these types
+	return text
+}
 
 // Limits of moderation.
 const (
@@ -30,12 +48,14 @@ type Moderated struct {
 
 // Requests of moderators about members.
 type (
-	// BanMember removes a member and prevents the user from joining again.
+	// BanMember prevents a user from joining, and removes them if they are a member. It replaces an earlier ban.
 	BanMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
 		Reason      *string     `json:"reason" rule:"optional,string"`
 		ExpiresAt   *Instant    `json:"expiresAt" rule:"optional,isoDate,endOfDay"` // absent: never; date only: end of that day
+		// Also deletes what the user wrote in any channel during this time before the ban, at most 7 days.
+		DeleteMessageSeconds *int `json:"deleteMessageSeconds" rule:"optional,max=604800,min=0,int"`
 	}
 	// UnbanMember ends a ban.
 	UnbanMember struct {
@@ -49,12 +69,20 @@ type (
 	TimeoutMember struct {
 		CommunityID     CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID          UserID      `path:"userId" json:"userId" rule:"pathUUID"`
-		DurationSeconds int         `json:"durationSeconds" rule:"max=2419200,min=60,int"` // at most 28 days
+		DurationSeconds int         `json:"durationSeconds" rule:"max=2419200,min=1,int"` // at most 28 days; at least 60 unless a bot asks
 		Reason          *string     `json:"reason" rule:"optional,string"`
 	}
 	// RemoveTimeout ends a timeout.
 	RemoveTimeout UnbanMember
 )
+
+// DeleteMessagesSince returns the time of the oldest messages that a ban at the time now deletes, or 0 if it deletes none.
+func (b BanMember) DeleteMessagesSince(now Instant) Instant {
+	if seconds := ValueOr(b.DeleteMessageSeconds, 0); seconds > 0 {
+		return now - Instant(seconds)*1000
+	}
+	return 0
+}
 
 // Requests that read bans, timeouts and the moderation log.
 type (
@@ -63,6 +91,8 @@ type (
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
 	}
+	// GetBan returns the current ban of a user.
+	GetBan GetTimeout
 	// ListTimeouts returns the current timeouts, the newest first.
 	ListTimeouts ListBans
 	// GetTimeout returns whether a member is timed out.
@@ -123,10 +153,13 @@ type ModerationEntry struct {
 	TargetMessageID *MessageID      `json:"targetMessageId"`
 	Action          string          `json:"action" enum:"BAN_USER,UNBAN_USER,KICK_USER,TIMEOUT_USER,REMOVE_TIMEOUT,DELETE_MESSAGE,PIN_MESSAGE,UNPIN_MESSAGE"`
 	Reason          *string         `json:"reason"`
-	Metadata        json.RawMessage `json:"metadata"` // details, such as {"durationSeconds":60}; null: none
+	Metadata        json.RawMessage `json:"metadata"` // details, such as durationSeconds, voiceMute, messageCount or reactionCount; null: none
 	CreatedAt       Instant         `json:"createdAt"`
 	Moderator       *PublicUser     `json:"moderator"`
 	TargetUser      *PublicUser     `json:"targetUser"`
+
+	// TargetMessage is only for the edge, because the caller may be unable to see its channel. It is nil if the message is purged.
+	TargetMessage *MessageRef `json:"-"`
 }
 
 // ModerationLog is a part of the moderation log.
@@ -161,6 +194,10 @@ var (
 		Name: "moderation.bans", Method: "GET", Path: "/api/moderation/bans/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
 	})
+	ModerationGetBan = DefineGranted[GetBan, TimedGrant, Ban](Operation{
+		Name: "moderation.getBan", Method: "GET", Path: "/api/moderation/ban/{communityId}/{userId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
+	})
 	ModerationTimeouts = DefineGranted[ListTimeouts, TimedGrant, []Timeout](Operation{
 		Name: "moderation.timeouts", Method: "GET", Path: "/api/moderation/timeouts/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
@@ -178,6 +215,7 @@ var (
 // Events.
 var (
 	EventUserBanned     = DefineEvent[UserBanned]("userBanned")
+	EventUserUnbanned   = DefineEvent[UserUnbanned]("userUnbanned")
 	EventUserTimedOut   = DefineEvent[UserTimedOut]("userTimedOut")
 	EventTimeoutRemoved = DefineEvent[TimeoutRemoved]("timeoutRemoved")
 )
@@ -191,6 +229,12 @@ type (
 		ModeratorID UserID      `json:"moderatorId"`
 		Reason      *string     `json:"reason,omitempty"`
 		ExpiresAt   *Instant    `json:"expiresAt,omitempty"`
+	}
+	// UserUnbanned is the payload of userUnbanned.
+	UserUnbanned struct {
+		CommunityID CommunityID `json:"communityId"`
+		UserID      UserID      `json:"userId"`
+		ModeratorID UserID      `json:"moderatorId"`
 	}
 	// UserTimedOut is the payload of userTimedOut.
 	UserTimedOut struct {
@@ -209,3 +253,6 @@ type (
 		Reason      *string     `json:"reason,omitempty"`
 	}
 )
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*GetBan) NeedsCurrentRelease() bool { return true }

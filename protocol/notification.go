@@ -71,6 +71,7 @@ type ShownNotification struct {
 	Message     *NoticeMessage `json:"message"` // null: the message was deleted, or the user may not read it any more
 	Channel     *NoticeChannel `json:"channel"`
 	CommunityID *CommunityID   `json:"communityId"`
+	ChannelName *string        `json:"channelName,omitempty"` // only with a Message
 }
 
 // NotificationPage contains notifications of the caller, the newest first.
@@ -97,7 +98,8 @@ type NotificationSettings struct {
 	DNDEndTime          *string `json:"dndEndTime"`          // HH:mm
 	DefaultChannelLevel string  `json:"defaultChannelLevel"` // for channels without a ChannelOverride
 	DMNotifications     bool    `json:"dmNotifications"`
-	TimeZone            *string `json:"timeZone,omitempty"` // of the two times above, such as Europe/Paris; absent: the server's
+	TimeZone            *string `json:"timeZone,omitempty"`    // of the two times above, such as Europe/Paris; absent: the server's
+	DNDTimezone         *string `json:"dndTimezone,omitempty"` // the same, as Semaphore Chat names it
 	CreatedAt           Instant `json:"createdAt"`
 	UpdatedAt           Instant `json:"updatedAt"`
 }
@@ -120,6 +122,8 @@ type (
 		UnreadOnly string `query:"unreadOnly" json:"unreadOnly"` // any value except "", "false" and "0" means true
 		Limit      *int   `query:"limit" json:"limit" rule:"optional,numeric,max=100,min=1,number,whole"`
 		Offset     *int   `query:"offset" json:"offset" rule:"optional,numeric,min=0,atMost=1000000,number,whole"`
+		// By default, only current clients of Semaphore Chat get dismissed notifications too.
+		IncludeDismissed string `query:"includeDismissed" json:"includeDismissed,omitempty" rule:"optionalBlank,enum=true;false"`
 	}
 	// ReadNotification marks a notification as read.
 	ReadNotification struct {
@@ -129,17 +133,18 @@ type (
 	DismissNotification ReadNotification
 	// DeleteNotification deletes a notification.
 	DeleteNotification ReadNotification
-	// UpdateNotificationSettings changes the settings.
+	// UpdateNotificationSettings changes the settings. In DNDStartTime, DNDEndTime and DNDTimezone, "" works like null.
 	UpdateNotificationSettings struct {
 		DesktopEnabled      *bool         `json:"desktopEnabled" rule:"optional,bool"`
 		PlaySound           *bool         `json:"playSound" rule:"optional,bool"`
 		SoundType           *string       `json:"soundType" rule:"optional,enum=default;mention;dm"`
 		DoNotDisturb        *bool         `json:"doNotDisturb" rule:"optional,bool"`
-		DNDStartTime        Patch[string] `json:"dndStartTime" rule:"optional,hourMinute"`
-		DNDEndTime          Patch[string] `json:"dndEndTime" rule:"optional,hourMinute"`
+		DNDStartTime        Patch[string] `json:"dndStartTime" rule:"optionalBlank,hourMinute"`
+		DNDEndTime          Patch[string] `json:"dndEndTime" rule:"optionalBlank,hourMinute"`
 		DefaultChannelLevel *string       `json:"defaultChannelLevel" rule:"optional,enum=all;mentions;none"`
 		DMNotifications     *bool         `json:"dmNotifications" rule:"optional,bool"`
-		TimeZone            Patch[string] `json:"timeZone" rule:"optional,timeZone"` // IANA name, such as Europe/Paris
+		TimeZone            Patch[string] `json:"timeZone" rule:"optional,timeZone"`         // IANA name, such as Europe/Paris
+		DNDTimezone         Patch[string] `json:"dndTimezone" rule:"optionalBlank,timeZone"` // another name for TimeZone
 	}
 	// GetChannelOverride returns the caller's level for a channel, or null.
 	GetChannelOverride struct {
@@ -154,6 +159,10 @@ type (
 	DeleteChannelOverride GetChannelOverride
 	// ReadAllNotifications marks all notifications as read.
 	ReadAllNotifications struct{}
+	// ReadThreadNotifications marks the notifications about the replies in a thread as read. Read receipts don't cover threads.
+	ReadThreadNotifications struct {
+		ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
+	}
 	// ClearNotifications deletes all notifications and settings of the caller.
 	ClearNotifications struct{}
 	// SendTestNotification sends the caller a notification, to test a client.
@@ -194,6 +203,10 @@ var (
 	NotificationReadAll = Define[ReadAllNotifications, Count](Operation{
 		Name: "notification.readAll", Method: "POST", Path: "/api/notifications/read-all", Status: 200,
 		Home: KindUser, Key: KeyCaller,
+	})
+	NotificationReadThread = Define[ReadThreadNotifications, Count](Operation{
+		Name: "notification.readThread", Method: "POST", Path: "/api/notifications/threads/{parentMessageId}/read",
+		Rate: RateBurst, Status: 200, Home: KindUser, Key: KeyCaller,
 	})
 	NotificationDismiss = Define[DismissNotification, Notification](Operation{
 		Name: "notification.dismiss", Method: "POST", Path: "/api/notifications/{id}/dismiss", Rate: RateBurst, Status: 200,
@@ -259,6 +272,8 @@ type (
 		Message              *NoticeMessage `json:"message"`
 		CreatedAt            Instant        `json:"createdAt"`
 		Read                 bool           `json:"read"`
+		ParentMessageID      *MessageID     `json:"parentMessageId,omitempty"` // only for a reply in a thread
+		AuthorNickname       *string        `json:"authorNickname,omitempty"`  // in the community
 	}
 	// NotificationWasRead is the payload of notificationRead.
 	NotificationWasRead struct {

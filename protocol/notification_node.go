@@ -68,7 +68,8 @@ type AskOnlineMembers struct {
 
 // OnlineMembers lists members of a community who are online.
 type OnlineMembers struct {
-	Users []UserID `json:"u"`
+	Users       []UserID         `json:"u"`
+	Unavailable []MemberPresence `json:"v,omitempty"` // those of Users who are idle or don't want to be disturbed
 }
 
 // OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only

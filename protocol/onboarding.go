@@ -30,7 +30,8 @@ type SetupInstance struct {
 	InstanceDescription    *string `json:"instanceDescription" rule:"optional,max=500,string"`
 	DefaultCommunityName   *string `json:"defaultCommunityName" rule:"optional,name,max=100,string"`
 	CreateDefaultCommunity *bool   `json:"createDefaultCommunity" rule:"optional,bool"`
-	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"` // a permanent one; absent: true
+	CreateInvite           *bool   `json:"createInvite" rule:"optional,bool"`     // a permanent one; absent: true
+	MembersMayInvite       *bool   `json:"membersMayInvite" rule:"optional,bool"` // to the first community; absent: false
 	SetupToken             string  `json:"setupToken" rule:"trim,string,nonempty"`
 
 	Hash string `json:"-" cbor:"hash"` // argon2id hash of AdminPassword; the edge sets it and empties AdminPassword
@@ -50,7 +51,9 @@ type PublicSettings struct {
 	RegistrationMode string `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
 	MaxFileSizeBytes int64  `json:"maxFileSizeBytes"`
 
+	MemberInvites        bool `json:"memberInvites,omitempty"`        // as in InstanceSettings
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
+	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs
 }
 
 // Operations on onboarding and public settings.

@@ -99,6 +99,13 @@ const (
 	// RateCapture is for requests that save a part of a recording as a clip. All users with the same IP address
 	// share one limit.
 	RateCapture
+
+	RateNickname  // changes of the caller's own nickname, each of which all members receive
+	RateGIFSearch // requests to the GIF provider, which limits those of the whole server
+
+	RateInteraction   // uses of commands, components and modals
+	RateAutocomplete  // requests for the choices of a command's option
+	RateCommandChange // changes of a bot's commands, each of which all members receive
 )
 
 // EventGroup names a set of Socket.IO events that share a rate limit.
@@ -140,6 +147,8 @@ type Operation struct {
 	Permission Action   // ActionNone: every user may call it, unless the actor refuses
 	Resource   Resource // where the caller needs Permission; by default on the thing that Key identifies
 	OwnersOnly bool     // only instance owners may call it; a role with the Permission is not enough
+	PeopleOnly bool     // bots may not call it; AllowsBots knows more such operations
+	BotsOnly   bool     // only bots may call it
 
 	Debug  bool // only if the operator has enabled debugging, and only for instance owners
 	Rate   RateClass

@@ -6,6 +6,7 @@ import "fmt"
 type Action uint8
 
 // The actions, in the order in which clients see them. Add new ones at the end: nodes exchange them by their numbers.
+// A new action needs a parent in action_split.go.
 const (
 	ActionNone Action = iota // no permission is needed
 	ActionDeleteMessage
@@ -63,66 +64,100 @@ const (
 	ActionViewBanList
 	ActionViewModerationLogs
 	ActionMuteParticipant
+	ActionManageEmojis
+	ActionCreateSoundboardSound
+	ActionDeleteSoundboardSound
+	ActionReadSoundboardSound
+	ActionAttachFiles
+	ActionSpeak
+	ActionVideo
+	ActionScreenShare
+	ActionManageChannelPermissions
+	ActionManageWebhooks
+	ActionMentionEveryone
+	ActionChangeNickname
+	ActionManageNicknames
+	ActionEmbedLinks
+	ActionCreatePoll
+	ActionManageThreads
+	ActionMoveParticipant
 	actionEnd // not an action: one more than the last one
 )
 
-// actionNames has the names that clients see. The constraint role_actions_check must accept them.
+// actionNames has the names that clients see.
 var actionNames = [actionEnd]string{
-	ActionDeleteMessage:          "DELETE_MESSAGE",
-	ActionDeleteChannel:          "DELETE_CHANNEL",
-	ActionDeleteCommunity:        "DELETE_COMMUNITY",
-	ActionDeleteInvite:           "DELETE_INVITE",
-	ActionDeleteUser:             "DELETE_USER",
-	ActionDeleteRole:             "DELETE_ROLE",
-	ActionDeleteAliasGroup:       "DELETE_ALIAS_GROUP",
-	ActionDeleteAliasGroupMember: "DELETE_ALIAS_GROUP_MEMBER",
-	ActionDeleteInstanceInvite:   "DELETE_INSTANCE_INVITE",
-	ActionDeleteMember:           "DELETE_MEMBER",
-	ActionDeleteReaction:         "DELETE_REACTION",
-	ActionCreateMessage:          "CREATE_MESSAGE",
-	ActionCreateChannel:          "CREATE_CHANNEL",
-	ActionCreateCommunity:        "CREATE_COMMUNITY",
-	ActionCreateInvite:           "CREATE_INVITE",
-	ActionCreateRole:             "CREATE_ROLE",
-	ActionCreateAliasGroup:       "CREATE_ALIAS_GROUP",
-	ActionCreateAliasGroupMember: "CREATE_ALIAS_GROUP_MEMBER",
-	ActionCreateInstanceInvite:   "CREATE_INSTANCE_INVITE",
-	ActionCreateMember:           "CREATE_MEMBER",
-	ActionCreateReaction:         "CREATE_REACTION",
-	ActionJoinChannel:            "JOIN_CHANNEL",
-	ActionReadMessage:            "READ_MESSAGE",
-	ActionReadChannel:            "READ_CHANNEL",
-	ActionReadCommunity:          "READ_COMMUNITY",
-	ActionReadAllCommunities:     "READ_ALL_COMMUNITIES",
-	ActionReadUser:               "READ_USER",
-	ActionReadRole:               "READ_ROLE",
-	ActionReadAliasGroup:         "READ_ALIAS_GROUP",
-	ActionReadAliasGroupMember:   "READ_ALIAS_GROUP_MEMBER",
-	ActionReadInstanceInvite:     "READ_INSTANCE_INVITE",
-	ActionReadMember:             "READ_MEMBER",
-	ActionUpdateCommunity:        "UPDATE_COMMUNITY",
-	ActionUpdateChannel:          "UPDATE_CHANNEL",
-	ActionUpdateUser:             "UPDATE_USER",
-	ActionUpdateRole:             "UPDATE_ROLE",
-	ActionUpdateAliasGroup:       "UPDATE_ALIAS_GROUP",
-	ActionUpdateAliasGroupMember: "UPDATE_ALIAS_GROUP_MEMBER",
-	ActionUpdateInstanceInvite:   "UPDATE_INSTANCE_INVITE",
-	ActionUpdateMember:           "UPDATE_MEMBER",
-	ActionCaptureReplay:          "CAPTURE_REPLAY",
-	ActionReadInstanceSettings:   "READ_INSTANCE_SETTINGS",
-	ActionUpdateInstanceSettings: "UPDATE_INSTANCE_SETTINGS",
-	ActionReadInstanceStats:      "READ_INSTANCE_STATS",
-	ActionManageUserStorage:      "MANAGE_USER_STORAGE",
-	ActionBanUser:                "BAN_USER",
-	ActionKickUser:               "KICK_USER",
-	ActionTimeoutUser:            "TIMEOUT_USER",
-	ActionUnbanUser:              "UNBAN_USER",
-	ActionPinMessage:             "PIN_MESSAGE",
-	ActionUnpinMessage:           "UNPIN_MESSAGE",
-	ActionDeleteAnyMessage:       "DELETE_ANY_MESSAGE",
-	ActionViewBanList:            "VIEW_BAN_LIST",
-	ActionViewModerationLogs:     "VIEW_MODERATION_LOGS",
-	ActionMuteParticipant:        "MUTE_PARTICIPANT",
+	ActionDeleteMessage:            "DELETE_MESSAGE",
+	ActionDeleteChannel:            "DELETE_CHANNEL",
+	ActionDeleteCommunity:          "DELETE_COMMUNITY",
+	ActionDeleteInvite:             "DELETE_INVITE",
+	ActionDeleteUser:               "DELETE_USER",
+	ActionDeleteRole:               "DELETE_ROLE",
+	ActionDeleteAliasGroup:         "DELETE_ALIAS_GROUP",
+	ActionDeleteAliasGroupMember:   "DELETE_ALIAS_GROUP_MEMBER",
+	ActionDeleteInstanceInvite:     "DELETE_INSTANCE_INVITE",
+	ActionDeleteMember:             "DELETE_MEMBER",
+	ActionDeleteReaction:           "DELETE_REACTION",
+	ActionCreateMessage:            "CREATE_MESSAGE",
+	ActionCreateChannel:            "CREATE_CHANNEL",
+	ActionCreateCommunity:          "CREATE_COMMUNITY",
+	ActionCreateInvite:             "CREATE_INVITE",
+	ActionCreateRole:               "CREATE_ROLE",
+	ActionCreateAliasGroup:         "CREATE_ALIAS_GROUP",
+	ActionCreateAliasGroupMember:   "CREATE_ALIAS_GROUP_MEMBER",
+	ActionCreateInstanceInvite:     "CREATE_INSTANCE_INVITE",
+	ActionCreateMember:             "CREATE_MEMBER",
+	ActionCreateReaction:           "CREATE_REACTION",
+	ActionJoinChannel:              "JOIN_CHANNEL",
+	ActionReadMessage:              "READ_MESSAGE",
+	ActionReadChannel:              "READ_CHANNEL",
+	ActionReadCommunity:            "READ_COMMUNITY",
+	ActionReadAllCommunities:       "READ_ALL_COMMUNITIES",
+	ActionReadUser:                 "READ_USER",
+	ActionReadRole:                 "READ_ROLE",
+	ActionReadAliasGroup:           "READ_ALIAS_GROUP",
+	ActionReadAliasGroupMember:     "READ_ALIAS_GROUP_MEMBER",
+	ActionReadInstanceInvite:       "READ_INSTANCE_INVITE",
+	ActionReadMember:               "READ_MEMBER",
+	ActionUpdateCommunity:          "UPDATE_COMMUNITY",
+	ActionUpdateChannel:            "UPDATE_CHANNEL",
+	ActionUpdateUser:               "UPDATE_USER",
+	ActionUpdateRole:               "UPDATE_ROLE",
+	ActionUpdateAliasGroup:         "UPDATE_ALIAS_GROUP",
+	ActionUpdateAliasGroupMember:   "UPDATE_ALIAS_GROUP_MEMBER",
+	ActionUpdateInstanceInvite:     "UPDATE_INSTANCE_INVITE",
+	ActionUpdateMember:             "UPDATE_MEMBER",
+	ActionCaptureReplay:            "CAPTURE_REPLAY",
+	ActionReadInstanceSettings:     "READ_INSTANCE_SETTINGS",
+	ActionUpdateInstanceSettings:   "UPDATE_INSTANCE_SETTINGS",
+	ActionReadInstanceStats:        "READ_INSTANCE_STATS",
+	ActionManageUserStorage:        "MANAGE_USER_STORAGE",
+	ActionBanUser:                  "BAN_USER",
+	ActionKickUser:                 "KICK_USER",
+	ActionTimeoutUser:              "TIMEOUT_USER",
+	ActionUnbanUser:                "UNBAN_USER",
+	ActionPinMessage:               "PIN_MESSAGE",
+	ActionUnpinMessage:             "UNPIN_MESSAGE",
+	ActionDeleteAnyMessage:         "DELETE_ANY_MESSAGE",
+	ActionViewBanList:              "VIEW_BAN_LIST",
+	ActionViewModerationLogs:       "VIEW_MODERATION_LOGS",
+	ActionMuteParticipant:          "MUTE_PARTICIPANT",
+	ActionManageEmojis:             "MANAGE_EMOJIS",
+	ActionCreateSoundboardSound:    "CREATE_SOUNDBOARD_SOUND",
+	ActionDeleteSoundboardSound:    "DELETE_SOUNDBOARD_SOUND",
+	ActionReadSoundboardSound:      "READ_SOUNDBOARD_SOUND",
+	ActionAttachFiles:              "ATTACH_FILES",
+	ActionSpeak:                    "SPEAK",
+	ActionVideo:                    "VIDEO",
+	ActionScreenShare:              "SCREEN_SHARE",
+	ActionManageChannelPermissions: "MANAGE_CHANNEL_PERMISSIONS",
+	ActionManageWebhooks:           "MANAGE_WEBHOOKS",
+	ActionMentionEveryone:          "MENTION_EVERYONE",
+	ActionChangeNickname:           "CHANGE_NICKNAME",
+	ActionManageNicknames:          "MANAGE_NICKNAMES",
+	ActionEmbedLinks:               "EMBED_LINKS",
+	ActionCreatePoll:               "CREATE_POLL",
+	ActionManageThreads:            "MANAGE_THREADS",
+	ActionMoveParticipant:          "MOVE_PARTICIPANT",
 }
 
 // String returns the name that clients see, such as "READ_MESSAGE".

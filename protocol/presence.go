@@ -1,5 +1,22 @@
 package protocol
 
+// Availability is how a user appears to others while online. Clients call it the status, but in the API that is the text
+// in a profile. Fields about other users are absent unless the user is online and idle, or does not want to be disturbed.
+type Availability string
+
+// The values of Availability.
+const (
+	AvailabilityOnline       Availability = "online" // turns into idle for others while the user is away from all screens
+	AvailabilityIdle         Availability = "idle"
+	AvailabilityDoNotDisturb Availability = "dnd"       // the user gets no push messages
+	AvailabilityInvisible    Availability = "invisible" // for others the user is offline, and lastSeen stands still
+)
+
+// SetAvailability chooses the caller's availability on all devices. It is also the reply, and the payload of availabilityUpdated.
+type SetAvailability struct {
+	Availability Availability `json:"availability" rule:"enum=online;idle;dnd;invisible" enum:"online,idle,dnd,invisible"`
+}
+
 // GetPresence returns whether a user is online. Users whom the caller may not see count as offline.
 type GetPresence struct {
 	UserID string `path:"userId" json:"userId"` // a malformed id counts as offline
@@ -9,6 +26,8 @@ type GetPresence struct {
 type PresenceOf struct {
 	UserID   string `json:"userId"`
 	IsOnline bool   `json:"isOnline"`
+
+	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"`
 }
 
 // ListOnline returns the online users whose presence the caller may see.
@@ -26,6 +45,20 @@ const MaxPresences = 4000
 // it contains each requested user, with true or false.
 type Presences struct {
 	Presence map[string]bool `json:"presence"`
+
+	Availability map[string]Availability `json:"availability,omitempty"` // of those who are online and "idle" or "dnd"
+}
+
+// GetCommunityPresence returns which members of a community are online.
+type GetCommunityPresence struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+}
+
+// CommunityPresence is the answer to GetCommunityPresence.
+type CommunityPresence struct {
+	OnlineUserIDs []UserID `json:"onlineUserIds"`
+	OnlineCount   int      `json:"onlineCount"`
+	MemberCount   int      `json:"memberCount"`
 }
 
 // MemberListChanged notifies a connection of a change in the member list that its client shows. It is only sent
@@ -46,4 +79,14 @@ var (
 	PresenceMulti = Define[GetPresences, Presences](Operation{
 		Name: "presence.multi", Method: "GET", Path: "/api/presence/users/{userIds}", Rate: RateBurst, Home: KindEdge,
 	})
+	// PresenceInCommunity needs the grant of MemberList.
+	PresenceInCommunity = Define[GetCommunityPresence, CommunityPresence](Operation{
+		Name: "presence.community", Method: "GET", Path: "/api/presence/community/{communityId}", Home: KindEdge,
+	})
+	PresenceSet = Define[SetAvailability, SetAvailability](Operation{
+		Name: "presence.set", Method: "PUT", Path: "/api/presence/availability", Home: KindUser, Key: KeyCaller,
+	})
 )
+
+// EventAvailabilityUpdated goes to the user's own devices.
+var EventAvailabilityUpdated = DefineEvent[SetAvailability]("availabilityUpdated")

@@ -5,8 +5,10 @@ type AskOnline struct{}
 
 // IsOnline answers AskOnline.
 type IsOnline struct {
-	Online bool `json:"o"`
-	Active bool `json:"a"` // the user is active (not idle) in at least one client
+	Online bool `json:"o"` // false for an invisible user
+	Active bool `json:"a"` // the user is active (not idle) in at least one client, even if invisible
+
+	Availability Availability `json:"v,omitempty"`
 }
 
 // AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, whose field Online

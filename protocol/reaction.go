@@ -17,9 +17,12 @@ type Reacted struct {
 // emoji. Some keyboards send them and others do not.
 var variationSelectors = strings.NewReplacer("\uFE0E", "", "\uFE0F", "")
 
+// WithoutVariationSelectors returns what all forms of an emoji have in common.
+func WithoutVariationSelectors(emoji string) string { return variationSelectors.Replace(emoji) }
+
 // SameEmoji reports whether two emoji look the same to users, for example ❤ with and without a variation selector.
 func SameEmoji(a, b string) bool {
-	return a == b || variationSelectors.Replace(a) == variationSelectors.Replace(b)
+	return a == b || WithoutVariationSelectors(a) == WithoutVariationSelectors(b)
 }
 
 // Same reports whether r and o are the same emoji from the same user.

@@ -25,6 +25,10 @@ type (
 		ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
 		DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
 	}
+	// MarkCommunityRead is MarkRead for the newest message of each channel that the caller may read in a community.
+	MarkCommunityRead struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	}
 	// ListUnread returns how many messages the caller has not read, for each conversation.
 	ListUnread struct{}
 	// GetUnread returns how many messages of one conversation the caller has not read.
@@ -81,6 +85,13 @@ type Unread struct {
 	LastReadAt           *Instant   `json:"lastReadAt,omitempty"`
 }
 
+// PlacedUnread is an Unread as clients with Caller.UsesFlags get it in a list.
+type PlacedUnread struct {
+	Unread
+	CommunityID *CommunityID `json:"communityId"`
+	ChannelType string       `json:"channelType,omitempty"`
+}
+
 // LastReadMessage is the answer to GetLastRead.
 type LastReadMessage struct {
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
@@ -114,6 +125,10 @@ var (
 	ReceiptMarkUnread = DefineGranted[MarkUnread, ReadGrant, Unread](Operation{
 		Name: "receipt.markUnread", Method: "POST", Path: "/api/read-receipts/mark-unread", Status: 200,
 		Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionReadMessage,
+	})
+	ReceiptMarkCommunity = Define[MarkCommunityRead, None](Operation{
+		Name: "receipt.markCommunity", Method: "POST", Path: "/api/read-receipts/community/{communityId}/mark-read", Status: 204,
+		Home: KindUser, Key: KeyCaller,
 	})
 	ReceiptCounts = Define[ListUnread, []Unread](Operation{
 		Name: "receipt.counts", Method: "GET", Path: "/api/read-receipts/unread-counts", Home: KindUser, Key: KeyCaller,

@@ -11,9 +11,11 @@ const (
 	MaxMessageRequestSize = 512 << 10
 )
 
-// hasMessage has the names of the operations that send or edit a message.
+// hasMessage has the names of the operations that send or edit a message, and of the equally large ones for commands.
 var hasMessage = map[string]bool{
-	MessageSend.Name: true, MessageEdit.Name: true, DirectSend.Name: true, ThreadReply.Name: true,
+	MessageSend.Name: true, MessageEdit.Name: true, DirectSend.Name: true, ThreadReply.Name: true, PostCreate.Name: true,
+	InteractionAnswer.Name: true, InteractionFollowUp.Name: true, InteractionEditAnswer.Name: true,
+	CommandSet.Name: true, CommandSave.Name: true,
 }
 
 // MaxBody returns the size limit, in bytes, for the JSON or form of a REST request to the named operation.

@@ -14,6 +14,10 @@ func TestRequestsWithSpansHaveRoomForAMessage(t *testing.T) {
 				want = MaxMessageRequestSize
 			}
 		}
+		switch op.Name {
+		case InteractionAnswer.Name, InteractionFollowUp.Name, InteractionEditAnswer.Name, CommandSet.Name, CommandSave.Name:
+			want = MaxMessageRequestSize // their content has the spans, and commands are as large
+		}
 		if got := MaxBody(op.Name); got != want {
 			t.Errorf("%s accepts %d bytes, want %d", op.Name, got, want)
 		}

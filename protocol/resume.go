@@ -51,6 +51,7 @@ type Focus struct {
 	// Otherwise it receives the events of all channels. A session chooses Only when it starts.
 	Only      bool
 	Passive   bool        // with Only: instead of counts, the client gets one event when a channel turns unread
+	Repeat    bool        // with Passive: the client gets that event again, also for channels that have had it
 	Channels  []Topic     // the channels that the client shows
 	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
 }

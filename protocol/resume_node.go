@@ -27,6 +27,8 @@ type TakeSocketSession struct {
 	Offset    string    `json:"o"` // Socket.IO: offset of the last event that the client has received; empty: none
 	LastEvent int64     `json:"n"` // native protocol: number of the last event that the client has received
 	RequestID AnyID     `json:"t"` // random; identifies the request if it arrives twice
+
+	Gateway bool `json:"g,omitempty"` // Discord's gateway protocol; LastEvent is then the last sequence number
 }
 
 // ResumeResult is the result of TakeSocketSession.
@@ -66,6 +68,8 @@ type SocketSessionTaken struct {
 	RequestIDs []AnyID `json:"t"`
 	// Unshown has the message counts of the channels that the client does not show (see Focus).
 	Unshown []OutOfFocusCount `json:"h"`
+	// GatewayState is what package gateway has saved of a bot's session. It has the missed events, and Events is empty.
+	GatewayState []byte `json:"g,omitempty"`
 }
 
 // OutOfFocusCount counts the messages that a session has not received, because their channel is outside of its Focus.

@@ -10,6 +10,17 @@ type Role struct {
 
 	// Kind is absent for custom roles, and in the replies of nodes that don't know kinds yet.
 	Kind RoleKind `json:"kind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER,INSTANCE_ADMIN,COMMUNITY_CREATOR,USER_MANAGER,INVITE_MANAGER"`
+
+	// Position orders the roles: lower is higher, roles may share a position, and Member is last. It is 0 in the replies
+	// of nodes that don't know positions yet.
+	Position       int     `json:"position"`
+	Color          *string `json:"color"`          // #rrggbb; a member's name has the color of their highest role that has one
+	Hoist          bool    `json:"hoist"`          // the member list shows its online members separately
+	Mentionable    bool    `json:"mentionable"`    // every member may mention it, not only those with MENTION_EVERYONE
+	SelfAssignable bool    `json:"selfAssignable"` // members may take and drop it; it gives no rank and no moderating permission
+
+	// BotID marks the role that a bot has got when it was added. Only that bot has it, and it is deleted when the bot leaves.
+	BotID *UserID `json:"botId,omitempty"`
 }
 
 // RoleKind identifies a default role, whatever its name. It is empty for custom roles.
@@ -112,14 +123,24 @@ type (
 
 // Requests that change the roles of a community. Their tags list the rules in the order in which clients expect the errors:
 //   - "name" removes invisible characters and extra spaces.
-//   - "arrayMin=1" demands at least one element, and "eachAction" accepts only known actions.
+//   - "eachAction" accepts only known actions.
 //   - "string" and "array" check the JSON type.
 type (
 	// CreateRole creates a role.
 	CreateRole struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		Name        string      `json:"name" rule:"name,max=50|Role name must not exceed 50 characters,string,nonempty"`
-		Actions     []string    `json:"actions" rule:"arrayMin=1|Role must have at least one permission,eachAction,array"`
+		Actions     []string    `json:"actions" rule:"eachAction,array"`
+
+		// ExactActions says that Actions is the complete list. Without it, the role also gets or keeps the actions that were
+		// split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them.
+		ExactActions *bool `json:"exactActions" rule:"optional,bool"`
+
+		Position       *int    `json:"position" rule:"optional,int,min=1,max=100000"` // default: the lowest above Member
+		Color          *string `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
+		Hoist          *bool   `json:"hoist" rule:"optional,bool"` // default: true
+		Mentionable    *bool   `json:"mentionable" rule:"optional,bool"`
+		SelfAssignable *bool   `json:"selfAssignable" rule:"optional,bool"`
 
 		ID RoleID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}
@@ -128,7 +149,17 @@ type (
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID      RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
 		Name        *string     `json:"name" rule:"optional,name,max=50|Role name must not exceed 50 characters,string"` // empty: unchanged
-		Actions     *[]string   `json:"actions" rule:"optional,arrayMin=1|Role must have at least one permission,eachAction,array"`
+		Actions     *[]string   `json:"actions" rule:"optional,eachAction,array"`
+
+		// ExactActions says that Actions is the complete list. Without it, the role also gets or keeps the actions that were
+		// split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them.
+		ExactActions *bool `json:"exactActions" rule:"optional,bool"`
+
+		Position       *int          `json:"position" rule:"optional,int,min=1,max=100000"` // ignored for Member
+		Color          Patch[string] `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
+		Hoist          *bool         `json:"hoist" rule:"optional,bool"`
+		Mentionable    *bool         `json:"mentionable" rule:"optional,bool"`
+		SelfAssignable *bool         `json:"selfAssignable" rule:"optional,bool"`
 	}
 	// DeleteRole deletes a role that is not a default role.
 	DeleteRole struct {

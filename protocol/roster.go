@@ -1,9 +1,8 @@
 package protocol
 
 // GetRoster returns a part of a community's member list in the order in which clients show it:
-// first the members who are online, grouped by their highest role, then all others in one group.
-// Within a group, members are sorted by name.
-// From highest to lowest, the roles are Community Admin, Moderator, the custom roles (oldest first) and Member.
+// first the members who are online, grouped by their highest role that has Hoist, then all others in one group.
+// Within a group, members are sorted by the name that clients show: the nickname, the display name or the username.
 //
 // The part begins at row Offset, counted from 0, and has up to Limit rows. The default and maximum of Limit is 100.
 type GetRoster struct {
@@ -21,7 +20,7 @@ type Roster struct {
 
 // RosterGroup is a heading in the list with the number of members below it.
 type RosterGroup struct {
-	RoleID *RoleID `json:"roleId"` // the highest role of these members; null for offline members and for those without a role
+	RoleID *RoleID `json:"roleId"` // null for offline members and for those without a role that has Hoist
 	Name   *string `json:"name"`   // of the role
 	Online bool    `json:"online"`
 	Count  int     `json:"count"`
@@ -35,6 +34,9 @@ type RosterRow struct {
 	User    PublicUser `json:"user"`
 	RoleIDs []RoleID   `json:"roleIds"`
 	Online  bool       `json:"online"`
+
+	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"`
+	Nickname     string       `json:"nickname,omitempty"`
 }
 
 // MemberRoster returns a part of the member list. The edge makes the Roster from the RosterGrant of the community.

@@ -11,11 +11,17 @@ type RosterMember struct {
 	User   UserID   `json:"u"`
 	Roles  []RoleID `json:"r"`
 	Online bool     `json:"o"`
+
+	Availability Availability `json:"v,omitempty"`
+	Nickname     string       `json:"n,omitempty"`
 }
 
 // Row returns the member's row in a Roster.
 func (m RosterMember) Row(user PublicUser) RosterRow {
-	return RosterRow{UserID: m.User, User: user, RoleIDs: append([]RoleID{} /* not null */, m.Roles...), Online: m.Online}
+	return RosterRow{
+		UserID: m.User, User: user, RoleIDs: append([]RoleID{} /* not null */, m.Roles...), Online: m.Online, Availability: m.Availability,
+		Nickname: m.Nickname,
+	}
 }
 
 // RosterQuery asks a community for the parts of its member list that the clients of a node show. See AskOnlineCount.

@@ -3,7 +3,7 @@ package protocol
 // MaxSearchOffset is the largest offset of a search. Users who need more results can search for more words.
 const MaxSearchOffset = 1000
 
-// Searches for text in messages. A blank Query finds nothing.
+// Searches for text in messages and in the names of their files. A blank Query finds nothing.
 //
 // The matches are ranked, best first. Offset (0 by default) skips that many of them, and the next Limit matches form the
 // page. The reply lists that page by time, newest first.
@@ -51,7 +51,8 @@ type (
 )
 
 // SearchMessages searches either a community, as SearchCommunity does, or a direct message group. Unlike the other
-// searches, it reports when it stops at its limit of time or rows, and can continue from there.
+// searches, it reports when it stops at its limit of time or rows, and can continue from there. With a blank Query it
+// finds the newest messages that pass the filters.
 type SearchMessages struct {
 	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"optionalBlank,uuid"`
 	ChannelID         *ChannelID   `query:"channelId" json:"channelId" rule:"optionalBlank,uuid"` // only with CommunityID

@@ -28,14 +28,23 @@ type Start struct {
 	Version        string             `json:"version"` // of the server
 
 	LastLinkEventAt *Instant `json:"lastLinkEventAt"` // of the newest entry of account.linkEvents; null: there is none
+
+	Availability         Availability `json:"availability" enum:"online,idle,dnd,invisible"` // that the user has chosen
+	FriendRequests       int          `json:"friendRequests"`                                // that wait for the user's answer, at most MaxFriends
+	Mutes                []Mute       `json:"mutes"`                                         // that are in effect
+	ClosedDirectMessages []GroupID    `json:"closedDirectMessages"`                          // see CloseDirect
+
+	PendingCommunities []CommunityID `json:"pendingCommunities,omitempty"` // whose rules the user has yet to accept
 }
 
-// StartCommunity is a community of the user. Unread and Mentions are the sums of the values of its channels.
+// StartCommunity is a community of the user. Unread and Mentions are the sums for its channels that are not archived.
 type StartCommunity struct {
 	Community
 	Unread   int            `json:"unread"`
 	Mentions int            `json:"mentions"`
 	Channels []StartChannel `json:"channels"` // null: omitted, see MaxStartChannels
+
+	Categories []Category `json:"categories"` // as in category.list; null: omitted with the channels
 }
 
 // StartChannel is a channel that the user may read.
@@ -55,10 +64,22 @@ type StartGroup struct {
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
 }
 
-// StartNotifications contains the number of unread notifications and the notification settings.
+// StartNotifications contains the unread notifications and the notification settings.
 type StartNotifications struct {
 	Unread   int                  `json:"unread"`
 	Settings NotificationSettings `json:"settings"`
+	// UnreadItems are the newest unread notifications, at most MaxNotifications. With newNotification and
+	// notificationRead, a client can keep all counts of mentions up to date without further requests.
+	UnreadItems []UnreadNotification `json:"unreadItems"`
+}
+
+// UnreadNotification has the fields of a Notification that say where it counts.
+type UnreadNotification struct {
+	ID                   AnyID      `json:"id"`
+	Type                 string     `json:"type"`
+	ChannelID            *ChannelID `json:"channelId,omitempty"`
+	DirectMessageGroupID *GroupID   `json:"directMessageGroupId,omitempty"`
+	ParentMessageID      *MessageID `json:"parentMessageId,omitempty"`
 }
 
 // StartCall is a call in a channel or in a direct message group.

@@ -101,20 +101,20 @@ func TestErrorBodies(t *testing.T) {
 		err  *Error
 		want string
 	}{
-		{ErrUnauthorized, `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`},
-		{Unauthorized(ReasonTokenRevoked, "Token has been revoked"), `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED"}`},
-		{ErrForbidden, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN"}`},
-		{ErrBadPathUUID, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED"}`},
-		{NotFound(ReasonCommunityNotFound, "Community not found"), `{"message":"Community not found","error":"Not Found","statusCode":404,"errorCode":"COMMUNITY_NOT_FOUND"}`},
-		{Conflict(ReasonConflict, "x"), `{"message":"x","error":"Conflict","statusCode":409,"errorCode":"CONFLICT"}`},
-		{ErrTooLarge, `{"message":"request entity too large","statusCode":413,"errorCode":"PAYLOAD_TOO_LARGE"}`},
-		{ErrRateLimited, `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED"}`},
-		{ErrInternal, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL"}`},
+		{ErrUnauthorized, `{"message":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED","retryable":false}`},
+		{Unauthorized(ReasonTokenRevoked, "Token has been revoked"), `{"message":"Token has been revoked","error":"Unauthorized","statusCode":401,"errorCode":"TOKEN_REVOKED","retryable":false}`},
+		{ErrForbidden, `{"message":"Forbidden resource","error":"Forbidden","statusCode":403,"errorCode":"FORBIDDEN","retryable":false}`},
+		{ErrBadPathUUID, `{"message":"Validation failed (uuid is expected)","error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED","retryable":false}`},
+		{NotFound(ReasonCommunityNotFound, "Community not found"), `{"message":"Community not found","error":"Not Found","statusCode":404,"errorCode":"COMMUNITY_NOT_FOUND","retryable":false}`},
+		{Conflict(ReasonConflict, "x"), `{"message":"x","error":"Conflict","statusCode":409,"errorCode":"CONFLICT","retryable":false}`},
+		{ErrTooLarge, `{"message":"request entity too large","statusCode":413,"errorCode":"PAYLOAD_TOO_LARGE","retryable":false}`},
+		{ErrRateLimited, `{"message":"ThrottlerException: Too Many Requests","statusCode":429,"errorCode":"RATE_LIMITED","retryable":true}`},
+		{ErrInternal, `{"message":"Internal server error","statusCode":500,"errorCode":"INTERNAL","retryable":true}`},
 		{Invalid([]FieldError{{"a", "isUuid", "a must be a UUID", 0}, {"b", "min", "b must not be less than 3", 3}}),
-			`{"message":["a must be a UUID","b must not be less than 3"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED",` +
+			`{"message":["a must be a UUID","b must not be less than 3"],"error":"Bad Request","statusCode":400,"errorCode":"VALIDATION_FAILED","retryable":false,` +
 				`"details":{"brokenRules":[{"field":"a","rule":"isUuid"},{"field":"b","rule":"min","limit":3}]}}`},
 		{Conflict(ReasonLastAdmin, "x").With(ErrorDetails{Communities: []string{"a, b", "c"}}),
-			`{"message":"x","error":"Conflict","statusCode":409,"errorCode":"LAST_ADMIN","details":{"communities":["a, b","c"]}}`},
+			`{"message":"x","error":"Conflict","statusCode":409,"errorCode":"LAST_ADMIN","retryable":false,"details":{"communities":["a, b","c"]}}`},
 	} {
 		if got := string(c.err.HTTPBody()); got != c.want {
 			t.Errorf("got  %s\nwant %s", got, c.want)

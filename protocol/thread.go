@@ -11,6 +11,12 @@ type SendThreadReply struct {
 	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
 	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a repeated request sends no second reply
 
+	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"` // see SendMessage
+	SilentReply bool       `json:"silentReply" rule:"optional,bool"`
+	ClientNonce string     `json:"clientNonce,omitempty" rule:"optional,uuid"` // as in SendMessage
+
+	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
+
 	ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
@@ -22,6 +28,15 @@ type ListReplies struct {
 	Limit             int       `query:"limit" json:"limit" rule:"queryInt=50"`
 	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
 	Direction         string    `query:"direction" json:"direction"` // "older"; any other value means newer
+}
+
+// ThreadsPerPage is the largest number of threads in a ChannelThreads.
+const ThreadsPerPage = 25
+
+// ListThreads returns a page of the messages of a channel that have replies, the one with the latest reply first.
+type ListThreads struct {
+	ChannelID         ChannelID `path:"channelId" json:"channelId" rule:"pathUUID"`
+	ContinuationToken string    `query:"continuationToken" json:"continuationToken"`
 }
 
 // GetThread returns information about a thread.
@@ -39,6 +54,12 @@ type UnsubscribeThread GetThread
 type ThreadPage struct {
 	Replies           []Message `json:"replies"`
 	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page in the same direction; absent on the last one
+}
+
+// ChannelThreads is the answer to ListThreads. A thread that gets a reply moves to the first page.
+type ChannelThreads struct {
+	Threads           []Message `json:"threads"`                     // the first message of each thread
+	ContinuationToken string    `json:"continuationToken,omitempty"` // for the next page; absent on the last one
 }
 
 // ThreadMetadata is the answer to GetThread.
@@ -60,6 +81,10 @@ var (
 	ThreadList = DefineGranted[ListReplies, ThreadGrant, ThreadPage](Operation{
 		Name: "thread.list", Method: "GET", Path: "/api/threads/{parentMessageId}/replies", Rate: RateBurst,
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReadMessage,
+	})
+	ThreadsInChannel = DefineGranted[ListThreads, TimedGrant, ChannelThreads](Operation{
+		Name: "thread.inChannel", Method: "GET", Path: "/api/channels/{channelId}/threads",
+		Home: KindChannel, Key: "channelId", Permission: ActionReadMessage,
 	})
 	ThreadGet = DefineGranted[GetThread, ThreadGrant, ThreadMetadata](Operation{
 		Name: "thread.get", Method: "GET", Path: "/api/threads/{parentMessageId}/metadata", Rate: RateBurst,

@@ -19,6 +19,7 @@ type PublicUser struct {
 	Bio         *string  `json:"bio"`
 	Status      *string  `json:"status"`
 	Placeholder bool     `json:"placeholder,omitempty"` // the author of imported messages, who has no account yet
+	Bot         bool     `json:"bot,omitempty"`
 }
 
 // AdminUser is a user as administrators see them.
@@ -89,6 +90,13 @@ type DeleteUser GetAccount
 // EraseUser deletes the account of another user together with its messages. Only instance owners can do this.
 type EraseUser GetAccount
 
+// SetPassword sets the password of another account and ends its logins. It creates and uses a reset link, so the rules of
+// MakeResetLink apply, and the user learns of it in the same way.
+type SetPassword struct {
+	ID       UserID `path:"id" json:"id" rule:"pathUUID"`
+	Password string `json:"password" rule:"nfc,max=128,min=8,string"`
+}
+
 // Operations on accounts.
 var (
 	UserRegister = Define[RegisterUser, PublicUser](Operation{
@@ -113,6 +121,10 @@ var (
 		Name: "user.role", Method: "PATCH", Path: "/api/users/admin/{id}/role",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
 	})
+	AccountSetPassword = Define[SetPassword, AdminUser](Operation{
+		Name: "account.setPassword", Method: "PATCH", Path: "/api/users/admin/{id}/password", Rate: RatePassword,
+		Home: KindEdge, Permission: ActionUpdateUser,
+	})
 	UserBan = Define[SetUserBan, AdminUser](Operation{
 		Name: "user.ban", Method: "PATCH", Path: "/api/users/admin/{id}/ban",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionBanUser,
@@ -131,4 +143,6 @@ type UserPresence struct {
 	Username    string  `json:"username"`
 	DisplayName *string `json:"displayName"`
 	AvatarID    *FileID `json:"avatarUrl"`
+
+	Availability Availability `json:"availability,omitempty" enum:"idle,dnd"` // userOnline is repeated when it changes
 }

@@ -67,6 +67,8 @@ type EndSessions struct {
 type MemberPresence struct {
 	User   UserID `json:"u"`
 	Online bool   `json:"o"`
+
+	Availability Availability `json:"v,omitempty"`
 }
 
 // PresenceAnswer is a community's answer to MemberPresence and to AskOnlineCount.

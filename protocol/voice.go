@@ -183,11 +183,11 @@ type (
 var (
 	VoiceTokenGet = DefineGranted[GetVoiceToken, VoiceGrant, VoiceToken](Operation{
 		Name: "voice.token", Method: "POST", Path: "/api/livekit/token",
-		Home: KindChannel, Key: "roomId", Permission: ActionJoinChannel,
+		Home: KindChannel, Key: "roomId", Permission: ActionJoinChannel, PeopleOnly: true,
 	})
 	VoiceTokenGroup = DefineGranted[GetGroupVoiceToken, VoiceGrant, VoiceToken](Operation{
 		Name: "voice.tokenGroup", Method: "POST", Path: "/api/livekit/dm-token",
-		Home: KindDM, Key: "roomId", Permission: ActionReadMessage,
+		Home: KindDM, Key: "roomId", Permission: ActionReadMessage, PeopleOnly: true,
 	})
 	VoiceInfoGet = Define[None, VoiceInfo](Operation{
 		Name: "voice.info", Method: "GET", Path: "/api/livekit/connection-info", Home: KindEdge,
@@ -205,7 +205,7 @@ var (
 	})
 	VoiceJoin = Define[JoinVoice, VoiceNoted](Operation{
 		Name: "voice.join", Method: "POST", Path: "/api/channels/{channelId}/voice-presence/join",
-		Home: KindChannel, Key: "channelId", Permission: ActionJoinChannel,
+		Home: KindChannel, Key: "channelId", Permission: ActionJoinChannel, PeopleOnly: true,
 	})
 	VoiceLeave = Define[LeaveVoice, VoiceNoted](Operation{
 		Name: "voice.leave", Method: "POST", Path: "/api/channels/{channelId}/voice-presence/leave",

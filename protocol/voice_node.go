@@ -6,6 +6,16 @@ type VoiceGrant struct {
 	// Ticket is a random id that ties the token to the user's login. When the login ends, the ticket becomes invalid,
 	// and the user is removed from the call.
 	Ticket AnyID `json:"t"`
+	// Blocked has those of ActionSpeak, ActionVideo and ActionScreenShare that the user lacks in the channel.
+	Blocked ActionSet `json:"b"`
+}
+
+// BlockedSources returns the actions that the media server refuses a user: blocked, and ActionSpeak if the user is muted.
+func BlockedSources(blocked ActionSet, muted bool) ActionSet {
+	if muted {
+		return blocked.Union(setOf(ActionSpeak))
+	}
+	return blocked
 }
 
 // VoiceParticipant describes a user in a room of the media server. The fields have no tags, so nodes exchange them under
@@ -14,10 +24,11 @@ type VoiceParticipant struct {
 	SID      string // the media server's id for the connection; each join has a new one
 	Identity string // user id
 	JoinedAt Instant
-	Ticket   string // see VoiceGrant
-	Metadata string // set by the client
-	Active   bool   // false: still connecting
-	Muted    bool   // the user is not allowed to send microphone audio
+	Ticket   string    // see VoiceGrant
+	Metadata string    // set by the client
+	Active   bool      // false: still connecting
+	Muted    bool      // the user is not allowed to send microphone audio
+	Blocked  ActionSet // what the media server refuses; see BlockedSources
 }
 
 // Messages to the actors of KindVoiceRoom, unless the comment names another receiver.
@@ -41,6 +52,7 @@ type (
 		HasJoined bool   `json:"h"` // the user's client says that it has joined
 		HasLeft   bool   `json:"l"` // the user's client says that it leaves
 		AskAtOnce bool   `json:"o"` // ask the media server without delay, because permissions have changed
+		Await     bool   `json:"w"` // with AskAtOnce: answer only when the media server enforces the permissions
 	}
 	// VoiceReport is an event that the media server has sent. The actor then asks the media server who is in the room. If
 	// the media server does not answer, the actor relies on the reports. The answer to VoiceReport is *Done.
@@ -88,7 +100,8 @@ type (
 	}
 	// VoiceAllowed answers CheckVoice.
 	VoiceAllowed struct {
-		Users []UserID `json:"u"`
+		Users   []UserID    `json:"u"`
+		Blocked []ActionSet `json:"b"` // for each of Users, as in VoiceGrant; empty if nothing is blocked
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {

@@ -8,6 +8,8 @@ var (
 	EventPresenceWindow = DefineEvent[PresenceWindow]("presence.window")
 	EventPresenceCount  = DefineEvent[OnlineCount]("presence.count")
 	EventUnread         = DefineEvent[UnreadOutOfFocus]("unread")
+
+	EventLastMessageDeleted = DefineEvent[LastMessageDeleted]("lastMessageDeleted")
 )
 
 // MemberWindow has the rows of a window that have changed.
@@ -50,4 +52,12 @@ type UnreadOutOfFocus struct {
 	LastSeq  int64 `json:"lastSeq"`
 	Unread   int   `json:"unread"`
 	Mentions int   `json:"mentions"`
+
+	AuthorID *UserID `json:"authorId,omitempty"` // of the message with LastSeq; only in a passive session
+}
+
+// LastMessageDeleted informs a passive session that a channel out of focus has lost its last message, so that it may
+// have no unread messages anymore. Replies in threads don't count.
+type LastMessageDeleted struct {
+	LastSeq int64 `json:"lastSeq"` // of the message that is the last one now; 0: there is none, -1: unknown
 }

@@ -42,6 +42,18 @@ func TestWireTypesKeepTheirNames(t *testing.T) {
 	}
 }
 
+// CBOR silently drops all fields that share a key.
+func TestWireKeysAreUnique(t *testing.T) {
+	for name, typ := range WireTypes() {
+		keys := slices.Sorted(slices.Values(wireKeys(typ, "", 0)))
+		for i := 1; i < len(keys); i++ {
+			if keys[i] == keys[i-1] {
+				t.Errorf("the type %s has two fields with the key %s", name, keys[i])
+			}
+		}
+	}
+}
+
 // wireKeys returns the keys with which nodes encode a type, and those of the structs in it, such as "Req.name".
 func wireKeys(typ reflect.Type, prefix string, depth int) (keys []string) {
 	for typ.Kind() == reflect.Pointer || typ.Kind() == reflect.Slice || typ.Kind() == reflect.Map {

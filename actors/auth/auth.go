@@ -75,9 +75,12 @@ func New(cfg Config) (*Authenticator, error) {
 	return a, nil
 }
 
-// Authenticate returns the caller to whom an access token belongs. It returns a *protocol.Error when the token is
-// refused. Any other error means that the account could not be loaded.
+// Authenticate returns the caller to whom an access token or a bot's token belongs. It returns a *protocol.Error when
+// the token is refused. Any other error means that the account could not be loaded.
 func (a *Authenticator) Authenticate(ctx context.Context, token string) (protocol.Caller, error) {
+	if bot, hash, isBotToken := protocol.ParseBotToken(token); isBotToken {
+		return a.authenticateBot(ctx, bot, hash)
+	}
 	t, err := a.verifyAccess(token)
 	if err != nil {
 		return protocol.Caller{}, protocol.ErrUnauthorized
@@ -90,6 +93,12 @@ func (a *Authenticator) authorize(ctx context.Context, caller protocol.Caller) (
 	account, err := a.accounts.get(ctx, caller.UserID)
 	if err != nil {
 		return protocol.Caller{}, err
+	}
+	if caller.Bot { // has no rights on the instance
+		if err := a.checkBot(ctx, account, caller.Session); err != nil {
+			return protocol.Caller{}, err
+		}
+		return caller, nil
 	}
 	if err := checkAccount(account, caller.Token, caller.Session); err != nil { // deleted, banned, or token revoked
 		return protocol.Caller{}, err

@@ -64,7 +64,7 @@ func exec(t testing.TB, db *persistence.DB, sql string, args ...any) {
 // issue returns a new access token.
 func issue(t testing.TB, a *Authenticator, user protocol.UserID, session protocol.SessionID) string {
 	t.Helper()
-	token, err := a.IssueAccess(user, "ada", protocol.RoleUser, session)
+	token, err := a.IssueAccess(user, "ada", protocol.RoleUser, session, false /* usesFlags */)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -20,6 +20,7 @@ type accessClaims struct {
 	Role     string `json:"role"`
 	Session  string `json:"sid"`
 	Operator bool   `json:"operator,omitempty"` // true for tokens of IssueOperator
+	Flags    bool   `json:"flags,omitempty"`    // protocol.Caller.UsesFlags
 	jwt.RegisteredClaims
 }
 
@@ -34,10 +35,10 @@ type tokenHash [sha256.Size]byte
 
 // IssueAccess returns a new access token for a session.
 func (a *Authenticator) IssueAccess(
-	user protocol.UserID, username, role string, session protocol.SessionID,
+	user protocol.UserID, username, role string, session protocol.SessionID, usesFlags bool,
 ) (string, error) {
 	return sign(a.cfg.AccessSecret, accessClaims{
-		Username: username, Role: role, Session: session.String(),
+		Username: username, Role: role, Session: session.String(), Flags: usesFlags,
 		RegisteredClaims: a.newClaims(user, protocol.NewRandomID[protocol.AnyID](), protocol.AccessTokenLifetime),
 	})
 }
@@ -131,7 +132,7 @@ func (a *Authenticator) parseAccess(token string, expiry jwt.ParserOption) (t ac
 	if err := a.parse(token, &claims, a.cfg.AccessSecret, expiry); err != nil {
 		return t, err
 	}
-	t.expires, t.caller.Operator = claims.ExpiresAt.Time, claims.Operator
+	t.expires, t.caller.Operator, t.caller.UsesFlags = claims.ExpiresAt.Time, claims.Operator, claims.Flags
 	if t.caller.UserID, t.caller.Token, err = parseIDs(claims.RegisteredClaims); err != nil {
 		return t, err
 	}

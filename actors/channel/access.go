@@ -1,6 +1,8 @@
 package channel
 
 import (
+	"time"
+
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
@@ -9,6 +11,8 @@ import (
 const (
 	maxCachedAccess     = 8192   // users
 	refusalExpiryMillis = 10_000 // how long the answer that a user has no permission stays in the cache
+
+	callCheckTimeout = 4 * time.Second // a media server that does not answer must not make a moderator's request fail
 )
 
 type cachedAccess struct {
@@ -17,8 +21,9 @@ type cachedAccess struct {
 }
 
 type accessCache struct {
-	users      map[protocol.UserID]*cachedAccess
-	minVersion int64 // answers with a lower version are out of date
+	users       map[protocol.UserID]*cachedAccess
+	minVersion  int64             // answers with a lower version are out of date
+	mentionable []protocol.RoleID // of the last answer; it is the same for all users
 }
 
 // get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
@@ -41,7 +46,12 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 			break
 		}
 	}
-	c.users[user] = &cachedAccess{*a, now}
+	cached := &cachedAccess{*a, now}
+	cached.Settings.Forum = nil // State.settings has it once for all users
+	if !a.HasSplits {
+		cached.Actions = a.Actions.WithSplits()
+	}
+	c.users[user], c.mentionable, cached.Mentionable = cached, protocol.ValueOr(a.Mentionable, nil), nil
 	return true
 }
 
@@ -61,13 +71,22 @@ func (c *accessCache) invalidate(m *protocol.AccessChanged) {
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	user := t.Caller.UserID
 	switch {
+	case t.Caller.Owner && s.settings.Archived && rules.ArchiveForbids(op.Permission):
+		return turn.Verdict{Err: rules.ErrArchived}
 	case t.Caller.Owner:
 		return turn.Allow
 	case s.settings.NotFound: // the channel is deleted or never existed
 		return turn.Deny
 	}
 	if a := s.access.get(user, t.Now); a != nil {
-		return turn.Verdict{Allowed: a.Actions.Has(op.Permission)}
+		if t.Caller.Webhook != nil { // the community has no permissions for it, but has sent the roles that it may mention
+			return turn.Verdict{Allowed: s.ActionsOf(t.Caller).Has(op.Permission)}
+		}
+		err := rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, op.Permission))
+		if err == nil && changesOwnMessage(op) && a.Denied.Has(protocol.ActionCreateMessage) {
+			err = rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, protocol.ActionCreateMessage))
+		}
+		return turn.Verdict{Allowed: err == nil, Err: err}
 	}
 	ask := s.newAccessAsk(user)
 	return turn.Verdict{
@@ -75,6 +94,12 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		Ask:         &ask,
 		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) },
 	}
+}
+
+// changesOwnMessage reports whether an operation needs no permission to send, but is refused where an override denies
+// sending. Otherwise members could go on writing in a read-only channel by editing their old messages.
+func changesOwnMessage(op *protocol.Operation) bool {
+	return op.Name == protocol.MessageEdit.Name || op.Name == protocol.AttachmentAdd.Name
 }
 
 func (s *State) newAccessAsk(user protocol.UserID) turn.Ask {
@@ -131,7 +156,14 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	if m.Deleted {
 		s.markDeleted()
 	}
-	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil // the voice room rechecks participants
+	done := turn.Outcome{Reply: &protocol.Done{}}
+	if !s.call.MayBeRunning {
+		return done, nil
+	}
+	// The voice room answers when it has checked the participants. If it fails, its next reconciliation does that.
+	hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
+	check := turn.Ask{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint, Timeout: callCheckTimeout}
+	return turn.AskThen([]turn.Ask{check}, done), nil
 }
 
 func (s *State) markDeleted() {
@@ -157,14 +189,16 @@ func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) erro
 	if c.Owner {
 		return s.CheckExists()
 	}
-	a := s.access.users[c.UserID]
+	a, needs := s.access.users[c.UserID], rules.NeededAction(c, needs)
 	switch {
-	case s.settings.NotFound:
+	case s.settings.NotFound, c.Webhook != nil && !s.ActionsOf(c).Has(needs):
 		return protocol.ErrForbidden
+	case c.Webhook != nil:
+		return nil
 	case a == nil: // invalidated in the meantime
 		return protocol.ErrUnavailable // the client repeats the request, and authorize asks the community
 	case !a.Actions.Has(needs):
-		return protocol.ErrForbidden
+		return rules.CheckAccess(&a.Access, needs)
 	}
 	return nil
 }
@@ -172,11 +206,20 @@ func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) erro
 // Community returns the community of the channel.
 func (s *State) Community() protocol.CommunityID { return s.settings.Community }
 
+// Forum implements conversation.Rules.
+func (s *State) Forum() *protocol.Forum { return s.settings.Forum }
+
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID { return nil }
 
+// HasBots implements conversation.Rules.
+func (s *State) HasBots() bool { return s.settings.HasBots }
+
 // ActionsOf returns the permissions of a caller whom authorize has allowed.
 func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
+	if c.Webhook != nil {
+		return rules.WebhookActions(c.Webhook, s.id)
+	}
 	var asMember protocol.ActionSet // stays empty if the answer about the caller was dropped in the meantime
 	if a := s.access.users[c.UserID]; a != nil {
 		asMember = a.Actions
@@ -184,11 +227,17 @@ func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	return rules.CallerActions(c, asMember)
 }
 
-// CheckChange refuses changes, such as edits and reactions, while the caller is in a timeout: a temporary ban on writing.
+// CheckChange refuses changes, such as edits and reactions, in an archived channel, before the caller has accepted the
+// community's rules, and while the caller is in a timeout: a temporary ban on writing.
 func (s *State) CheckChange(t turn.Turn) error {
 	a := s.access.users[t.Caller.UserID]
-	if a == nil || t.Caller.Owner { // a may be nil for typing indicators, which skip authorize
+	switch {
+	case s.settings.Archived:
+		return rules.ErrArchived
+	case a == nil || t.Caller.Owner: // a may be nil for typing indicators, which skip authorize
 		return nil
+	case a.Pending:
+		return rules.ErrPending
 	}
 	return rules.CheckTimeout(a.TimeoutUntil, t.Now)
 }
@@ -198,7 +247,7 @@ func (s *State) CheckSend(t turn.Turn, lastSent protocol.Instant) error {
 	if err := s.CheckChange(t); err != nil {
 		return err
 	}
-	if s.settings.Slowmode <= 0 || rules.ExemptFromSlowmode(t.Caller.Owner, s.ActionsOf(t.Caller)) {
+	if s.settings.Slowmode <= 0 || t.Caller.IsProgram() || rules.ExemptFromSlowmode(t.Caller.Owner, s.ActionsOf(t.Caller)) {
 		return nil
 	}
 	return rules.CheckSlowmode(s.settings.Slowmode, lastSent, t.Now)

@@ -7,6 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/conversation"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -17,6 +18,8 @@ type State struct {
 	settings     protocol.ChannelSettings
 	access       accessCache       // what users may do in the channel
 	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
+	db           *persistence.DB
+	isUpgrading  func() bool // reports whether some nodes run an older release
 }
 
 // New returns the definition from which package turn runs the actors of channels.
@@ -35,6 +38,7 @@ func New() *turn.Kind[State] {
 	conversation.RegisterChannel(k, conversationOf) // handlers that direct message groups do not have
 	turn.OnMessage(k, (*State).accessChanged)
 	registerVoice(k)
+	registerWebhooks(k)
 	turn.On(k, protocol.ReplayStart, (*State).startReplay)
 	turn.OnMessage(k, (*State).checkClipTarget)
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // refused while the queue of rows for Postgres is full
@@ -58,6 +62,8 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 		return nil, err
 	}
 	s := newState(id, settings)
+	s.db = env.DB
+	s.isUpgrading = func() bool { return env.Node.View().HasOlderRelease() }
 	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s /* as Rules */, messages)
 	if settings.Voice { // a stored voice room means that a call is running
 		if s.call.MayBeRunning, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {

@@ -1,6 +1,7 @@
 package channel
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -24,7 +25,7 @@ func registerVoice(k *turn.Kind[State]) {
 		if err := s.checkVoiceChannel(); err != nil {
 			return turn.Outcome{}, err
 		}
-		return s.call.RequestVoiceGrant(t), nil // package service turns this reply into a token for the media server
+		return s.call.RequestLimitedGrant(t, s.blockedInCall(t.Caller, t.Now)), nil // package service makes the token from it
 	})
 	turn.On(k, protocol.VoiceList, (*State).listVoice)
 	turn.On(k, protocol.VoiceJoin, func(s *State, t turn.Turn, _ protocol.JoinVoice) (turn.Outcome, error) {
@@ -48,12 +49,7 @@ func registerVoice(k *turn.Kind[State]) {
 		return s.askVoiceRoom(&protocol.SetDeafened{User: t.Caller.UserID, Deafened: req.IsDeafened},
 			s.successReply(fmt.Sprintf("Deafen state updated to %t", req.IsDeafened)))
 	})
-	turn.On(k, protocol.VoiceMute, func(s *State, _ turn.Turn, req protocol.MuteVoice) (turn.Outcome, error) {
-		// authorize has checked that the caller may mute others.
-		untypedID, _ := protocol.ParseID[protocol.UserID](req.Participant) // if invalid: the zero id, which no participant has
-		mute := &protocol.SetVoiceMuted{User: untypedID, Mute: req.Mute}
-		return s.askVoiceRoom(mute, func(answer any) any { return answer })
-	})
+	turn.On(k, protocol.VoiceMute, (*State).muteVoice)
 	turn.OnMessage(k, (*State).checkVoice)
 }
 
@@ -102,18 +98,27 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 	s.call.MayBeRunning = true // a call may be running, so notify the voice room from now on when permissions change
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
-	return s.withAccess(t, ordinaryUsers, func(turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached
+	return s.withAccess(t, ordinaryUsers, func(t turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached
 		allowed := &protocol.VoiceAllowed{}
 		if s.settings.NotFound || !s.settings.Voice { // a deleted channel or a text channel: nobody is allowed
 			return turn.Outcome{Reply: allowed}, nil
 		}
 		for _, u := range request.Users {
-			if isInstanceOwner(u) || s.access.users[u].Actions.Has(protocol.ActionJoinChannel) {
-				allowed.Users = append(allowed.Users, u)
+			if c := (protocol.Caller{UserID: u, Owner: isInstanceOwner(u)}); s.ActionsOf(c).Has(protocol.ActionJoinChannel) {
+				allowed.Users, allowed.Blocked = append(allowed.Users, u), append(allowed.Blocked, s.blockedInCall(c, t.Now))
 			}
 		}
 		return turn.Outcome{Reply: allowed}, nil
 	})
+}
+
+// blockedInCall returns what the media server must refuse a user whose permissions are cached.
+func (s *State) blockedInCall(c protocol.Caller, now protocol.Instant) protocol.ActionSet {
+	publishing := protocol.NewActionSet(protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare)
+	if a := s.access.users[c.UserID]; a != nil && !c.Owner && a.TimeoutUntil > now {
+		return publishing
+	}
+	return publishing.Without(s.ActionsOf(c))
 }
 
 // startReplay starts recording the caller's screen share in this channel. Each user has an actor for that (KindReplay).
@@ -145,7 +150,7 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 // checkClipTarget replies with an error if a user may not post a clip in this channel now.
 func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.Outcome, error) {
 	return s.runAsPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
-		return turn.Outcome{}, s.conversation.CheckSend(t)
+		return turn.Outcome{}, cmp.Or(s.conversation.CheckSend(t), s.CheckAttach(t.Caller))
 	})
 }
 

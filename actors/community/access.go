@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -44,14 +45,18 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 		return access
 	}
 	access.Settings = *s.channelSettings(c)
+	access.HasSplits, access.Mentionable = true, new(s.mentionableRoles())
 	// Never as an instance owner: the channel learns that from each request, and its cache would outlast a demotion.
-	access.Actions = s.channelActions(protocol.Caller{UserID: m.User}, c)
+	// Nor as timed out: a timeout ends without a message to the channel.
+	member, channel := s.callerAsMember(protocol.Caller{UserID: m.User}), s.channelFor(c, m.User)
+	access.Actions, access.Denied, access.Pending = rules.ChannelActions(member, channel), rules.DeniedByOverrides(member, channel), member.Pending
 	return access
 }
 
 func (s *State) channelSettings(c protocol.Channel) *protocol.ChannelSettings {
 	return &protocol.ChannelSettings{
 		Community: s.id, Slowmode: c.SlowmodeSeconds, Private: c.IsPrivate, Voice: c.Type == protocol.ChannelVoice,
+		Archived: c.ArchivedAt != nil, Forum: withoutGuidelines(c.Forum), HasBots: s.hasBots(),
 	}
 }
 

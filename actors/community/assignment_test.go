@@ -4,7 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -15,7 +14,7 @@ func TestAssignRole(t *testing.T) {
 	mod, mia := w.newMember(admin, "mod"), w.newMember(admin, "mia")
 	moderatorRole, adminRole := w.roleNamed("Moderator"), w.roleNamed("Community Admin")
 	w.mustSucceed(w.assign(admin, mod, moderatorRole.ID))
-	bans := w.createCustomRole("Bans", "BAN_USER")
+	accounts := w.createCustomRole("Accounts", "DELETE_USER")
 	unknown := protocol.Caller{UserID: protocol.NewID[protocol.UserID]()}
 	for _, c := range []struct {
 		name       string
@@ -26,7 +25,7 @@ func TestAssignRole(t *testing.T) {
 		{"unknown role", owner, mia, protocol.RoleID{7}, errNoRole.Message},
 		{"a moderator promotes themselves to admin", mod, mod, adminRole.ID, "Cannot grant permissions you do not have: "},
 		{"a moderator makes another admin", mod, mia, adminRole.ID, "Cannot grant permissions you do not have: "},
-		{"an admin assigns a role with more actions", admin, mia, bans.ID, "Cannot grant permissions you do not have: BAN_USER"},
+		{"an admin assigns a role with more actions", admin, mia, accounts.ID, "Cannot grant permissions you do not have: DELETE_USER"},
 		{"an outsider", admin, w.newUser("otto"), moderatorRole.ID, errNotInCommunity.Message},
 		{"unknown user", admin, unknown, moderatorRole.ID, errNoUser.Message},
 		{"again", admin, mod, moderatorRole.ID, errRoleAssigned.Message},
@@ -39,14 +38,14 @@ func TestAssignRole(t *testing.T) {
 	}
 
 	w.askAccess(w.s.channels[0].ID, mia)
-	r := w.assign(mod, mia, moderatorRole.ID)
+	r := w.assign(admin, mia, moderatorRole.ID)
 	if p := onlyEvent[protocol.RoleAssigned](w, r, "roleAssigned"); p.UserID != mia.UserID || p.RoleID != moderatorRole.ID || p.RoleName != "Moderator" {
 		t.Errorf("payload = %+v", p)
 	}
 	if len(r.asks) != 1 || r.asks[0].Msg.(*protocol.AccessChanged).Users[0] != mia.UserID {
 		t.Errorf("a channel keeps the old rights of the member: %+v", r.asks)
 	}
-	if got := w.s.roster.rank(mia.UserID); got != rules.RankModerator {
+	if got := w.s.roster.rank(mia.UserID); got != w.s.roster.order.Rank(w.roleNamed("Moderator")) {
 		t.Errorf("rank = %d", got)
 	}
 }

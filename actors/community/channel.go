@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"math"
 	"slices"
 	"strings"
@@ -21,8 +20,12 @@ var (
 	errTooManyChannels  = protocol.Conflict(protocol.ReasonTooManyChannels, "The community has as many channels as it can have")
 )
 
-// createChannel creates a channel, which is shown after all others of its type.
 func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Outcome, error) {
+	return s.addChannel(t, req, nil /* not a forum */)
+}
+
+// addChannel creates a channel, which is shown after all others of its type in its category.
+func (s *State) addChannel(t turn.Turn, req protocol.CreateChannel, forum *protocol.Forum) (turn.Outcome, error) {
 	if c, isRetry := s.channelByID(req.ID); isRetry {
 		return turn.Outcome{Reply: &c}, nil
 	}
@@ -32,16 +35,38 @@ func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Out
 	if len(s.channels) >= protocol.MaxChannels {
 		return turn.Outcome{}, errTooManyChannels
 	}
-	c := protocol.Channel{
-		ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now, Type: req.Type,
-		Position: s.positionAfterLast(req.Type), IsPrivate: req.IsPrivate,
+	if err := s.checkCategory(t.Caller, req.CategoryID); err != nil {
+		return turn.Outcome{}, err
 	}
+	c, moved := s.placeNewChannel(protocol.Channel{
+		ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now, Type: req.Type, IsPrivate: req.IsPrivate,
+		CategoryID: req.CategoryID, Topic: nilIfEmpty(req.Topic), Forum: forum,
+	})
 	if req.SlowmodeSeconds != nil {
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
 	}
+	overrides, err := s.planNewChannel(t.Caller, c, req)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	c.Preset, c.PermissionsSynced = overrides.Preset, overrides.Synced
+	layout := persistence.LayoutChange{Moved: moved, Overrides: []persistence.OverrideChange{overrides}}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateChannel(ctx, t.Lease, c, t.Caller.UserID)
-	}, func(turn.Turn) (turn.Outcome, error) { return s.channelCreated(c, t.Caller.UserID), nil })
+		return s.db.CreateChannel(ctx, t.Lease, c, t.Caller.UserID, layout)
+	}, func(turn.Turn) (turn.Outcome, error) {
+		events := s.channelsMoved(moved)
+		s.putOverrides(protocol.AnyID(c.ID), s.sharedOverrides(c, rules.NewOverrides(overrides.Overrides)))
+		out := s.channelCreated(c, t.Caller.UserID)
+		out.Events = slices.Concat(events, s.introduceCategoryOf(c), out.Events)
+		return out, nil
+	})
+}
+
+func nilIfEmpty(text *string) *string {
+	if protocol.ValueOr(text, "") == "" {
+		return nil
+	}
+	return text
 }
 
 func (s *State) positionAfterLast(channelType string) int {
@@ -54,8 +79,7 @@ func (s *State) positionAfterLast(channelType string) int {
 	return min(next, math.MaxInt32) // the column has 32 bits; channels with the same position are sorted by age
 }
 
-// channelCreated adds a stored channel to the state and publishes it. All members get the event for a public channel.
-// For a private channel, only its creator and the members who may manage channels get it.
+// channelCreated adds a stored channel to the state and publishes it. See toViewersOf for who gets the event.
 func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn.Outcome {
 	s.channels = append(slices.Clone(s.channels), c)
 	slices.SortFunc(s.channels, listOrder)
@@ -64,6 +88,8 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 	}
 	out := turn.Outcome{Reply: &c}
 	switch {
+	case !c.IsPrivate && s.overridesOf(c.ID).NameView():
+		out.MoveSockets = s.addReadersToOverriddenTopics(c.ID)
 	case !c.IsPrivate:
 		out.MoveSockets = s.addReadersToPublicTopics(c.ID)
 	case s.canRead(c, creator): // false, for example, for an instance owner who is not a member
@@ -77,7 +103,7 @@ func (s *State) channelCreated(c protocol.Channel, creator protocol.UserID) turn
 // channelCreated. When that actor has answered, the caller gets reply.
 func (s *State) joinPrivateChannel(user protocol.UserID, c protocol.Channel, reply any) turn.Outcome {
 	m := &protocol.ChannelOpened{Community: s.id, Channel: c, Announce: true}
-	return askUserThenReply(user, m, reply, nil /* no error */)
+	return s.joinThenReply(user, m, []protocol.ChannelID{c.ID}, reply)
 }
 
 // listOrder is the order in which clients show channels: by type (TEXT before VOICE), position, age and id.
@@ -90,11 +116,14 @@ func (s *State) listChannels(t turn.Turn, _ protocol.ListChannels) (turn.Outcome
 	return s.replyChannelList(t.Caller), nil
 }
 
-// replyChannelList replies with the channels that the caller may access, or with all channels for a channel manager.
 func (s *State) replyChannelList(caller protocol.Caller) turn.Outcome {
+	return turn.Outcome{Reply: new(s.listedChannels(caller))}
+}
+
+// listedChannels returns the channels that the caller may access, or all channels for a channel manager.
+func (s *State) listedChannels(caller protocol.Caller) []protocol.Channel {
 	member := s.callerAsMember(caller)
-	list := s.channelsWhere(func(c protocol.Channel) bool { return rules.ListsChannel(member, s.channelFor(c, caller.UserID)) })
-	return turn.Outcome{Reply: &list}
+	return s.channelsWhere(func(c protocol.Channel) bool { return rules.ListsChannel(member, s.channelFor(c, caller.UserID)) })
 }
 
 // channelsWhere returns the matching channels. The list is never nil, which would be null in JSON.
@@ -110,6 +139,9 @@ func (s *State) channelsWhere(matches func(protocol.Channel) bool) []protocol.Ch
 
 func (s *State) getChannel(t turn.Turn, req protocol.GetChannel) (turn.Outcome, error) {
 	c, err := s.accessibleChannel(t.Caller, req.ID)
+	if err == nil && !s.lists(t.Caller, c) { // the caller has READ_CHANNEL only in other channels
+		err = protocol.ErrForbidden
+	}
 	return turn.Outcome{Reply: &c}, err
 }
 
@@ -143,6 +175,14 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	updated.Position = protocol.ValueOr(req.Position, updated.Position)
 	updated.SlowmodeSeconds = protocol.ValueOr(req.SlowmodeSeconds, updated.SlowmodeSeconds)
 	updated.IsPrivate = protocol.ValueOr(req.IsPrivate, updated.IsPrivate)
+	updated.Topic = nilIfEmpty(req.Topic.Or(old.Topic))
+	switch {
+	case req.Archived == nil:
+	case *req.Archived:
+		updated.ArchivedAt = cmp.Or(old.ArchivedAt, &t.Now)
+	default:
+		updated.ArchivedAt = nil
+	}
 	updated.MessageRetentionDays = req.MessageRetentionDays.Or(old.MessageRetentionDays) // old value if not given
 	updated.FileRetentionDays = req.FileRetentionDays.Or(old.FileRetentionDays)
 	oldRetention := []*int{old.MessageRetentionDays, old.FileRetentionDays}
@@ -169,6 +209,9 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 func (s *State) channelUpdated(
 	t turn.Turn, old, updated protocol.Channel, members []protocol.UserID,
 ) (turn.Outcome, error) {
+	if updated.IsPrivate != old.IsPrivate && s.overridesOf(old.ID).NameView() {
+		return s.gateChanged(t, updated, members)
+	}
 	s.replaceChannels(updated)
 	switch {
 	case updated.IsPrivate && !old.IsPrivate:
@@ -176,12 +219,17 @@ func (s *State) channelUpdated(
 	case old.IsPrivate && !updated.IsPrivate:
 		return s.channelMadePublic(t, updated)
 	}
-	event := s.channelEvent(protocol.EventChannelUpdated, updated)
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds { // the channel's actor caches the slow mode, and needs the new value
-		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
-		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, event)
+	events := []protocol.Event{s.channelEvent(protocol.EventChannelUpdated, updated)}
+	archivingChanged := (updated.ArchivedAt == nil) != (old.ArchivedAt == nil)
+	if archivingChanged {
+		events = append(events, s.permissionsUpdatedEvent(updated.ID).To(events[0].Topics...))
 	}
-	return turn.Outcome{Reply: &updated, Events: []protocol.Event{event}}, nil
+	// The channel's actor caches the slow mode and what users may do, which archiving changes.
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds || archivingChanged {
+		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
+		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, events...)
+	}
+	return turn.Outcome{Reply: &updated, Events: events}, nil
 }
 
 func (s *State) replaceChannels(changed ...protocol.Channel) {
@@ -212,6 +260,7 @@ func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, e
 	e := s.toViewersOf(c, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
 	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
 	delete(s.privateMembers, c.ID)
+	s.putOverrides(protocol.AnyID(c.ID), nil)
 	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
 	emptyTheTopic := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
 	out.RemoveSockets = []protocol.RemoveSockets{emptyTheTopic}
@@ -231,73 +280,4 @@ func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
 	return turn.Outcome{Reply: grant}, nil
-}
-
-func (s *State) moveChannelUp(t turn.Turn, req protocol.MoveChannelUp) (turn.Outcome, error) {
-	return s.moveChannel(t, req.ID, -1)
-}
-
-func (s *State) moveChannelDown(t turn.Turn, req protocol.MoveChannelDown) (turn.Outcome, error) {
-	return s.moveChannel(t, req.ID, 1)
-}
-
-// moveChannel exchanges a channel with the previous one (step -1) or the next one (step 1) of the same type.
-func (s *State) moveChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.Outcome, error) {
-	if _, ok := s.channelByID(id); !ok {
-		return turn.Outcome{}, errNoChannel
-	}
-	moved := reorder(s.channels, id, step)
-	if len(moved) == 0 { // the channel is already the first or last of its type
-		return s.replyChannelList(t.Caller), nil
-	}
-	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) { // its result runs in a new turn
-		next := func(turn.Turn) (turn.Outcome, error) { return s.channelsMoved(t.Caller, moved), nil }
-		err := s.db.MoveChannels(ctx, t.Lease, moved)
-		if errors.Is(err, persistence.ErrAlreadyDone) { // a retry: an earlier activation stored the move, so only reply
-			next, err = func(turn.Turn) (turn.Outcome, error) { return s.replyChannelList(t.Caller), nil }, nil
-		}
-		return next, err
-	}}, nil
-}
-
-// reorder swaps a channel with its neighbor of the same type, if there is one, and renumbers the channels of this type
-// from 0. It returns the channels whose positions have changed, with their new positions. channels must be in listOrder.
-func reorder(channels []protocol.Channel, id protocol.ChannelID, step int) (moved []protocol.Channel) {
-	list := slices.Clone(channels)
-	index := slices.IndexFunc(list, func(c protocol.Channel) bool { return c.ID == id })
-	channelType, neighbor := list[index].Type, index+step
-	if neighbor < 0 || neighbor >= len(list) || list[neighbor].Type != channelType {
-		return nil
-	}
-	list[index], list[neighbor] = list[neighbor], list[index]
-	position := 0
-	for _, c := range list {
-		if c.Type != channelType {
-			continue
-		}
-		if c.Position != position {
-			c.Position = position
-			moved = append(moved, c)
-		}
-		position++
-	}
-	return moved
-}
-
-// channelsMoved applies the stored positions to the state. It publishes each moved private channel to the members who
-// see it. If a public channel has moved, it also publishes the order of the public channels to all members.
-func (s *State) channelsMoved(caller protocol.Caller, moved []protocol.Channel) turn.Outcome {
-	s.replaceChannels(moved...)
-	out := s.replyChannelList(caller)
-	for _, c := range moved {
-		if c.IsPrivate {
-			out.Events = append(out.Events, s.channelEvent(protocol.EventChannelUpdated, c))
-		}
-	}
-	isPublic := func(c protocol.Channel) bool { return !c.IsPrivate }
-	if slices.ContainsFunc(moved, isPublic) {
-		order := protocol.ChannelsReordered{CommunityID: s.id, Channels: s.channelsWhere(isPublic)}
-		out.Events = append(out.Events, s.toMembers(protocol.EventChannelsReordered.With(order)))
-	}
-	return out
 }

@@ -44,7 +44,7 @@ func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (tu
 		s.recordPrivateMember(c.ID, m.UserID)
 		// Ask the channel to drop the user's cached rights. If that fails, it refuses the user for a few more seconds.
 		afterInvalidating := func(turn.Turn, error) (turn.Outcome, error) { return s.channelMemberAdded(m), nil }
-		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, afterInvalidating)
+		return s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{m.UserID}, afterInvalidating, s.channelMembersChangedEvents(c)...)
 	})
 }
 
@@ -56,6 +56,8 @@ func (s *State) channelMemberAdded(m protocol.ChannelMembership) turn.Outcome {
 		return turn.Outcome{Reply: &m}
 	case s.canRead(c, m.UserID):
 		return s.joinPrivateChannel(m.UserID, c, &m /* reply */) // also sends channelCreated
+	case !s.observes(m.UserID, c):
+		return turn.Outcome{Reply: &m}
 	}
 	payload := protocol.ChannelChanged{CommunityID: s.id, Channel: c}
 	e := protocol.EventChannelCreated.With(payload).To(protocol.UserTopic(m.UserID))
@@ -135,9 +137,15 @@ func (s *State) endChannelMembership(t turn.Turn, user protocol.UserID, c protoc
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveChannelMember(ctx, t.Lease, c.ID, user)
 	}, func(t turn.Turn) (turn.Outcome, error) {
+		wasHidden := s.roster.has(user) && sightOf(s.member(user), s.channelFor(c, user)) == 0
 		delete(s.privateMembers[c.ID], user)
-		afterInvalidating := func(_ turn.Turn, err error) (turn.Outcome, error) { return s.channelMemberRemoved(c.ID, user, err) }
-		out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, afterInvalidating)
+		afterInvalidating := func(_ turn.Turn, err error) (turn.Outcome, error) {
+			if wasHidden { // by the user's roles, so an event would reveal the channel
+				return turn.Outcome{}, err
+			}
+			return s.channelMemberRemoved(c.ID, user, err)
+		}
+		out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, []protocol.UserID{user}, afterInvalidating, s.channelMembersChangedEvents(c)...)
 		topics := []protocol.Topic{protocol.ChannelTopic(c.ID)}
 		out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: topics}}
 		return out, err
@@ -157,11 +165,11 @@ func (s *State) channelEvent(event protocol.EventType[protocol.ChannelChanged], 
 	return s.toViewersOf(c, event.With(protocol.ChannelChanged{CommunityID: s.id, Channel: c}))
 }
 
-// toViewersOf addresses an event to all members of the community. For a private channel, the event goes only to its
+// toViewersOf addresses an event to all members of the community. For a private or hidden channel, it goes only to its
 // topic and to its observers. An observer sees the channel in their list, but their sockets are not in its topic.
 func (s *State) toViewersOf(c protocol.Channel, e protocol.Event) protocol.Event {
 	e = s.toMembers(e)
-	if c.IsPrivate {
+	if s.isRestricted(c) {
 		e.Topics = append([]protocol.Topic{protocol.ChannelTopic(c.ID)}, s.observerTopics(c)...)
 	}
 	return e
@@ -170,21 +178,52 @@ func (s *State) toViewersOf(c protocol.Channel, e protocol.Event) protocol.Event
 // maxObservers limits how many observers get an event. The others see a change when they reload their channels.
 const maxObservers = 1024
 
-// observerTopics returns the topics of the observers: channel members who may not read, and others who may manage channels.
+// observerTopics returns the topics of the observers of a channel.
 func (s *State) observerTopics(c protocol.Channel) []protocol.Topic {
 	var topics []protocol.Topic
-	for u := range s.privateMembers[c.ID] {
-		if s.roster.has(u) && !s.canRead(c, u) && len(topics) < maxObservers {
+	add := func(u protocol.UserID) {
+		if len(topics) < maxObservers && s.observes(u, c) {
 			topics = append(topics, protocol.UserTopic(u))
 		}
 	}
-	for u, roles := range s.roster.members {
-		listsWithoutEntering := rules.ListsChannel(rules.Member{Joined: true, RoleActions: roles.actions}, rules.Channel{Private: true})
-		if listsWithoutEntering && !s.privateMembers[c.ID][u] && len(topics) < maxObservers {
-			topics = append(topics, protocol.UserTopic(u))
+	for _, u := range s.roster.possibleObservers() {
+		add(u)
+	}
+	for u := range s.instanceOwners {
+		add(u)
+	}
+	return rules.Distinct(topics)
+}
+
+func (s *State) observes(user protocol.UserID, c protocol.Channel) bool {
+	return sightOf(s.member(user), s.channelFor(c, user)) == listed
+}
+
+// possibleObservers returns the members whose roles can list a channel without reading it. Usually they are few.
+func (r *roster) possibleObservers() []protocol.UserID {
+	if r.observers != nil {
+		return r.observers
+	}
+	r.observers = []protocol.UserID{}
+	for u, set := range r.members {
+		if has := set.actions.Has; has(protocol.ActionUpdateChannel) || has(protocol.ActionReadChannel) && !has(protocol.ActionReadMessage) {
+			r.observers = append(r.observers, u)
 		}
 	}
-	return topics
+	return r.observers
+}
+
+// gateChanged applies and publishes that a channel with overrides about seeing it has become private or public.
+func (s *State) gateChanged(t turn.Turn, c protocol.Channel, members []protocol.UserID) (turn.Outcome, error) {
+	sightChange := s.watchSight(c.ID)
+	s.replaceChannels(c)
+	delete(s.privateMembers, c.ID)
+	for _, u := range members {
+		s.recordPrivateMember(c.ID, u)
+	}
+	event := s.channelEvent(protocol.EventChannelUpdated, c)
+	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{Reply: &c}), event)
+	return s.publishSight(out, sightChange()), err
 }
 
 // channelMadePrivate records the members of a channel that has just become private. Everybody else gets channelDeleted.
@@ -223,7 +262,7 @@ func (s *State) channelMadePublic(t turn.Turn, c protocol.Channel) (turn.Outcome
 func (s *State) publishChannelMadePublic(c protocol.Channel) turn.Outcome {
 	out := turn.Outcome{Reply: &c}
 	// The channel may have changed again while the community waited for the channel's actor.
-	if current, exists := s.channelByID(c.ID); exists && !current.IsPrivate {
+	if current, exists := s.channelByID(c.ID); exists && !s.isRestricted(current) {
 		out.Events = []protocol.Event{s.channelEvent(protocol.EventChannelUpdated, current)}
 	}
 	return out

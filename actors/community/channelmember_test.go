@@ -97,3 +97,19 @@ func TestChannelMembers(t *testing.T) {
 		wantError(t, errorOf(w.s.getChannelMember(w.turn(admin), protocol.GetChannelMember{ChannelID: general.ID})), errGetPublic)
 	})
 }
+
+// The event about the loss of a channel has its ID, which a member who couldn't see it must not learn.
+func TestLeavingAHiddenChannelIsNotAnnounced(t *testing.T) {
+	t.Parallel()
+	w, admin := newWorldWithCommunity(t)
+	secret, mia := w.newChannel(admin, "secret", protocol.ChannelText, private).ID, w.newMember(admin, "mia")
+	w.mustSucceed(w.run(w.s.addChannelMember(w.turn(admin), protocol.AddChannelMember{UserID: mia.UserID, ChannelID: secret})))
+	w.mustSucceed(w.setOverrides(admin, secret, protocol.Override{TargetType: "MEMBER", UserID: &mia.UserID, Deny: view}))
+	if w.isListed(secret, mia) {
+		t.Fatal("the override doesn't hide the channel")
+	}
+	r := w.mustSucceed(w.run(w.s.removeChannelMember(w.turn(admin), protocol.RemoveChannelMember{UserID: mia.UserID, ChannelID: secret})))
+	if !slices.Equal(r.trace, []string{"AccessChanged"}) {
+		t.Errorf("the removal has sent %v", r.trace)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"reflect"
+	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -39,13 +40,18 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}
 		s.setRows(persistence.CommunityRows{
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
+			Categories: rows.Categories,
+			Joining:    persistence.JoiningRows{Settings: rows.Joining},
 		})
+		for _, change := range rows.Overrides {
+			s.applyOverrides(change)
+		}
 		s.setInstanceOwner(rows.Founder, t.Caller.Owner) // remembers whether the founder is an instance owner
 		return s.joinTopicsThenReply(rows.Founder, new(s.row)), nil
 	})
 }
 
-// newCommunityRows returns the rows of a new community: one channel, the default roles, and the caller as its admin.
+// newCommunityRows returns the rows of a new community: one channel or the template's, the default roles, and the caller as its admin.
 func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (persistence.NewCommunity, error) {
 	// PictureID takes and returns a Patch, as in an update. Here only its Value matters: the file id, or nil.
 	avatar, errAvatar := rules.PictureID(protocol.Patch[string]{Value: req.Avatar})
@@ -58,16 +64,41 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 		Founder: t.Caller.UserID, Roles: roles, Admin: roles[0].ID,
 		Channels: []protocol.Channel{{
 			ID: protocol.NewID[protocol.ChannelID](), Name: generalChannel, CommunityID: s.id, CreatedAt: t.Now,
-			Type: protocol.ChannelText,
+			Type: protocol.ChannelText, Preset: protocol.PresetNormal,
 		}},
+	}
+	if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
+		if s.isUpgrading() { // an older node would ignore the template's overrides
+			return rows, errUpgrading
+		}
+		applyTemplate(&rows, template, protocol.ValueOr(req.Language, ""))
 	}
 	return rows, cmp.Or(errAvatar, errBanner)
 }
 
 // joinTopicsThenReply makes the sockets of a new member join the topics of the community, and then replies.
 func (s *State) joinTopicsThenReply(user protocol.UserID, reply any) turn.Outcome {
-	m := &protocol.MemberJoined{Community: s.id, Channels: s.readableChannels(user)}
-	return askUserThenReply(user, m, reply, nil /* no error */)
+	m := &protocol.MemberJoined{Community: s.id, Channels: s.readableChannels(user), Pending: s.pending[user]}
+	return s.joinThenReply(user, m, m.Channels, reply)
+}
+
+// joinThenReply is askUserThenReply for a message that adds the user's sockets to the topics of channels. A change that has hidden
+// one of them in the meantime may have reached the relays first, so the sockets then leave its topic again.
+func (s *State) joinThenReply(user protocol.UserID, msg any, channels []protocol.ChannelID, reply any) turn.Outcome {
+	out, version := askUserThenReply(user, msg, reply, nil /* no error */), s.accessVersion
+	out.OnAnswers = func(turn.Turn, []turn.Answer) (turn.Outcome, error) {
+		done := turn.Outcome{Reply: reply}
+		if s.accessVersion == version {
+			return done, nil
+		}
+		readable := s.readableChannels(user)
+		lost := slices.DeleteFunc(slices.Clone(channels), func(id protocol.ChannelID) bool { return slices.Contains(readable, id) })
+		if len(lost) > 0 {
+			done.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.UserTopic(user), Leave: channelTopics(lost)}}
+		}
+		return done, nil
+	}
+	return out
 }
 
 // askUserThenReply sends msg to a user's actor and waits for it. Then the operation fails with err or, if err is nil,

@@ -22,7 +22,11 @@ func New() *turn.Kind[State] {
 			if err != nil {
 				return nil, err
 			}
-			return load(ctx, env.DB, env.Node.ExtendInterest, id, t)
+			s, err := load(ctx, env.DB, env.Node.ExtendInterest, id, t)
+			if err == nil {
+				s.isUpgrading = func() bool { return env.Node.View().HasOlderRelease() }
+			}
+			return s, err
 		},
 		FirstTurn: func(*State, turn.Turn) turn.Outcome {
 			return turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: &checkPresenceTimer{}}}}
@@ -35,6 +39,7 @@ func New() *turn.Kind[State] {
 
 	turn.On(k, protocol.CommunityCreate, (*State).createCommunity, turn.Structural)
 	turn.On(k, protocol.CommunityGet, (*State).getCommunity)
+	turn.On(k, protocol.CommunityOutline, forMembers((*State).getOutline))
 	turn.On(k, protocol.CommunityUpdate, (*State).updateCommunity, turn.Structural)
 	turn.On(k, protocol.CommunityDelete, deleteCommunity[protocol.DeleteCommunity],
 		turn.Structural, turn.NeedsAcknowledgement)
@@ -47,8 +52,31 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ChannelMentionable, (*State).listMentionable)
 	turn.On(k, protocol.ChannelUpdate, (*State).updateChannel, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelDelete, (*State).deleteChannel, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ForumCreate, (*State).createForum, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ForumUpdate, (*State).updateForum, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ThreadsInCommunity, (*State).grantThreads)
+	turn.On(k, protocol.ChannelMove, (*State).moveChannel, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelMoveUp, (*State).moveChannelUp, turn.Structural, turn.RunsOnce)
 	turn.On(k, protocol.ChannelMoveDown, (*State).moveChannelDown, turn.Structural, turn.RunsOnce)
+
+	turn.On(k, protocol.CategoryList, (*State).listCategories)
+	turn.On(k, protocol.CategoryCreate, (*State).createCategory, turn.Structural)
+	turn.On(k, protocol.CategoryRename, (*State).renameCategory, turn.Structural)
+	turn.On(k, protocol.CategoryDelete, (*State).deleteCategory, turn.Structural)
+	turn.On(k, protocol.CategoryMove, (*State).moveCategory, turn.Structural)
+
+	turn.On(k, protocol.OverrideList, (*State).listOverrides)
+	turn.On(k, protocol.OverrideGet, (*State).getOverrides)
+	turn.On(k, protocol.OverrideSet, (*State).setOverrides, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.OverrideChange, (*State).mergeOverrides, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.OverrideSync, (*State).syncOverrides, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.OverrideGetOfCategory, (*State).getCategoryOverrides)
+	turn.On(k, protocol.OverrideSetOfCategory, (*State).setCategoryOverrides, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.OverrideChangeOfCategory, (*State).mergeCategoryOverrides, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.PermissionMine, (*State).listMyPermissions)
+	turn.On(k, protocol.PermissionMineInChannel, (*State).getMyPermissions)
+	turn.On(k, protocol.PermissionOfRole, (*State).viewAsRole)
+	turn.On(k, protocol.PermissionExplain, (*State).explainPermissions)
 
 	turn.On(k, protocol.MemberAdd, (*State).addMember, turn.Structural)
 	turn.On(k, protocol.MemberList, authorizeMemberRead[protocol.ListMembers])
@@ -57,10 +85,20 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MemberLeave, (*State).leaveCommunity, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.MemberSearch, authorizeMemberRead[protocol.SearchMembers])
 	turn.On(k, protocol.MemberGet, (*State).getMember)
+	turn.On(k, protocol.MemberIDs, forMembers((*State).listMemberIDs))
+	turn.On(k, protocol.MemberDescribe, forMembers(grantWithCurrentTime[protocol.DescribeMembers]))
 	turn.On(k, protocol.PlaceholderMemberLink, (*State).authorizeClaimLink)              // a link to claim a placeholder
 	turn.OnMessage(k, (*State).reloadMember, turn.Structural, turn.NeedsAcknowledgement) // another actor changed a member
 	turn.OnMessage(k, (*State).admitMember, turn.Structural)                             // a user accepted an invite
 	turn.OnMessage(k, (*State).updateInstanceOwner, turn.Structural)
+
+	turn.On(k, protocol.NicknameList, (*State).listNicknames)
+	turn.On(k, protocol.NicknameSetOwn, (*State).setOwnNickname, turn.Structural)
+	turn.On(k, protocol.NicknameSet, (*State).setNickname, turn.Structural)
+	turn.On(k, protocol.JoiningGet, (*State).getJoining)
+	turn.On(k, protocol.JoiningUpdate, (*State).updateJoining, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.JoiningAccept, (*State).acceptRules, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.JoiningApprove, (*State).approveMember, turn.Structural, turn.NeedsAcknowledgement)
 
 	turn.On(k, protocol.ChannelMemberAdd, (*State).addChannelMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelMemberList, (*State).listChannelMembers)
@@ -71,12 +109,19 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.RoleOfMember, (*State).getMemberRoles)
 	turn.On(k, protocol.RoleOfMemberInChannel, (*State).getChannelRoles)
 	turn.On(k, protocol.RoleUsers, (*State).authorizeRoleUsers)
-	turn.On(k, protocol.RoleCreate, (*State).createRole, turn.Structural)
+	turn.On(k, protocol.RoleCreate, (*State).createRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleUpdate, (*State).updateRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleDelete, (*State).deleteRole, turn.Structural) // no member has the role, so nobody loses rights
 	turn.On(k, protocol.RoleReset, (*State).resetRoles, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleAssign, (*State).assignRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleUnassign, (*State).unassignRole, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleSetOfMember, (*State).replaceMemberRoles, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleForceDelete, (*State).forceDeleteRole, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleReorder, (*State).reorderRoles, turn.Structural)
+	turn.On(k, protocol.RoleSummaries, (*State).listRoleSummaries)
+	turn.On(k, protocol.RoleOfMembers, (*State).listMemberRoleIDs)
+	turn.On(k, protocol.RoleTake, (*State).takeRole, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleDrop, (*State).dropRole, turn.Structural, turn.NeedsAcknowledgement)
 
 	turn.On(k, protocol.ModerationBan, (*State).banMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationUnban, (*State).unbanMember, turn.Structural)
@@ -84,9 +129,13 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationTimeout, (*State).timeoutMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationRemoveTimeout, (*State).removeTimeout, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationBans, grantWithCurrentTime[protocol.ListBans])
+	turn.On(k, protocol.ModerationGetBan, grantWithCurrentTime[protocol.GetBan])
 	turn.On(k, protocol.ModerationTimeouts, grantWithCurrentTime[protocol.ListTimeouts])
 	turn.On(k, protocol.ModerationTimeoutStatus, (*State).timeoutStatus)
 	turn.On(k, protocol.ModerationLogs, grantWithCurrentTime[protocol.ListModerationLog])
+	turn.On(k, protocol.ModerationMutes, grantWithCurrentTime[protocol.ListMemberMutes])
+	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.OnMessage(k, (*State).setMemberMuted, turn.Structural, turn.NeedsAcknowledgement) // from channel actors
 
 	turn.On(k, protocol.AliasList, grant[protocol.ListAliases, protocol.AliasGrant])
 	turn.On(k, protocol.AliasGet, grant[protocol.GetAlias, protocol.AliasGrant])
@@ -96,6 +145,19 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AliasMemberAdd, (*State).addAliasMember, turn.Structural)
 	turn.On(k, protocol.AliasMemberRemove, (*State).removeAliasMember, turn.Structural)
 	turn.On(k, protocol.AliasMembersSet, (*State).setAliasMembers, turn.Structural)
+
+	turn.On(k, protocol.BotAdd, (*State).addBot, turn.Structural)
+	turn.On(k, protocol.BotListInCommunity, authorizeMemberRead[protocol.ListCommunityBots])
+	turn.On(k, protocol.BotRemove, (*State).removeBot, turn.Structural, turn.NeedsAcknowledgement)
+
+	turn.On(k, protocol.WebhookListInCommunity, (*State).grantWebhooks)
+
+	turn.On(k, protocol.EmojiList, (*State).listEmoji)
+	turn.On(k, protocol.EmojiCreate, (*State).createEmoji, turn.Structural)
+	turn.On(k, protocol.EmojiRename, (*State).renameEmoji, turn.Structural)
+	turn.On(k, protocol.EmojiDelete, (*State).deleteEmoji, turn.Structural, turn.RunsOnce)
+	turn.On(k, protocol.FileForEmoji, grant[protocol.UploadForEmoji, protocol.None])
+	turn.OnMessage(k, (*State).answerEmoji) // from channel actors
 
 	turn.On(k, protocol.CommunityInviteCreate, (*State).createInvite, turn.Structural)
 	turn.On(k, protocol.CommunityInviteList, grant[protocol.ListCommunityInvites, protocol.InvitesGrant])

@@ -1,5 +1,5 @@
 // Package community contains the actor of a community. It owns everything about its community except messages: channels
-// and their order, roles, members, private channels, bans, timeouts, and which members are online.
+// and their order, roles, overrides, members, nicknames, private channels, bans, timeouts, emoji, and who is online.
 //
 // It handles the operations of clients on all of these. Channel actors ask it what a user may do in a channel
 // (protocol.AskAccess), and user actors report that their user went online or offline (protocol.MemberPresence).
@@ -8,8 +8,10 @@
 //
 //   - rights: the actions that a user's roles allow, as a bit set (protocol.ActionSet).
 //   - access: what a user may do in a channel. rules.ChannelActions decides it; permission.go gives it the facts.
+//   - sight: whether a channel is in a member's list, and whether the member's sockets are in its topic (sight.go).
+//   - restricted: a channel that is private, or that an override hides from anyone. Its events don't go to all members.
 //   - default roles: Community Admin, Moderator and Member, which every new community has. All others are custom roles.
-//   - rank: default roles give their members a rank. Moderators may act only on lower ranks.
+//   - rank: the height of a member's highest role. Members may act only on lower roles and ranks; see rules.RoleOrder.
 //
 // # A member loses a right
 //
@@ -28,6 +30,7 @@
 //   - The community does not read lists of members, bans or alias groups. It authorizes the request with a reply such
 //     as protocol.MembersGrant, and package service reads the list from Postgres.
 //   - All members are in memory: 100,000 take a few megabytes, because there are few combinations of roles.
+//   - A synced channel has a copy of its category's overrides, so neither the rule nor SQL needs to know categories.
 //   - Nobody may grant or revoke actions that they do not have. Otherwise UPDATE_MEMBER could obtain every other action.
 //   - The client's node generates the id of each new object. If the id exists already, the request is a retry.
 //   - A new activation does not know which channels cached rights and assumes that all did.

@@ -27,6 +27,8 @@ type world struct {
 	answer func(turn.Ask) turn.Answer
 	// socketTopics contains the topics of the connected sockets, one socket for each user.
 	socketTopics map[protocol.UserID]map[protocol.Topic]bool
+	// clientLists contains the channels that the clients of these sockets show.
+	clientLists map[protocol.UserID]map[protocol.ChannelID]bool
 }
 
 // result is everything that a request caused. The lists contain the parts of all its Outcomes.
@@ -123,6 +125,7 @@ func (w *world) publish(r *result, out turn.Outcome) {
 	w.applyTopics(out.MoveSockets...)
 	for _, e := range out.Events {
 		r.trace = append(r.trace, e.Name)
+		w.applyToClientLists(e)
 	}
 	r.events = append(r.events, out.Events...)
 	for _, e := range out.RemoveSockets {
@@ -156,15 +159,21 @@ func (w *world) mustSucceed(r result) result {
 
 // snapshot is the part of the state that comes from Postgres.
 type snapshot struct {
-	Missing  bool
-	Row      protocol.Community
-	Channels []protocol.Channel
-	Roles    []protocol.Role
-	Members  map[protocol.UserID][]protocol.RoleID
-	Actions  map[protocol.UserID]protocol.ActionSet
-	Private  map[protocol.ChannelID][]string
-	Owners   map[protocol.UserID]bool
-	Timeouts map[protocol.UserID]protocol.Instant
+	Emoji      []protocol.CustomEmoji
+	Missing    bool
+	Row        protocol.Community
+	Channels   []protocol.Channel
+	Categories []protocol.Category
+	Roles      []protocol.Role
+	Members    map[protocol.UserID][]protocol.RoleID
+	Actions    map[protocol.UserID]protocol.ActionSet
+	Private    map[protocol.ChannelID][]string
+	Overrides  map[protocol.AnyID][]protocol.Override
+	Owners     map[protocol.UserID]bool
+	Timeouts   map[protocol.UserID]protocol.Instant
+	Joining    protocol.JoiningSettings
+	Pending    map[protocol.UserID]bool
+	Nicknames  map[protocol.UserID]string
 }
 
 func (s *State) snapshot() snapshot {
@@ -172,6 +181,12 @@ func (s *State) snapshot() snapshot {
 		Missing: s.notFound, Row: s.row, Channels: slices.Clone(s.channels), Roles: slices.Clone(s.roles),
 		Members: map[protocol.UserID][]protocol.RoleID{}, Actions: map[protocol.UserID]protocol.ActionSet{},
 		Private: map[protocol.ChannelID][]string{}, Owners: s.instanceOwners, Timeouts: s.timeouts,
+		Joining: s.joining, Pending: s.pending, Nicknames: s.nicknames,
+		Categories: slices.Clone(s.categories), Emoji: s.emoji.byName,
+	}
+	v.Overrides = map[protocol.AnyID][]protocol.Override{}
+	for id, o := range s.overrides {
+		v.Overrides[id] = o.List()
 	}
 	for u := range s.roster.members {
 		v.Members[u], v.Actions[u] = append([]protocol.RoleID{}, s.roster.rolesOf(u)...), s.roster.actions(u)

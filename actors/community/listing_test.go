@@ -11,14 +11,15 @@ import (
 // stateWithRoles returns a community with n members who have roles. Every tenth is online.
 func stateWithRoles(n int) (*State, *world) {
 	s, users := stateWithMembers(n)
-	role := func(name string, kind protocol.RoleKind, at protocol.Instant) protocol.Role {
-		return protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: name, IsDefault: kind != "", Kind: kind, CreatedAt: at}
+	role := func(name string, kind protocol.RoleKind, position int) protocol.Role {
+		return protocol.Role{ID: protocol.NewID[protocol.RoleID](), Name: name, IsDefault: kind != "", Kind: kind, Position: position, Hoist: true}
 	}
-	member, painter, admin := role("Member", protocol.RoleMember, 1), role("Painter", "", 2), role("Community Admin", protocol.RoleCommunityAdmin, 3)
-	s.roles = []protocol.Role{member, painter, admin}
+	member, painter, admin := role("Member", protocol.RoleMember, 4), role("Painter", "", 3), role("Community Admin", protocol.RoleCommunityAdmin, 1)
+	withoutGroup := protocol.Role{ID: protocol.NewID[protocol.RoleID](), Position: 2}
+	s.roles = []protocol.Role{member, painter, admin, withoutGroup}
 	s.roster.updateRights(s.roles)
 	for i, u := range users {
-		roles := []protocol.RoleID{member.ID}
+		roles := []protocol.RoleID{member.ID, withoutGroup.ID}
 		switch {
 		case i%100 == 0:
 			roles = append(roles, admin.ID, painter.ID)

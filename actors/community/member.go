@@ -2,6 +2,7 @@ package community
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -28,26 +29,35 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 	case s.roster.has(req.UserID):
 		return s.addExistingMember(req)
 	}
+	added := s.newMember(t, req.ID, req.UserID)
+	return turn.AwaitResult(func(ctx context.Context) (persistence.AddedMember, error) {
+		s.expectSocketsOf(ctx, req.UserID)
+		return s.db.AddMember(ctx, t.Lease, added)
+	}, func(t turn.Turn, stored persistence.AddedMember) (turn.Outcome, error) {
+		s.addRole(added.Role) // does nothing if the role exists
+		s.roster.put(req.UserID, []protocol.RoleID{added.Role.ID})
+		s.setInstanceOwner(req.UserID, stored.IsInstanceOwner)
+		s.recordPending(req.UserID, stored.IsPending)
+		added.Membership.Pending = stored.IsPending
+		out, err := s.publishMember(t, req.UserID, &added.Membership)
+		out.Messages = append(out.Messages, s.announceJoin(req.UserID, t.Now)...)
+		return out, err
+	})
+}
+
+func (s *State) newMember(t turn.Turn, id protocol.AnyID, user protocol.UserID) persistence.NewMember {
 	added := persistence.NewMember{
-		Membership: protocol.Membership{ID: req.ID, UserID: req.UserID, CommunityID: s.id, JoinedAt: t.Now},
+		Membership: protocol.Membership{ID: id, UserID: user, CommunityID: s.id, JoinedAt: t.Now},
 		AddedBy:    t.Caller.UserID,
 	}
 	var exists bool
 	if added.Role, exists = s.defaultRole(protocol.RoleMember); !exists {
 		added.Role, added.CreateRole = rules.MemberRole(t.Now), true
 	}
-	if c, ok := s.channelNamed(generalChannel); ok && !c.IsPrivate {
+	if c, ok := s.channelNamed(generalChannel); ok && !s.isRestricted(c) {
 		added.Channel = c.ID
 	}
-	return turn.AwaitResult(func(ctx context.Context) (isInstanceOwner bool, err error) {
-		s.expectSocketsOf(ctx, req.UserID)
-		return s.db.AddMember(ctx, t.Lease, added)
-	}, func(t turn.Turn, isInstanceOwner bool) (turn.Outcome, error) {
-		s.addRole(added.Role) // does nothing if the role exists
-		s.roster.put(req.UserID, []protocol.RoleID{added.Role.ID})
-		s.setInstanceOwner(req.UserID, isInstanceOwner)
-		return s.publishMember(t, req.UserID, &added.Membership)
-	})
+	return added
 }
 
 // admitMember adds a user who accepted an invite.
@@ -72,19 +82,29 @@ func (s *State) addExistingMember(req protocol.AddMember) (turn.Outcome, error) 
 // publishMember publishes a new member with the event roleAssigned, adds the member's sockets to the topics of the
 // community, and replies.
 func (s *State) publishMember(t turn.Turn, user protocol.UserID, reply any) (turn.Outcome, error) {
+	return s.publishMemberAs(t, user, protocol.MemberChangeJoined, reply)
+}
+
+// publishMemberAs is publishMember with the change that bots receive.
+func (s *State) publishMemberAs(t turn.Turn, user protocol.UserID, change string, reply any) (turn.Outcome, error) {
 	role, _ := s.defaultRole(protocol.RoleMember) // zero if the community has no such role
-	event := s.roleAssignedEvent(user, role)
-	if wasRefused := s.refusedUsers.Remove(user); wasRefused {
-		// A channel may have cached that the user is not a member. It must drop that before the sockets join.
+	events := append([]protocol.Event{s.roleAssignedEvent(user, role)}, s.memberChangedEvents(t.Now, user, change)...)
+	isFirstBot := s.isFirstBot(user)
+	if isFirstBot {
+		s.assumeAllChannelsCache() // also those that only instance owners use, and that therefore never ask
+	}
+	if wasRefused := s.refusedUsers.Remove(user); wasRefused || isFirstBot {
+		// A channel may have cached that the user is not a member, or that there are no bots. It must drop that before the
+		// sockets join.
 		return s.invalidateAccess(t, []protocol.UserID{user}, func(turn.Turn, error) (turn.Outcome, error) {
 			if !s.roster.has(user) { // removed in the meantime
 				return turn.Outcome{Reply: reply}, nil
 			}
 			return s.joinTopicsThenReply(user, reply), nil
-		}, event)
+		}, events...)
 	}
 	out := s.joinTopicsThenReply(user, reply)
-	out.Events = []protocol.Event{event}
+	out.Events = events
 	return out, nil
 }
 
@@ -128,9 +148,13 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 			payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}
 			events = append(events, s.toMembers(protocol.EventUserKicked.With(payload)))
 		}
+		if m.AccountDeleted {
+			s.forgetEmojiCreator(user)
+		}
+		s.reloadOverridesOfMember(user, rows.Overrides)
 		return s.memberRemoved(t, user, nil /* no alias groups */, nil /* reply */, events...)
 	}
-	oldActions, couldRead := s.roster.actions(user), s.canReadPublic(user)
+	before, sightChange := s.member(user), s.watchSightOf(user)
 	ids := make([]protocol.RoleID, len(rows.Roles))
 	for i, r := range rows.Roles {
 		s.addRole(r)
@@ -138,18 +162,32 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	s.roster.put(user, ids)
 	s.setInstanceOwner(user, rows.IsInstanceOwner)
+	s.recordPending(user, rows.Membership.Pending)
+	renamed := s.changeNickname(user, protocol.ValueOr(rows.Membership.Nickname, ""))
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
 	for _, c := range rows.PrivateChannels {
 		s.recordPrivateMember(c, user)
 	}
-	if lost := oldActions.Without(s.roster.actions(user)); !lost.IsEmpty() {
-		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */))
-		out.MoveSockets = s.updateTopics(user, couldRead) // moves sockets only if the right to read has changed
-		return out, err
+	overridesChanged := s.reloadOverridesOfMember(user, rows.Overrides)
+	after := s.member(user)
+	gained := after.RoleActions.Without(before.RoleActions)
+	if mayHaveLost := overridesChanged || !s.actionsAtStake(before, after).Without(gained).IsEmpty(); before.Joined && mayHaveLost {
+		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */),
+			s.withMemberUpdate(t.Now, user, renamed...)...)
+		return s.publishSight(out, sightChange()), err
 	}
-	return s.publishMember(t, user, nil /* reply */)
+	change := protocol.MemberChangeUpdated
+	if !before.Joined || m.Registered { // an activation that began after the registration has loaded the member
+		change = protocol.MemberChangeJoined
+	}
+	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
+	out.Events = append(out.Events, renamed...)
+	if m.Registered {
+		out.Messages = append(out.Messages, s.announceJoin(user, t.Now)...)
+	}
+	return out, err
 }
 
 // authorizeClaimLink allows package service to create a link with which a person can claim a placeholder. Postgres
@@ -168,7 +206,13 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateCommunityInvite) (t
 	if err != nil {
 		return turn.Outcome{}, err
 	}
+	isManager := s.callerActions(t.Caller).Has(protocol.ActionUpdateCommunity)
 	return turn.AwaitReply(func(ctx context.Context) (protocol.Invite, error) {
+		if !isManager {
+			if err := s.db.CheckOpenInvites(ctx, s.id, invite); err != nil {
+				return protocol.Invite{}, err
+			}
+		}
 		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner) // instance owners need not be members
 	})
 }
@@ -186,11 +230,15 @@ func (s *State) memberRemoved(
 	t turn.Turn, user protocol.UserID, aliasGroups []protocol.AliasGroupID, reply any, events ...protocol.Event,
 ) (turn.Outcome, error) {
 	s.roster.remove(user)
+	s.dropOverridesOfMember(user, true /* keepDenials */)
 	for _, members := range s.privateMembers {
 		delete(members, user)
 	}
 	delete(s.online, user)
 	delete(s.instanceOwners, user)
+	delete(s.pending, user)
+	events = slices.Concat(events, s.changeNickname(user, ""), s.dropRoleOfBot(user))
+	events = append(events, s.memberChangedEvents(t.Now, user, protocol.MemberChangeLeft)...)
 	out, err := s.invalidateAccess(t, []protocol.UserID{user}, func(_ turn.Turn, err error) (turn.Outcome, error) {
 		if s.roster.has(user) { // the user has joined again in the meantime
 			return turn.Outcome{Reply: reply}, err
@@ -224,10 +272,14 @@ func (s *State) removeMember(t turn.Turn, req protocol.RemoveMember) (turn.Outco
 	case !s.outranks(t.Caller, req.UserID):
 		return turn.Outcome{}, errKickRank
 	}
-	payload := protocol.UserKicked{CommunityID: s.id, UserID: req.UserID, ModeratorID: t.Caller.UserID}
-	e := s.toMembersAnd(req.UserID, protocol.EventUserKicked.With(payload))
-	return s.endMembership(req.UserID, e, func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.RemoveMember(ctx, t.Lease, s.id, req.UserID, errKickRank /* instance owners cannot be removed */)
+	return s.removeByModerator(t, req.UserID)
+}
+
+func (s *State) removeByModerator(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
+	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: t.Caller.UserID}
+	e := s.toMembersAnd(user, protocol.EventUserKicked.With(payload))
+	return s.endMembership(user, e, func(ctx context.Context) (persistence.LostAccess, error) {
+		return s.db.RemoveMember(ctx, t.Lease, s.id, user, errKickRank /* instance owners cannot be removed */)
 	})
 }
 
@@ -254,10 +306,10 @@ func (s *State) endMembership(
 	})
 }
 
-// outranks reports whether the caller has a higher rank than a member, or is an instance owner. It does not check
-// whether the member is an instance owner: package persistence does that.
+// outranks reports whether the caller may act on a member. Package persistence checks again whether the member is an
+// instance owner, and protects those also from other instance owners.
 func (s *State) outranks(caller protocol.Caller, member protocol.UserID) bool {
-	return caller.Owner || s.roster.rank(caller.UserID) > s.roster.rank(member)
+	return rules.Outranks(s.callerStanding(caller), s.standing(member))
 }
 
 // toMembersAnd addresses an event to all members and to a user who may have left the community.

@@ -2,6 +2,7 @@ package community
 
 import (
 	"context"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -54,7 +55,7 @@ func TestAddMember(t *testing.T) {
 		first := w.run(w.s.addMember(w.turn(admin), req))
 		w.reload()
 		again := w.run(w.s.addMember(w.turn(admin), req))
-		if first.err != nil || again.err != nil || *again.reply.(*protocol.Membership) != *first.reply.(*protocol.Membership) {
+		if first.err != nil || again.err != nil || !reflect.DeepEqual(again.reply, first.reply) {
 			t.Fatalf("first %+v, then %+v", first, again)
 		}
 		if !slices.Equal(again.trace, first.trace) {

@@ -2,7 +2,6 @@ package community
 
 import (
 	"context"
-	"encoding/json"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -14,26 +13,20 @@ var (
 	errBanRank     = protocol.Forbidden(protocol.ReasonOutranked, "Cannot ban a user with equal or higher role")
 	errTimeoutRank = protocol.Forbidden(protocol.ReasonOutranked, "Cannot timeout a user with equal or higher role")
 	errNotMember   = protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this community")
+	errLiftRank    = protocol.Forbidden(protocol.ReasonOutranked, "Cannot remove the timeout of a user with equal or higher role")
 	errNotBanned   = protocol.NotFound(protocol.ReasonNotBanned, "User is not banned")
 	errOwnTimeout  = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot remove your own timeout")
 	errNotTimedOut = protocol.NotFound(protocol.ReasonNotTimedOut, "User is not timed out")
+
+	errShortTimeout = protocol.Invalid([]protocol.FieldError{{Field: "durationSeconds", Rule: "min", Message: "durationSeconds must not be less than 60"}})
 )
 
 func moderationReply(text string) *protocol.Moderated {
 	return &protocol.Moderated{Success: true, Message: text}
 }
 
-// logMetadata returns the JSON object that the moderation log stores with a ban or a timeout.
-func logMetadata(durationSeconds int, expiresAt *protocol.Instant) json.RawMessage {
-	text, _ := json.Marshal(struct {
-		DurationSeconds int               `json:"durationSeconds,omitempty"`
-		ExpiresAt       *protocol.Instant `json:"expiresAt,omitempty"`
-	}{durationSeconds, expiresAt}) // cannot fail for these types
-	return text
-}
-
 // logEntry returns an entry of the moderation log for an action of the caller. Handlers add the errors with which the
-// transaction fails: ErrIfOwner if the target is an instance owner, ErrIfAbsent if there is no ban or timeout to end.
+// transaction fails: ErrIfOwner if the target is an instance owner, ErrIfUnchanged if there is no ban or timeout to end.
 func (s *State) logEntry(t turn.Turn, target protocol.UserID, action string, reason *string) persistence.ModerationAct {
 	return persistence.ModerationAct{
 		Community: s.id, Moderator: t.Caller.UserID, Target: target, Action: action,
@@ -47,8 +40,8 @@ func (s *State) refuseToModerateNonMember(user protocol.UserID, errRank error) (
 	return refuseDependingOn(isOwner, errRank /* if true */, errNotMember /* if false */)
 }
 
-// banMember removes a member from the community and its alias groups. The members and the banned user get an
-// event. The user cannot join again until the ban ends. Bans are stored in Postgres, not in State.
+// banMember prevents a user from joining until the ban ends, and removes a member from the community and its alias
+// groups. Bans are stored in Postgres, not in State. Package job deletes the messages.
 func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, error) {
 	if err := rules.CheckExpiry("expiresAt", req.ExpiresAt, t.Now); err != nil {
 		return turn.Outcome{}, err
@@ -56,34 +49,36 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	if !s.outranks(t.Caller, req.UserID) {
 		return turn.Outcome{}, errBanRank
 	}
-	if !s.roster.has(req.UserID) { // a user who is already banned is not a member either
-		return s.refuseToModerateNonMember(req.UserID, errBanRank)
-	}
+	details := protocol.LogDetails{ExpiresAt: req.ExpiresAt, DeleteMessageSeconds: protocol.ValueOr(req.DeleteMessageSeconds, 0)}
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
-	entry.ErrIfOwner, entry.Metadata = errBanRank, logMetadata(0 /* no duration */, req.ExpiresAt)
-	var until protocol.Instant // 0: forever
-	if req.ExpiresAt != nil {
-		until = *req.ExpiresAt
-	}
+	entry.ErrIfOwner, entry.ErrIfNoUser, entry.Metadata = errBanRank, errNoUser, details.JSON()
+	terms := persistence.BanTerms{Until: protocol.ValueOr(req.ExpiresAt, 0), DeleteMessagesSince: req.DeleteMessagesSince(t.Now)}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
-		return s.db.BanMember(ctx, t.Lease, entry, until)
+		return s.db.BanMember(ctx, t.Lease, entry, terms)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
-		event := s.toMembersAnd(entry.Target, protocol.EventUserBanned.With(protocol.UserBanned{
+		reply := moderationReply("User banned successfully")
+		event := protocol.EventUserBanned.With(protocol.UserBanned{
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			ExpiresAt: req.ExpiresAt,
-		}))
+		})
+		if !s.roster.has(entry.Target) { // gets no event, or a moderator could show a text to any user
+			return turn.Outcome{Reply: reply, Events: []protocol.Event{s.toMembers(event)}}, nil
+		}
 		// memberRemoved takes the user out of the state and its topics. lost.Aliases are the user's former alias groups.
-		return s.memberRemoved(t, entry.Target, lost.Aliases, moderationReply("User banned successfully"), event)
+		return s.memberRemoved(t, entry.Target, lost.Aliases, reply, s.toMembersAnd(entry.Target, event))
 	})
 }
 
-// unbanMember ends a ban. It publishes nothing, because the list of members does not change.
+// unbanMember ends a ban. The user does not become a member again.
 func (s *State) unbanMember(t turn.Turn, req protocol.UnbanMember) (turn.Outcome, error) {
 	entry := s.logEntry(t, req.UserID, protocol.LogUnban, req.Reason)
-	entry.ErrIfAbsent = errNotBanned
+	entry.ErrIfUnchanged = errNotBanned
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UnbanMember(ctx, t.Lease, entry)
-	}, turn.ReplyWith(moderationReply("User unbanned successfully")))
+	}, func(turn.Turn) (turn.Outcome, error) {
+		event := protocol.EventUserUnbanned.With(protocol.UserUnbanned{CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator})
+		return turn.Outcome{Reply: moderationReply("User unbanned successfully"), Events: []protocol.Event{s.toMembers(event)}}, nil
+	})
 }
 
 // kickMember removes a member, who may join again.
@@ -108,6 +103,9 @@ func (s *State) kickMember(t turn.Turn, req protocol.KickMember) (turn.Outcome, 
 
 // timeoutMember prevents a member from writing for some time. The reply comes when all channels enforce it.
 func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Outcome, error) {
+	if req.DurationSeconds < 60 && !t.Caller.Bot { // filters against spam use a few seconds
+		return turn.Outcome{}, errShortTimeout
+	}
 	if !s.outranks(t.Caller, req.UserID) {
 		return turn.Outcome{}, errTimeoutRank
 	}
@@ -117,7 +115,7 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // an Instant counts milliseconds
 	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)
 	entry.ErrIfOwner = errTimeoutRank
-	entry.Metadata = logMetadata(req.DurationSeconds, &until)
+	entry.Metadata = protocol.LogDetails{DurationSeconds: req.DurationSeconds, ExpiresAt: &until}.JSON()
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.TimeoutMember(ctx, t.Lease, entry, until)
 	}, func(t turn.Turn) (turn.Outcome, error) {
@@ -127,17 +125,20 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 			DurationSeconds: req.DurationSeconds, ExpiresAt: until,
 		}))
 		success := turn.Outcome{Reply: moderationReply("User timed out successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
+		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, entry.Target, event)...)
 	})
 }
 
-// removeTimeout ends a timeout. Moderators cannot end their own timeouts, unless they are instance owners.
+// removeTimeout ends the timeout of a user with a lower rank. Only instance owners can end their own.
 func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Outcome, error) {
-	if req.UserID == t.Caller.UserID && !t.Caller.Owner && s.timeouts[req.UserID] > t.Now {
-		return turn.Outcome{}, errOwnTimeout
+	if s.timeouts[req.UserID] > t.Now && !s.outranks(t.Caller, req.UserID) {
+		if req.UserID == t.Caller.UserID {
+			return turn.Outcome{}, errOwnTimeout
+		}
+		return turn.Outcome{}, errLiftRank
 	}
 	entry := s.logEntry(t, req.UserID, protocol.LogRemoveTimeout, req.Reason)
-	entry.ErrIfAbsent = errNotTimedOut
+	entry.ErrIfUnchanged = errNotTimedOut
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.RemoveTimeout(ctx, t.Lease, entry)
 	}, func(t turn.Turn) (turn.Outcome, error) {
@@ -146,7 +147,7 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 		}))
 		success := turn.Outcome{Reply: moderationReply("Timeout removed successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), event)
+		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, entry.Target, event)...)
 	})
 }
 

@@ -102,6 +102,9 @@ func TestModerationRank(t *testing.T) {
 			{"an outsider", admin, eve, errNotMember},
 			{"an outsider by an owner", lease, eve, errNotMember},
 		} {
+			if a.name == "ban" && c.want == errNotMember { // see TestBan
+				continue
+			}
 			t.Run(a.name+" "+c.name, func(t *testing.T) { wantError(t, a.do(c.by, c.target).err, c.want) })
 		}
 	}
@@ -140,7 +143,11 @@ func TestBan(t *testing.T) {
 		t.Errorf("entry = %+v", e)
 	}
 	wantError(t, w.add(admin, mia).err, errBanned)
-	wantError(t, w.ban(admin, mia, nil).err, errNotMember)
+	r = w.ban(admin, mia, nil) // she is no member any more, and gets no event
+	if !slices.Equal(r.trace, []string{"userBanned"}) || !slices.Equal(r.events[0].Topics, []protocol.Topic{protocol.CommunityTopic(w.s.id)}) {
+		t.Errorf("ban of a non-member: %+v", r)
+	}
+	wantError(t, w.ban(admin, protocol.Caller{UserID: protocol.UserID{7}}, nil).err, errNoUser)
 	past := w.now
 	wantError(t, w.ban(admin, mia, &past).err, &protocol.Error{Code: protocol.CodeInvalid, Message: "expiresAt must be in the future"})
 

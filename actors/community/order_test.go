@@ -30,12 +30,14 @@ func TestReorder(t *testing.T) {
 		{"last down", unique, 5, 1, nil},
 		{"last of its type down", unique, 3, 1, nil},
 		{"first of its type up", unique, 4, -1, nil},
-		{"shared positions", shared, 2, -1, map[byte]int{1: 1, 2: 0}},
-		{"the other type has shared positions", shared, 4, -1, map[byte]int{3: 1, 4: 0}},
+		{"shared positions", shared, 2, -1, map[byte]int{1: 1, 2: 0, 3: 0, 4: 1}},
+		{"the other type has shared positions", shared, 4, -1, map[byte]int{1: 0, 2: 1, 3: 1, 4: 0}},
 	} {
 		got := map[byte]int{}
-		for _, m := range reorder(c.list, protocol.ChannelID{c.id}, c.step) {
-			got[m.ID[0]] = m.Position
+		if list, swapped := swapWithNeighbor(c.list, protocol.ChannelID{c.id}, c.step); swapped {
+			for _, m := range (&State{channels: c.list}).movedAmong(numberChannels(nil, list)) {
+				got[m.ID[0]] = m.Position
+			}
 		}
 		if len(got) != len(c.want) {
 			t.Errorf("%s: %v, want %v", c.name, got, c.want)

@@ -1,6 +1,8 @@
 package community
 
 import (
+	"slices"
+
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -9,7 +11,10 @@ import (
 
 func (s *State) member(user protocol.UserID) rules.Member {
 	roles := s.roster.roleSetOf(user)
-	return rules.Member{Joined: roles != noRoles, InstanceOwner: s.instanceOwners[user], RoleActions: roles.actions}
+	return rules.Member{
+		User: user, Joined: roles != noRoles, InstanceOwner: s.instanceOwners[user], Roles: roles.roles, RoleActions: roles.actions,
+		Pending: s.pending[user],
+	}
 }
 
 // callerAsMember is member for a request. Its caller says who is an instance owner, because s.instanceOwners learns of a
@@ -21,7 +26,38 @@ func (s *State) callerAsMember(caller protocol.Caller) rules.Member {
 }
 
 func (s *State) channelFor(c protocol.Channel, user protocol.UserID) rules.Channel {
-	return rules.Channel{Private: c.IsPrivate, Entered: s.privateMembers[c.ID][user]}
+	return rules.Channel{
+		Private: c.IsPrivate, Entered: s.privateMembers[c.ID][user], Archived: c.ArchivedAt != nil, Overrides: s.overridesOf(c.ID),
+	}
+}
+
+// isRestricted reports whether a channel is private or hidden from anyone. Events about it must not go to all members.
+func (s *State) isRestricted(c protocol.Channel) bool {
+	return c.IsPrivate || s.overridesOf(c.ID).Hide()
+}
+
+// lists reports whether a channel is in the caller's list.
+func (s *State) lists(caller protocol.Caller, c protocol.Channel) bool {
+	return rules.ListsChannel(s.callerAsMember(caller), s.channelFor(c, caller.UserID))
+}
+
+// mayRequest reports whether the caller has the permission of an operation. An override can show a channel to a member
+// whose roles show none. So one channel suffices for the permissions to read, and handlers check each channel.
+func (s *State) mayRequest(caller protocol.Caller, permission protocol.Action) bool {
+	if s.callerActions(caller).Has(permission) {
+		return true
+	}
+	isReading := permission == protocol.ActionReadChannel || permission == protocol.ActionReadMessage
+	return isReading && s.roster.has(caller.UserID) &&
+		slices.ContainsFunc(s.channels, func(c protocol.Channel) bool { return s.channelActions(caller, c).Has(permission) })
+}
+
+// refusal returns why the caller lacks a permission, or nil if there is nothing more to say.
+func (s *State) refusal(caller protocol.Caller) *protocol.Error {
+	if m := s.callerAsMember(caller); m.Joined && m.Pending {
+		return rules.ErrPending
+	}
+	return nil
 }
 
 // callerActions returns what a request may do in the community itself.
@@ -39,5 +75,5 @@ func (s *State) canRead(c protocol.Channel, user protocol.UserID) bool {
 	return rules.ChannelActions(s.member(user), s.channelFor(c, user)).Has(protocol.ActionReadMessage)
 }
 
-// canReadPublic is canRead for all public channels. A user who cannot read those can read no private one either.
+// canReadPublic is canRead for a public channel without overrides.
 func (s *State) canReadPublic(user protocol.UserID) bool { return s.canRead(protocol.Channel{}, user) }

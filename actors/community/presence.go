@@ -42,8 +42,21 @@ func (s *State) recordPresence(t turn.Turn, report *protocol.MemberPresence) (tu
 		changed = wasOnline || mayBeFirstReport
 	}
 	answer := s.presenceAnswer()
-	answer.Changed = changed
+	answer.Changed = s.recordAvailability(report) || changed
 	return turn.Outcome{Reply: answer}, nil
+}
+
+func (s *State) recordAvailability(report *protocol.MemberPresence) (changed bool) {
+	changed = s.unavailable[report.User] != report.Availability
+	switch {
+	case report.Availability == "":
+		delete(s.unavailable, report.User)
+	case s.unavailable == nil:
+		s.unavailable = map[protocol.UserID]protocol.Availability{report.User: report.Availability}
+	default:
+		s.unavailable[report.User] = report.Availability
+	}
+	return changed
 }
 
 func (s *State) answerOnlineCount(t turn.Turn, m *protocol.AskOnlineCount) (turn.Outcome, error) {
@@ -63,6 +76,11 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 	}
 	if m.Users == nil {
 		reply.Users = slices.Collect(maps.Keys(s.online))
+	}
+	for _, u := range reply.Users {
+		if availability := s.unavailable[u]; availability != "" {
+			reply.Unavailable = append(reply.Unavailable, protocol.MemberPresence{User: u, Online: true, Availability: availability})
+		}
 	}
 	return turn.Outcome{Reply: reply}, nil
 }
@@ -102,6 +120,10 @@ func (s *State) checkPresence(t turn.Turn, timer *checkPresenceTimer) (turn.Outc
 			out.Messages = append(out.Messages, toUser(user, &protocol.RepeatMemberPresence{Community: s.id}))
 		}
 	}
+	maps.DeleteFunc(s.unavailable, func(user protocol.UserID, _ protocol.Availability) bool {
+		_, online := s.online[user]
+		return !online
+	})
 	return out, nil
 }
 

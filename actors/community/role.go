@@ -1,9 +1,11 @@
 package community
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -21,6 +23,9 @@ var (
 	errLastAdmin            = protocol.BadRequest(protocol.ReasonLastAdmin, "Cannot remove the last Community Admin")
 	errTooManyRolesOfMember = protocol.Conflict(protocol.ReasonTooManyAssignedRoles, "The user has as many roles as a member can have")
 )
+
+// mentionRight stands for what members gain or lose when a role becomes mentionable or stops being so.
+var mentionRight = protocol.NewActionSet(protocol.ActionMentionEveryone)
 
 func errRoleNameTaken(name string) *protocol.Error {
 	return protocol.Conflict(protocol.ReasonRoleNameTaken, `Role with name "`+name+`" already exists in this community`)
@@ -100,14 +105,61 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 	if len(s.roles) >= protocol.MaxRoles {
 		return turn.Outcome{}, errTooManyRoles
 	}
-	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
+	role, moved, err := s.newRole(t, req)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.CreateRole(ctx, t.Lease, s.id, role)
-	}, func(turn.Turn) (turn.Outcome, error) {
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, moved, []protocol.Role{role})
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		s.replaceRoles(moved...)
 		s.addRole(role)
 		e := s.toMembers(protocol.EventRoleCreated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: role.ID, RoleName: role.Name}))
-		return turn.Outcome{Reply: &role, Events: []protocol.Event{e}}, nil
+		var gained protocol.ActionSet
+		if role.Mentionable {
+			gained = mentionRight
+		}
+		return s.publishAndInvalidate(t, allUsers, gained, turn.Outcome{Reply: &role}, append(s.roleUpdatedEvents(moved), e)...)
 	})
+}
+
+// newRole returns the role that a request describes, and the roles that move down to make room for it.
+func (s *State) newRole(t turn.Turn, req protocol.CreateRole) (role protocol.Role, moved []protocol.Role, err error) {
+	role = protocol.Role{
+		ID: req.ID, Name: req.Name, Actions: rules.RoleActions(req.Actions), CreatedAt: t.Now, Color: lowerCase(req.Color),
+		Hoist: protocol.ValueOr(req.Hoist, true), Mentionable: protocol.ValueOr(req.Mentionable, false),
+		SelfAssignable: protocol.ValueOr(req.SelfAssignable, false),
+	}
+	if !protocol.ValueOr(req.ExactActions, false) {
+		role.Actions = rules.NewRoleActions(req.Actions, s.grantable(t, role))
+	}
+	var sharesLast bool
+	if req.Position == nil {
+		role.Position, sharesLast = rules.PositionOfNewRole(s.roles, s.callerStanding(t.Caller))
+	} else {
+		role.Position = *req.Position
+		err = s.checkPlacement(t, role)
+	}
+	if !sharesLast {
+		moved = rules.MakeRoomFor(s.roles, role)
+	}
+	return role, moved, cmp.Or(err, rules.CheckSelfAssignable(role, protocol.ActionSet{} /* no overrides yet */))
+}
+
+func lowerCase(color *string) *string {
+	if color == nil {
+		return nil
+	}
+	return new(strings.ToLower(*color))
+}
+
+// grantable returns the actions that the caller could add to a role.
+func (s *State) grantable(t turn.Turn, role protocol.Role) protocol.ActionSet {
+	held := rules.CallerActions(t.Caller, s.roster.actions(t.Caller.UserID))
+	if role.SelfAssignable {
+		return held.Without(held.Without(rules.SelfAssignableActions()))
+	}
+	return held
 }
 
 func (s *State) checkRoleName(name string) error {
@@ -133,60 +185,105 @@ func (s *State) refuseUnknownRole(id protocol.RoleID) (turn.Outcome, error) {
 	return refuseDependingOn(exists, errIfExists, errOtherwise)
 }
 
-// updateRole changes the name or the actions of a role, or both. An empty name changes nothing.
+// updateRole changes a role. An empty name changes nothing.
 func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, error) {
-	role, ok := s.roleByID(req.RoleID)
+	old, ok := s.roleByID(req.RoleID)
 	if !ok {
 		return s.refuseUnknownRole(req.RoleID)
 	}
-	renamed := req.Name != nil && *req.Name != "" && *req.Name != role.Name
-	if renamed && role.IsDefault {
-		return turn.Outcome{}, errRenameDefault
+	role := s.changedRole(t, old, req)
+	if err := s.checkRoleChange(t, old, role, req.Actions != nil); err != nil {
+		return turn.Outcome{}, err
 	}
-	before := protocol.ParseActionSet(role.Actions)
-	if req.Actions != nil {
-		// The caller needs both the new and the old actions: nobody may change a role that has rights which they lack.
-		if err := s.checkCallerHasActions(t, slices.Concat(*req.Actions, role.Actions)); err != nil {
-			return turn.Outcome{}, err
-		}
-		role.Actions = rules.Distinct(*req.Actions)
-		lost := before.Without(protocol.ParseActionSet(role.Actions))
-		if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin && lost.Has(protocol.ActionUpdateRole) {
-			return turn.Outcome{}, errKeepAdmin
-		}
-	}
-	if renamed {
-		if err := s.checkRoleName(*req.Name); err != nil {
-			return turn.Outcome{}, err
-		}
-		role.Name = *req.Name
+	changed := []protocol.Role{role}
+	if role.Position != old.Position {
+		changed = append(changed, rules.MakeRoomFor(s.roles, role)...)
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Lease, s.id, []protocol.Role{role}, nil /* no new roles */)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, nil /* no new roles */)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		s.replaceRoles(role)
-		after := protocol.ParseActionSet(role.Actions)
-		lost, gained := before.Without(after), after.Without(before)
-		return s.publishRoleChanges(t, []protocol.Role{role}, lost, gained, &role)
+		gainedOrLost := protocol.ParseActionSet(old.Actions).SymmetricDifference(protocol.ParseActionSet(role.Actions))
+		if role.Mentionable != old.Mentionable {
+			gainedOrLost = gainedOrLost.Union(mentionRight)
+		}
+		return s.rolesChanged(t, changed, nil /* no new roles */, gainedOrLost, func() any { return &role })
 	})
 }
 
-// publishRoleChanges publishes the changed roles and invalidates cached rights. lost and gained are the actions that the
-// roles have lost and gained. If the right to read is among them, sockets leave or join the topics of the channels.
-func (s *State) publishRoleChanges(t turn.Turn, changed []protocol.Role, lost, gained protocol.ActionSet,
-	reply any) (turn.Outcome, error) {
+// changedRole returns a role with the changes of a request.
+func (s *State) changedRole(t turn.Turn, role protocol.Role, req protocol.UpdateRole) protocol.Role {
+	role.Name = cmp.Or(protocol.ValueOr(req.Name, ""), role.Name)
+	role.Color = lowerCase(req.Color.Or(role.Color))
+	role.Hoist = protocol.ValueOr(req.Hoist, role.Hoist)
+	role.Mentionable = protocol.ValueOr(req.Mentionable, role.Mentionable)
+	role.SelfAssignable = protocol.ValueOr(req.SelfAssignable, role.SelfAssignable)
+	if role.Kind != protocol.RoleMember {
+		role.Position = protocol.ValueOr(req.Position, role.Position)
+	}
+	switch {
+	case req.Actions == nil:
+	case protocol.ValueOr(req.ExactActions, false):
+		role.Actions = rules.RoleActions(*req.Actions)
+	default:
+		role.Actions = rules.ChangedRoleActions(*req.Actions, protocol.ParseActionSet(role.Actions), s.grantable(t, role))
+	}
+	return role
+}
+
+// checkRoleChange returns an error unless the caller may turn the role old into role.
+func (s *State) checkRoleChange(t turn.Turn, old, role protocol.Role, setsActions bool) error {
+	if role.Name != old.Name && old.IsDefault {
+		return errRenameDefault
+	}
+	if role.SelfAssignable && role.BotID != nil {
+		return rules.ErrManagedRole
+	}
+	var needed []string
+	if setsActions { // the new and the old ones: nobody may change a role that has rights which they lack
+		needed = slices.Concat(role.Actions, old.Actions)
+	}
+	if role.SelfAssignable && !old.SelfAssignable { // like assigning it
+		needed = append(needed, s.actionsGivenBy(role).Names()...)
+	}
+	err := cmp.Or(s.checkCallerHasActions(t, needed), s.checkManagesRole(t, old), rules.CheckSelfAssignable(role, s.actionsGivenBy(role)))
+	lost := protocol.ParseActionSet(old.Actions).Without(protocol.ParseActionSet(role.Actions))
+	if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin && lost.Has(protocol.ActionUpdateRole) {
+		err = cmp.Or(err, error(errKeepAdmin))
+	}
+	if role.Position != old.Position || role.SelfAssignable != old.SelfAssignable { // both change the rank that it gives
+		err = cmp.Or(err, s.checkAboveRole(t, old), s.checkPlacement(t, role))
+	}
+	if role.Name != old.Name {
+		err = cmp.Or(err, s.checkRoleName(role.Name))
+	}
+	return err
+}
+
+func (s *State) roleUpdatedEvents(changed []protocol.Role) []protocol.Event {
 	events := make([]protocol.Event, len(changed))
 	for i, r := range changed {
 		events[i] = s.toMembers(protocol.EventRoleUpdated.With(protocol.RoleChanged{CommunityID: s.id, RoleID: r.ID, RoleName: r.Name}))
 	}
-	out, err := s.publishAndInvalidate(t, allUsers, lost.Union(gained), turn.Outcome{Reply: reply}, events...)
-	if lost.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = s.removeNonReaders()
+	return events
+}
+
+// rolesChanged applies and publishes stored roles, and invalidates cached rights. gainedOrLost are the actions in which the
+// changed roles differ from their old versions. It calls reply for the answer when the state has changed.
+func (s *State) rolesChanged(
+	t turn.Turn, changed, added []protocol.Role, gainedOrLost protocol.ActionSet, reply func() any,
+) (turn.Outcome, error) {
+	var affected []protocol.ChannelID
+	if gainedOrLost.Without(sightActions) != gainedOrLost {
+		affected = s.channelIDs()
 	}
-	if gained.Has(protocol.ActionReadMessage) {
-		out.MoveSockets = append(out.MoveSockets, s.addReadersToTopics()...)
+	sightChange := s.watchSight(affected...)
+	s.replaceRoles(changed...)
+	for _, role := range added {
+		s.addRole(role)
 	}
-	return out, err
+	events := s.roleUpdatedEvents(slices.Concat(changed, added))
+	out, err := s.publishAndInvalidate(t, allUsers, gainedOrLost, turn.Outcome{Reply: reply()}, events...)
+	return s.publishSight(out, sightChange()), err
 }
 
 // publishAndInvalidate publishes the events and replies with out.Reply. If the users have gained or lost any actions,
@@ -205,8 +302,8 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 	if !ok {
 		return s.refuseUnknownRole(req.RoleID)
 	}
-	if role.IsDefault {
-		return turn.Outcome{}, errDeleteDefault
+	if err := s.checkRoleDeletion(t, role); err != nil {
+		return turn.Outcome{}, err
 	}
 	if n := s.roster.membersWithRole(role.ID); n > 0 {
 		return turn.Outcome{}, protocol.BadRequest(protocol.ReasonRoleInUse, fmt.Sprintf(
@@ -215,17 +312,24 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteRole(ctx, t.Lease, role.ID)
 	}, func(turn.Turn) (turn.Outcome, error) {
-		s.setRoles(slices.DeleteFunc(slices.Clone(s.roles), func(o protocol.Role) bool { return o.ID == role.ID }))
-		e := s.toMembers(protocol.EventRoleDeleted.With(protocol.RoleDeleted{CommunityID: s.id, RoleID: role.ID}))
-		return turn.Outcome{Events: []protocol.Event{e}}, nil
+		return turn.Outcome{Events: []protocol.Event{s.forgetRole(role.ID)}}, nil
 	})
 }
 
-// resetRoles restores the default roles and their original actions. The caller needs all actions that a role gains or
+// forgetRole removes a deleted role and its overrides from the state, and returns the event.
+func (s *State) forgetRole(id protocol.RoleID) protocol.Event {
+	s.dropOverridesOfRole(id)
+	s.setRoles(slices.DeleteFunc(slices.Clone(s.roles), func(o protocol.Role) bool { return o.ID == id }))
+	return s.toMembers(protocol.EventRoleDeleted.With(protocol.RoleDeleted{CommunityID: s.id, RoleID: id}))
+}
+
+// resetRoles restores the default roles and their original actions, but not their order or look.
+// The caller needs all actions that a role gains or
 // loses: admins must not restore an action that an instance owner has revoked from them.
 func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, error) {
 	var changed, added []protocol.Role
 	var lost, gained protocol.ActionSet
+	var errRank error
 	for _, original := range rules.DefaultCommunityRoles(t.Now) {
 		role, exists := s.defaultRole(original.Kind)
 		if !exists { // names are unique, so an imported custom role that has the name must become the default role
@@ -236,50 +340,54 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 			continue
 		}
 		before, after := protocol.ParseActionSet(role.Actions), protocol.ParseActionSet(original.Actions)
+		if before != after {
+			errRank = cmp.Or(errRank, s.checkManagesRole(t, role))
+		}
 		lost = lost.Union(before.Without(after))
 		gained = gained.Union(after.Without(before))
-		role.Actions, role.IsDefault, role.Kind = original.Actions, true, original.Kind
+		role.Actions, role.IsDefault, role.Kind, role.SelfAssignable = original.Actions, true, original.Kind, false
 		changed = append(changed, role)
 	}
-	if err := s.checkCallerHasActions(t, lost.Union(gained).Names()); err != nil {
+	if err := cmp.Or(s.checkCallerHasActions(t, lost.Union(gained).Names()), errRank); err != nil {
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, added)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		s.replaceRoles(changed...)
-		for _, role := range added {
-			s.addRole(role)
-		}
-		return s.publishRoleChanges(t, slices.Concat(changed, added), lost, gained, s.communityRoles())
+		return s.rolesChanged(t, changed, added, lost.Union(gained), func() any { return s.communityRoles() })
 	})
 }
 
 const maxRolesOfMember = 50
 
-// assignRole gives a member a role. The caller must have every action that the role allows.
+// assignRole gives a member a role. The caller must have every action that the role allows, and be above both.
 func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, error) {
 	role, ok := s.roleByID(req.RoleID)
 	if !ok {
 		return turn.Outcome{}, errNoRole
 	}
-	if err := s.checkCallerHasActions(t, role.Actions); err != nil {
+	if err := s.checkAssignment(t, role, req.UserID); err != nil {
 		return turn.Outcome{}, err
 	}
-	roles := s.roster.rolesOf(req.UserID)
 	switch {
 	case !s.roster.has(req.UserID):
 		return s.refuseNonMember(req.UserID, errNotInCommunity) // uses another error if the user does not exist at all
-	case slices.Contains(roles, role.ID):
+	case slices.Contains(s.roster.rolesOf(req.UserID), role.ID):
 		return turn.Outcome{}, errRoleAssigned
-	case len(roles) >= maxRolesOfMember:
+	}
+	return s.addAssignment(t, req.UserID, role)
+}
+
+// addAssignment gives a member a role that they don't have.
+func (s *State) addAssignment(t turn.Turn, user protocol.UserID, role protocol.Role) (turn.Outcome, error) {
+	roles := s.roster.rolesOf(user)
+	if len(roles) >= maxRolesOfMember {
 		return turn.Outcome{}, errTooManyRolesOfMember
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.AssignRole(ctx, t.Lease, s.id, req.UserID, role.ID)
+		return s.db.AssignRole(ctx, t.Lease, s.id, user, role.ID)
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		newRoles := slices.Concat(roles, []protocol.RoleID{role.ID})
-		return s.setMemberRoles(t, req.UserID, newRoles, s.roleAssignedEvent(req.UserID, role))
+		return s.setMemberRoles(t, user, slices.Concat(roles, []protocol.RoleID{role.ID}), s.roleAssignedEvent(user, role))
 	})
 }
 
@@ -288,38 +396,48 @@ func (s *State) roleAssignedEvent(user protocol.UserID, role protocol.Role) prot
 	return s.toMembers(protocol.EventRoleAssigned.With(payload))
 }
 
-// unassignRole takes a role from a member. The caller needs all actions of the role. Only an instance owner may take the
-// role Community Admin from the last member who has it.
+// unassignRole takes a role from a member, if the caller could give it.
 func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outcome, error) {
-	roles := s.roster.rolesOf(req.UserID)
 	role, ok := s.roleByID(req.RoleID)
-	if !ok || !slices.Contains(roles, role.ID) {
+	if !ok || !slices.Contains(s.roster.rolesOf(req.UserID), role.ID) {
 		return turn.Outcome{}, errNoAssignment
 	}
-	if err := s.checkCallerHasActions(t, role.Actions); err != nil {
+	if err := s.checkAssignment(t, role, req.UserID); err != nil {
 		return turn.Outcome{}, err
 	}
-	var errIfLastAdmin error
-	if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin {
-		errIfLastAdmin = errLastAdmin
+	return s.removeAssignment(t, req.UserID, role)
+}
+
+func (s *State) roleUnassignedEvent(user protocol.UserID, role protocol.Role) protocol.Event {
+	return s.toMembers(protocol.EventRoleUnassigned.With(protocol.RoleUnassigned{CommunityID: s.id, UserID: user, RoleID: role.ID}))
+}
+
+// lastAdminRefusal returns the error for taking a role from the last member who has it, or nil. Only an instance owner
+// may take the last Community Admin.
+func lastAdminRefusal(caller protocol.Caller, role protocol.Role) error {
+	if !caller.Owner && role.Kind == protocol.RoleCommunityAdmin {
+		return errLastAdmin
 	}
+	return nil
+}
+
+// removeAssignment takes a role from a member who has it.
+func (s *State) removeAssignment(t turn.Turn, user protocol.UserID, role protocol.Role) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UnassignRole(ctx, t.Lease, s.id, req.UserID, role.ID, errIfLastAdmin)
+		return s.db.UnassignRole(ctx, t.Lease, s.id, user, role.ID, lastAdminRefusal(t.Caller, role))
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		payload := protocol.RoleUnassigned{CommunityID: s.id, UserID: req.UserID, RoleID: role.ID}
-		remaining := slices.DeleteFunc(slices.Clone(roles), func(id protocol.RoleID) bool { return id == role.ID })
-		return s.setMemberRoles(t, req.UserID, remaining, s.toMembers(protocol.EventRoleUnassigned.With(payload)))
+		remaining := slices.DeleteFunc(slices.Clone(s.roster.rolesOf(user)), func(id protocol.RoleID) bool { return id == role.ID })
+		return s.setMemberRoles(t, user, remaining, s.roleUnassignedEvent(user, role))
 	})
 }
 
-// setMemberRoles replaces the roles of a member in the state after the change was stored, and publishes the event. It
-// invalidates the cached rights of the member, and moves the member's sockets if the right to read changed.
+// setMemberRoles replaces the roles of a member in the state after the change was stored, and publishes the events. It
+// invalidates the cached rights of the member, and shows and hides channels.
 func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protocol.RoleID,
-	e protocol.Event) (turn.Outcome, error) {
-	before, couldRead := s.roster.actions(user), s.canReadPublic(user)
+	events ...protocol.Event) (turn.Outcome, error) {
+	before, sightChange := s.member(user), s.watchSightOf(user)
 	s.roster.put(user, roles)
-	changed := before.SymmetricDifference(s.roster.actions(user))
-	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, e)
-	out.MoveSockets = s.updateTopics(user, couldRead)
-	return out, err
+	changed := s.actionsAtStake(before, s.member(user))
+	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, s.withMemberUpdate(t.Now, user, events...)...)
+	return s.publishSight(out, sightChange()), err
 }

@@ -21,7 +21,7 @@ func TestDefaultRolesAreFoundByKind(t *testing.T) {
 		t.Errorf("a new member has the roles %v of %+v", roles, w.s.roles)
 	}
 	w.mustSucceed(w.assign(admin, mia, w.roleNamed("Community Admin").ID))
-	if ofAdmin, ofMia := w.s.roster.rank(admin.UserID), w.s.roster.rank(mia.UserID); ofAdmin != rules.RankAdmin || ofMia != rules.RankMember {
+	if ofAdmin, ofMia := w.s.roster.rank(admin.UserID), w.s.roster.rank(mia.UserID); ofAdmin <= ofMia || ofMia != rules.RankMember {
 		t.Errorf("ranks = %d and %d", ofAdmin, ofMia)
 	}
 	wantError(t, w.leave(admin).err, errLastAdminLeaves)

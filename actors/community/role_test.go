@@ -96,16 +96,16 @@ func TestCreateRole(t *testing.T) {
 		want    *protocol.Error
 	}{
 		{"taken", admin, "VIP", []string{"READ_MEMBER"}, errRoleNameTaken("VIP")},
-		{"taken before rights", admin, "VIP", []string{"BAN_USER"}, errRoleNameTaken("VIP")},
+		{"taken before rights", admin, "VIP", []string{"DELETE_USER"}, errRoleNameTaken("VIP")},
 		{"a default role", lease, "Moderator", []string{"READ_MEMBER"}, errRoleNameTaken("Moderator")},
 		{"reserved", lease, "Owner", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "Owner" is reserved`)},
 		{"reserved, any case", admin, "admin", []string{"READ_MEMBER"}, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "admin" is reserved`)},
-		{"actions that the caller lacks", admin, "Bans", []string{"BAN_USER", "KICK_USER", "READ_USER"},
-			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER, READ_USER")},
+		{"actions that the caller lacks", admin, "Accounts", []string{"DELETE_USER", "KICK_USER", "READ_USER"},
+			protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: DELETE_USER, READ_USER")},
 	} {
 		t.Run(c.name, func(t *testing.T) { wantError(t, w.createRole(c.by, c.role, c.actions...).err, c.want) })
 	}
-	if r := w.createRole(lease, "Bans", "BAN_USER"); r.err != nil {
+	if r := w.createRole(lease, "Accounts", "DELETE_USER"); r.err != nil {
 		t.Errorf("owner: %v", r.err)
 	}
 }
@@ -133,8 +133,8 @@ func TestUpdateRole(t *testing.T) {
 		{"unknown", owner, unknown, "x", nil, protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+unknown.String()+" not found")},
 		{"of elsewhere", owner, elsewhere, "x", nil, protocol.NotFound(protocol.ReasonRoleNotFound, "Role with ID "+elsewhere.String()+" not found in this community")},
 		{"rename a default role", owner, member.ID, "Peon", nil, errRenameDefault},
-		{"actions that the caller lacks", admin, vip.ID, "", []string{"READ_MEMBER", "BAN_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER")},
-		{"rights before name", admin, vip.ID, "Other", []string{"BAN_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: BAN_USER")},
+		{"actions that the caller lacks", admin, vip.ID, "", []string{"READ_MEMBER", "DELETE_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: DELETE_USER")},
+		{"rights before name", admin, vip.ID, "Other", []string{"DELETE_USER"}, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: DELETE_USER")},
 		{"an admin locks all admins out", admin, w.roleNamed("Community Admin").ID, "", []string{"READ_ROLE"}, errKeepAdmin},
 		{"taken", admin, vip.ID, "Other", nil, errRoleNameTaken("Other")},
 		{"reserved", admin, vip.ID, "OWNER", nil, protocol.BadRequest(protocol.ReasonRoleNameReserved, `The role name "OWNER" is reserved`)},
@@ -158,6 +158,7 @@ func TestUpdateRole(t *testing.T) {
 	t.Run("actions that the caller lacks cannot be revoked", func(t *testing.T) {
 		clerk, boss := w.newMember(admin, "clara"), w.roleNamed("Community Admin")
 		w.assign(owner, clerk, w.createCustomRole("Clerk", "READ_COMMUNITY", "READ_MEMBER", "UPDATE_ROLE").ID)
+		w.mustSucceed(w.changeRole(owner, w.roleNamed("Clerk").ID, protocol.UpdateRole{Position: new(15)}))
 		wantError(t, w.updateRole(clerk, vip.ID, "", "READ_MEMBER").err, protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: KICK_USER"))
 		if r := w.updateRole(clerk, boss.ID, "", "READ_COMMUNITY"); r.err == nil || !slices.Equal(w.roleNamed("Community Admin").Actions, boss.Actions) {
 			t.Errorf("the admins lost their rights: %+v", r)
@@ -220,7 +221,7 @@ func TestResetRoles(t *testing.T) {
 	if got := strings.Join(names, ", "); got != "Community Admin, Member, VIP, Moderator" {
 		t.Errorf("roles = %s", got)
 	}
-	if got := strings.Join(r.trace, " "); got != "roleUpdated roleUpdated roleUpdated AccessChanged" {
+	if got := strings.Join(r.trace, " "); got != "channelCreated roleUpdated roleUpdated roleUpdated AccessChanged" {
 		t.Errorf("order = %s", got)
 	}
 	if got, want := w.s.callerActions(mia), memberActions.Union(protocol.ParseActionSet(vip.Actions)); got != want {
@@ -253,7 +254,8 @@ func TestResetRolesNeedsActions(t *testing.T) {
 	}
 	w.updateRole(admin, w.roleNamed("Member").ID, "", "READ_CHANNEL")
 	wantError(t, reset(clerk), protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+
-		"DELETE_REACTION, CREATE_MESSAGE, CREATE_REACTION, JOIN_CHANNEL, READ_MESSAGE, READ_COMMUNITY, READ_ALIAS_GROUP, READ_ALIAS_GROUP_MEMBER, READ_MEMBER, CAPTURE_REPLAY"))
+		"DELETE_REACTION, CREATE_MESSAGE, CREATE_REACTION, JOIN_CHANNEL, READ_MESSAGE, READ_COMMUNITY, READ_ALIAS_GROUP, READ_ALIAS_GROUP_MEMBER, READ_MEMBER, CAPTURE_REPLAY, "+
+		"READ_SOUNDBOARD_SOUND, ATTACH_FILES, SPEAK, VIDEO, SCREEN_SHARE, MENTION_EVERYONE, CHANGE_NICKNAME, EMBED_LINKS, CREATE_POLL"))
 	if err := reset(admin); err != nil || !slices.Contains(w.roleNamed("Member").Actions, "READ_MESSAGE") {
 		t.Errorf("what an admin has: %v, %v", err, w.roleNamed("Member").Actions)
 	}

@@ -20,6 +20,10 @@ type roster struct {
 	byName  []protocol.UserID   // the members, sorted by name; members who joined after setNameOrder are at the end
 	sets    map[string]*roleSet // by keyOf(roleSet.roles)
 	rights  map[protocol.RoleID]roleRights
+
+	observers []protocol.UserID // a cache for possibleObservers; nil: out of date
+
+	order rules.RoleOrder
 }
 
 // roleSet is a combination of roles that at least one member has.
@@ -67,9 +71,11 @@ func (r *roster) setNameOrder(users []protocol.UserID) {
 
 // updateRights recomputes the rights of all members after roles have changed.
 func (r *roster) updateRights(roles []protocol.Role) {
+	r.observers = nil
 	r.rights = make(map[protocol.RoleID]roleRights, len(roles))
+	r.order = rules.OrderOf(roles)
 	for _, role := range roles {
-		r.rights[role.ID] = roleRights{protocol.ParseActionSet(role.Actions), rules.Rank(role)}
+		r.rights[role.ID] = roleRights{protocol.ParseActionSet(role.Actions), r.order.Rank(role)}
 	}
 	for _, set := range r.sets {
 		set.computeRights(r.rights)
@@ -109,6 +115,7 @@ func keyOf(roles []protocol.RoleID) string {
 
 // put adds a member, or replaces the roles of an existing one.
 func (r *roster) put(user protocol.UserID, roles []protocol.RoleID) {
+	r.observers = nil
 	set := r.findOrAddSet(roles)
 	set.members++ // first, so that releaseSet does not delete the set if the roles are unchanged
 	if old, exists := r.members[user]; exists {
@@ -124,6 +131,7 @@ func (r *roster) remove(user protocol.UserID) {
 	if !exists {
 		return
 	}
+	r.observers = nil
 	delete(r.members, user)
 	i := slices.Index(r.byName, user)
 	r.byName = slices.Delete(r.byName, i, i+1)
@@ -168,7 +176,7 @@ const (
 )
 
 // memberList contains the members in the order in which clients show them. Online members are grouped by their first
-// role in rolesByRank, and all offline members are the last group. Each group is sorted by name.
+// role in hoistedRoles, and all offline members are the last group. Each group is sorted by name.
 type memberList struct {
 	composedAt protocol.Instant
 	groups     []protocol.RosterGroup // without empty ones
@@ -237,15 +245,18 @@ func (s *State) membersIn(l memberList, r protocol.RosterRange) []protocol.Roste
 	page := l.users[from:min(from+r.Limit, len(l.users))]
 	members := make([]protocol.RosterMember, len(page))
 	for i, u := range page {
-		members[i] = protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: from+i < l.online}
+		members[i] = protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: from+i < l.online, Nickname: s.nicknames[u]}
+		if members[i].Online {
+			members[i].Availability = s.unavailable[u]
+		}
 	}
 	return members
 }
 
-// composeList builds the memberList: a group for the online members of each role, one for online members without a
-// role, and one for offline members. With 100,000 members, 10,000 of them online, it takes about two milliseconds.
+// composeList builds the memberList: a group for the online members of each hoisted role, one for the other online
+// members, and one for offline members. With 100,000 members, 10,000 of them online, it takes about two milliseconds.
 func (s *State) composeList(now protocol.Instant) memberList {
-	roles := s.rolesByRank()                    // group i is that of roles[i]
+	roles := s.hoistedRoles()                   // group i is that of roles[i]
 	noRole, offline := len(roles), len(roles)+1 // indexes of the last two groups
 	groupOfSet := s.roster.groupsOfRoleSets(roles, noRole)
 	groups := make([][]protocol.UserID, offline+1)
@@ -276,25 +287,24 @@ func (s *State) composeList(now protocol.Instant) memberList {
 
 // groupsOfRoleSets maps each role set to the index of the first of roles that it contains, or else to noRole.
 func (r *roster) groupsOfRoleSets(roles []protocol.Role, noRole int) map[*roleSet]int {
+	index := make(map[protocol.RoleID]int, len(roles))
+	for i, role := range roles {
+		index[role.ID] = i
+	}
 	groups := make(map[*roleSet]int, len(r.sets))
 	for _, set := range r.sets {
-		groups[set] = slices.IndexFunc(roles, func(role protocol.Role) bool { return slices.Contains(set.roles, role.ID) })
-		if groups[set] < 0 {
-			groups[set] = noRole
+		group := noRole
+		for _, id := range set.roles {
+			if i, isListed := index[id]; isListed {
+				group = min(group, i)
+			}
 		}
+		groups[set] = group
 	}
 	return groups
 }
 
-// rolesByRank returns the roles in the order of the headings: Community Admin, Moderator, custom roles by age, Member.
-func (s *State) rolesByRank() []protocol.Role {
-	sortKey := func(r protocol.Role) int {
-		if r.Kind == protocol.RoleMember { // Member comes last, although it has the rank of a custom role
-			return 1
-		}
-		return -rules.Rank(r) // never positive; the highest rank comes first
-	}
-	list := slices.Clone(s.roles) // the oldest first
-	slices.SortStableFunc(list, func(a, b protocol.Role) int { return cmp.Compare(sortKey(a), sortKey(b)) })
-	return list
+// hoistedRoles returns the roles that have a heading in the member list, the highest first.
+func (s *State) hoistedRoles() []protocol.Role {
+	return slices.DeleteFunc(rules.HighestFirst(s.roles), func(r protocol.Role) bool { return !r.Hoist })
 }

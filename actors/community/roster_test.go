@@ -11,7 +11,7 @@ import (
 func TestRosterSets(t *testing.T) {
 	s, users := stateWithMembers(1000)
 	role := func(n byte) protocol.RoleID { return protocol.RoleID{n} }
-	s.roster.updateRights([]protocol.Role{{ID: role(1), Kind: protocol.RoleModerator, Actions: []string{"KICK_USER"}}, {ID: role(2)}})
+	s.roster.updateRights([]protocol.Role{{ID: role(1), Position: 1, Actions: []string{"KICK_USER"}}, {ID: role(2), Position: 2}})
 	for round := range 10 {
 		for _, u := range users[:10] {
 			s.roster.put(u, []protocol.RoleID{role(2), role(1)})
@@ -22,7 +22,7 @@ func TestRosterSets(t *testing.T) {
 		t.Errorf("%d sets are kept", n)
 	}
 	s.roster.put(users[0], []protocol.RoleID{role(1), role(2)})
-	if !s.roster.actions(users[0]).Has(protocol.ActionKickUser) || s.roster.rank(users[0]) != rules.RankModerator ||
+	if !s.roster.actions(users[0]).Has(protocol.ActionKickUser) || s.roster.rank(users[0]) != rules.RankMember+1 ||
 		s.roster.membersWithRole(role(1)) != 1 || s.roster.membersWithRole(role(19)) != 9 || s.roster.membersWithRole(role(3)) != 0 {
 		t.Errorf("roster = %+v", s.roster.sets)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/hashicorp/golang-lru/v2/simplelru"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -16,21 +17,30 @@ import (
 // generalChannel is the name of the first channel of a community.
 const generalChannel = "general"
 
-// State is a community in memory. Never modify s.channels or s.roles in place, because replies share these slices.
+// State is a community in memory. Never modify s.channels, s.categories or s.roles in place, because replies share these slices.
 type State struct {
 	db             *persistence.DB
 	extendInterest extendInterest
+	isUpgrading    func() bool // reports whether some nodes run an older release
 	id             protocol.CommunityID
 
 	// These fields mirror what Postgres stores.
 	notFound       bool // not created yet, or deleted
 	row            protocol.Community
-	channels       []protocol.Channel // in the order in which clients show them
-	roles          []protocol.Role    // oldest first
+	channels       []protocol.Channel  // in the order in which clients show them
+	categories     []protocol.Category // likewise
+	roles          []protocol.Role     // oldest first
 	roster         roster
 	privateMembers map[protocol.ChannelID]map[protocol.UserID]bool // may include instance owners outside the community
+	overrides      map[protocol.AnyID]*rules.Overrides             // of the channels and categories that have any
 	instanceOwners map[protocol.UserID]bool                        // members who are instance owners
 	timeouts       map[protocol.UserID]protocol.Instant            // when each timeout ends
+	emoji          emojiList
+	joining        protocol.JoiningSettings
+	pending        map[protocol.UserID]bool   // members who have yet to accept the rules
+	nicknames      map[protocol.UserID]string // only of members who have one
+
+	announced []announcement // the joins of the last announcementWindow, the oldest first
 
 	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion. Answers
 	// to channels carry the version, so that a channel can ignore an answer from before the change.
@@ -41,6 +51,8 @@ type State struct {
 	// User actors report who is online. A new activation has no reports yet, so it counts recently online members as online.
 	online   map[protocol.UserID]protocol.Instant // when each online member was last reported
 	loadedAt protocol.Instant                     // when this activation loaded the community
+	// The members who are idle or don't want to be disturbed. Entries count only for those in online. nil until the first one.
+	unavailable map[protocol.UserID]protocol.Availability
 
 	memberList  memberList       // the members in the order in which clients show them; a cache for currentList
 	namesReadAt protocol.Instant // when roster.byName, the members sorted by name, was read from Postgres
@@ -54,7 +66,7 @@ func load(ctx context.Context, db *persistence.DB, extend extendInterest, id pro
 	}
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
-		db: db, extendInterest: extend, id: id,
+		db: db, extendInterest: extend, isUpgrading: func() bool { return false }, id: id,
 		accessVersion:   t.Lease.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,
@@ -66,10 +78,17 @@ func load(ctx context.Context, db *persistence.DB, extend extendInterest, id pro
 	for _, u := range rows.Order.RecentlyOnline { // rows.Order has the data for sorting the member list
 		s.online[u] = t.Now
 	}
-	for _, c := range s.channels { // any channel may have cached rights from a previous activation
-		s.cachingChannels[c.ID] = 0 // less than every accessVersion
-	}
+	s.assumeAllChannelsCache() // from a previous activation
 	return s, nil
+}
+
+// assumeAllChannelsCache makes the next invalidation of rights go to every channel.
+func (s *State) assumeAllChannelsCache() {
+	for _, c := range s.channels {
+		if _, isKnown := s.cachingChannels[c.ID]; !isKnown {
+			s.cachingChannels[c.ID] = 0 // less than every accessVersion
+		}
+	}
 }
 
 // setRows replaces the part of the state that comes from Postgres.
@@ -79,8 +98,11 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	if !s.notFound {
 		s.row = *rows.Community
 	}
-	s.channels, s.roles = rows.Channels, rows.Roles
+	s.channels, s.categories, s.roles = rows.Channels, rows.Categories, rows.Roles
 	s.roster = newRoster(s.roles, rows.Members, rows.Order.ByName)
+	s.loadOverrides(rows.Overrides)
+	s.setJoiningRows(rows.Joining)
+	s.emoji = newEmojiList(rows.Emoji)
 	s.privateMembers = map[protocol.ChannelID]map[protocol.UserID]bool{}
 	for _, p := range rows.PrivateChannels {
 		for _, u := range p.Users {
@@ -105,12 +127,12 @@ func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.Us
 }
 
 // authorize reports whether the caller's roles allow an operation. Package turn calls it before the handler, unless the
-// operation needs no permission or an instance-wide one. Access to private channels is left to the handlers.
+// operation needs no permission or an instance-wide one. Access to each channel is left to the handlers.
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if s.notFound && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
 		return turn.Verdict{Err: errNoCommunity}
 	}
-	return turn.Verdict{Allowed: s.callerActions(t.Caller).Has(op.Permission)}
+	return turn.Verdict{Allowed: s.mayRequest(t.Caller, op.Permission), Err: s.refusal(t.Caller)}
 }
 
 func find[T any](list []T, matches func(T) bool) (found T, ok bool) {

@@ -11,8 +11,8 @@ import (
 )
 
 // The topic of a channel contains the sockets of the members who may access the channel and have the right to read. A
-// socket that connects gets its topics by the same rule from persistence.DB.Topics. When a right changes, the functions
-// below return which sockets the relays have to move (Outcome.MoveSockets).
+// socket that connects gets its topics by the same rule from persistence.DB.Topics. When a right changes, sight.go
+// says which sockets the relays have to move (Outcome.MoveSockets). The functions below don't need the earlier state.
 
 // extendInterest is cluster.Node.ExtendInterest.
 type extendInterest func(ctx context.Context, from, to cluster.Key)
@@ -46,45 +46,56 @@ func (s *State) updateInstanceOwner(_ turn.Turn, m *protocol.OwnerChanged) (turn
 	if !s.roster.has(m.User) {
 		return turn.Outcome{}, nil
 	}
-	couldRead := s.canReadPublic(m.User)
+	sightChange := s.watchSightOf(m.User)
 	s.setInstanceOwner(m.User, m.Owner)
-	return turn.Outcome{MoveSockets: s.updateTopics(m.User, couldRead)}, nil
+	return s.publishSight(turn.Outcome{}, sightChange()), nil
 }
 
-// updateTopics returns how a member's sockets must move after a change of rights. couldRead is canReadPublic before it.
-func (s *State) updateTopics(user protocol.UserID, couldRead bool) []protocol.MoveSockets {
-	if s.canReadPublic(user) == couldRead {
-		return nil
-	}
-	m := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user)}
-	if s.canReadPublic(user) {
-		m.Join = channelTopics(s.readableChannels(user))
-	} else {
-		m.Leave = channelTopics(s.channelIDs())
-	}
-	return []protocol.MoveSockets{m}
-}
-
-// nonReaders returns the members who may not read in any channel. In most communities there are none.
+// nonReaders returns the members whose roles don't let them read. In most communities there are none.
 func (s *State) nonReaders() []protocol.UserID {
 	return slices.DeleteFunc(slices.Collect(maps.Keys(s.roster.members)), s.canReadPublic)
 }
 
-// removeNonReaders makes the sockets of all members who may not read leave the topics of all channels.
-func (s *State) removeNonReaders() []protocol.MoveSockets {
-	nonReaders := s.nonReaders()
-	if len(nonReaders) == 0 { // an empty MoveSockets.Only would select all members
-		return nil
+// channelsByView separates the channels with overrides about seeing them from those where roles and membership decide.
+func (s *State) channelsByView() (plain []protocol.Channel, overridden []protocol.ChannelID) {
+	for _, c := range s.channels {
+		if s.overridesOf(c.ID).NameView() {
+			overridden = append(overridden, c.ID)
+		} else {
+			plain = append(plain, c)
+		}
 	}
-	return []protocol.MoveSockets{{
-		SocketsOf: protocol.CommunityTopic(s.id), Only: nonReaders, Leave: channelTopics(s.channelIDs()),
-	}}
+	return plain, overridden
 }
 
-// addReadersToTopics adds the sockets of all members who may read to the topics of the channels that they may access.
-func (s *State) addReadersToTopics() (list []protocol.MoveSockets) {
+// removeNonReaders makes the sockets of all members leave the topics of the channels that they may not read. It leaves
+// those who have not entered a private channel to removeOutsiders.
+func (s *State) removeNonReaders() []protocol.MoveSockets {
+	plain, overridden := s.channelsByView()
+	open := s.sightFacts(overridden) // as if everybody had been able to read
+	for i := range open.channels {
+		open.channels[i] = channelFacts{exists: true}
+	}
+	for set := range open.actions {
+		open.actions[set] = sightActions
+	}
+	list := s.movesSince(open, overridden)
+	if nonReaders := s.nonReaders(); len(nonReaders) > 0 { // an empty MoveSockets.Only would select all members
+		m := protocol.MoveSockets{SocketsOf: protocol.CommunityTopic(s.id), Only: nonReaders}
+		for _, c := range plain {
+			m.Leave = append(m.Leave, protocol.ChannelTopic(c.ID))
+		}
+		list = append(list, m)
+	}
+	return list
+}
+
+// addReadersToTopics adds the sockets of all members to the topics of the channels that they may read.
+func (s *State) addReadersToTopics() []protocol.MoveSockets {
+	plain, overridden := s.channelsByView()
+	list := s.addReadersToOverriddenTopics(overridden...)
 	var public []protocol.ChannelID
-	for _, c := range s.channels {
+	for _, c := range plain {
 		if !c.IsPrivate {
 			public = append(public, c.ID)
 			continue
@@ -102,11 +113,17 @@ func (s *State) addReadersToTopics() (list []protocol.MoveSockets) {
 	return append(list, s.addReadersToPublicTopics(public...)...)
 }
 
-// addReadersToPublicTopics adds the sockets of all members who may read to the topics of the given public channels.
+// addReadersToPublicTopics adds the sockets of all members who may read to the topics of public channels, which must have
+// no overrides about seeing them.
 func (s *State) addReadersToPublicTopics(channels ...protocol.ChannelID) []protocol.MoveSockets {
 	return []protocol.MoveSockets{{
 		SocketsOf: protocol.CommunityTopic(s.id), Except: s.nonReaders(), Join: channelTopics(channels),
 	}}
+}
+
+// addReadersToOverriddenTopics is addReadersToPublicTopics for any channels. It takes longer.
+func (s *State) addReadersToOverriddenTopics(channels ...protocol.ChannelID) []protocol.MoveSockets {
+	return s.movesSince(sightFacts{channels: make([]channelFacts, len(channels))} /* as if they were new */, channels)
 }
 
 func channelTopics(ids []protocol.ChannelID) []protocol.Topic {

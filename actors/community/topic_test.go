@@ -232,7 +232,7 @@ func TestTopicsChangeDuringInvalidation(t *testing.T) {
 	})
 }
 
-// A change of topics is one message, however many members there are. It lists only the members who may not read.
+// A change of topics is one message, however many members there are. It lists those who move or those who don't.
 func TestTopicMessages(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
@@ -259,9 +259,9 @@ func TestTopicMessages(t *testing.T) {
 	check("a channel for all", create("all"), 0, 0)
 	check("one may not read", w.unassign(admin, mia, member.ID), 0, 0)
 	check("a channel for all but one", create("but one"), 0, 1)
-	check("one may read", w.updateRole(instanceOwner, member.ID, "", actionsWithout(member, "READ_MESSAGE")...), 10_001, 0)
+	check("one may read", w.updateRole(instanceOwner, member.ID, "", actionsWithout(member, "READ_MESSAGE")...), 0, 2)
 	check("a channel for one", create("one"), 0, 10_001)
-	check("all but one may read", w.updateRole(instanceOwner, member.ID, "", member.Actions...), 0, 1)
+	check("all but one may read", w.updateRole(instanceOwner, member.ID, "", member.Actions...), 0, 2)
 }
 
 // TestRandomChangesOfTopics makes random changes. After every step all sockets must be in the topics

@@ -7,9 +7,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// codec is one of the two protocols. It holds no state: all state of a connection is in conn.
+// codec is one of the three protocols. It knows what the client supports; all other state is in conn.
 type codec interface {
 	isNative() bool
+	// usesFlags returns Caller.UsesFlags for the connection.
+	usesFlags(tokenSaysSo bool) bool
 	// canResume reports whether the client can resume its session on another socket.
 	canResume() bool
 	// handleFrame handles a frame of the client. It returns the request to run, or nil if there is none.

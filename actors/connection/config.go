@@ -29,7 +29,7 @@ type Relay interface {
 
 	// TakeSocketSession ends the session of a socket, and passes the events that its client missed to onTaken.
 	TakeSocketSession(s *socket.Socket, caller *protocol.Caller, m *protocol.TakeSocketSession, onTaken func(*protocol.SocketSessionTaken))
-	// Open sends the greeting, then the missed events of a resumed session, then the events since Subscribe.
+	// Open sends the greeting, if not nil, then the missed events of a resumed session, then the events since Subscribe.
 	// taken is the result of TakeSocketSession, or nil for a new session. Open calls onSent, if not nil, after the greeting.
 	Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SocketSessionTaken, onSent func())
 	// Park keeps the events for the session of a closed socket.
@@ -73,7 +73,7 @@ type Config struct {
 	Profiles func(ctx context.Context, users []protocol.UserID) ([]protocol.PublicUser, error)
 	// Issued reports whether this instance issued a token, which may have expired. A login with such a token does not
 	// count toward Limits.FailedLogins: in the morning, all clients of an office return with expired tokens.
-	Issued   func(token string) bool
+	Issued   func(token string) (expires time.Time, isOurs bool)
 	Accounts Accounts     // asked before every operation
 	Log      *slog.Logger // default slog.Default()
 	Limits   Limits

@@ -154,10 +154,15 @@ func (c *conn) closeIfDone(ctx actor.Context) {
 // attachSocket sets the socket, and closes it if the connection began to close before it had one. It is called after the
 // HTTP upgrade and also for each frame, because the first frame may overtake the call from the upgrade.
 func (c *conn) attachSocket(s *socket.Socket) {
-	closeIsPending := c.socket == nil && c.state == stateClosing
+	isFirstCall := c.socket == nil
 	c.socket = s
-	if closeIsPending && !c.socketClosed {
+	if !isFirstCall || c.socketClosed {
+		return
+	}
+	if c.state == stateClosing {
 		c.abort()
+	} else if client := gatewayClient(c.codec); client != nil {
+		client.OnOpen(s, GatewayConn{c})
 	}
 }
 
@@ -174,6 +179,9 @@ func (c *conn) stop(ctx actor.Context) {
 func (c *conn) onSocketClosed(err error) {
 	c.socketClosed = true
 	c.removeAllWindows()
+	if client := gatewayClient(c.codec); client != nil {
+		client.OnClosed()
+	}
 	// A login that resumes a session is not canceled: the session may be on its way here, and would be lost.
 	resuming := c.state == stateLoggingIn && c.handshake.toResume != nil
 	if c.handshake != nil && c.handshake.cancelLogin != nil && !resuming {

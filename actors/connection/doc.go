@@ -1,5 +1,6 @@
 // Package connection runs one actor per websocket. It logs the user in, subscribes to the user's topics, runs the
-// operations that the client requests, and answers. There are two codecs: socketio.go and native.go.
+// operations that the client requests, and answers. The codecs are socketio.go, native.go, and gateway.go, which leaves
+// the frames and events of a bot to package gateway.
 //
 // request.go shows the path of a request. Events bypass the connection: package relay sends them to the sockets.
 //

@@ -146,7 +146,7 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 	n.server = connection.NewServer(connection.Config{
 		Node: n.node, Relay: countingRelay{r, env}, Poller: n.poller, Log: log, Auth: env.authenticate, Start: env.start, Limits: cfg.limits, Accounts: cfg.accounts,
 		Profiles: env.readProfiles,
-		Issued:   func(token string) bool { return strings.HasPrefix(token, "token-") },
+		Issued:   func(token string) (time.Time, bool) { return time.Time{}, strings.HasPrefix(token, "token-") },
 	})
 	mux := http.NewServeMux()
 	mux.HandleFunc("/socket.io/", n.server.ServeSocketIO)

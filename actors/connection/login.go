@@ -50,7 +50,10 @@ func (c *conn) logIn(token string, toResume *resumeRequest) {
 	c.runInBackground(func() {
 		defer cancel()
 		l.err = l.run(ctx)
-		l.suspicious = l.err != nil && !retryable(l.err) && !l.server.cfg.Issued(l.token) // refused, and not our token
+		if l.err != nil && !retryable(l.err) {
+			_, isOurs := l.server.cfg.Issued(l.token)
+			l.suspicious = !isOurs
+		}
 	}, func() { c.onLoginDone(l) })
 }
 
@@ -68,6 +71,11 @@ func (l *loginAttempt) run(ctx context.Context) (err error) {
 	defer cancel()
 	if err := l.authenticate(ctx); err != nil {
 		return err
+	}
+	if client := gatewayClient(l.codec); client != nil {
+		if refusal := client.Admit(*l.caller, l.toResume != nil); refusal != nil {
+			return refusal
+		}
 	}
 	l.registered = true
 	if err := l.register(ctx); err != nil {
@@ -98,6 +106,7 @@ func (l *loginAttempt) authenticate(ctx context.Context) error {
 		return protocol.ErrUnauthorized
 	}
 	caller.Conn, caller.Address, caller.Agent = l.caller.Conn, l.caller.Address, l.caller.Agent
+	caller.UsesFlags = l.codec.usesFlags(caller.UsesFlags)
 	if caller != *l.caller { // an unchanged caller keeps its pointer, because register has given that to the relay
 		l.caller = &caller
 	}
@@ -152,7 +161,9 @@ func (c *conn) onLoginDone(l *loginAttempt) {
 func (c *conn) onLoginFailed(l *loginAttempt) {
 	c.unregister()
 	c.state = stateAwaitingLogin
+	_, isRefused := errors.AsType[*Refusal](l.err)
 	switch {
+	case isRefused: // the token is valid, and the server works
 	case !retryable(l.err):
 		c.failedLogins++
 		if l.suspicious {
@@ -174,7 +185,7 @@ func (c *conn) startSession(l *loginAttempt) {
 	c.refreshedAt, c.refreshCount = socket.Now(), l.caller.Conn[0]
 	if c.server.keepsSessions() && c.codec.canResume() {
 		c.session = &session{
-			key: l.resumeKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(),
+			key: l.resumeKey, socketID: socketID(l.caller.Conn), native: c.codec.isNative(), gateway: gatewayClient(c.codec),
 			caller: l.caller, socket: c.socket, conn: c,
 		}
 		if l.resumed != nil {
@@ -183,16 +194,22 @@ func (c *conn) startSession(l *loginAttempt) {
 		}
 		c.server.sessions.add(c.session)
 	}
+	if c.caller.UsesFlags {
+		c.socket.UseSpanFlags()
+	}
 	if c.handshake.focus != nil {
 		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *c.handshake.focus)
 	}
 	if len(c.windows) > 0 { // opened during the login
 		c.watchCommunities()
 	}
+	if client := gatewayClient(c.codec); client != nil {
+		client.OnLoggedIn()
+	}
 	var onSent func()
 	if c.codec.isNative() {
 		onSent = func() { c.post((*conn).onGreetingSent) }
-	} else { // Socket.IO clients send nothing before they have the greeting
+	} else { // other clients request no operation before they have the greeting
 		c.handshake = nil
 	}
 	c.server.cfg.Relay.Open(c.socket, c.caller, l.greeting, l.resumed, onSent) // sends the greeting, then the events

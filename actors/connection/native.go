@@ -29,13 +29,15 @@ const (
 	sessionPrefix = "s_"            // begins the session token of a native client
 )
 
-func (native) isNative() bool  { return true }
-func (native) canResume() bool { return true }
+func (native) isNative() bool { return true }
+
+func (native) usesFlags(bool) bool { return false }
+func (native) canResume() bool     { return true }
 
 // handleFrame handles a frame of the client. It returns the request that the caller must run, if there is one.
 func (native) handleFrame(c *conn, data []byte) *request {
 	var isWithinLimit bool
-	c.frameBucketFullAt, isWithinLimit = c.server.frameLimit.take(c.frameBucketFullAt, socket.Now()) // a token bucket limits the frames
+	c.frameBucketFullAt, isWithinLimit = c.server.frameLimit.times(frameFactor(c.caller)).take(c.frameBucketFullAt, socket.Now()) // a token bucket limits the frames
 	if !isWithinLimit {
 		c.closeWithStandardReason(rookeryws.CloseTooMany)
 		return nil
@@ -143,7 +145,7 @@ func decodeFocus(r *rookeryws.Request) (*protocol.Focus, error) {
 	if err != nil {
 		return nil, err
 	}
-	focus := &protocol.Focus{Only: true} // Only: no messages of other channels
+	focus := &protocol.Focus{Only: true, Repeat: f.Repeat} // Only: no messages of other channels
 	if focus.Channels, err = channelTopics(f.Channels); err != nil {
 		return nil, err
 	}

@@ -47,7 +47,7 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 	payload, err := json.Marshal(readyEvent{
 		Session: token, User: l.connected.User, Communities: overview.Communities, DMs: l.groups(overview),
 		ResumeMs: resumeWindow.Milliseconds(), HeartbeatMs: maxPingInterval.Milliseconds(),
-		Limits:     readyLimits{rookeryws.MaxFrame, limits.Frames, limits.FrameWindow.Milliseconds()},
+		Limits:     readyLimits{rookeryws.MaxFrame, limits.Frames * frameFactor(l.caller), limits.FrameWindow.Milliseconds()},
 		ServerTime: protocol.InstantOf(time.Now()),
 	})
 	if err != nil {

@@ -30,6 +30,19 @@ func (r rateLimit) take(fullAt, now int64) (newFullAt int64, ok bool) {
 	return newFullAt, true
 }
 
+// times returns a limit that allows n times as many requests.
+func (r rateLimit) times(n int) rateLimit {
+	return rateLimit{interval: r.interval / int64(n), window: r.window}
+}
+
+// frameFactor multiplies Limits.Frames for a caller, who is nil before the login. A bot serves many people at once.
+func frameFactor(caller *protocol.Caller) int {
+	if caller != nil && caller.Bot {
+		return 5
+	}
+	return 1
+}
+
 // quota limits the requests that a user sends to this node. Requests of the same protocol.EventGroup share a limit.
 type quota struct {
 	buckets [protocol.EventGroups]atomic.Int64 // for each group, the fullAt of its token bucket

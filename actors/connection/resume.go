@@ -28,7 +28,7 @@ type resumeRequest struct {
 	token  string // Socket.IO: session token, as the client sent it
 	offset string // Socket.IO: offset of the last event that the client received
 
-	lastEvent int64                         // native: number of the last event that the client received
+	lastEvent int64                         // native and gateway: number of the last event that the client received
 	positions map[string]rookeryws.Position // native: the client's position in each stream, see rebuildSession
 
 	resetReason protocol.ResumeResult // why no node handed over the session; sent only if the client gets a new one
@@ -67,7 +67,7 @@ func (l *loginAttempt) takeSession(ctx context.Context) *protocol.SocketSessionT
 	node := l.server.cfg.Node
 	m := &protocol.TakeSocketSession{
 		Node: node.ID(), Key: requested.key, User: l.caller.UserID, Login: l.caller.Session, Native: l.codec.isNative(),
-		Offset: requested.offset, LastEvent: requested.lastEvent,
+		Offset: requested.offset, LastEvent: requested.lastEvent, Gateway: gatewayClient(l.codec) != nil,
 		RequestID: protocol.NewRandomID[protocol.AnyID](), // lets a node recognize a late copy of m
 	}
 	members := node.View().Members
@@ -105,14 +105,25 @@ func (a *sessionActor) Receive(ctx actor.Context) {
 		reply(&protocol.SocketSessionTaken{Fate: fate}, nil) // nil: no error
 		return
 	}
-	// The relay unsubscribes the old socket, and calls the function with the events that the client has missed.
-	a.server.cfg.Relay.TakeSocketSession(s.socket, s.caller, m, func(taken *protocol.SocketSessionTaken) {
+	answer := func(taken *protocol.SocketSessionTaken) {
 		taken.SocketID = s.socketID
 		ids := append(slices.Clone(s.resumeRequestIDs), m.RequestID) // the requests that have taken this session
 		taken.RequestIDs = ids[max(len(ids)-rememberedTakes, 0):]    // only the newest
 		reply(taken, nil)
 		a.server.sessions.handovers.Add(-1) // undoes the Add in sessions.take; a drain waits until the count is 0
 		s.conn.post((*conn).onSessionTaken)
+	}
+	// The relay unsubscribes the old socket, and calls the function with the events that the client has missed.
+	a.server.cfg.Relay.TakeSocketSession(s.socket, s.caller, m, func(taken *protocol.SocketSessionTaken) {
+		if s.gateway == nil {
+			answer(taken)
+			return
+		}
+		go func() {
+			defer answer(taken)
+			defer panics.Log(a.server.cfg.Log, "hand over the session of a bot")
+			addGatewayState(taken, s.gateway, m.LastEvent)
+		}()
 	})
 }
 
@@ -130,7 +141,8 @@ func (t *sessions) take(m *protocol.TakeSocketSession) (*session, protocol.Resum
 	}
 	isSameLogin := s.caller.UserID == m.User && s.caller.Session == m.Login
 	isLateCopy := slices.Contains(s.resumeRequestIDs, m.RequestID)
-	if !isSameLogin || s.native != m.Native || isLateCopy {
+	isSameProtocol := s.native == m.Native && (s.gateway != nil) == m.Gateway
+	if !isSameLogin || !isSameProtocol || isLateCopy {
 		return nil, protocol.ResumeUnknown
 	}
 	t.remove(s)

@@ -81,7 +81,8 @@ func (c *rowCache) addMissing(ranges [][]protocol.RosterMember, read readProfile
 
 // update encodes the row, unless the member is unchanged.
 func (r *cachedRow) update(m protocol.RosterMember) {
-	if r.full != nil && r.member.Online == m.Online && slices.Equal(r.member.Roles, m.Roles) {
+	if r.full != nil && r.member.Online == m.Online && r.member.Availability == m.Availability &&
+		r.member.Nickname == m.Nickname && slices.Equal(r.member.Roles, m.Roles) {
 		return
 	}
 	row := m.Row(r.profile)

@@ -27,6 +27,7 @@ type session struct {
 	key              protocol.ResumeKey // secret that the client must know
 	socketID         string             // Socket.IO: id that the client sees, which stays the same on later sockets
 	native           bool
+	gateway          GatewayClient    // nil for the other protocols
 	caller           *protocol.Caller // as it was at the time of the login
 	socket           *socket.Socket   // the relay keeps the events under this socket
 	conn             *conn            // the connection that has created this value

@@ -22,15 +22,18 @@ const maxFailedLogins = 3
 // socketIO is the codec for Socket.IO.
 type socketIO struct {
 	supportsRecovery bool // the client can resume a session, which Socket.IO calls connection state recovery
+	isProtocol2      bool // see socketio_protocol2.go
 }
 
 func (socketIO) isNative() bool { return false }
+
+func (k socketIO) usesFlags(tokenSaysSo bool) bool { return k.isProtocol2 || tokenSaysSo }
 
 func (k socketIO) canResume() bool { return k.supportsRecovery }
 
 // handleFrame decodes and handles a frame, and returns a request if the frame asks for an operation. If the frame is
 // malformed or not allowed in the current state, handleFrame aborts the connection.
-func (socketIO) handleFrame(c *conn, data []byte) *request {
+func (k socketIO) handleFrame(c *conn, data []byte) *request {
 	packet, err := socketio.Decode(data)
 	if err != nil {
 		c.abort()
@@ -39,7 +42,7 @@ func (socketIO) handleFrame(c *conn, data []byte) *request {
 	switch packet.Kind {
 	case socketio.Pong: // the socket handles pongs
 	case socketio.Connect:
-		c.onConnect(&packet)
+		k.onConnect(c, &packet)
 	case socketio.Event:
 		if c.state == stateLive && packet.Namespace == "" { // "": the main namespace
 			return c.onEvent(&packet)
@@ -55,7 +58,7 @@ func (socketIO) handleFrame(c *conn, data []byte) *request {
 }
 
 // onConnect logs the client in, with the token of the packet or of the HTTP request.
-func (c *conn) onConnect(packet *socketio.Packet) {
+func (k socketIO) onConnect(c *conn, packet *socketio.Packet) {
 	if packet.Namespace != "" {
 		c.socket.Send(socketio.AppendConnectError(nil, packet.Namespace, "Invalid namespace"))
 		return
@@ -65,6 +68,8 @@ func (c *conn) onConnect(packet *socketio.Packet) {
 		c.abort()
 		return
 	}
+	k.isProtocol2 = auth.Protocol >= 2
+	c.codec = k
 	token := cmp.Or(auth.Token, c.handshake.authorization) // handshake is the HTTP request that opened the socket
 	c.logIn(token, socketIOResumeRequest(auth.PID, auth.Offset))
 }
@@ -125,6 +130,10 @@ func (c *conn) onEvent(packet *socketio.Packet) *request {
 		if packet.HasAck {
 			c.socket.Send(socketio.AppendAck(nil, packet.AckID, []byte(`"ACK"`)))
 		}
+	case "reauthenticate":
+		if c.allowEvent(protocol.TopicEvents, packet) && packet.HasAck {
+			c.reauthenticate(packet)
+		}
 	case "typingStart", "typingStop":
 		if !c.allowEvent(protocol.MessageEvents, packet) {
 			return nil
@@ -149,7 +158,7 @@ func (c *conn) eventRequest(packet *socketio.Packet) *request {
 	case !c.allowEvent(op.EventGroup, packet): // over the rate limit; allowEvent has notified the client
 		return nil
 	case op == &protocol.MessageSend.Operation && isForGroup(packet.Payload): // groups have the event sendDirectMessage
-		c.sendException(protocol.ErrForbidden, packet.Name, packet.Payload)
+		c.refuseEvent(op, packet, protocol.ErrForbidden)
 		return nil
 	case len(packet.Payload) == 0 && op.Permission != protocol.ActionNone:
 		// A permission is checked in the channel or community that the payload names, and there is no payload.
@@ -195,10 +204,11 @@ func (c *conn) allowEvent(group protocol.EventGroup, packet *socketio.Packet) bo
 
 // refuseEvent informs the client that an event had no effect. op is nil if the event has no operation.
 func (c *conn) refuseEvent(op *protocol.Operation, packet *socketio.Packet, e *protocol.Error) {
-	c.sendException(e, packet.Name, packet.Payload)
-	if op != nil && op.AckHasError && packet.HasAck { // some operations repeat the error in the acknowledgement
-		c.sendAckError(packet.AckID, e)
+	if op == nil {
+		c.sendException(e, packet.Name, packet.Payload)
+		return
 	}
+	c.codec.sendError(c, &request{op: op, body: packet.Payload, id: packet.AckID, wantsReply: packet.HasAck}, e)
 }
 
 // sendException notifies the client that its event with this name and payload has failed.
@@ -207,11 +217,13 @@ func (c *conn) sendException(e *protocol.Error, event string, payload json.RawMe
 }
 
 // sendResult acknowledges a request if its operation has a reply in Socket.IO. A chat message is reduced to its id.
-func (socketIO) sendResult(c *conn, r *request, result any) {
+func (k socketIO) sendResult(c *conn, r *request, result any) {
 	if !r.wantsReply || !r.op.AckHasReply {
 		return
 	}
-	if m, ok := result.(*protocol.Message); ok {
+	if m, ok := result.(*protocol.Message); ok && k.hasSendAck(r.op) {
+		result = sendAck{OK: true, MessageID: &m.ID}
+	} else if ok {
 		result = m.ID
 	}
 	value, err := encodeResult(result)
@@ -222,21 +234,23 @@ func (socketIO) sendResult(c *conn, r *request, result any) {
 	c.socket.SendReply(socketio.AppendAck(nil, r.id, value)) // not Send, because results may be large
 }
 
-func (socketIO) sendError(c *conn, r *request, e *protocol.Error) {
+func (k socketIO) sendError(c *conn, r *request, e *protocol.Error) {
 	c.sendException(e, r.op.Event, r.body)
-	if r.wantsReply && r.op.AckHasError {
-		c.sendAckError(r.id, e)
+	switch {
+	case !r.wantsReply:
+	case k.hasSendAck(r.op):
+		c.acknowledge(r.id, sendAck{Error: &sendRefusal{Message: e.Message, ErrorFields: e.ShownFields()}})
+	case r.op.AckHasError:
+		c.acknowledge(r.id, map[string]string{"error": e.Message})
 	}
 }
 
-func (c *conn) sendAckError(id int64, e *protocol.Error) {
-	value, _ := json.Marshal(map[string]string{"error": e.Message}) // cannot fail
-	c.socket.Send(socketio.AppendAck(nil, id, value))
-}
-
 // closeRevoked sends DISCONNECT when a login is revoked. Clients reconnect once, get AUTH_FAILED, and renew the token or log out.
-func (socketIO) closeRevoked(c *conn, _ /* reason */ string, _ /* hasNewLogin */ bool) {
+func (k socketIO) closeRevoked(c *conn, reason string, _ /* hasNewLogin */ bool) {
 	if c.caller != nil { // nil: the client is not logged in and does not expect a DISCONNECT
+		if k.isProtocol2 {
+			c.sendSessionTerminated(reason)
+		}
 		c.socket.Send([]byte(socketio.DisconnectPacket))
 	}
 	c.close(0, "") // code 0 sends an empty close frame

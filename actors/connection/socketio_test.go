@@ -144,10 +144,10 @@ func TestSocketIOAcksAndExceptions(t *testing.T) {
 	c := login(t, env.nodes[0], newUser())
 	for _, step := range []struct{ send, want string }{
 		{`420["sendMessage",{"a":"ok"}]`, `430["` + id.String() + `"]`},
-		{`421["sendMessage",{"a":"forbidden"}]`, `42["exception",{"status":"error","message":"Forbidden resource","cause":{"pattern":"sendMessage","data":{"a":"forbidden"}},"errorCode":"FORBIDDEN"}]`},
-		{`422["sendMessage"]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage"},"errorCode":"INTERNAL"}]`},
+		{`421["sendMessage",{"a":"forbidden"}]`, `42["exception",{"status":"error","message":"Forbidden resource","cause":{"pattern":"sendMessage","data":{"a":"forbidden"}},"errorCode":"FORBIDDEN","retryable":false}]`},
+		{`422["sendMessage"]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage"},"errorCode":"INTERNAL","retryable":true}]`},
 		{`423["sendMessage",{"a":"invalid"}]`, `42["exception",[{"property":"spans","children":[],"constraints":{"isArray":"spans must be an array"}}]]`},
-		{`424["sendMessage",{"a":"broken"}]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage","data":{"a":"broken"}},"errorCode":"INTERNAL"}]`},
+		{`424["sendMessage",{"a":"broken"}]`, `42["exception",{"status":"error","message":"Internal server error","cause":{"pattern":"sendMessage","data":{"a":"broken"}},"errorCode":"INTERNAL","retryable":true}]`},
 		{`42["sendMessage",{"a":"unacked"}]`, ``},
 		{`426["addReaction",{"messageId":"x"}]`, ``}, // this operation is never acknowledged
 		{`427["noSuchEvent",{}]`, ``},
@@ -172,7 +172,7 @@ func TestSocketIOThrottle(t *testing.T) {
 		a.expect(fmt.Sprintf(`43%d["ACK"]`, i))
 	}
 	b.send(`420["presenceOnline",{"idle":false}]`) // another socket of the same user
-	b.expect(`42["exception",{"status":"error","message":"Rate limit exceeded. Please slow down.","cause":{"pattern":"presenceOnline","data":{"idle":false}},"errorCode":"RATE_LIMITED"}]`)
+	b.expect(`42["exception",{"status":"error","message":"Rate limit exceeded. Please slow down.","cause":{"pattern":"presenceOnline","data":{"idle":false}},"errorCode":"RATE_LIMITED","retryable":true}]`)
 	c := login(t, env.nodes[0], newUser())
 	c.send(`420["presenceOnline"]`)
 	c.expect(`430["ACK"]`)

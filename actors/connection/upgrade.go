@@ -75,6 +75,7 @@ func newEngineID() string {
 type upgradeOptions struct {
 	codec        codec
 	framing      socket.Framing
+	sink         socket.Sink       // only for the gateway
 	subprotocol  func(string) bool // chooses the websocket subprotocol; nil: none
 	firstFrame   []byte            // sent before the login; nil: none
 	loginTimeout time.Duration
@@ -112,7 +113,7 @@ func (s *Server) upgrade(w http.ResponseWriter, r *http.Request, options upgrade
 	}
 	c.handshake.timer = time.AfterFunc(options.loginTimeout, func() { c.post((*conn).onLoginTimedOut) })
 	sock, err := s.cfg.Poller.Add(tcp, socket.Options{ // from now on, the epoll loop reads the socket
-		Framing: options.framing, Handler: c, Buffered: earlyFrames, NoOffsets: !options.codec.canResume(),
+		Framing: options.framing, Handler: c, Sink: options.sink, Buffered: earlyFrames, NoOffsets: !options.codec.canResume(),
 	})
 	if err != nil { // Add has closed the connection
 		c.post(func(c *conn) { c.onSocketClosed(err) })

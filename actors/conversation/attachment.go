@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -62,7 +63,7 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 			return turn.Outcome{Reply: e.msg, ReplyWhenStored: true}, nil
 		}
 		added, err := files.attachments([]protocol.FileID{*req.FileID})
-		if err != nil {
+		if err = cmp.Or(s.rules.CheckAttach(t.Caller), err); err != nil {
 			return turn.Outcome{}, err
 		}
 		if len(changed.Attachments) >= protocol.MaxAttachments {
@@ -162,29 +163,40 @@ func (s *State) withMessageAndFiles(
 	t turn.Turn, id protocol.MessageID, wanted []protocol.FileID, permission protocol.Action,
 	handle func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error),
 ) (turn.Outcome, error) {
-	hasAll := func(e *entry) bool { return e != nil && len(notYetAttached(e.msg, wanted)) == 0 }
-	if e := s.availableEntry(id); hasAll(e) { // available: in memory, and no earlier request waits for it
+	if e := s.availableEntry(id); hasFiles(e, wanted) { // available: in memory, and no earlier request waits for it
 		return handle(t, e, nil /* no new files */) // the permission was checked when the request arrived
 	}
 	var files loadedFiles
 	var stored *persistence.MessageWithReactions // set by load; findOrAdd ignores it if the message is in memory
 	return s.loadThenRun(loadJob{
 		queue: queueKey{message: id}, caller: t.Caller, needs: permission, // checked again before run
-		isLoaded: func() bool { return hasAll(s.byID[id]) }, // asked after waiting in the queue; true skips load
+		isLoaded: func() bool { return hasFiles(s.byID[id], wanted) }, // asked after waiting in the queue; true skips load
 		load: func(ctx context.Context) (err error) {
-			if files, err = s.storage.files(ctx, wanted, t.Caller.UserID); err == nil {
-				stored, err = s.storage.message(ctx, id)
-			}
+			files, stored, err = s.storage.messageAndFiles(ctx, id, wanted, t.Caller.UserID)
 			return err
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) { return handle(t, s.findOrAdd(id, stored), files) },
 	}), nil
 }
 
+// hasFiles reports whether a message is in memory and has all wanted files.
+func hasFiles(e *entry, wanted []protocol.FileID) bool {
+	return e != nil && len(notYetAttached(e.msg, wanted)) == 0
+}
+
+func (st *storage) messageAndFiles(
+	ctx context.Context, id protocol.MessageID, wanted []protocol.FileID, author protocol.UserID,
+) (files loadedFiles, stored *persistence.MessageWithReactions, err error) {
+	if files, err = st.files(ctx, wanted, author); err == nil {
+		stored, err = st.message(ctx, id)
+	}
+	return files, stored, err
+}
+
 // checkUploadForMessage checks, before a file is uploaded, that the caller may attach it to the message.
 func (s *State) checkUploadForMessage(t turn.Turn, req protocol.UploadForMessage) (turn.Outcome, error) {
 	return s.withMessage(t, req.MessageID, protocol.FileForMessage.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		return turn.Outcome{Reply: &protocol.None{}}, s.checkOwnMessage(t, e)
+		return turn.Outcome{Reply: &protocol.None{}}, cmp.Or(s.checkOwnMessage(t, e), s.rules.CheckAttach(t.Caller))
 	})
 }
 

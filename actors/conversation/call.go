@@ -14,9 +14,22 @@ type Call struct {
 
 // RequestVoiceGrant returns an outcome whose reply is a protocol.VoiceGrant, which allows the caller to join the call.
 func (c *Call) RequestVoiceGrant(t turn.Turn) turn.Outcome {
+	return c.RequestLimitedGrant(t, protocol.ActionSet{})
+}
+
+// RequestLimitedGrant is like RequestVoiceGrant for a caller who lacks the blocked actions.
+func (c *Call) RequestLimitedGrant(t turn.Turn, blocked protocol.ActionSet) turn.Outcome {
 	c.MayBeRunning = true // from now on the caller may start the call
 	prepare := &protocol.PrepareVoiceRoom{User: t.Caller.UserID, Session: t.Caller.Session}
-	return c.AskVoiceRoom(prepare, func(grant any) any { return grant })
+	return c.AskVoiceRoom(prepare, func(answer any) any {
+		grant, ok := answer.(*protocol.VoiceGrant)
+		if !ok {
+			return answer
+		}
+		limited := *grant
+		limited.Blocked = blocked
+		return &limited
+	})
 }
 
 // AskVoiceRoom returns the outcome that sends a request to the voice room. convert turns the answer into the reply.

@@ -10,7 +10,8 @@ import (
 )
 
 // PostClip sends a message with a clip, a video cut from the caller's recording of a call. The actor must first check that
-// t.Caller may write here. The message is automatic: it notifies nobody, and does not count as read by its author.
+// t.Caller may write here. Without a caption, the message is automatic: it notifies nobody, and does not count as read by
+// its author.
 func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error) {
 	if err := s.rules.CheckExists(); err != nil {
 		return turn.Outcome{}, err
@@ -29,8 +30,8 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 			if clip == nil { // it does not exist, or belongs to another user
 				return turn.Outcome{}, protocol.ErrNoClip
 			}
-			spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(clipText(clip))}}
-			clipDraft := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: true}
+			spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(protocol.ValueOr(m.Caption, clipText(clip)))}}
+			clipDraft := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: m.Caption == nil}
 			files := loadedFiles{{Attachment: clip.File, Attachable: true}}     // the author may attach their own clip
 			out, err := s.acceptDraft(t, clipDraft, nil /* no parent */, files) // checks the message and adds it
 			out.Reply = &protocol.ClipPosted{Message: m.Message}
@@ -39,7 +40,7 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 	}), nil
 }
 
-// clipText returns the text of a message that shows a clip. Clients recognize the message by it.
+// clipText returns the text of a message that shows a clip without a caption. Semaphore clients recognize the message by it.
 func clipText(c *persistence.ClipToPost) string {
 	const mib = 1 << 20
 	return fmt.Sprintf("Replay clip - %ds (%dMB)", c.Seconds, max(1, (c.File.Size+mib/2)/mib)) // the nearest MB, at least 1

@@ -171,3 +171,27 @@ func TestSeqOfDeletedClip(t *testing.T) {
 		t.Errorf("the clip was deleted with its message: %v", err)
 	}
 }
+
+// A caption, even an empty one, is the text of the clip's message, which then counts as the author's own.
+func TestPostClipWithCaption(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv, alice := env.newChannel(t), env.users[0]
+	clip := conv.newClip(alice, 1<<20)
+	for i, caption := range []string{"The launch", ""} {
+		id := newMessageID()
+		conv.now++
+		if _, err := do(conv, (*State).PostClip, by(alice), &protocol.PostClip{User: alice, Clip: clip.ID, Message: id, Caption: &caption}); err != nil {
+			t.Fatalf("caption %q: %v", caption, err)
+		}
+		conv.expireReceiptTimer()
+		conv.flush()
+		m, err := conv.db.Message(conv.ctx, id)
+		if err != nil || len(m.Spans) != 1 || *m.Spans[0].Text != caption || len(m.Attachments) != 1 {
+			t.Errorf("caption %q: stored %+v, %v", caption, m, err)
+		}
+		if read := conv.storedReceipt(alice); int(read) != i+1 {
+			t.Errorf("caption %q: the author has read up to %d, want %d", caption, read, i+1)
+		}
+	}
+}

@@ -17,12 +17,20 @@ type Rules interface {
 	CheckSend(t turn.Turn, lastSent protocol.Instant) error
 	// CheckChange returns an error if the caller may not change anything now, for example add a reaction.
 	CheckChange(t turn.Turn) error
+	// CheckAttach returns an error if the caller may not add files to messages.
+	CheckAttach(c protocol.Caller) error
+	// MayMention reports whether a span of the caller may notify those whom it names.
+	MayMention(c protocol.Caller, span *protocol.Span) bool
 	// ActionsOf returns the caller's permissions, which decide what the caller may do to other users' messages.
 	ActionsOf(c protocol.Caller) protocol.ActionSet
 	// Community returns the community whose moderation log records changes by moderators, or the zero id.
 	Community() protocol.CommunityID
+	// Forum returns the settings of a forum, without its guidelines, and nil for any other conversation.
+	Forum() *protocol.Forum
 	// Members returns the members of a group, and nil for a channel. Neither side may change the list.
 	Members() []protocol.UserID
+	// HasBots reports whether a bot may be among the readers.
+	HasBots() bool
 }
 
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the
@@ -31,12 +39,30 @@ func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	k.MustStayInMemory = func(s *S) bool { return len(stateOf(s).pendingReceipts) > 0 }
 	k.LastTurn = func(s *S, t turn.Turn) turn.Outcome { return stateOf(s).stop(t) }
 	onOperation(k, protocol.MessageSend, stateOf, (*State).sendMessage, turn.WritesRows)
+	onOperation(k, protocol.MessageForward, stateOf, (*State).forwardMessage, turn.WritesRows)
+	onMessage(k, stateOf, (*State).clearForwards, turn.WritesRows)
 	onOperation(k, protocol.MessageGet, stateOf, (*State).getMessage)
+	onOperation(k, protocol.MessageFind, stateOf, grantSeqs[protocol.FindMessages])
+	onOperation(k, protocol.MessageRange, stateOf, grantSeqs[protocol.ListMessageRange])
 	onOperation(k, protocol.MessageEdit, stateOf, (*State).editMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageDelete, stateOf, (*State).deleteMessage, turn.WritesRows)
 	onOperation(k, protocol.ReactionAdd, stateOf, (*State).addReaction, turn.WritesRows)
 	onOperation(k, protocol.ReactionRemove, stateOf, (*State).removeReaction, turn.WritesRows)
-	onMessage(k, stateOf, (*State).publishThrottledReactions)
+	onMessage(k, stateOf, (*State).endInterval)
+	onOperation(k, protocol.PollCreate, stateOf, (*State).createPoll, turn.WritesRows)
+	onOperation(k, protocol.PollList, stateOf, (*State).listPolls)
+	onOperation(k, protocol.PollVote, stateOf, (*State).vote, turn.WritesRows)
+	onOperation(k, protocol.PollEnd, stateOf, (*State).endPoll, turn.WritesRows)
+	onOperation(k, protocol.PollVoters, stateOf, (*State).listVoters)
+	onMessage(k, stateOf, (*State).expirePoll, turn.WritesRows)
+	onOperation(k, protocol.CommandList, stateOf, grantInteractionList[protocol.ListCommands])
+	onOperation(k, protocol.CommandUse, stateOf, (*State).grantCommand)
+	onOperation(k, protocol.CommandComplete, stateOf, (*State).grantAutocomplete)
+	onOperation(k, protocol.ComponentUse, stateOf, grantInteraction[protocol.UseComponent])
+	onOperation(k, protocol.ModalSubmit, stateOf, grantInteraction[protocol.SubmitModal])
+	onOperation(k, protocol.PrivateAnswerList, stateOf, grantInteractionList[protocol.ListPrivateAnswers])
+	onMessage(k, stateOf, (*State).addPreviews, turn.WritesRows)
+	onOperation(k, protocol.PreviewRemove, stateOf, (*State).removePreview, turn.WritesRows)
 	onOperation(k, protocol.AttachmentAdd, stateOf, (*State).addAttachment, turn.WritesRows)
 	onOperation(k, protocol.FileForMessage, stateOf, (*State).checkUploadForMessage)
 	onMessage(k, stateOf, (*State).reloadAfterFileChange)
@@ -59,12 +85,14 @@ func Register[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onMessage(k, stateOf, (*State).markNotificationsRead)
 	onMessage(k, stateOf, (*State).removeDeletedAlias)
 	onMessage(k, stateOf, (*State).publishTyping)
+	onOperation(k, protocol.TypingShow, stateOf, (*State).showTyping)
 	onMessage(k, stateOf, (*State).replyWithMissedEvents)
 }
 
 // RegisterChannel registers the handlers that only channels have. Package dm has variants of some of them for groups.
 func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onMessage(k, stateOf, (*State).RemoveDeletedAuthor)
+	onMessage(k, stateOf, (*State).announceJoin, turn.WritesRows)
 	onOperation(k, protocol.MessageList, stateOf, (*State).listMessages)
 	onOperation(k, protocol.MessageAround, stateOf, (*State).aroundMessage)
 	onOperation(k, protocol.SearchInChannel, stateOf, (*State).searchChannel)
@@ -76,7 +104,20 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.MessagePin, stateOf, (*State).pinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageUnpin, stateOf, (*State).unpinMessage, turn.WritesRows)
 	onOperation(k, protocol.MessageDeleteByModerator, stateOf, (*State).deleteByModerator, turn.WritesRows)
+	onOperation(k, protocol.MessageDeleteMany, stateOf, (*State).deleteMany, turn.WritesRows)
+	onOperation(k, protocol.ReactionClear, stateOf, (*State).clearReactions, turn.WritesRows)
 	onOperation(k, protocol.PinList, stateOf, (*State).listPins)
+	onOperation(k, protocol.ThreadsInChannel, stateOf, (*State).listThreads)
+	onOperation(k, protocol.ThreadUpdate, stateOf, (*State).updateThread, turn.WritesRows)
+	onOperation(k, protocol.ThreadRemove, stateOf, (*State).removeThread, turn.WritesRows)
+	onOperation(k, protocol.ThreadFollowers, stateOf, (*State).listFollowers)
+	onOperation(k, protocol.ThreadAddFollower, stateOf, (*State).addFollower)
+	onOperation(k, protocol.ThreadRemoveFollower, stateOf, (*State).removeFollower, turn.WritesRows)
+	onOperation(k, protocol.PostCreate, stateOf, (*State).createPost, turn.WritesRows)
+	onOperation(k, protocol.PostList, stateOf, grantPosts[protocol.ListPosts])
+	onOperation(k, protocol.PostGet, stateOf, grantPosts[protocol.GetPost])
+	onOperation(k, protocol.PostMarkRead, stateOf, (*State).markPostRead, turn.WritesRows)
+	onOperation(k, protocol.PostMarkAllRead, stateOf, (*State).markAllPostsRead, turn.WritesRows)
 }
 
 // RegisterGroup registers the handlers that only direct message groups have.
@@ -118,9 +159,10 @@ func LoadScope(now protocol.Instant) persistence.LogScope {
 // New creates a conversation from the data that the actor has read from Postgres.
 func New(env *turn.Env, t turn.Turn, place protocol.Place, rules Rules, stored *persistence.Log) *State {
 	s := newState(place, rules, stored, storage{
-		db: env.DB, writer: env.Writer, lease: t.Lease, place: place,
+		db: env.DB, writer: env.Writer, lease: t.Lease, place: place, ask: env.Node.Ask,
 		pageCache: env.DB.NewCachedPages(), log: env.Log.With("in", place.String()), wakeNotice: env.WakeNotice,
 	})
+	s.fetchPreviews = env.FetchPreviews
 	s.changes.start(t.Lease.Epoch, stored.Mark, s.lastSeq) // Mark has the last rev of an earlier activation
 	return s
 }
@@ -140,13 +182,13 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 }
 
 // stop is the last turn of an activation. It calls the handlers of timers early, to store pending receipts and publish delayed
-// events about reactions and erased messages. It also stores the last rev (in a ChangeMark), where the next activation continues.
+// events about reactions, votes and erased messages. It also stores the last rev (in a ChangeMark), where the next activation continues.
 func (s *State) stop(t turn.Turn) turn.Outcome {
 	out, _ := s.storeReceipts(t, &receiptTimer{}) // never returns an error
 	out.Rows = append(out.Rows, s.takeReads()...)
-	for messageID := range s.throttled {
-		reactions, _ := s.publishThrottledReactions(t, &reactionTimer{messageID}) // never returns an error
-		out.Events = append(out.Events, reactions.Events...)
+	for key := range s.throttled {
+		deferred, _ := s.endInterval(t, &key) // never returns an error
+		out.Events = append(out.Events, deferred.Events...)
 	}
 	erased, _ := s.endErasureInterval(t, &erasureTimer{}) // never returns an error
 	out.Events = append(out.Events, erased.Events...)
@@ -160,6 +202,7 @@ func (s *State) stop(t turn.Turn) turn.Outcome {
 func (s *State) Clear() {
 	s.recent, s.notRecent, s.firstPage, s.changes = recentMessages{}, nil, nil, changeLog{}
 	clear(s.byID)
+	s.polls.Purge()
 	s.storage.pageCache.Clear()
 }
 

@@ -22,22 +22,37 @@ func (s *State) RemoveDeletedAuthor(t turn.Turn, deletion *protocol.AuthorDelete
 		}
 		return id
 	}
-	for _, e := range s.byID { // all messages in memory
-		hasReacted := slices.ContainsFunc(e.reactions, func(r protocol.Reacted) bool { return r.User == deletion.User })
-		isMentioned := slices.ContainsFunc(e.msg.Spans, func(span protocol.Span) bool { return isDeletedUser(span.UserID) })
-		if !isDeletedUser(e.msg.AuthorID) && !isDeletedUser(e.msg.PinnedBy) && !hasReacted && !isMentioned {
-			continue
-		}
-		msg := *e.msg
-		msg.AuthorID, msg.PinnedBy = replaced(msg.AuthorID), replaced(msg.PinnedBy)
-		msg.Spans = slices.Clone(msg.Spans)
-		for i := range msg.Spans {
-			span := &msg.Spans[i]
+	out.Events = s.removeDeletedVoter(t, deletion.User)
+	mentionsUser := func(span protocol.Span) bool { return isDeletedUser(span.UserID) }
+	withoutUser := func(spans []protocol.Span) []protocol.Span {
+		spans = slices.Clone(spans)
+		for i := range spans {
+			span := &spans[i]
 			if isDeletedUser(span.UserID) && span.Type == protocol.SpanUser && deletion.MergedInto == nil {
 				span.Text = new(protocol.DeletedUserMention)
 			}
 			span.UserID = replaced(span.UserID)
 		}
+		return spans
+	}
+	s.changeQuotes(func(q *protocol.Quote) *protocol.Quote { // their originals may not be in memory
+		if !isDeletedUser(q.AuthorID) && !slices.ContainsFunc(q.Spans, mentionsUser) {
+			return q
+		}
+		changed := *q
+		changed.AuthorID, changed.Spans = replaced(q.AuthorID), withoutUser(q.Spans)
+		return &changed
+	})
+	for _, e := range s.byID { // all messages in memory
+		hasReacted := slices.ContainsFunc(e.reactions, func(r protocol.Reacted) bool { return r.User == deletion.User })
+		isMentioned := slices.ContainsFunc(e.msg.Spans, mentionsUser)
+		extra := replaceThreadCreator(e.msg.Extra, deletion.User, deletion.MergedInto)
+		if !isDeletedUser(e.msg.AuthorID) && !isDeletedUser(e.msg.PinnedBy) && !hasReacted && !isMentioned && extra == e.msg.Extra {
+			continue
+		}
+		msg := *e.msg
+		msg.AuthorID, msg.PinnedBy = replaced(msg.AuthorID), replaced(msg.PinnedBy)
+		msg.Spans, msg.Extra = withoutUser(msg.Spans), extra
 		if isMentioned {
 			msg.SearchText = rules.SearchText(msg.Spans)
 		}

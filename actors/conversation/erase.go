@@ -2,15 +2,17 @@ package conversation
 
 import (
 	"context"
+	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Background jobs erase expired messages and the messages of erased accounts. There may be millions, too many for an event
-// each. So in an interval of 30 s, only the first 1000 deletions get events, and those of messages that were in memory.
+// Background jobs erase expired messages, and those of erased accounts and banned users. There may be millions, too many for
+// an event each. So in an interval of 30 s, only the first 1000 deletions get events, and those of messages that were in memory.
 // If there were other deletions, a single "gap" event at the end of the interval makes clients reload.
 const (
 	maxErasureEvents = 1000             // deletions with events of their own in one interval
@@ -37,8 +39,10 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			loaded, err = s.storage.messages(ctx, req.Messages)
-			return err
+			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || req.Removal == nil {
+				return err
+			}
+			return s.storage.addParents(ctx, loaded)
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) { return s.erase(t, req, loaded), nil },
 	}), nil
@@ -46,31 +50,51 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 
 // erase deletes messages, with their replies, from memory and Postgres. loaded lacks the messages that clients no longer
 // see, such as those that a moderator has hidden. Their rows are deleted without events. When erase deletes a thread
-// reply, clients receive the new reply count only if the parent is in memory.
+// reply, clients receive the new reply count only if the parent is in memory or in loaded.
 func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMessages) turn.Outcome {
 	out := turn.Outcome{
 		OnStored:  s.storage.wakeNotice, // makes package notice withdraw the notifications about the messages
 		OnRefused: stopActivation,
 	}
+	var notices, deletions []persistence.Row
+	var published []*protocol.Message
 	intervalWasRunning := s.erasures.published > 0
+	removedAt := permanently
+	if req.Removal != nil {
+		removedAt = t.Now
+	}
 	for _, id := range req.Messages {
 		wasInMemory := s.byID[id] != nil
-		if e := s.findOrAdd(id, loaded[id]); e != nil { // nil if the message is already hidden or deleted
+		if e := s.findWithParent(id, loaded); e != nil { // nil if the message is already hidden or deleted
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
 				continue // pinned messages and messages with replies do not expire
 			}
-			s.removeWithReplies(e)
+			if req.Removal == nil && rules.OutlivesFirstMessage(e.msg) {
+				emptied := s.emptyFirstMessage(t, e, true /* erased */)
+				out.Rows, out.Events = append(out.Rows, emptied.Rows...), append(out.Events, emptied.Events...)
+				loaded[id] = &persistence.MessageWithReactions{Message: *e.msg} // see removeLoaded
+				continue
+			}
+			s.removeLoaded(e, loaded, removedAt)
 			if wasInMemory || s.erasures.published < maxErasureEvents {
 				s.erasures.published++
-				out.Events = append(out.Events, s.deletionEvents(t, e.msg)...)
+				out.Events, published = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(published, e.msg)
 			} else {
 				s.erasures.withheld = true
 			}
+		} else if req.Removal == nil {
+			s.deleteQuotes(id, permanently) // the quotes of a removed message still name its author
 		}
-		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id}, &persistence.DeleteMessageRow{ID: id, At: t.Now})
+		var deletion persistence.Row = &persistence.DeleteMessageRow{ID: id, At: t.Now}
+		if r := req.Removal; r != nil {
+			deletion = &persistence.HideMessageRow{ID: id, At: t.Now, By: r.By, Reason: r.Reason}
+		}
+		notices, deletions = append(notices, &persistence.DeleteNoticesRow{Message: id}), append(deletions, deletion)
 	}
-	out.Rows = append(out.Rows, s.keepSeqRow(t)) // if the newest message was deleted, its seq must not be reused
-	s.storage.pageCache.Clear()                  // any cached page may show a reply count that has changed
+	out.Events = append(out.Events, s.messagesDeletedEvents(published...)...)
+	out.Rows = slices.Concat(out.Rows, notices, deletions) // rows of one kind in a row share a statement
+	out.Rows = append(out.Rows, s.keepSeqRow(t))           // if the newest message was deleted, its seq must not be reused
+	s.storage.pageCache.Clear()                            // any cached page may show a reply count that has changed
 	if !intervalWasRunning && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}

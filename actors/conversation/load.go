@@ -32,6 +32,7 @@ type loadJob struct {
 type queueKey struct {
 	message protocol.MessageID // requests that change this message
 	author  protocol.UserID    // new messages of this author
+	polls   bool               // requests about any poll
 }
 
 // loadThenRun appends a job to its queue. The returned outcome runs the job after all earlier jobs of the queue. If the wait
@@ -76,7 +77,7 @@ func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, err
 	}()
 	t.Caller = j.caller // the turn after a load has no caller of its own
 	if loadErr != nil {
-		s.storage.log.Warn("could not read from Postgres what a request needs, its caller may try again", "error", loadErr)
+		s.storage.log.Warn("could not load what a request needs, its caller may try again", "error", loadErr)
 		if j.onLoadError != nil {
 			return j.onLoadError(t), nil
 		}
@@ -132,6 +133,7 @@ func (s *State) withMessage(t turn.Turn, id protocol.MessageID, permission proto
 // Postgres. It returns nil if the load found nothing (stored is nil), or if the message was deleted during the load.
 func (s *State) findOrAdd(id protocol.MessageID, stored *persistence.MessageWithReactions) *entry {
 	if stored != nil && s.byID[id] == nil && !s.wasDeleted(&stored.Message) {
+		s.refreshQuote(&stored.Message)
 		s.addNotRecent(&entry{msg: &stored.Message, reactions: stored.UserReactions}) // adds it to s.byID, but not to s.recent
 	}
 	return s.byID[id]
@@ -159,8 +161,14 @@ func (s *State) reloadMessage(id protocol.MessageID) turn.Outcome {
 			e := s.findOrAdd(id, stored)
 			if e == nil || stored == nil { // the message was deleted during the load, or Postgres does not have it
 				s.removeEntry(id)
-				return turn.Outcome{Events: []protocol.Event{s.messageDeletedEvent(t, id)}}, nil
+				s.deleteQuotes(id, permanently)
+				events := []protocol.Event{s.messageDeletedEvent(t, id, nil /* lastSeq */)}
+				if e != nil { // otherwise its deletion was published
+					events = append(events, s.messagesDeletedEvents(e.msg)...)
+				}
+				return turn.Outcome{Events: events}, nil
 			}
+			s.refreshQuote(&stored.Message)
 			s.replaceMessage(e, &stored.Message, stored.UserReactions)
 			return turn.Outcome{Events: s.updateEvents(t, e)}, nil
 		},
@@ -176,6 +184,8 @@ type storage struct {
 	lease  persistence.Lease // identifies this activation
 	place  protocol.Place
 	log    *slog.Logger
+
+	ask func(ctx context.Context, kind, id string, msg any) (any, error) // asks another actor
 
 	pageCache  *persistence.CachedPages // encoded pages that were read from Postgres
 	wakeNotice func()                   // wakes package notice, which adds and withdraws notifications; may be nil

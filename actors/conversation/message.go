@@ -36,55 +36,88 @@ func (s *State) messageGrant(id protocol.MessageID) turn.Outcome {
 // editMessage changes the text or the attachments of the caller's own message.
 func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome, error) {
 	fileIDs := protocol.ValueOr(req.Attachments, nil)
-	return s.withMessageAndFiles(t, req.ID, fileIDs, protocol.MessageEdit.Permission,
-		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) { return s.edit(t, e, req, files) })
+	emoji := s.newEmojiCheck(emojiOfSpans(protocol.ValueOr(req.Spans, nil))...)
+	return s.withMessageAndEmoji(t, req.ID, fileIDs, &emoji, protocol.MessageEdit.Permission,
+		func(t turn.Turn, e *entry, files loadedFiles) (turn.Outcome, error) {
+			return s.edit(t, e, req, files, &emoji)
+		})
 }
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
-func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles) (turn.Outcome, error) {
-	if err := s.checkOwnMessage(t, e); err != nil {
+func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck) (turn.Outcome, error) {
+	err := s.checkOwnMessage(t, e)
+	if err == nil {
+		err = s.checkMaySendRich(t.Caller, req.Rich)
+	}
+	if err != nil {
 		return turn.Outcome{}, err
 	}
 	edited := *e.msg
-	var rows []persistence.Row
+	var spans []protocol.Span // nil: the text stays
 	if req.Spans != nil {
-		spans, err := rules.NewSpans(edited.ID, *req.Spans)
-		if err != nil {
+		if spans, err = rules.NewSpans(edited.ID, *req.Spans); err != nil {
 			return turn.Outcome{}, err
 		}
-		spans = rules.KeepFallback(spans, e.msg.Spans, edited.Extra) // keeps the text that old clients show for a sticker
-		edited.Spans, edited.SearchText, edited.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
-		rows = append(rows, &persistence.EditRow{ID: edited.ID, EditedAt: *edited.EditedAt, SearchText: edited.SearchText, Spans: edited.Spans})
+		s.dropForbiddenMentions(t.Caller, spans)
+		emoji.dropUnknown(spans)
 	}
+	var rows, attachmentRows []persistence.Row
 	if req.Attachments != nil {
-		attachmentRows, err := replaceAttachments(t, &edited, *req.Attachments, files)
+		attachmentRows, err = replaceAttachments(t, &edited, *req.Attachments, files)
+		if err == nil && slices.ContainsFunc(edited.Attachments, func(a protocol.Attachment) bool { return !hasFile(e.msg, a.ID) }) {
+			err = s.rules.CheckAttach(t.Caller)
+		}
 		if err != nil {
 			return turn.Outcome{}, err
 		}
-		rows = append(rows, attachmentRows...)
 	}
-	filesToUpload := protocol.ValueOr(edited.PendingAttachments, 0)
-	if err := rules.CheckNotEmpty(edited.Spans, len(edited.Attachments)+filesToUpload); err != nil {
+	if t.Caller.IsProgram() {
+		rows, err = editRich(t, &edited, spans, &req)
+	} else {
+		rows, err = editText(t, &edited, spans)
+	}
+	if err != nil {
 		return turn.Outcome{}, err
 	}
+	rows = append(rows, attachmentRows...)
 	if len(rows) > 0 {
 		s.replaceMessage(e, &edited, e.reactions)
 	}
-	return turn.Outcome{
+	out := turn.Outcome{
 		Reply: e.msg, Rows: rows, ReplyWhenStored: true,
 		OnStored:  s.storage.wakeNotice, // package notice withdraws notifications for removed mentions
 		Events:    s.updateEvents(t, e), // even if the request changes nothing
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(edited.ID) },
-	}, nil
+	}
+	if req.Spans != nil || req.Rich != nil {
+		s.requestPreviews(t, e.msg, &out)
+	}
+	return out, nil
+}
+
+// editText changes the text of a person's message, which already has its new attachments, unless spans is nil. It returns
+// the rows that store the change.
+func editText(t turn.Turn, m *protocol.Message, spans []protocol.Span) (rows []persistence.Row, err error) {
+	if spans != nil {
+		spans = rules.KeepFallback(spans, m.Spans, m.Extra) // keeps the text that old clients show for a sticker
+		m.Spans, m.SearchText, m.EditedAt = spans, rules.SearchText(spans), t.Now.Ptr()
+		rows = append(rows, &persistence.EditRow{ID: m.ID, EditedAt: t.Now, SearchText: m.SearchText, Spans: m.Spans})
+		rows = append(rows, setPreviews(m, rules.ExtraAfterEdit(m))...)
+	}
+	return rows, rules.CheckNotEmpty(m.Spans, len(m.Attachments)+protocol.ValueOr(m.PendingAttachments, 0))
 }
 
 // checkOwnMessage returns an error unless the message exists and the caller wrote it.
 func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	switch {
-	case e == nil:
+	case e == nil || isEmptied(e.msg):
 		return errNoMessage
-	case !rules.CanEdit(t.Caller.UserID, e.msg.AuthorID):
+	case !rules.CanEdit(t.Caller.UserID, senderOf(e.msg)) || isAnnouncement(e.msg):
 		return protocol.ErrForbidden
+	case isPoll(e.msg):
+		return errPollNotEditable
+	case e.msg.IsForward():
+		return errForwardNotEditable
 	}
 	return s.rules.CheckChange(t) // also fails if the caller may not change anything at present, as during a timeout
 }
@@ -102,10 +135,13 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			}
 			return turn.Outcome{}, errNoMessage
 		}
-		if !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)) {
+		if !rules.CanDelete(t.Caller.UserID, senderOf(e.msg), s.rules.ActionsOf(t.Caller)) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
-		s.removeWithReplies(e)
+		if rules.OutlivesFirstMessage(e.msg) {
+			return s.emptyFirstMessage(t, e, false /* not erased */), nil
+		}
+		s.removeWithReplies(e, permanently)
 		return turn.Outcome{
 			Reply: &protocol.None{},
 			Rows: []persistence.Row{
@@ -127,10 +163,16 @@ func (s *State) keepSeqRow(t turn.Turn) persistence.Row {
 	return &persistence.KeepSeqRow{ID: newMessageID(), In: s.place, Seq: s.lastSeq, At: t.Now}
 }
 
+// permanently takes the place of the time of a moderator's removal if a message leaves no record in Postgres.
+const permanently protocol.Instant = 0
+
 // removeWithReplies removes a message and its replies from memory. For a reply, it decrements the parent's reply count.
-func (s *State) removeWithReplies(e *entry) {
+// removedAt is when a moderator has removed the message, or the constant permanently.
+func (s *State) removeWithReplies(e *entry, removedAt protocol.Instant) {
 	id := e.msg.ID
 	s.removeEntry(id)
+	s.deleteQuotes(id, removedAt)
+	s.removePolls(id)
 	if requestsWaitForPostgres := len(s.queues) > 0; requestsWaitForPostgres {
 		s.deletedDuringLoad[id] = struct{}{} // so that a running load from Postgres does not bring the message back
 	}
@@ -151,6 +193,11 @@ func (s *State) removeWithReplies(e *entry) {
 
 // updateEvents returns the events about a changed message. recordEvent also keeps them for clients that reconnect.
 func (s *State) updateEvents(t turn.Turn, e *entry) []protocol.Event {
+	return append(s.updateEventsForAll(t, e), s.messageChangedEvents(e, false /* pinChanged */)...)
+}
+
+// updateEventsForAll is updateEvents without the event for bots.
+func (s *State) updateEventsForAll(t turn.Turn, e *entry) []protocol.Event {
 	events := []protocol.Event{s.recordEvent(t, protocol.EventUpdateMessage.WithEncoded(e.payload()))}
 	if e.msg.ParentMessageID != nil { // for clients that show the thread
 		events = append(events, s.recordEvent(t, protocol.EventUpdateThreadReply.WithEncoded(replyPayload(e))))
@@ -158,18 +205,40 @@ func (s *State) updateEvents(t turn.Turn, e *entry) []protocol.Event {
 	return events
 }
 
-func (s *State) messageDeletedEvent(t turn.Turn, id protocol.MessageID) protocol.Event {
-	return s.recordEvent(t, protocol.EventDeleteMessage.With(protocol.MessageDeleted{MessageID: id, ChannelID: s.channel, DirectMessageGroupID: s.group}))
+func (s *State) messageDeletedEvent(t turn.Turn, id protocol.MessageID, lastSeq *int64) protocol.Event {
+	return s.recordEvent(t, protocol.EventDeleteMessage.With(protocol.MessageDeleted{
+		MessageID: id, ChannelID: s.channel, DirectMessageGroupID: s.group, LastSeq: lastSeq,
+	}))
 }
 
-// deletionEvents returns the events about a deleted message. If the message was pinned or may have had a pinned reply,
-// the first event is messageUnpinned, which makes clients fetch the list of pins again. Only channels have pins.
+// lastSeqWithout returns the value for protocol.LastMessageDeleted, or nil if a removed message was not the last of a channel.
+func (s *State) lastSeqWithout(removed *protocol.Message) *int64 {
+	remaining := s.recent.list
+	switch {
+	case s.channel == nil || removed.ParentMessageID != nil || s.recent.indexAfter(removed.Seq) < len(remaining):
+		return nil
+	case len(remaining) > 0:
+		return new(remaining[len(remaining)-1].msg.Seq)
+	case s.recent.evictedSeq > 0: // only Postgres knows
+		return new(int64(-1))
+	default:
+		return new(int64(0))
+	}
+}
+
+// deletionEvents returns the events about one deleted message.
 func (s *State) deletionEvents(t turn.Turn, m *protocol.Message) []protocol.Event {
+	return append(s.deletionEventsForAll(t, m), s.messagesDeletedEvents(m)...)
+}
+
+// deletionEventsForAll is deletionEvents without the event for bots. If the message was pinned or may have had a pinned
+// reply, the first event is messageUnpinned, which makes clients fetch the list of pins again. Only channels have pins.
+func (s *State) deletionEventsForAll(t turn.Turn, m *protocol.Message) []protocol.Event {
 	var events []protocol.Event
 	if mayHavePinnedReply := m.ReplyCount > 0 && s.channel != nil; m.Pinned || mayHavePinnedReply {
 		events = append(events, s.messageUnpinnedEvent(t, m.ID))
 	}
-	events = append(events, s.messageDeletedEvent(t, m.ID))
+	events = append(events, s.messageDeletedEvent(t, m.ID, s.lastSeqWithout(m)))
 	if m.ParentMessageID == nil {
 		return events
 	}

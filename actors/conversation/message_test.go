@@ -194,3 +194,21 @@ func TestAttachments(t *testing.T) {
 		t.Errorf("file is marked as deleted: %v, error %v", deleted, err)
 	}
 }
+
+// Only the deletion of a channel's last message says which one is the last now.
+func TestDeletionNamesLastSeq(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv, alice := env.newChannel(t), env.users[0]
+	a, b, c := conv.send(alice, "a"), conv.send(alice, "b"), conv.send(alice, "c")
+	for _, step := range []struct {
+		message protocol.MessageID
+		end     string
+	}{{b.ID, `"directMessageGroupId":null}`}, {c.ID, `"lastSeq":1}`}, {a.ID, `"lastSeq":0}`}} {
+		conv.events = nil
+		conv.mustDelete(by(alice), step.message)
+		if len(conv.events) != 1 || !strings.HasSuffix(string(conv.events[0].Payload), step.end) {
+			t.Errorf("events %v, want one that ends with %s", conv.events, step.end)
+		}
+	}
+}

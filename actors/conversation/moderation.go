@@ -33,20 +33,24 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 		if e == nil {
 			return s.replyNotFound(req.MessageID)
 		}
-		s.removeWithReplies(e) // HideMessageRow hides the replies too
-		metadata := encode(struct {
-			AuthorID *protocol.UserID `json:"authorId"`
-		}{e.msg.AuthorID})
-		rows := []persistence.Row{
-			&persistence.DeleteNoticesRow{Message: req.MessageID},
-			&persistence.HideMessageRow{ID: req.MessageID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(req.Reason)},
-			s.moderationRow(t, req.MessageID, protocol.LogDeleteMessage, req.Reason, metadata),
-		}
-		out := s.moderationOutcome(req.MessageID, "Message deleted successfully", rows, s.deletionEvents(t, e.msg))
-		out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
-		out.OnRefused = stopActivation
-		return out, nil
+		return s.removeAsModerator(t, e, req.Reason), nil
 	})
+}
+
+func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Outcome {
+	s.removeWithReplies(e, t.Now) // HideMessageRow hides the replies too
+	metadata := encode(struct {
+		AuthorID *protocol.UserID `json:"authorId"`
+	}{e.msg.AuthorID})
+	rows := []persistence.Row{
+		&persistence.DeleteNoticesRow{Message: e.msg.ID},
+		&persistence.HideMessageRow{ID: e.msg.ID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(reason)},
+		s.moderationRow(t, e.msg.ID, protocol.LogDeleteMessage, reason, metadata),
+	}
+	out := s.moderationOutcome(e.msg.ID, "Message deleted successfully", rows, s.deletionEvents(t, e.msg))
+	out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
+	out.OnRefused = stopActivation
+	return out
 }
 
 // replyNotFound fails the request with errRemoved if a moderator has already removed the message, otherwise with

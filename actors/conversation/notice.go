@@ -23,17 +23,20 @@ const noticeFilterPeriod = protocol.Instant(30 * time.Second / time.Millisecond)
 // row returns the NoticeRow for a message, or nil if the filter is on and the message has no mentions. Direct messages
 // and thread replies always get a row, because they notify members and subscribers even without a mention.
 func (n *noticeFilter) row(m *protocol.Message) persistence.Row {
-	alwaysNeedsRow := m.DirectMessageGroupID != nil || m.ParentMessageID != nil || hasMentions(m.Spans)
+	if m.Extra != nil && m.Extra.Silent {
+		return nil
+	}
+	alwaysNeedsRow := m.DirectMessageGroupID != nil || m.ParentMessageID != nil || hasMentions(m.Spans) || m.ReplyNotifies
 	if isOn := m.SentAt < n.onUntil; isOn && !alwaysNeedsRow {
 		return nil
 	}
 	return &persistence.NoticeRow{Message: m.ID}
 }
 
-// hasMentions reports whether a message mentions a user, a named list of users (AliasID), or @here or @channel (SpecialKind).
+// hasMentions reports whether a message mentions a user, a named list of users (AliasID), a role, or @here or @channel (SpecialKind).
 func hasMentions(spans []protocol.Span) bool {
 	for i := range spans {
-		if s := &spans[i]; s.UserID != nil || s.AliasID != nil || s.SpecialKind != nil { // a mention of a community notifies nobody
+		if s := &spans[i]; s.UserID != nil || s.AliasID != nil || s.RoleID != nil || s.SpecialKind != nil { // a mention of a community notifies nobody
 			return true
 		}
 	}

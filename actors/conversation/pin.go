@@ -52,10 +52,11 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 // pinEvents returns the given pin or unpin event. For a thread reply it adds the event "updateThreadReply", because clients
 // do not apply pin events to the replies in a thread.
 func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protocol.Event {
-	if e.msg.ParentMessageID == nil {
-		return []protocol.Event{event}
+	events := []protocol.Event{event}
+	if e.msg.ParentMessageID != nil {
+		events = append(events, s.recordEvent(t, protocol.EventUpdateThreadReply.WithEncoded(replyPayload(e))))
 	}
-	return []protocol.Event{event, s.recordEvent(t, protocol.EventUpdateThreadReply.WithEncoded(replyPayload(e)))}
+	return append(events, s.messageChangedEvents(e, true /* pinChanged */)...)
 }
 
 func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protocol.Event {

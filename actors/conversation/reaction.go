@@ -26,7 +26,8 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 	if err := rules.CheckEmoji(req.Emoji); err != nil {
 		return turn.Outcome{}, err
 	}
-	return s.withMessage(t, req.MessageID, protocol.ReactionAdd.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	emoji, needs := s.newReactionCheck(req), protocol.ReactionAdd.Permission
+	return s.withMessageAndEmoji(t, req.MessageID, nil /* no files */, &emoji, needs, func(t turn.Turn, e *entry, _ loadedFiles) (turn.Outcome, error) {
 		if err := s.checkReact(t, e, req.MessageID); err != nil {
 			return turn.Outcome{}, err
 		}
@@ -34,6 +35,9 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		var rows []persistence.Row
 		if !slices.ContainsFunc(e.reactions, added.Same) { // e.reactions has one element per user and emoji
 			isNewEmoji := indexEmoji(e.msg.Reactions, req.Emoji) < 0 // e.msg.Reactions has one element per emoji
+			if isNewEmoji && !emoji.mayReactWith(req.Emoji) {
+				return turn.Outcome{}, errUnknownEmoji
+			}
 			if isNewEmoji && len(e.msg.Reactions) >= rules.MaxReactionKinds {
 				return turn.Outcome{}, errTooManyEmoji
 			}
@@ -49,6 +53,9 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 				ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID,
 				UserID: added.User,
 			}))}
+		}
+		if len(rows) > 0 {
+			out.Events = append(out.Events, s.reactionChangedEvents(e.msg, added, true /* added */)...)
 		}
 		return out, nil
 	})
@@ -73,6 +80,9 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 		out, isThrottled := s.reactionOutcome(e, rows, removed.Emoji)
 		if !isThrottled {
 			out.Events = []protocol.Event{s.allReactionsEvent(t, e, removed.Emoji, &removed.User)}
+		}
+		if len(rows) > 0 {
+			out.Events = append(out.Events, s.reactionChangedEvents(e.msg, removed, false /* added */)...)
 		}
 		return out, nil
 	})
@@ -106,41 +116,20 @@ func (s *State) reactionOutcome(e *entry, rows []persistence.Row, emoji string) 
 		Rows: rows, ReplyWhenStored: true,
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
 	}
-	if pending := s.throttled[m.ID]; pending != nil { // an interval is running for this message
-		pending.entry, pending.emoji = e, emoji
-		return out, true
-	}
-	if len(e.reactions) > throttleThreshold {
+	isThrottled = s.deferEvent(throttleKey{m.ID, throttledReactions}, func(t turn.Turn) turn.Outcome {
+		event := s.allReactionsEvent(t, e, emoji, nil /* several users */)
+		return turn.Outcome{Events: []protocol.Event{event}, Timers: s.throttleReactions(e)}
+	})
+	if !isThrottled && len(e.reactions) > throttleThreshold {
 		out.Timers = s.throttleReactions(e)
 	}
-	return out, false
+	return out, isThrottled
 }
-
-// throttledReactions records whether the reactions of a message have changed during the current interval.
-type throttledReactions struct {
-	entry *entry // the message; nil: nothing has changed
-	emoji string // of the latest change
-}
-
-// reactionTimer is the timer message that the actor receives at the end of an interval.
-type reactionTimer struct{ message protocol.MessageID }
 
 // throttleReactions starts an interval for the events of a message, and returns its timer.
 func (s *State) throttleReactions(e *entry) []turn.Timer {
-	s.throttled[e.msg.ID] = &throttledReactions{}
 	interval := throttleInterval * time.Duration(max(1, len(e.reactions)/throttleThreshold))
-	return []turn.Timer{{After: min(interval, maxThrottleInterval), Msg: &reactionTimer{e.msg.ID}}}
-}
-
-// publishThrottledReactions ends an interval. If the reactions have changed, it publishes them and starts a new interval.
-func (s *State) publishThrottledReactions(t turn.Turn, timer *reactionTimer) (turn.Outcome, error) {
-	pending := s.throttled[timer.message]
-	delete(s.throttled, timer.message)
-	if pending == nil || pending.entry == nil || s.isDeleted() { // nothing has changed, or the conversation was deleted
-		return turn.Outcome{}, nil
-	}
-	event := s.allReactionsEvent(t, pending.entry, pending.emoji, nil /* several users */)
-	return turn.Outcome{Events: []protocol.Event{event}, Timers: s.throttleReactions(pending.entry)}, nil
+	return s.startInterval(throttleKey{e.msg.ID, throttledReactions}, min(interval, maxThrottleInterval))
 }
 
 // allReactionsEvent returns a reactionRemoved event. That event lists all current reactions, so it can also report

@@ -199,9 +199,9 @@ func TestThrottledReactions(t *testing.T) {
 		if len(conv.timers) != 1 {
 			t.Fatalf("%d timers run", len(conv.timers))
 		}
-		timer := conv.timers[0].Msg.(*reactionTimer)
+		timer := conv.timers[0].Msg.(*throttleKey)
 		conv.timers = nil
-		_, _ = conv.perform(conv.state.publishThrottledReactions(conv.turn(protocol.Caller{}), timer))
+		_, _ = conv.perform(conv.state.endInterval(conv.turn(protocol.Caller{}), timer))
 	}
 	expectEvents := func(when string, events, users int) { // users: in the last event, if it is reactionRemoved
 		t.Helper()
@@ -261,7 +261,7 @@ func TestThrottleInterval(t *testing.T) {
 		if len(conv.timers) != 1 || conv.timers[0].After != tt.interval {
 			t.Errorf("%d reactions: timers %+v, want %v", tt.reactions, conv.timers, tt.interval)
 		}
-		again, err := conv.state.publishThrottledReactions(conv.turn(protocol.Caller{}), &reactionTimer{m.ID})
+		again, err := conv.state.endInterval(conv.turn(protocol.Caller{}), &throttleKey{m.ID, throttledReactions})
 		if err != nil || len(again.Timers) != 1 || again.Timers[0].After != tt.interval {
 			t.Errorf("%d reactions, next interval: %+v, want %v, %v", tt.reactions, again.Timers, tt.interval, err)
 		}

@@ -64,7 +64,7 @@ func (s *State) takeReads() []persistence.Row {
 
 // notifiedSeqs has the seqs of the newest messages that may have notified users. A seq may be too high, but never too low.
 type notifiedSeqs struct {
-	ofEveryone int64                     // @here, @channel, a mention group, or a message that this activation has not seen
+	ofEveryone int64                     // @here, @channel, a mention group, a role, or a message that this activation has not seen
 	ofUser     map[protocol.UserID]int64 // a mention of the user after ofEveryone
 	ofLevelAll int64                     // any message with a NoticeRow
 }
@@ -72,15 +72,26 @@ type notifiedSeqs struct {
 // add records a message that has a NoticeRow.
 func (n *notifiedSeqs) add(m *protocol.Message) {
 	n.ofLevelAll = m.Seq
+	n.addUser(m.RepliedUser(), m.Seq)
 	for i := range m.Spans {
-		switch span := &m.Spans[i]; {
-		case span.AliasID != nil, span.SpecialKind != nil, len(n.ofUser) >= maxMentioned:
+		span := &m.Spans[i]
+		if span.AliasID != nil || span.RoleID != nil || span.SpecialKind != nil {
 			n.ofEveryone, n.ofUser = m.Seq, nil
 			return
-		case span.UserID != nil && n.ofUser == nil:
-			n.ofUser = map[protocol.UserID]int64{*span.UserID: m.Seq}
-		case span.UserID != nil:
-			n.ofUser[*span.UserID] = m.Seq
 		}
+		n.addUser(span.UserID, m.Seq)
+	}
+}
+
+// addUser records that a message notifies a user, who may be nil.
+func (n *notifiedSeqs) addUser(user *protocol.UserID, seq int64) {
+	switch {
+	case user == nil:
+	case len(n.ofUser) >= maxMentioned:
+		n.ofEveryone, n.ofUser = seq, nil
+	case n.ofUser == nil:
+		n.ofUser = map[protocol.UserID]int64{*user: seq}
+	default:
+		n.ofUser[*user] = seq
 	}
 }

@@ -11,11 +11,14 @@ var errDeleted = protocol.NotFound(protocol.ReasonNotFound, "Nothing here")
 
 // testRules implements Rules with values that tests set.
 type testRules struct {
+	hasBots   bool
 	deleted   bool
 	actions   map[protocol.UserID]protocol.ActionSet
-	timeout   map[protocol.UserID]protocol.Instant // when the moderation timeout of a user ends
-	slowmode  int                                  // seconds
+	timeout   map[protocol.UserID]protocol.Instant   // when the moderation timeout of a user ends
+	withheld  map[protocol.UserID]protocol.ActionSet // of ATTACH_FILES and MENTION_EVERYONE, which all other users have
+	slowmode  int                                    // seconds
 	community protocol.CommunityID
+	forum     *protocol.Forum
 }
 
 func newTestRules() *testRules {
@@ -46,6 +49,17 @@ func (r *testRules) CheckStillAllowed(c protocol.Caller, needs protocol.Action) 
 	return nil
 }
 
+func (r *testRules) CheckAttach(c protocol.Caller) error {
+	if r.withheld[c.UserID].Has(protocol.ActionAttachFiles) {
+		return protocol.ErrForbidden
+	}
+	return nil
+}
+
+func (r *testRules) MayMention(c protocol.Caller, span *protocol.Span) bool {
+	return rules.MayMention(span, protocol.EveryAction().Without(r.withheld[c.UserID]), nil)
+}
+
 func (r *testRules) CheckSend(t turn.Turn, lastSent protocol.Instant) error {
 	if err := r.CheckChange(t); err != nil {
 		return err
@@ -66,6 +80,10 @@ func (r *testRules) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	}
 	return r.actions[c.UserID]
 }
+
+func (r *testRules) Forum() *protocol.Forum { return r.forum }
+
+func (r *testRules) HasBots() bool { return r.hasBots }
 
 func (r *testRules) Members() []protocol.UserID { return nil }
 

@@ -12,7 +12,7 @@ import (
 // Every new message takes the same path:
 //
 //	sendMessage, sendReply   turn the request into a draft
-//	sendDraft                waits for earlier messages of the author, and loads the files
+//	sendDraft                waits for earlier messages of the author, and loads the files and the original of an inline reply
 //	loadParentAndAccept      loads the first message of the thread, if the draft is a reply
 //	acceptDraft              checks the draft; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, and returns its event and its rows
@@ -32,7 +32,12 @@ type draft struct {
 	id             protocol.MessageID // chosen by the caller's node, which repeats the request with the same id
 	nonce          string             // chosen by the client, may be empty
 	parent         protocol.MessageID // zero unless it is a thread reply
+	reply          inlineReply
+	forwardOf      protocol.MessageID // zero unless it is a forward
 	spans          []protocol.SpanInput
+	emoji          emojiCheck             // of the spans; set by sendDraft
+	extra          *protocol.MessageExtra // may be nil
+	rich           *protocol.RichContent  // may be nil
 	files          []protocol.FileID
 	pendingUploads int             // files that will be attached later
 	needs          protocol.Action // permission that the author must have
@@ -46,28 +51,51 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	}
 	return s.sendDraft(t, &draft{
 		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
+		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
 		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
 	})
 }
 
-// sendDraft reads the rows of a draft's files from Postgres, and then accepts the draft. Later drafts of the same author
+// sendDraft reads a draft's files and original from Postgres, and then accepts the draft. Later drafts of the same author
 // wait for that read, so that an author's messages keep their order, in the conversation and in each thread.
 func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
+	draft.emoji = s.newEmojiCheck(emojiOfSpans(draft.spans)...)
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
-	if len(draft.files) == 0 && !earlierDraftWaits {
+	if !s.mustLoad(draft) && !earlierDraftWaits {
 		return s.loadParentAndAccept(t, draft, nil /* no files */)
 	}
 	var files loadedFiles
+	var original loadedOriginal
+	var originalID protocol.MessageID // zero: nothing to read
+	if s.mustLoadOriginal(draft.reply) {
+		originalID = draft.reply.original
+	}
 	return s.loadThenRun(loadJob{
 		queue: queueKey{author: author}, caller: t.Caller, needs: draft.needs,
-		isLoaded: func() bool { return len(draft.files) == 0 }, // a draft without files only waits for earlier drafts
+		isLoaded: func() bool { return !s.mustLoad(draft) }, // then the draft only waits for earlier drafts
 		load: func(ctx context.Context) (err error) {
-			files, err = s.storage.files(ctx, draft.files, author)
+			if files, err = s.storage.files(ctx, draft.files, author); err == nil {
+				original, err = s.storage.original(ctx, originalID)
+			}
+			if err == nil {
+				err = s.storage.checkEmoji(ctx, &draft.emoji)
+			}
 			return err
 		},
-		run: func(t turn.Turn) (turn.Outcome, error) { return s.loadParentAndAccept(t, draft, files) },
+		run: func(t turn.Turn) (turn.Outcome, error) {
+			if !originalID.IsZero() {
+				s.addOriginal(&draft.reply, original)
+			} else if s.mustLoadOriginal(draft.reply) { // it was deleted or evicted while the draft waited: start over
+				return s.sendDraft(t, draft)
+			}
+			return s.loadParentAndAccept(t, draft, files)
+		},
 	}), nil
+}
+
+func (s *State) mustLoad(d *draft) bool {
+	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk()
 }
 
 func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
@@ -75,6 +103,9 @@ func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles
 		return s.acceptDraft(t, draft, nil /* no parent */, files)
 	}
 	return s.withMessage(t, draft.parent, draft.needs, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
+		if s.mustLoadOriginal(draft.reply) { // it was deleted or evicted while the parent was loading: start over
+			return s.sendDraft(t, draft)
+		}
 		return s.acceptDraft(t, draft, parent, files)
 	})
 }
@@ -82,7 +113,7 @@ func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles
 // acceptDraft checks a draft and adds it as a message. Clients rely on the order of the checks: first the content, then
 // whether a moderator has forbidden the author to write (a timeout), then slow mode. parent is nil if there is none.
 func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files loadedFiles) (turn.Outcome, error) {
-	if sentID, isRepeat := s.recentSends.find(t.Caller.UserID, draft.id, draft.nonce, t.Now); isRepeat {
+	if sentID, isRepeat := s.recentSends.find(authorOf(t.Caller), draft.id, draft.nonce, t.Now); isRepeat {
 		return s.replyToRepeat(sentID), nil
 	}
 	if !rules.Storable(draft.nonce) {
@@ -97,38 +128,79 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	} else {
 		err = s.checkReply(t, parent)
 	}
+	if err == nil && len(draft.files)+draft.pendingUploads > 0 {
+		err = s.rules.CheckAttach(t.Caller)
+	}
+	if err == nil {
+		err = s.checkMaySendRich(t.Caller, draft.rich)
+	}
 	if err != nil {
 		return turn.Outcome{}, err
+	}
+	s.dropForbiddenMentions(t.Caller, spans)
+	draft.emoji.dropUnknown(spans)
+	if !draft.forwardOf.IsZero() {
+		files.allowAll()
 	}
 	attachments, err := files.attachments(draft.files)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
 	m := &protocol.Message{
-		ID: draft.id, ChannelID: s.channel, DirectMessageGroupID: s.group, AuthorID: new(t.Caller.UserID), SentAt: t.Now,
+		ID: draft.id, ChannelID: s.channel, DirectMessageGroupID: s.group, AuthorID: authorOf(t.Caller).Ptr(), SentAt: t.Now,
 		SearchText: rules.SearchText(spans), Spans: spans, Reactions: []protocol.Reaction{}, Attachments: attachments,
-		PendingAttachments: new(draft.pendingUploads), Nonce: draft.nonce,
+		PendingAttachments: new(draft.pendingUploads), Nonce: draft.nonce, ClientNonce: protocol.ClientNonceOf(draft.nonce), Extra: draft.extra,
+	}
+	if t.Caller.Answers != nil {
+		m.Extra = rules.MarkedAsAnswer(m.Extra, t.Caller.Answers)
+	} else if t.Caller.Bot {
+		m.Extra = rules.MarkedAsBot(m.Extra)
+	}
+	if t.Caller.Webhook != nil {
+		m.SetExtra(rules.SignAsWebhook(m.Extra, t.Caller.Webhook))
+	}
+	if draft.rich != nil {
+		if err := rules.WithRich(m, spans, draft.rich); err != nil {
+			return turn.Outcome{}, err
+		}
+	}
+	if err := s.addQuote(t.Caller, m, draft.reply); err != nil {
+		return turn.Outcome{}, err
 	}
 	out := s.addMessage(t, m, parent)
+	if !draft.forwardOf.IsZero() {
+		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: draft.forwardOf})
+	}
 	if draft.automatic {
 		return out, nil
 	}
+	out.Rows = append(out.Rows, s.postAuthorRows(m)...)
 	if row := s.noticeFilter.row(m); row != nil {
 		s.notified.add(m)
 		out.Rows = append(out.Rows, row)
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}
-	if parent == nil { // the author has read everything up to m; the author of a reply may have read only the thread
+	if parent == nil && m.AuthorID != nil { // the author has read everything up to m; the author of a reply may have read only the thread
 		s.addReceipt(m, &out)
 	}
+	s.requestPreviews(t, m, &out)
 	return out, nil
 }
 
 func (d *draft) newSpans() (spans []protocol.Span, err error) {
+	if d.extra != nil && d.extra.Poll != nil { // a poll has no text of its own
+		return rules.AddFallback(d.id, nil, d.extra), nil
+	}
 	if isReply := !d.parent.IsZero(); isReply && len(d.spans) == 0 {
 		spans = []protocol.Span{} // existing clients may send a reply without spans, which NewSpans would refuse
 	} else if spans, err = rules.NewSpans(d.id, d.spans); err != nil {
 		return nil, err
+	}
+	if !d.forwardOf.IsZero() {
+		return rules.AddFallback(d.id, spans, d.extra), nil
+	}
+	if d.rich != nil { // rules.WithRich checks that the message has content
+		return spans, nil
 	}
 	return spans, rules.CheckNotEmpty(spans, len(d.files)+d.pendingUploads)
 }
@@ -147,10 +219,13 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	message.Seq = s.lastSeq
 	if parent != nil {
 		message.ParentMessageID = &parent.msg.ID
+	} else {
+		s.makePost(message)
 	}
 	e := &entry{msg: message}
 	s.addEntry(e)
-	s.recentSends.add(sentMessage{id: message.ID, author: *message.AuthorID, nonce: message.Nonce, at: message.SentAt})
+	author := protocol.ValueOr(message.AuthorID, protocol.UserID{}) // the results of a poll can outlive its author
+	s.recentSends.add(sentMessage{id: message.ID, author: author, nonce: message.Nonce, at: message.SentAt})
 
 	out := turn.Outcome{
 		Reply: message, Rows: []persistence.Row{&persistence.MessageRow{Message: message}},
@@ -159,10 +234,15 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	for i, a := range message.Attachments {
 		out.Rows = append(out.Rows, &persistence.AttachedRow{ID: newRowID(), Message: message.ID, File: a.ID, Position: i})
 	}
+	if isPoll(message) {
+		out.Rows = append(out.Rows, &persistence.PollRow{Message: message.ID, EndsAt: message.Extra.Poll.EndsAt})
+	}
 	if parent != nil {
 		s.addReply(t, e, parent, &out)
 	} else {
-		s.lastSent.Add(*message.AuthorID, message.SentAt) // for slow mode
+		if !isAnnouncement(message) {
+			s.lastSent.Add(author, message.SentAt) // for slow mode
+		}
 		event := s.toStream(t, s.newMessageEvent().WithEncoded(e.payload()))
 		out.Events = []protocol.Event{asNewMessage(t, e, event)}
 	}
@@ -180,7 +260,7 @@ func asNewMessage(t turn.Turn, e *entry, event protocol.Event) protocol.Event {
 // too, such as reply counts, so the activation stops. The next one loads what is stored.
 func (s *State) withdrawMessage(t turn.Turn, m *protocol.Message) turn.Outcome {
 	if e := s.byID[m.ID]; e != nil {
-		s.removeWithReplies(e)
+		s.removeWithReplies(e, permanently)
 	}
 	return turn.Outcome{Events: s.deletionEvents(t, m), Stop: true}
 }

@@ -23,6 +23,8 @@ type State struct {
 	group   *protocol.GroupID
 	rules   Rules
 
+	fetchPreviews func(protocol.PreviewRequest) // see turn.Env
+
 	// Messages.
 	recent    recentMessages
 	notRecent []*entry                      // thread replies, and old messages that a request has loaded; in the order of loading
@@ -30,6 +32,7 @@ type State struct {
 	firstPage *protocol.PageGrant           // caches the first page of the history; reset when a recent message changes
 	lastSeq   int64                         // the highest seq assigned so far
 	changes   changeLog                     // the latest changes, for clients that reconnect
+	polls     *tallyCache                   // the polls that were used last, with their votes
 
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
@@ -39,9 +42,9 @@ type State struct {
 	pendingReads    map[protocol.UserID]persistence.ReceiptRow // not stored yet; MarkRead sets one. nil while empty
 	notified        notifiedSeqs
 
-	lastUpload   map[protocol.MessageID]protocol.Instant    // time of the latest upload, for messages that expect more files
-	noticeFilter noticeFilter                               // decides which messages get a notice
-	throttled    map[protocol.MessageID]*throttledReactions // messages whose reaction events are rate limited
+	lastUpload   map[protocol.MessageID]protocol.Instant // time of the latest upload, for messages that expect more files
+	noticeFilter noticeFilter                            // decides which messages get a notice
+	throttled    map[throttleKey]publisher               // the running intervals; nil: nothing has changed in it
 
 	queues  map[queueKey][]chan struct{} // requests that wait for Postgres, by message or author; no queue is empty
 	storage storage                      // reads from Postgres what is not in memory
@@ -92,7 +95,8 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 		lastSent:          lastSent,
 		typing:            map[protocol.UserID]typingState{},
 		lastUpload:        map[protocol.MessageID]protocol.Instant{},
-		throttled:         map[protocol.MessageID]*throttledReactions{},
+		throttled:         map[throttleKey]publisher{},
+		polls:             newTallyCache(),
 		queues:            map[queueKey][]chan struct{}{},
 		deletedDuringLoad: map[protocol.MessageID]struct{}{},
 		recentSends:       newRecentSends(),
@@ -148,8 +152,10 @@ func (s *State) replaceMessage(e *entry, m *protocol.Message, reactions []protoc
 	if e.isRecent {
 		s.firstPage = nil
 	}
+	old := e.msg
 	e.msg, e.reactions, e.cachedPayload = m, reactions, nil
-	s.storage.pageCache.Changed(m.Seq) // drops the cached pages from Postgres that contain the message
+	s.storage.pageCache.Changed(m.Seq) // drops the cached pages from Postgres that contain or quote the message
+	s.updateQuotes(old, m)
 }
 
 func (s *State) removeEntry(id protocol.MessageID) {
@@ -159,7 +165,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	}
 	delete(s.byID, id)
 	delete(s.lastUpload, id)
-	delete(s.throttled, id)
+	delete(s.throttled, throttleKey{id, throttledReactions})
 	s.storage.pageCache.Changed(e.msg.Seq)
 	if e.isRecent {
 		s.recent.remove(e)

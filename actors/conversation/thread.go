@@ -3,6 +3,7 @@ package conversation
 import (
 	"slices"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -18,8 +19,9 @@ func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outco
 	draft := &draft{
 		id: req.ID, nonce: req.Nonce, parent: req.ParentMessageID, spans: req.Spans, files: req.Attachments,
 		pendingUploads: protocol.ValueOr(req.PendingAttachments, 0), needs: protocol.ThreadReply.Permission,
+		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
 	}
-	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 {
+	if len(draft.spans)+len(draft.files)+draft.pendingUploads == 0 && draft.rich == nil {
 		return turn.Outcome{}, errEmptyReply
 	}
 	return s.sendDraft(t, draft)
@@ -33,6 +35,9 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	case parent.msg.ParentMessageID != nil:
 		return errNested
 	}
+	if err := rules.CheckUnlocked(parent.msg, s.rules.ActionsOf(t.Caller)); err != nil {
+		return err
+	}
 	return s.rules.CheckChange(t) // fails if the caller may not write now, for example during a timeout
 }
 
@@ -43,17 +48,25 @@ func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 	updated.ReplyCount++
 	updated.LastReplyAt = reply.msg.SentAt.Ptr()
 	s.replaceMessage(parent, &updated, parent.reactions) // sets parent.msg
-	out.Rows = append(out.Rows, subscriptionRows(parent.msg, reply.msg, isFirst)...)
+	if !isAnnouncement(reply.msg) {
+		out.Rows = append(out.Rows, subscriptionRows(parent.msg, reply.msg, isFirst)...)
+	}
 	replyEvent := s.recordEvent(t, protocol.EventNewThreadReply.WithEncoded(replyPayload(reply))) // recorded for clients that reconnect
 	replyEvent = asNewMessage(t, reply, replyEvent)                                               // adds the seq and id, which relays need
 	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
+	if isFirst && parent.msg.Thread() == nil {
+		out.Events = append(s.threadChangedEvents(parent, true /* created */), out.Events...)
+	}
 }
 
 // subscriptionRows returns the rows that subscribe the author of a reply to the thread. The first reply also subscribes
 // the author of the parent; later replies do not, because that user may have unsubscribed.
 func subscriptionRows(parent, reply *protocol.Message, isFirst bool) []persistence.Row {
-	rows := []persistence.Row{&persistence.SubscribedRow{ID: newRowID(), User: *reply.AuthorID, Parent: parent.ID, At: reply.SentAt}}
-	if isFirst && parent.AuthorID != nil && *parent.AuthorID != *reply.AuthorID {
+	var rows []persistence.Row
+	if reply.AuthorID != nil { // no webhook
+		rows = append(rows, &persistence.SubscribedRow{ID: newRowID(), User: *reply.AuthorID, Parent: parent.ID, At: reply.SentAt})
+	}
+	if isFirst && parent.AuthorID != nil && *parent.AuthorID != *senderOf(reply) {
 		rows = append(rows, &persistence.SubscribedRow{ID: newRowID(), User: *parent.AuthorID, Parent: parent.ID, At: reply.SentAt})
 	}
 	return rows
@@ -111,6 +124,11 @@ func (s *State) listReplies(t turn.Turn, req protocol.ListReplies) (turn.Outcome
 		}
 		return turn.Outcome{Reply: g, ReplyWhenStored: true}, nil
 	})
+}
+
+// listThreads grants reading the channel's threads from Postgres, once all earlier replies are stored there.
+func (s *State) listThreads(t turn.Turn, _ protocol.ListThreads) (turn.Outcome, error) {
+	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }
 
 // getThread returns the number of replies, and a grant to read from Postgres whether the caller is subscribed.

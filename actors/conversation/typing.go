@@ -32,6 +32,15 @@ func (s typingState) hasExpired(now protocol.Instant) bool {
 	return now-s.at >= expiry || now < s.at // the clock may have been set back
 }
 
+func (s *State) showTyping(t turn.Turn, _ protocol.ShowTyping) (turn.Outcome, error) {
+	if err := s.rules.CheckChange(t); err != nil {
+		return turn.Outcome{}, err
+	}
+	out, err := s.publishTyping(t, &protocol.Typing{User: t.Caller.UserID, Active: true})
+	out.Reply = &protocol.None{}
+	return out, err
+}
+
 // publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
 // users who may not write. The relay has already checked that the socket is subscribed to the conversation.
 func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, error) {

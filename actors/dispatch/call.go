@@ -32,6 +32,10 @@ type call struct {
 	command any           // a *protocol.Command[Req]
 	kind    protocol.Kind // of the actor that gets the command; KindEdge: none does
 	actorID string
+
+	// Set by prepareMessage.
+	clientNonce string
+	parent      protocol.MessageID
 }
 
 func (d *Dispatcher) newCall(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) *call {
@@ -100,19 +104,27 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 		return errUnknownOperation
 	case caller.Anonymous() && !op.Public:
 		return protocol.ErrUnauthorized
+	case caller.Bot && !op.Public && !op.AllowsBots():
+		return protocol.ErrNotForBots
 	case op.Debug && !caller.Owner:
 		return protocol.ErrDebugOwners
-	case op.OwnersOnly && !caller.Owner:
+	case op.OwnersOnly && !caller.Owner, op.BotsOnly && !caller.Bot, caller.Webhook != nil && !op.AllowsWebhooks():
 		return protocol.ErrForbidden
 	case c.route.beforeActor != nil && !mayWait:
 		return errMustWait
 	}
 	req := c.route.decoder.Decode(caller, c.input)
 	c.command, c.kind = req.Command, op.Home
+	if c.mustWaitForUpgrade() {
+		return protocol.ErrUpgrading
+	}
 	if op.Home == protocol.KindEdge {
 		return c.checkEdgeOperation(req)
 	}
 	if c.kind, c.actorID, err = c.locate(ctx, req, mayWait); err != nil {
+		return err
+	}
+	if err = c.prepareMessage(ctx, mayWait); err != nil {
 		return err
 	}
 	if parent := trace.ParentOf(ctx); parent != "" { // the request is traced, see package trace
@@ -122,6 +134,11 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 		return c.route.beforeActor(ctx, c.command)
 	}
 	return nil
+}
+
+func (c *call) mustWaitForUpgrade() bool {
+	isUpgrading := c.d.cfg.IsUpgrading
+	return isUpgrading != nil && (c.caller.IsProgram() || c.command.(protocol.ReleaseDependent).NeedsCurrentRelease()) && isUpgrading()
 }
 
 // checkEdgeOperation checks what an actor would check, in the same order: first the permission, then the request.
@@ -166,6 +183,7 @@ func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 	switch m := reply.(type) {
 	case *protocol.Message: // complete. Later requests, such as reactions, name only the message, so cache its place.
 		c.d.messages.Add(m.ID, m.Place())
+		c.rememberNonce()
 		return m, nil
 	case *protocol.Done, *protocol.None: // both mean success without data
 		if handle == nil {
@@ -173,7 +191,11 @@ func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 		}
 	}
 	if handle != nil {
-		if reply, err = handle(ctx, c.command, reply); err != nil {
+		reply, err = handle(ctx, c.command, reply)
+		if c.clientNonce != "" && protocol.HasCode(err, protocol.CodeNotFound) { // the handler has looked for the first message
+			return nil, protocol.ErrSentAndDeleted
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// cacheSize is the highest number of entries in each cache. An entry takes about 100 bytes.
+// cacheSize is the highest number of entries in each cache. An entry takes 100 to 250 bytes.
 const cacheSize = 1 << 16
 
 // Asker sends a message to an actor and gets its answer. *cluster.Node implements it.
@@ -27,6 +27,8 @@ type Config struct {
 	DB      *persistence.DB
 	Log     *slog.Logger // nil: no logs
 	Debug   bool         // enables the debug operations
+
+	IsUpgrading func() bool // reports whether some nodes run an older release; nil: none does
 }
 
 // Dispatcher routes requests to actors and handlers. Use New to create one.
@@ -44,6 +46,8 @@ type Dispatcher struct {
 	communities *lru.Cache[protocol.CommunityID, protocol.CommunityID]
 	groups      *lru.Cache[protocol.GroupID, protocol.GroupID]
 
+	nonces *lru.Cache[nonceKey, nonceUse] // see rememberNonce
+
 	storeTimeout time.Duration // StoreTimeout, except in tests
 }
 
@@ -57,6 +61,7 @@ func New(cfg Config) *Dispatcher {
 		channels:    newCache[protocol.ChannelID, protocol.CommunityID](),
 		communities: newCache[protocol.CommunityID, protocol.CommunityID](),
 		groups:      newCache[protocol.GroupID, protocol.GroupID](),
+		nonces:      newCache[nonceKey, nonceUse](),
 	}
 	for _, op := range protocol.Operations() {
 		d.routes[op.Name] = newRoute(op)

@@ -2,7 +2,8 @@
 // operation, the caller and the raw input. A request takes these steps:
 //
 //  1. Package validate decodes the input into a typed command.
-//  2. locate finds the actor that gets the command, from the field that the operation's row names.
+//  2. locate finds the actor that gets the command, from the field that the operation's row names. For a message, prepareMessage
+//     then does what needs no actor: the text of channel mentions, literal text, and the clientNonce.
 //  3. The cluster delivers the command. The actor checks the permission and replies.
 //  4. The operation's Handler, if it has one, turns the actor's reply into the reply for the caller.
 //

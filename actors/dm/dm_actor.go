@@ -18,6 +18,8 @@ type State struct {
 	db           *persistence.DB
 	group        *persistence.Group // nil when the group does not exist
 	call         conversation.Call  // sends requests to the voice room
+
+	refusalsReadAt protocol.Instant // when group.Refusals was read
 }
 
 // New describes the actors of groups for package turn, with the handler of each operation and message.
@@ -49,6 +51,7 @@ func New() *turn.Kind[State] {
 		return s.conversation.List(t, req.Limit, req.ContinuationToken, req.Direction)
 	})
 	turn.On(k, protocol.DirectGet, (*State).getGroup)
+	turn.On(k, protocol.DirectRefusalGet, (*State).getRefusal)
 	// Structural handlers run their transactions one after the other. With NeedsAcknowledgement, success means that all
 	// nodes have acknowledged the change.
 	turn.On(k, protocol.DirectUpdate, (*State).updateGroup, turn.Structural)
@@ -58,12 +61,15 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).removeDeletedAccount, turn.Structural)
 	// updateBlock reads from Postgres whether a block applies. With Structural, an older read cannot finish after a newer one.
 	turn.OnMessage(k, (*State).updateBlock, turn.Structural)
+	turn.OnMessage(k, (*State).refreshRefusals, turn.Structural)
 	registerVoice(k)
 	turn.OnMessage(k, (*State).checkClipTarget)           // a clip is a video cut from the recording of a call
 	turn.OnMessage(k, (*State).postClip, turn.WritesRows) // WritesRows: refused while too many rows wait to be stored
+	refuseNamedThreads(k)
 	turn.On(k, protocol.MessagePin, refuse[protocol.PinMessage](errPin))
 	turn.On(k, protocol.MessageUnpin, refuse[protocol.UnpinMessage](errUnpin))
 	turn.On(k, protocol.MessageDeleteByModerator, refuse[protocol.RemoveMessage](errModerate))
+	turn.On(k, protocol.ReactionClear, refuse[protocol.ClearReactions](errModerate))
 	return k
 }
 
@@ -77,7 +83,7 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 		return nil, err
 	}
 	call := conversation.Call{VoiceRoom: id, MayBeRunning: group != nil && group.HasCall}
-	s := &State{id: protocol.GroupID(id), db: env.DB, group: group, call: call}
+	s := &State{id: protocol.GroupID(id), db: env.DB, group: group, call: call, refusalsReadAt: t.Now}
 	s.conversation = conversation.New(env, t, protocol.InGroup(s.id), s /* as conversation.Rules */, messages)
 	return s, nil
 }

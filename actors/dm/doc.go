@@ -8,6 +8,8 @@
 //   - Members may do everything, and nobody else may do anything, not even an instance owner. One exception:
 //     users who have left may delete their own messages.
 //   - In a group of two members nobody can write when one blocks the other. In a larger group a block has no effect.
+//   - A group of two also follows its members' protocol.PrivacySettings, whenever it was opened. The actor reads the
+//     result with the group, when package service reports a change, and before a write once it has expired (privacy.go).
 //   - The group is deleted when its last member leaves.
 //
 // # Reasons

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -26,6 +27,10 @@ var (
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	deletesMessage := s.group != nil && op == &protocol.MessageDelete.Operation // s.group is nil if the group does not exist
 	verdict := turn.Verdict{Allowed: s.isMember(t.Caller.UserID) || deletesMessage}
+	usesRefusals := op.Method != "GET" || op == &protocol.DirectRefusalGet.Operation
+	if verdict.Allowed && usesRefusals && s.refusalsExpired(t.Caller.UserID, t.Now) {
+		return s.awaitRefresh()
+	}
 	if verdict.Allowed || !t.Caller.Owner {
 		return verdict
 	}
@@ -36,7 +41,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		verdict.Err = errPin
 	case &protocol.MessageUnpin.Operation:
 		verdict.Err = errUnpin
-	case &protocol.MessageDeleteByModerator.Operation:
+	case &protocol.MessageDeleteByModerator.Operation, &protocol.ReactionClear.Operation:
 		verdict.Err = errModerate
 	}
 	return verdict
@@ -72,12 +77,13 @@ func (s *State) CheckStillAllowed(c protocol.Caller, _ protocol.Action) error {
 // CheckSend refuses a new message in the same case as CheckChange. It checks nothing else: groups have no slow mode.
 func (s *State) CheckSend(t turn.Turn, _ protocol.Instant) error { return s.CheckChange(t) }
 
-// CheckChange refuses all writing, even edits and reactions, if the group has two members and one blocks the other.
-func (s *State) CheckChange(turn.Turn) error {
+// CheckChange refuses all writing, even edits and reactions, if the group has two members, and a block or their
+// privacy settings forbid it.
+func (s *State) CheckChange(t turn.Turn) error {
 	if s.isBlocked() {
 		return errBlocked
 	}
-	return nil
+	return s.checkPrivacy(t.Caller.UserID)
 }
 
 // ActionsOf returns the caller's permissions as a moderator: none, because groups have no moderators.
@@ -85,6 +91,9 @@ func (s *State) ActionsOf(protocol.Caller) protocol.ActionSet { return protocol.
 
 // Community returns the zero id, because groups belong to no community.
 func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{} }
+
+// HasBots implements conversation.Rules.
+func (s *State) HasBots() bool { return s.group != nil && s.group.HasBots }
 
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID {
@@ -99,7 +108,8 @@ func (s *State) isBlocked() bool {
 	return s.group != nil && s.group.Blocked && len(s.group.Members) <= 2 // Blocked may stay set after the group has grown
 }
 
-// updateBlock reads from Postgres whether a block applies. It runs after a block or unblock, and when two members remain.
+// updateBlock reads from Postgres whether a block applies, and whom the privacy settings refuse. It runs after a change
+// of either, and when two members remain.
 func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome, error) {
 	if s.group == nil {
 		return turn.Outcome{}, nil
@@ -107,10 +117,14 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 	if m.Blocked { // apply a new block at once, because the read may fail
 		s.group.Blocked = true
 	}
-	return turn.AwaitResult(func(ctx context.Context) (bool, error) {
+	var refusals persistence.GroupRefusals
+	return turn.AwaitResult(func(ctx context.Context) (blocked bool, err error) {
+		if refusals, err = s.db.GroupRefusals(ctx, s.id); err != nil {
+			return false, err
+		}
 		return s.db.IsGroupBlocked(ctx, s.id)
-	}, func(_ turn.Turn, blocked bool) (turn.Outcome, error) {
-		s.group.Blocked = blocked
+	}, func(t turn.Turn, blocked bool) (turn.Outcome, error) {
+		s.group.Blocked, s.group.Refusals, s.refusalsReadAt = blocked, refusals, t.Now
 		return s.call.WithPermissionCheck(turn.Outcome{}), nil // the voice room rechecks who may stay in the call
 	})
 }
@@ -127,6 +141,9 @@ func (s *State) updateGroup(t turn.Turn, req protocol.UpdateDirect) (turn.Outcom
 		return turn.Outcome{}, errPairUpdate
 	case s.isBlocked(): // otherwise the name could carry messages past the block
 		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	if err := s.checkPrivacy(t.Caller.UserID); err != nil {
+		return turn.Outcome{}, err
 	}
 	avatar, err := rules.PictureID(req.Avatar)
 	if err != nil {
@@ -167,7 +184,7 @@ func (s *State) joinOpenedGroup(t turn.Turn, m *protocol.GroupOpened) (turn.Outc
 
 // applyAddedMembers adds stored new members to the state, and adds an event with all members to out.
 func (s *State) applyAddedMembers(added []protocol.UserID, out turn.Outcome) turn.Outcome {
-	s.group.Members = slices.Concat(s.group.Members, added)
+	s.group.Members, s.refusalsReadAt = slices.Concat(s.group.Members, added), 0
 	return s.publishMembers(out)
 }
 
@@ -209,9 +226,17 @@ func (s *State) addMembers(t turn.Turn, req protocol.AddDirectMembers) (turn.Out
 	case len(s.group.Members)+len(added) > protocol.MaxGroupMembers:
 		return turn.Outcome{}, errTooLarge
 	}
-	return turn.Await(func(ctx context.Context) error {
-		return s.db.AddToGroup(ctx, t.Lease, s.id, t.Caller.UserID, added, t.Now)
-	}, func(turn.Turn) (turn.Outcome, error) {
+	if err := s.checkPrivacy(t.Caller.UserID); err != nil { // a third member would lift the refusal
+		return turn.Outcome{}, err
+	}
+	return turn.AwaitResult(func(ctx context.Context) (hasBots bool, err error) {
+		if err := s.db.AddToGroup(ctx, t.Lease, s.id, t.Caller.UserID, added, t.Now); err != nil {
+			return false, err
+		}
+		hasBots, readErr := s.db.GroupHasBots(ctx, s.id)
+		return hasBots || readErr != nil, nil // a wrong true only costs events that reach nobody
+	}, func(_ turn.Turn, hasBots bool) (turn.Outcome, error) {
+		s.group.HasBots = hasBots
 		out := s.joinTopic(added)
 		out.Reply = &protocol.DirectGrant{ID: s.id}
 		return s.applyAddedMembers(added, out), nil
@@ -245,6 +270,7 @@ func (s *State) removeMember(user protocol.UserID) turn.Outcome {
 			s.group = nil
 			s.conversation.Clear()
 		case 2:
+			s.refusalsReadAt = 0
 			out.Timers = []turn.Timer{{Msg: &protocol.PairBlocked{}}} // the empty message only triggers updateBlock
 		}
 	}

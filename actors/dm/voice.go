@@ -28,6 +28,11 @@ func registerVoice(k *turn.Kind[State]) {
 			return &protocol.GroupVoiceNoted{Success: true, Message: "DM presence refreshed successfully", GroupID: s.id}
 		}), nil
 	})
+	turn.On(k, protocol.VoiceDeafenGroup, func(s *State, t turn.Turn, req protocol.DeafenGroupVoice) (turn.Outcome, error) {
+		return s.call.AskVoiceRoom(&protocol.SetDeafened{User: t.Caller.UserID, Deafened: req.IsDeafened}, func(any) any {
+			return &protocol.GroupVoiceNoted{Success: true, Message: "Deafen state updated", GroupID: s.id}
+		}), nil
+	})
 	turn.On(k, protocol.VoiceDeclineGroup, (*State).declineCall)
 	turn.OnMessage(k, (*State).checkVoice)
 }
@@ -47,7 +52,7 @@ func (s *State) checkVoice(_ turn.Turn, m *protocol.CheckVoice) (turn.Outcome, e
 	s.call.MayBeRunning = true // a call may be running, so notify the voice room when members leave or block each other
 	allowed := &protocol.VoiceAllowed{}
 	for _, u := range m.Users {
-		if s.isMember(u) && !s.isBlocked() {
+		if s.isMember(u) && !s.isBlocked() && s.checkPrivacy(u) == nil {
 			allowed.Users = append(allowed.Users, u)
 		}
 	}

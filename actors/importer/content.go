@@ -19,9 +19,10 @@ import (
 
 // Content describes the stored bytes of a file.
 type Content struct {
-	MediaType string
-	Size      int64
-	Checksum  string // SHA-256 in hexadecimal digits
+	MediaType     string
+	Size          int64
+	Width, Height int    // of an image, in pixels
+	Checksum      string // SHA-256 in hexadecimal digits
 	// OriginalChecksum is that of the file before its metadata was removed.
 	OriginalChecksum string
 	Changes          []string // for the report
@@ -91,7 +92,14 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 	}
 	f := &protocol.File{MimeType: mediaType, FileType: protocol.FileTypeOf(mediaType), ResourceType: rulesFor(resource)}
 	err = s.writeBlob(ctx, path, func(to io.Writer) error {
-		return copyAndCheck(io.MultiWriter(to, storedSum), clean, f)
+		if err := copyAndCheck(io.MultiWriter(to, storedSum), clean, f); err != nil {
+			return err
+		}
+		c.Width, c.Height = protocol.ValueOr(f.Width, 0), protocol.ValueOr(f.Height, 0)
+		if resource == protocol.FileEmoji && (f.Size > maxEmojiBytes || max(c.Width, c.Height) > protocol.MaxEmojiSide) {
+			return errNoAvatar
+		}
+		return nil
 	})
 	if err != nil {
 		return c, err
@@ -107,7 +115,7 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 // rulesFor returns the resource type whose checks apply to a file. Users cannot upload all resource types.
 func rulesFor(resource string) string {
 	switch resource {
-	case protocol.FileMessageAvatar:
+	case protocol.FileMessageAvatar, protocol.FileEmoji, protocol.FilePreview:
 		return protocol.FileUserAvatar
 	case protocol.FileClip:
 		return protocol.FileAttachment

@@ -37,8 +37,8 @@
 //   - A Key is the id of a record in the export. It is the same in every export of the same server, and unique among
 //     the records of one type. A repeated import recognises records by it. The core turns keys into ids of this server.
 //   - A record may refer to other records by their keys. Add a record before those that refer to it: first users and
-//     communities, then channels, then members. Messages are different: they may come in any order, so a reply may
-//     come before the message to which it replies.
+//     communities, then roles and categories, channels, and members. Messages are different: they may come in any order, so
+//     a reply may come before the message to which it replies.
 //   - Add the same record as often as you like, for instance the author with every message. The first copy is stored.
 //   - location says where a record is in the export, so that people can find it: the file, and the line, number or id.
 //   - Pass on what the export says, even if it is strange. The core repairs or refuses long names, impossible times,
@@ -61,7 +61,8 @@
 //
 // A message keeps its time even if newer ones are already in its channel, but is appended after them: see
 // persistence/importdb/order.go. Files pass the checks of uploads: see Store.StoreContent. Nothing may be dropped or changed
-// without a line in the report. A dry run runs the same steps with a Store that only predicts: see dryrun.go.
+// without a line in the report. merge.go decides what a repeated import changes in a stored message. A dry run
+// runs the same steps with a Store that only predicts: see dryrun.go.
 //
 // # Concurrency
 //

@@ -26,7 +26,6 @@ type dryRun struct {
 	// rows has the rows that would exist, by keyOf: true if this import would add them. Messages have a map of their
 	// own, so that they leave room for the rows to which they refer.
 	rows, messages map[uint64]bool
-	quotable       map[uint64]bool   // the messages that would be added, with their places: see quotableIn
 	fingerprints   map[uint64]uint32 // of messages: see duplicate.go
 
 	doubts       map[doubt]reason
@@ -45,27 +44,17 @@ type doubt struct {
 func newDryRun() *dryRun {
 	return &dryRun{
 		seed: maphash.MakeSeed(), rows: map[uint64]bool{}, messages: map[uint64]bool{}, fingerprints: map[uint64]uint32{},
-		quotable: map[uint64]bool{}, doubts: map[doubt]reason{}, misplaced: map[string]int64{}, channelNames: map[string]string{},
+		doubts: map[doubt]reason{}, misplaced: map[string]int64{}, channelNames: map[string]string{},
 	}
 }
 
 func (d *dryRun) keyOf(table, id string) uint64 { return maphash.String(d.seed, table+" "+id) }
 
 func (d *dryRun) setFor(table string) map[uint64]bool {
-	switch table {
-	case "message":
+	if table == "message" {
 		return d.messages
-	case quotableTable:
-		return d.quotable
 	}
 	return d.rows
-}
-
-// quotableTable is no table of the database. It has a row for each message and its place.
-const quotableTable = "quotable"
-
-func quotableIn(place string, message protocol.MessageID) importdb.Requirement {
-	return importdb.Requirement{Table: quotableTable, ID: place + message.String()}
 }
 
 func (d *dryRun) remember(table, id string, isAdded bool) {
@@ -222,12 +211,6 @@ func (s *Store) predictNewMessage(m *MessageRow, latest map[protocol.AnyID]proto
 	if d.lacks(place.Table, place.ID) {
 		d.addDoubt(doubt{Requirement: place, kind: KindMessage}, m.Location)
 	}
-	d.remember(quotableTable, quotableIn(place.ID, m.ID).ID, true /* added */)
-	if m.unquoted != nil {
-		if quoted := quotableIn(place.ID, *m.unquoted); d.lacks(quoted.Table, quoted.ID) {
-			d.addDoubt(doubt{Requirement: quoted, kind: KindMessage}, m.Location)
-		}
-	}
 	switch {
 	case m.SentAt < latest[m.List()]:
 		d.misplaced[place.ID]++
@@ -263,13 +246,9 @@ func (s *Store) settleDoubts() {
 			addReason(&c.Changes, importdb.Misplaced, why.Count, why.Locations...)
 			continue
 		}
-		reasons, what, text := &c.LeftOut, "left out", about.Reason
-		if about.Table == quotableTable {
-			reasons, what, text = &c.Changes, "repaired", changeNoQuote
-		}
-		addReason(reasons, text, why.Count, why.Locations...)
+		addReason(&c.LeftOut, about.Reason, why.Count, why.Locations...)
 		for _, location := range why.Locations {
-			s.detail(what, about.kind, location, text)
+			s.detail("left out", about.kind, location, about.Reason)
 		}
 	}
 }

@@ -34,6 +34,12 @@ type fileMetadata struct {
 // importFile copies nothing if an earlier import has copied the content, or if somebody has deleted the imported file.
 // Then whyMissing is empty, and the row only counts the file for the report: storing it changes nothing, as its id is known.
 func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r *Row, whyMissing string, err error) {
+	r, _, whyMissing, err = w.importContent(location, f, meta)
+	return r, whyMissing, err
+}
+
+// importContent is importFile, but also describes the content that it has copied.
+func (w *recordWriter) importContent(location string, f File, meta fileMetadata) (r *Row, content Content, whyMissing string, err error) {
 	r = &Row{Location: location, Kind: KindFile}
 	shortKey := f.Key[:min(len(f.Key), maxKey)]
 	r.ForeignID = storableText(string(shortKey)) // the file's id at the origin, without bytes that Postgres refuses
@@ -44,16 +50,16 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 	id := meta.id.String()
 	needsNoContent, err := w.FilesNeedingNoContent(w.ctx, []string{id})
 	if err != nil {
-		return nil, "", err
+		return nil, content, "", err
 	}
-	storagePath, content := blob.NewPath(), Content{}
+	storagePath := blob.NewPath()
 	if !needsNoContent[id] {
 		content, err = w.copyFile(f, meta.resource, storagePath)
 		if missing, ok := errors.AsType[*NoContentError](err); ok {
 			whyMissing = missing.Reason
 			r.Changes = append(r.Changes, whyMissing+": only its name is imported")
 		} else if err != nil {
-			return nil, "", err
+			return nil, content, "", err
 		}
 		r.Changes = append(r.Changes, content.Changes...)
 	}
@@ -65,7 +71,7 @@ func (w *recordWriter) importFile(location string, f File, meta fileMetadata) (r
 		new(w.StorageType()), &storagePath, nil, // no thumbnail
 		meta.user, meta.community, meta.message,
 	}
-	return r, whyMissing, nil
+	return r, content, whyMissing, nil
 }
 
 // copyFile copies a file of the export into the storage, as Store.StoreContent does.
@@ -153,7 +159,8 @@ const kindAttachment Kind = "attachments"
 func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, files, attachments *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
-	for _, p := range m.Pictures {
+	pictures := slices.DeleteFunc(slices.Clone(m.Pictures), func(p Picture) bool { return isOfPreview(m.Extra, p) })
+	for _, p := range pictures {
 		all = append(all, p.File)
 	}
 	for i, f := range all {
@@ -164,7 +171,7 @@ func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, 
 			addChange(&entry.Changes, "it has too many images in embeds and stickers: the last ones are links or names")
 			return nil
 		}
-		if isPicture && !hasPlaceFor(m.Extra, m.Pictures[i-len(m.Files)]) {
+		if isPicture && !hasPlaceFor(m.Extra, pictures[i-len(m.Files)]) {
 			addChange(&entry.Changes, "an image belongs to no embed or sticker: left out")
 			continue
 		}
@@ -182,7 +189,7 @@ func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, 
 				addChange(&entry.Changes, "image of an embed or sticker: "+whyMissing+": it is a link or name")
 				continue
 			}
-			setPicture(m.Extra, m.Pictures[i-len(m.Files)], protocol.FileID(id))
+			setPicture(m.Extra, pictures[i-len(m.Files)], protocol.FileID(id))
 		}
 		files.Rows = append(files.Rows, r)
 		a := &Row{Location: entry.Location, Kind: kindAttachment}

@@ -11,11 +11,11 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/importer"
-	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/actors/importer/mattermost"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
 // TestExportsUnderMemoryLimit reads small exports that are made to need gigabytes, in a process that can get only 512 MB.
@@ -39,8 +39,8 @@ func TestExportsUnderMemoryLimit(t *testing.T) {
 	nested := func(opening, inner, closing string, n int) string {
 		return strings.Repeat(opening, n) + inner + strings.Repeat(closing, n)
 	}
-	const tooMany, allowed = 2_000_000, archive.MaxElements - 100
-	long, deep, wide := strings.Repeat("n", 1<<20), archive.ErrTooDeep.Error(), archive.ErrTooManyElements.Error()
+	const tooMany, allowed = 2_000_000, loosejson.MaxElements - 100
+	long, deep, wide := strings.Repeat("n", 1<<20), loosejson.ErrTooDeep.Error(), loosejson.ErrTooManyElements.Error()
 	for _, c := range []struct {
 		name         string
 		open         func(t *testing.T, name, fields string) importer.Source

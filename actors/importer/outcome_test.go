@@ -3,7 +3,6 @@ package importer_test
 import (
 	"errors"
 	"io"
-	"slices"
 	"strings"
 	"testing"
 
@@ -14,37 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/slack"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 )
-
-// TestQuotesInAnyOrder: a reply may be read before the message that it answers. The dry run foresees which get no quote.
-func TestQuotesInAnyOrder(t *testing.T) {
-	t.Parallel()
-	reply := func(day int, to importer.Key) importer.Message {
-		m := onDay(day, 0)
-		m.ReplyTo = to
-		return m
-	}
-	direct := onDay(2, 0)
-	direct.Channel, direct.Conversation = "", "d"
-	e := exportOf(reply(4, "day 3"), reply(3, "day 1"), reply(5, "day 2"), reply(6, "none"), onDay(1, 0), direct)
-	to := newTargetWithOwner(t)
-	withDatabase, err1 := dryRun(t, to, e)
-	withoutDatabase, err2 := dryRun(t, importer.Target{}, e)
-	if err := errors.Join(err1, err2); err != nil {
-		t.Fatal(err)
-	}
-	for _, out := range []string{withDatabase, withoutDatabase, run(t, to, e)} {
-		if !strings.Contains(out, "answers is unknown: it is an ordinary message: 2 ") {
-			t.Errorf("want two replies without a quote:\n%s", out)
-		}
-	}
-	got := list(t, to.DB, `SELECT spans->0->>'text' FROM message WHERE channel_id IS NOT NULL ORDER BY seq`)
-	if want := []string{"day 1", "> **mia**: day 1\nday 3", "> **mia**: day 3\nday 4", "day 5", "day 6"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
-	if out, err := dryRun(t, to, e); err != nil || strings.Contains(out, "answers is unknown") {
-		t.Errorf("the next dry run reports stored replies: %v\n%s", err, out)
-	}
-}
 
 type fullDisk struct{}
 

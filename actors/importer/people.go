@@ -2,13 +2,13 @@ package importer
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/persistence/fulltext"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
@@ -18,6 +18,7 @@ import (
 const (
 	maxUsername    = 32
 	maxDisplayName = 32
+	maxNickname    = 32
 	maxName        = 100
 	maxAlias       = 50
 	maxAbout       = 4000
@@ -75,7 +76,7 @@ const placeholderSuffix = "-imported"
 
 // Names in the report for rows that are not records themselves, such as the roles that come with a community.
 const (
-	kindRole               Kind = "roles"
+	kindNickname           Kind = "nicknames"
 	kindAssignment         Kind = "roles of users"
 	kindAliasMember        Kind = "members of groups of users"
 	kindConversationMember Kind = "members of direct conversations"
@@ -139,8 +140,8 @@ func (w *recordWriter) addCommunity(location string, c Community) error {
 		return nil
 	}
 	for _, role := range rules.DefaultCommunityRoles(0 /* creation time, not used here */) {
-		w.addRowWithoutKey(importdb.Roles, location, kindRole, w.roleOf(c.Key, role.Kind),
-			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(role.Actions, ",")+"}"), createdAt,
+		w.addRowWithoutKey(importdb.Roles, location, KindRole, w.roleOf(c.Key, role.Kind),
+			&role.Name, new(id.String()), new("true") /* default role */, new("{"+strings.Join(protocol.WithoutSplits(role.Actions), ",")+"}"), createdAt,
 			new(string(role.Kind)))
 	}
 	for _, owner := range w.defaults.Owners { // owners of this instance: somebody must be able to manage the community
@@ -170,9 +171,21 @@ func (w *recordWriter) roleOf(community Key, kind protocol.RoleKind) protocol.An
 }
 
 func (w *recordWriter) addMember(location string, m Member) {
-	if user := w.idOf("app_user", m.User); w.mayJoin(location, KindMember, user) {
-		w.addMembership(location, m.Community, user, protocol.RoleMember, m.JoinedAt)
+	user := w.idOf("app_user", m.User)
+	if !w.mayJoin(location, KindMember, user) {
+		return
 	}
+	w.addMembership(location, m.Community, user, protocol.RoleMember, m.JoinedAt)
+	var changes []string
+	if nickname := cleanName(m.Nickname, maxNickname, "" /* none */, &changes); names.Visible(*nickname) {
+		w.addSetting(importdb.Nicknames, location, kindNickname, w.membershipOf(m.Community, user), changes,
+			nickname, new(fulltext.FoldName(*nickname)))
+	}
+	w.assignRoles(location, m)
+}
+
+func (w *recordWriter) membershipOf(community Key, user protocol.AnyID) protocol.AnyID {
+	return w.idOf("membership", community, Key(user.String()))
 }
 
 // mayJoin reports whether the import may give a user a new membership. If not, it reports the membership as left out.
@@ -190,7 +203,7 @@ func (w *recordWriter) mayJoin(location string, kind Kind, user protocol.AnyID) 
 // addMembership makes a placeholder, or an owner of the instance, a member of a community with a default role.
 func (w *recordWriter) addMembership(location string, community Key, user protocol.AnyID, role protocol.RoleKind,
 	joinedAt time.Time) {
-	id := w.idOf("membership", community, Key(user.String()))
+	id := w.membershipOf(community, user)
 	account := new(w.currentAccount(user).String()) // the user, or the account that has claimed this placeholder
 	// Do not use optionalID here. It returns nil for an empty key, and the role would then apply to the whole instance.
 	communityID := new(w.idOf("community", community).String())
@@ -201,37 +214,6 @@ func (w *recordWriter) addMembership(location string, community Key, user protoc
 	w.addRowWithoutKey(importdb.RoleAssignments, location, kindAssignment,
 		w.idOf("role_assignment", community, Key(user.String())),
 		account, communityID, new(w.roleOf(community, role).String()))
-}
-
-func (w *recordWriter) addChannel(location string, c Channel) {
-	var changes []string
-	channelType := protocol.ChannelText
-	if c.Voice {
-		channelType = protocol.ChannelVoice
-	}
-	name := cleanName(c.Name, maxName, "channel", &changes)
-	if c.Topic != "" {
-		changes = append(changes, "this server has no topics: left out")
-	}
-	position, createdAt := min(max(c.Position, 0), math.MaxInt32), w.creationTime(c.CreatedAt, &changes)
-	w.addRow(importdb.Channels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
-		name, w.optionalID("community", c.Community), createdAt, &channelType,
-		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
-	if !c.Private {
-		return
-	}
-	for _, owner := range w.defaults.Owners { // even owners can read the files of a private channel only as its members
-		w.addChannelMember(location, c.Key, protocol.AnyID(owner))
-	}
-}
-
-func (w *recordWriter) addChannelMember(location string, channel Key, user protocol.AnyID) {
-	if !w.mayJoin(location, KindChannelMember, user) {
-		return
-	}
-	w.addRowWithoutKey(importdb.ChannelMembers, location, KindChannelMember,
-		w.idOf("channel_membership", channel, Key(user.String())), w.timeOrImportStart(time.Time{} /* unknown */),
-		new(w.currentAccount(user).String()), w.optionalID("channel", channel), nil /* added by */)
 }
 
 func (w *recordWriter) addAliasGroup(location string, g AliasGroup) {

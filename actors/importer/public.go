@@ -15,11 +15,7 @@ func openChannels(source Source, public []Key) func(context.Context, *Store) err
 			return nil
 		}
 		w := &recordWriter{source: source}
-		ids := make([]protocol.ChannelID, len(public))
-		for i, key := range public {
-			ids[i] = protocol.ChannelID(w.idOf("channel", key))
-		}
-		private, err := s.Import.PrivateChannels(ctx, ids)
+		private, err := s.Import.PrivateChannels(ctx, w.channelIDs(public))
 		if err != nil {
 			return err
 		}

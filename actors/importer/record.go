@@ -16,8 +16,10 @@ const (
 	KindCategory      Kind = "categories"
 	KindChannel       Kind = "channels"
 	KindMember        Kind = "members of communities"
+	KindRole          Kind = "roles"
 	KindChannelMember Kind = "members of private channels"
 	KindAliasGroup    Kind = "groups of users"
+	KindEmoji         Kind = "custom emoji"
 	KindConversation  Kind = "direct conversations"
 	KindMessage       Kind = "messages"
 	KindReaction      Kind = "reactions"
@@ -55,8 +57,17 @@ type Community struct {
 	CreatedAt   time.Time // zero: unknown
 }
 
-// Category is a heading above channels. This server has no categories, so the core only reports that it is left out.
-// To keep the channels of a category together, a source should give them adjacent positions.
+// Role is a role of a community. It gets no permissions, because the link that claims a placeholder may reach the wrong
+// person. Each new role becomes the lowest above Member, so add the highest first.
+type Role struct {
+	Key       Key
+	Community Key
+	Name      string
+	Color     string // #rrggbb in either case; empty: none
+}
+
+// Category is a heading above channels. Each new one becomes the last. Clients that don't know categories show a flat list,
+// so a source should give the channels of a category adjacent positions.
 type Category struct {
 	Key       Key
 	Community Key
@@ -65,23 +76,27 @@ type Category struct {
 
 // Channel is a channel of a community.
 type Channel struct {
-	Key       Key
-	Community Key
-	Category  Key // empty: none
-	Name      string
-	Topic     string    // this server has no topics: the report says that it is left out
-	Position  int       // among all channels of the community
-	Voice     bool      // it is a voice channel
-	Private   bool      // only its members (ChannelMember) can read it
-	CreatedAt time.Time // zero: unknown
+	Key        Key
+	Community  Key
+	Category   Key // empty: none
+	Name       string
+	Topic      string // Markdown without mentions
+	Position   int    // among all channels of the community
+	Voice      bool   // it is a voice channel
+	Forum      bool   // each message outside of threads has a thread name in its Extra
+	Private    bool   // only its members (ChannelMember) can read it
+	Archived   bool
+	ArchivedAt time.Time // zero: unknown
+	CreatedAt  time.Time // zero: unknown
 }
 
-// Member is a member of a community. The user gets only the role Member, even if they were an administrator on the
-// other server, because the link that claims the placeholder may reach the wrong person.
+// Member is a member of a community. Unlike other records, a later copy adds the nickname and the roles that earlier ones lack.
 type Member struct {
 	Community Key
 	User      Key
 	JoinedAt  time.Time // zero: unknown
+	Nickname  string    // empty: none
+	Roles     []Key     // besides Member, the highest first
 }
 
 // ChannelMember can read a private channel.
@@ -96,6 +111,14 @@ type AliasGroup struct {
 	Community Key
 	Name      string
 	Members   []Key
+}
+
+// Emoji is a custom emoji of a community. It may come after the messages that use it.
+type Emoji struct {
+	Key       Key
+	Community Key
+	Name      string // any text: the core turns it into a valid name that is not taken
+	Image     File
 }
 
 // Conversation is a conversation of direct messages.
@@ -117,15 +140,10 @@ type Message struct {
 	Order int64
 	// EditedAt is zero if the message was never edited. If a repeated import brings a later EditedAt, the core replaces
 	// the text, unless the message was edited or deleted on this server.
-	EditedAt time.Time
-	Text     []Span
-	Thread   Key // the message that began the thread; empty: this message is no thread reply
-	// ReplyTo is the message to which this one replies outside of a thread; empty: none. The core puts a quote of that
-	// message in front of Text.
-	//
-	// That can cost a transaction. So a source that remembers the message leaves ReplyTo empty, and begins Text with the
-	// result of Quote.
-	ReplyTo   Key
+	EditedAt  time.Time
+	Text      []Span
+	Thread    Key // the message that began the thread; empty: this message is no thread reply
+	ReplyTo   Key // the original of an inline reply; it counts as deleted until an import stores it in the same place
 	Reactions []Reaction
 	Files     []File
 
@@ -133,7 +151,11 @@ type Message struct {
 	// clients cannot show an Extra, so the core also describes its content at the end of the message's text.
 	Extra    *protocol.MessageExtra
 	Avatar   *MessageAvatar // shown in place of the author's avatar; nil: none
-	Pictures []Picture      // of the embeds and stickers in Extra
+	Pictures []Picture      // of the embeds, link previews and stickers in Extra
+
+	// IsStandIn means that the export lacks the first message of a thread, and this message takes its place. It never
+	// replaces the real one.
+	IsStandIn bool
 }
 
 // HasContent reports whether a message shows anything.
@@ -167,21 +189,24 @@ const (
 	StickerImage
 )
 
-// Span is a part of the text of a message: plain text or one mention.
+// Span is a part of the text of a message: plain text, one mention or one custom emoji.
 type Span struct {
 	Text     string // of a mention: what to show if the mentioned record is unknown
 	User     Key
 	Channel  Key
-	Group    Key  // an AliasGroup
+	Group    Key // an AliasGroup
+	Role     Key
+	Emoji    Key  // Text is its name between colons
 	Here     bool // everybody who is online
 	Everyone bool // everybody who can read the channel
 }
 
 // Reaction is the emoji of one user.
 type Reaction struct {
-	Emoji string // the character itself, or the name of a custom emoji, such as :party:
-	User  Key
-	At    time.Time // zero: unknown
+	Emoji  string // the character itself, or the name of a custom emoji, such as :party:
+	Custom Key    // of a custom emoji
+	User   Key
+	At     time.Time // zero: unknown
 }
 
 // Pin pins a message.
@@ -201,22 +226,26 @@ type File struct {
 
 func (User) kind() Kind          { return KindUser }
 func (Community) kind() Kind     { return KindCommunity }
+func (Role) kind() Kind          { return KindRole }
 func (Category) kind() Kind      { return KindCategory }
 func (Channel) kind() Kind       { return KindChannel }
 func (Member) kind() Kind        { return KindMember }
 func (ChannelMember) kind() Kind { return KindChannelMember }
 func (AliasGroup) kind() Kind    { return KindAliasGroup }
+func (Emoji) kind() Kind         { return KindEmoji }
 func (Conversation) kind() Kind  { return KindConversation }
 func (Message) kind() Kind       { return KindMessage }
 func (Pin) kind() Kind           { return KindPin }
 
 func (r User) keys() []Key          { return []Key{r.Key} }
 func (r Community) keys() []Key     { return []Key{r.Key} }
+func (r Role) keys() []Key          { return []Key{r.Key} }
 func (r Category) keys() []Key      { return []Key{r.Key} }
 func (r Channel) keys() []Key       { return []Key{r.Key} }
 func (r Member) keys() []Key        { return []Key{r.Community, r.User} }
 func (r ChannelMember) keys() []Key { return []Key{r.Channel, r.User} }
 func (r AliasGroup) keys() []Key    { return []Key{r.Key} }
+func (r Emoji) keys() []Key         { return []Key{r.Key} }
 func (r Conversation) keys() []Key  { return []Key{r.Key} }
 func (r Message) keys() []Key       { return []Key{r.Key} }
 func (r Pin) keys() []Key           { return []Key{r.Message} }

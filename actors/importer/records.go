@@ -3,14 +3,13 @@ package importer
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,10 +23,11 @@ const (
 
 // recordTables are the tables of records, in an order in which rows are stored before others refer to them.
 var recordTables = []*importdb.Table{
-	importdb.Users, importdb.Communities, importdb.Roles, importdb.Channels,
-	importdb.Members, importdb.RoleAssignments, importdb.ChannelMembers,
+	importdb.Users, importdb.Communities, importdb.Roles, importdb.CustomRoles, importdb.Categories,
+	importdb.Channels, importdb.ChannelCategories, importdb.Topics, importdb.ArchivedChannels,
+	importdb.Members, importdb.Nicknames, importdb.RoleAssignments, importdb.CustomRoleAssignments, importdb.ChannelMembers,
 	importdb.AliasGroups, importdb.AliasMembers,
-	importdb.Groups, importdb.GroupMembers, importdb.Files,
+	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji,
 }
 
 // recordWriter turns the records of a part into rows. It implements Output.
@@ -46,6 +46,8 @@ type recordWriter struct {
 	// communityClaims has those of the claimed placeholders whose claim link did not come from an instance owner. Such
 	// a link may have gone to the wrong person, so the import adds no memberships for these placeholders.
 	communityClaims map[protocol.AnyID]bool
+
+	emojiNames map[protocol.AnyID]string // of the imported emoji that exist here; only while messages leave the spool
 
 	// What the next flush stores.
 	rows           map[*importdb.Table][]*Row
@@ -86,18 +88,8 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	return w, err
 }
 
-// idOf returns the id of a record: a hash of the origin, the table and the keys. The id is the same in each import, so
-// a record can refer to another one without a database query.
 func (w *recordWriter) idOf(table string, keys ...Key) protocol.AnyID {
-	sum := sha256.New()
-	fmt.Fprintf(sum, "%q %q", w.source.Origin(), table)
-	for _, k := range keys {
-		fmt.Fprintf(sum, " %q", string(k))
-	}
-	id := protocol.AnyID(sum.Sum(nil)[:16])
-	id[6] = id[6]&0x0f | 0x80 // UUID version 8: a custom format
-	id[8] = id[8]&0x3f | 0x80 // UUID variant of RFC 9562
-	return id
+	return persistence.ImportedID(w.source.Origin(), table, keys...)
 }
 
 // optionalID returns the id of a record as a column value, or nil (NULL) if the key is empty. For a claimed placeholder
@@ -141,8 +133,10 @@ func (w *recordWriter) Add(location string, r Record) error {
 		err = w.addUser(location, r)
 	case Community:
 		err = w.addCommunity(location, r)
+	case Role:
+		w.addRole(location, r)
 	case Category:
-		w.LeaveOut(location, KindCategory, "this server has none: the channels are in the same order")
+		w.addCategory(location, r)
 	case Channel:
 		w.addChannel(location, r)
 	case Member:
@@ -152,6 +146,8 @@ func (w *recordWriter) Add(location string, r Record) error {
 		w.addChannelMember(location, r.Channel, placeholder)
 	case AliasGroup:
 		w.addAliasGroup(location, r)
+	case Emoji:
+		err = w.addEmoji(location, r)
 	case Conversation:
 		w.addConversation(location, r)
 	case Message:
@@ -208,6 +204,14 @@ func (w *recordWriter) addRowWithoutKey(t *importdb.Table, location string, kind
 	return w.addRow(t, location, kind, "" /* key */, id, nil /* changes */, values...)
 }
 
+// addSetting queues a setting of the row with this id, unless it was added recently. See persistence/importdb/setting.go.
+func (w *recordWriter) addSetting(t *importdb.Table, location string, kind Kind, id protocol.AnyID, changes []string,
+	values ...*string) {
+	if w.addRow(t, location, kind, "" /* key */, w.idOf(t.Name(), Key(id.String())), changes, values...) {
+		w.rows[t][len(w.rows[t])-1].Values[0] = new(id.String()) // the derived id only keeps it apart from its row in w.seen
+	}
+}
+
 // flush stores everything that was added.
 func (w *recordWriter) flush() error {
 	if w.pendingCount == 0 {
@@ -224,6 +228,9 @@ func (w *recordWriter) flush() error {
 			if err := w.InsertIn(w.ctx, tx, list); err != nil {
 				return err
 			}
+		}
+		if err := w.placeRoles(tx, w.rows[importdb.CustomRoles]); err != nil {
+			return err
 		}
 		if err := w.Import.LinkUsers(w.ctx, tx, w.userLinks); err != nil {
 			return err

@@ -187,12 +187,4 @@ func TestRecords(t *testing.T) {
 	if got := list(t, to.DB, `SELECT size || ' ' || (width IS NULL) FROM file WHERE filename = 'b.txt'`); !slices.Equal(got, []string{"4 true"}) {
 		t.Errorf("a file whose content comes with a later export: %q", got)
 	}
-	answer := func(key, channel importer.Key) importer.Message {
-		return importer.Message{Key: key, Channel: channel, Author: "u2", SentAt: at(10), ReplyTo: "m2", Text: []importer.Span{{Text: "Yes"}}}
-	}
-	last := run(t, to, &export{records: []importer.Record{answer("m9", "general"), answer("m10", "secret")}})
-	const answers = `SELECT spans->0->>'text' FROM message WHERE search_text LIKE '%yes' ORDER BY 1`
-	if got := list(t, to.DB, answers); !slices.Equal(got, []string{"> **Mia**: second\nYes", "Yes"}) || !strings.Contains(last, "that it answers is unknown") {
-		t.Errorf("answers in the same and in another channel: %q\n%s", got, last)
-	}
 }

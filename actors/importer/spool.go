@@ -130,6 +130,9 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 		if err != nil {
 			return err
 		}
+		if w.emojiNames, err = s.Import.EmojiNames(ctx); err != nil {
+			return err
+		}
 		last, done := importdb.SpooledMessage{}, int64(0)
 		for {
 			list, err := s.Import.Spooled(ctx, last, batchMessages)
@@ -156,19 +159,12 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	var pins []importdb.Pin
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}
-	reactions := Rows{Table: importdb.Reactions}
-	inBatch := map[protocol.MessageID]bool{}
-	var rest []importdb.SpooledMessage
-	for i, spoolRow := range list {
+	previewImages, reactions := Rows{Table: importdb.PreviewImages}, Rows{Table: importdb.Reactions}
+	for _, spoolRow := range list {
 		entry, err := decodeSpooled(spoolRow.Data)
 		if err != nil {
 			return err
 		}
-		if !w.IsDryRun() && inBatch[w.quotedBy(entry)] { // only a stored message can be quoted
-			list, rest = list[:i], list[i:]
-			break
-		}
-		inBatch[spoolRow.ID] = true
 		if p := entry.Pin; p != nil {
 			pin := importdb.Pin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
 			if p.User != "" {
@@ -178,20 +174,17 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
-		unquoted, err := w.addQuote(&entry, spoolRow.Place)
-		if err != nil {
+		if err := w.addPreviewImages(&entry, spoolRow, &previewImages); err != nil {
 			return err
 		}
 		if err := w.addFiles(&entry, spoolRow, &files, &attachments); err != nil {
 			return err
 		}
-		m := w.convertMessage(entry, spoolRow)
-		m.unquoted = unquoted
-		messages = append(messages, m)
+		messages = append(messages, w.convertMessage(entry, spoolRow))
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, spoolRow)...)
 	}
 	afterMessages := func(tx pgx.Tx) error {
-		for _, rows := range []Rows{files, attachments, reactions} {
+		for _, rows := range []Rows{files, attachments, previewImages, reactions} {
 			if err := w.InsertIn(w.ctx, tx, rows); err != nil {
 				return err
 			}
@@ -206,11 +199,7 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	if w.IsDryRun() {
 		w.predictPins(pinRows.Rows, pins)
 	}
-	rowsForReport := []Rows{files, attachments, reactions, pinRows}
-	if err := w.InsertMessages(w.ctx, messages, afterMessages, rowsForReport...); err != nil || len(rest) == 0 {
-		return err
-	}
-	return w.storeBatch(rest)
+	return w.InsertMessages(w.ctx, messages, afterMessages, files, attachments, previewImages, reactions, pinRows)
 }
 
 const reasonOldPin = "this import has not added its message"
@@ -250,6 +239,10 @@ func (w *recordWriter) convertMessage(entry spooled, spoolRow importdb.SpooledMe
 	if exported.Thread != "" && exported.Thread != exported.Key { // the first message of a thread is no reply
 		m.ParentMessageID = new(protocol.MessageID(w.idOf("message", exported.Thread)))
 	}
+	if exported.ReplyTo != "" {
+		m.ReplyToID = new(protocol.MessageID(w.idOf("message", exported.ReplyTo)))
+	}
+	m.IsStandIn = exported.IsStandIn
 	m.EditedAt = instantOrZero(exported.EditedAt).Ptr()
 	m.Spans = w.convertText(m, exported.Text)
 	if exported.Extra != nil {
@@ -281,7 +274,7 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 		if mentionFits := len(spans) < protocol.MaxSpans-1; mentionFits {
 			w.setMention(&s, exported)
 		} else if isMention := exported != (Span{Text: exported.Text}); isMention {
-			addChange(&m.Changes, "it has too many mentions: the last ones are plain text")
+			addChange(&m.Changes, "it has too many mentions and emoji: the last ones are plain text")
 		}
 		last := len(spans) - 1
 		followsPlainText := last >= 0 && spans[last].Type == protocol.SpanPlaintext
@@ -298,15 +291,19 @@ func (w *recordWriter) convertText(m *MessageRow, list []Span) []protocol.Span {
 	return spans
 }
 
-// setMention sets what a span mentions, if anything.
+// setMention sets what a span mentions, or its custom emoji, if it has either.
 func (w *recordWriter) setMention(s *protocol.Span, exported Span) {
-	switch {
+	switch emoji, emojiName := w.findEmoji(exported.Emoji); {
+	case emojiName != "":
+		s.Type, s.EmojiID, s.Text = protocol.SpanEmoji, &emoji, new(":"+emojiName+":")
 	case exported.User != "":
 		s.Type, s.UserID = protocol.SpanUser, new(w.userOf(exported.User))
 	case exported.Channel != "": // clients expect a channel mention as SpanCommunity, with its id in CommunityID
 		s.Type, s.CommunityID = protocol.SpanCommunity, new(w.idOf("channel", exported.Channel))
 	case exported.Group != "":
 		s.Type, s.AliasID = protocol.SpanAlias, new(w.idOf("alias_group", exported.Group))
+	case exported.Role != "":
+		s.Type, s.RoleID = protocol.SpanRole, new(protocol.RoleID(w.idOf("role", exported.Role)))
 	case exported.Here:
 		s.Type, s.SpecialKind = protocol.SpanSpecial, new(protocol.SpecialHere)
 	case exported.Everyone:
@@ -326,8 +323,12 @@ func (w *recordWriter) reactionRows(entry spooled, spoolRow importdb.SpooledMess
 		r := &Row{Location: entry.Location, Kind: KindReaction}
 		id := w.idOf("message_reaction", entry.Message.Key, exported.User, Key(exported.Emoji))
 		userID := w.optionalID("app_user", exported.User) // nil if the export names no user
+		emoji := exported.Emoji                           // the id depends only on this name, so that it stays the same when the emoji gets its image
+		if custom, name := w.findEmoji(exported.Custom); name != "" {
+			emoji = protocol.CustomReaction(protocol.EmojiID(custom))
+		}
 		// The columns are id, message_id, emoji, user_id and created_at.
-		r.Values = []*string{new(id.String()), new(spoolRow.ID.String()), new(exported.Emoji), userID, new(at.String())}
+		r.Values = []*string{new(id.String()), new(spoolRow.ID.String()), &emoji, userID, new(at.String())}
 		rows = append(rows, r)
 	}
 	return rows

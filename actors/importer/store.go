@@ -12,7 +12,6 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/importdb"
-	"github.com/rookery-chat/rookery/protocol"
 )
 
 // maxStoreAttempts limits the attempts to store a batch of messages. An attempt fails with persistence.ErrFenced if
@@ -49,8 +48,6 @@ type Rows struct {
 type MessageRow struct {
 	importdb.Message
 	Location string
-
-	unquoted *protocol.MessageID // the message that it answers, if that is not stored; for a dry run
 }
 
 // IsDryRun reports whether the store only predicts what would happen. It then calls none of the functions that get a
@@ -101,11 +98,11 @@ func (s *Store) InsertMessages(ctx context.Context, messages []*MessageRow, stor
 	}
 	list := make([]*importdb.Message, len(messages))
 	for i, m := range messages {
-		list[i] = &m.Message
+		list[i], m.MayComplete = &m.Message, mayComplete(&m.Message)
 	}
 	for attempt := 1; ; attempt++ {
 		err := s.Do(ctx, func(tx pgx.Tx) error {
-			if err := s.Import.InsertMessages(ctx, tx, list); err != nil {
+			if err := s.Import.InsertMessages(ctx, tx, list, mergeMessage); err != nil {
 				return err
 			}
 			if err := storeMore(tx); err != nil {

@@ -51,7 +51,7 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		job.Found = append(job.Found, Found{kind, tally.counts[kind]})
 	}
 	messages := tally.counts[KindMessage]
-	// After an interruption, the next two steps run again even if they were complete (Repeats). The import may be
+	// After an interruption, the next steps run again even if they were complete (Repeats). The import may be
 	// continued with a newer export, which has more messages.
 	store := Step{
 		Name: "messages", Run: storeMessages(source), Repeats: true,
@@ -62,7 +62,8 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		Name: "search index", Run: UpdateSearch, Repeats: true,
 		Size: messages / 10, // indexing a message is about a tenth of the work of reading a record
 	}
-	job.Steps = append(job.Steps, store, index)
+	forums := Step{Name: "forums", Run: settleForums(source, tally.forums, tally.otherChannels), Repeats: true}
+	job.Steps = append(job.Steps, store, forums, index)
 	return job, nil
 }
 
@@ -91,7 +92,7 @@ type survey struct {
 	usable   map[Kind]int64 // calls of Add with a record that has no obvious fault
 	problems report         // what is left out
 
-	publicChannels []Key
+	publicChannels, forums, otherChannels []Key // the last are all channels that are no forums
 
 	records  int64           // calls of Add and LeaveOut, including duplicates; it measures the work of reading
 	seen     map[uint64]bool // hashes of the keys of records, because sources may add the same record repeatedly
@@ -121,10 +122,21 @@ func (s *survey) Add(location string, r Record) error {
 		s.seen[hash] = true
 	}
 	s.counts[r.kind()]++
-	if c, isChannel := r.(Channel); isChannel && !c.Private {
-		s.publicChannels = append(s.publicChannels, c.Key)
+	if c, isChannel := r.(Channel); isChannel {
+		s.addChannel(c)
 	}
 	return nil
+}
+
+func (s *survey) addChannel(c Channel) {
+	if !c.Private {
+		s.publicChannels = append(s.publicChannels, c.Key)
+	}
+	if c.Forum {
+		s.forums = append(s.forums, c.Key)
+	} else {
+		s.otherChannels = append(s.otherChannels, c.Key)
+	}
 }
 
 // LeaveOut implements Output.

@@ -11,14 +11,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Clients show these reasons when their sockets are closed.
-const (
-	reasonBanned  = "Account has been banned"
-	reasonDeleted = "Account has been deleted"
-	reasonEnded   = "session revoked"
-	reasonReset   = "Password has been reset"
-)
-
 // closeReconnectedAfter is how long after a ban or deletion the sockets of the account are closed a second time. A
 // client may have connected again after the first time, while an auth cache still had the account.
 const closeReconnectedAfter = 2 * time.Second
@@ -49,8 +41,12 @@ func closeSockets(user protocol.UserID, closeRequest, reply any, timers ...turn.
 // gets the reply, every node refuses the account.
 func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, error) {
 	ban := persistence.AccountBan{User: req.ID, By: t.Caller.UserID, Banned: req.Banned, At: t.Now}
+	var bots []protocol.UserID
 	return turn.AwaitResult(func(ctx context.Context) (u protocol.AdminUser, err error) {
 		if err = s.checkMayChangeAccount(ctx, t.Caller, req.ID, errBanOwner /* if req.ID is an owner */); err != nil {
+			return u, err
+		}
+		if bots, err = s.db.BotIDsOf(ctx, req.ID); err != nil {
 			return u, err
 		}
 		return s.db.SetAccountBan(ctx, t.Lease, ban)
@@ -58,8 +54,9 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 		if !u.Banned {
 			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
 		}
-		closeRequest, reply := &protocol.EndSessions{Reason: reasonBanned}, &u
-		return closeSockets(u.ID, closeRequest, reply, closeReconnectedLater(u.ID, reasonBanned)), nil
+		closeRequest, reply := &protocol.EndSessions{Reason: protocol.EndAccountBanned}, &u
+		timers := append(closeSocketsOfBots(bots, protocol.EndAccountBanned), closeReconnectedLater(u.ID, protocol.EndAccountBanned))
+		return closeSockets(u.ID, closeRequest, reply, timers...), nil
 	})
 }
 
@@ -85,7 +82,7 @@ func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (tu
 		return s.db.EndOtherSessions(ctx, req.ID, protocol.SessionID{}, t.Now) // zero id: no session is kept
 	}, func(_ turn.Turn, ended int) (turn.Outcome, error) {
 		reply := &protocol.RevokedSessions{Message: "Sessions revoked successfully", RevokedCount: ended}
-		return closeSockets(req.ID, &protocol.EndSessions{Reason: reasonEnded}, reply), nil
+		return closeSockets(req.ID, &protocol.EndSessions{Reason: protocol.EndRevoked}, reply), nil
 	})
 }
 
@@ -101,9 +98,9 @@ func (s *State) closeEndedSessions(t turn.Turn, _ *protocol.NodeLost) (turn.Outc
 	}, func(_ turn.Turn, ended []persistence.EndedSessions) (turn.Outcome, error) {
 		var out turn.Outcome
 		for _, e := range ended {
-			m := &protocol.EndSessions{Logins: protocol.Logins{Only: e.Sessions}, Reason: reasonEnded}
+			m := &protocol.EndSessions{Logins: protocol.Logins{Only: e.Sessions}, Reason: protocol.EndRevoked}
 			if len(e.Sessions) == 0 { // the account is banned; with an empty list, m ends all logins
-				m.Reason = reasonBanned
+				m.Reason = protocol.EndAccountBanned
 			}
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindUser, ID: e.User.String(), Msg: m})
 		}
@@ -118,7 +115,7 @@ func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Out
 	return turn.AwaitResult(func(ctx context.Context) (protocol.UserID, error) {
 		return s.db.ResetPassword(ctx, t.Lease, req.TokenHash, change)
 	}, func(_ turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-		return closeSockets(user, &protocol.EndSessions{Reason: reasonReset}, &protocol.Success{Success: true}), nil
+		return closeSockets(user, &protocol.EndSessions{Reason: protocol.EndPasswordReset}, &protocol.Success{Success: true}), nil
 	})
 }
 
@@ -135,12 +132,14 @@ func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outco
 	}, func(_ turn.Turn, registered persistence.Registered) (turn.Outcome, error) {
 		s.rows.HasUsers = true // s.rows is the actor's copy of what Postgres has
 		user := registered.User.ID
+		isClaim := user != req.ID // req.Code let the user claim a placeholder, whose account keeps its id
+		reload := &protocol.ReloadMember{User: user, Registered: !isClaim}
 		var asks []turn.Ask
 		for _, c := range registered.Communities { // a community that does not answer loads the membership later
-			asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: user}})
+			asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: reload})
 		}
 		out := turn.AskThen(asks, turn.Outcome{Reply: &registered.User})
-		if user != req.ID { // req.Code let the user claim a placeholder, whose account keeps its id
+		if isClaim {
 			out.Messages = []turn.Message{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.ProfileChanged{}}}
 		}
 		return out, nil

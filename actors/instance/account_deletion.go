@@ -63,22 +63,35 @@ func (s *State) deleteOwnAccount(t turn.Turn, _ protocol.DeleteOwnAccount) (turn
 }
 
 func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	return s.closeAccount(t, user, s.db.BeginAccountDeletion, func(t turn.Turn) (turn.Outcome, error) {
-		return s.deleteClosedAccount(t, user, &protocol.Success{Success: true}), nil
+	return s.closeAccount(t, user, s.db.BeginAccountDeletion, func(t turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
+		out := s.deleteClosedAccount(t, user, &protocol.Success{Success: true})
+		for _, bot := range bots {
+			out.Timers = append(out.Timers, turn.Timer{Msg: &continueDeletion{bot}})
+		}
+		return out, nil
 	})
 }
 
-// closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with next.
+// closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with
+// next. The account's bots are closed and deleted in the same way, so next gets those whose deletion is new.
 func (s *State) closeAccount(
 	t turn.Turn, user protocol.UserID,
-	begin func(context.Context, persistence.Lease, persistence.AccountDeletion) error, next turn.Continuation,
+	begin func(context.Context, persistence.Lease, persistence.AccountDeletion) error,
+	next func(t turn.Turn, bots []protocol.UserID) (turn.Outcome, error),
 ) (turn.Outcome, error) {
 	deletion := persistence.AccountDeletion{User: user, By: t.Caller.UserID, At: t.Now}
-	return turn.Await(func(ctx context.Context) error {
+	return turn.AwaitResult(func(ctx context.Context) (ids []protocol.UserID, err error) {
 		if err := s.checkMayChangeAccount(ctx, t.Caller, user, errDeleteOwner); err != nil {
-			return err
+			return nil, err
 		}
-		return begin(ctx, t.Lease, deletion)
+		bots, err := s.db.BotsOf(ctx, user)
+		if err != nil {
+			return nil, err
+		}
+		for _, bot := range bots {
+			ids = append(ids, bot.User.ID)
+		}
+		return ids, begin(ctx, t.Lease, deletion)
 	}, next)
 }
 
@@ -86,7 +99,7 @@ func (s *State) closeAccount(
 func (s *State) deleteClosedAccount(t turn.Turn, user protocol.UserID, reply any) turn.Outcome {
 	s.progressAt[user] = t.Now // records progress, so that findDeletions does not start this deletion a second time
 	return turn.Outcome{
-		Asks: []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AccountDeleted{Reason: reasonDeleted}}},
+		Asks: []turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AccountDeleted{Reason: protocol.EndAccountDeleted}}},
 		OnAnswers: func(t turn.Turn, _ []turn.Answer) (turn.Outcome, error) { // even if the actor has not answered
 			return s.removeTraces(t, user, reply)
 		},
@@ -112,9 +125,10 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseOwnAccount) (turn.O
 // eraseAccount closes an account and its sockets, and stores that a job must delete its messages. A timer closes the
 // sockets again (closeReconnectedLater), because a client can reconnect while an auth cache still has the account.
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(turn.Turn) (turn.Outcome, error) {
-		toUserActor, reply := &protocol.AccountDeleted{Reason: reasonDeleted}, &protocol.Success{Success: true}
-		return closeSockets(user, toUserActor, reply, closeReconnectedLater(user, reasonDeleted)), nil
+	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(_ turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
+		toUserActor, reply := &protocol.AccountDeleted{Reason: protocol.EndAccountDeleted}, &protocol.Success{Success: true}
+		timers := append(closeSocketsOfBots(bots, protocol.EndAccountDeleted), closeReconnectedLater(user, protocol.EndAccountDeleted))
+		return closeSockets(user, toUserActor, reply, timers...), nil
 	})
 }
 
@@ -158,7 +172,7 @@ func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.Form
 	final := turn.Outcome{
 		Reply: reply, InvalidateAccounts: []protocol.UserID{user},
 		InvalidatePages: true, // cached pages of messages may show the account
-		Timers:          []turn.Timer{closeReconnectedLater(user, reasonDeleted)},
+		Timers:          []turn.Timer{closeReconnectedLater(user, protocol.EndAccountDeleted)},
 	}
 	for _, kind := range []protocol.Kind{protocol.KindChannel, protocol.KindDM} {
 		// A message without an ID goes to all actors of this kind that are in memory.

@@ -36,12 +36,12 @@ func TestDeleteAccount(t *testing.T) {
 		t.Fatalf("result = %+v", r)
 	}
 	if !slices.Equal(r.invalidated, []protocol.UserID{mia.ID}) || len(r.timers) != 1 || len(r.asks) != 2 ||
-		*r.asks[0].Msg.(*protocol.AccountDeleted) != (protocol.AccountDeleted{Reason: reasonDeleted}) ||
+		*r.asks[0].Msg.(*protocol.AccountDeleted) != (protocol.AccountDeleted{Reason: protocol.EndAccountDeleted}) ||
 		r.asks[1].ID != first.String() || *r.asks[1].Msg.(*protocol.ReloadMember) != (protocol.ReloadMember{User: mia.ID, AccountDeleted: true}) {
 		t.Errorf("notifications: %+v", r)
 	}
 	again := w.run(w.s.closeReconnectedSockets(w.turn(protocol.Caller{}), r.timers[0].Msg.(*closeReconnectedSockets)))
-	if len(again.messages) != 1 || again.messages[0].Msg.(*protocol.EndSessions).Reason != reasonDeleted {
+	if len(again.messages) != 1 || again.messages[0].Msg.(*protocol.EndSessions).Reason != protocol.EndAccountDeleted {
 		t.Errorf("second close of the sockets: %+v", again.messages)
 	}
 	withClip := 0 // messages

@@ -28,7 +28,7 @@ func TestBan(t *testing.T) {
 	if !u.Banned || u.BannedAt == nil || *u.BannedByID != owner.UserID || u.Username != "mia" || u.StorageQuotaBytes == 0 || u.CreatedAt == 0 {
 		t.Errorf("reply = %+v", u)
 	}
-	if len(r.asks) != 1 || r.asks[0].ID != mia.ID.String() || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: reasonBanned}) {
+	if len(r.asks) != 1 || r.asks[0].ID != mia.ID.String() || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: protocol.EndAccountBanned}) {
 		t.Errorf("asks = %+v", r.asks)
 	}
 	if len(r.invalidated) != 1 || r.invalidated[0] != mia.ID || len(r.timers) != 1 {

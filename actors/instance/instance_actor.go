@@ -34,6 +34,7 @@ func New() *turn.Kind[State] {
 
 	turn.On(k, protocol.UserBan, (*State).banUser, turn.Structural)
 	turn.On(k, protocol.UserDelete, (*State).deleteUser, turn.Structural)
+	turn.On(k, protocol.BotDelete, (*State).deleteBot, turn.Structural)
 	turn.On(k, protocol.UserRole, (*State).setUserRole, turn.Structural)
 	turn.On(k, protocol.AccountDelete, (*State).deleteOwnAccount, turn.Structural)
 	turn.On(k, protocol.AccountReset, (*State).resetPassword, turn.Structural)

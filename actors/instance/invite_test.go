@@ -167,10 +167,12 @@ func TestManyUses(t *testing.T) {
 }
 
 // TestInviteOfCommunityAdmin follows the invite of a user who may invite others to a community, but not to the instance.
-// New users can register with it only while registration is open. It stops working when the creator loses the right.
+// Without member invites, as after an upgrade, new users can register with it only while registration is open. It stops
+// working when the creator loses the right.
 func TestInviteOfCommunityAdmin(t *testing.T) {
 	t.Parallel()
 	w, owner, first := newWorldAfterSetup(t)
+	w.allowMemberInvites(owner, false)
 	toInstance := w.newInvite(owner, protocol.CreateInvite{}).Code
 	mia := w.newUser("mia", w.newInvite(owner, protocol.CreateInvite{CommunityIDs: []protocol.CommunityID{first}}).Code)
 	accept := func(name, code string) error {

@@ -49,6 +49,7 @@ func (s *State) setUp(t turn.Turn, req protocol.SetupInstance) (turn.Outcome, er
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.rows.Name, s.rows.Description, s.rows.UpdatedAt = setup.Name, setup.Description, setup.At
 		s.rows.HasUsers, s.rows.HasInvites = true, setup.Invite != nil
+		s.rows.MemberInvites = true
 		s.rows.SetupToken, s.rows.SetupTokenExpires = "", 0
 		reply := &protocol.SetupDone{Success: true, Message: "Instance setup completed successfully", AdminUserID: setup.Admin}
 		if setup.Community != nil {
@@ -88,7 +89,10 @@ func welcomeInvite(t turn.Turn, creator protocol.UserID, community *persistence.
 
 func firstCommunity(t turn.Turn, founder protocol.UserID, req protocol.SetupInstance) *persistence.NewCommunity {
 	id := protocol.NewID[protocol.CommunityID]()
-	roles := rules.DefaultCommunityRoles(t.Now)                               // the first one is Community Admin
+	roles := rules.DefaultCommunityRoles(t.Now) // the first one is Community Admin
+	if member := &roles[len(roles)-1]; protocol.ValueOr(req.MembersMayInvite, false) {
+		member.Actions = append(member.Actions, protocol.ActionCreateInvite.String())
+	}
 	name := protocol.ValueOr(nilIfEmpty(req.DefaultCommunityName), "General") // the default applies if the field is absent or empty
 	description := protocol.ValueOr(nilIfEmpty(req.InstanceDescription), "Welcome to "+req.InstanceName+"!")
 	return &persistence.NewCommunity{
@@ -108,14 +112,11 @@ func newChannel(t turn.Turn, c protocol.CommunityID, name, channelType string, p
 	}
 }
 
-// welcomeText returns the text of the first message in the channel "general".
+// welcomeText returns the text of the first message in the channel "general". Every member reads it, so it has no
+// tasks for the owner: the web client shows those while the owner is alone.
 func welcomeText(instanceName string) string {
 	return "Welcome to " + instanceName + "! 🎉\n\n" +
-		"A few things to start with:\n" +
-		"• Invite people with the button next to the community name\n" +
-		"• Add channels for what you talk about\n" +
-		"• Assign roles to your moderators\n" +
-		"• Say hello in voice-chat"
+		"Say hello here, follow the news in announcements, or drop by voice-chat to talk."
 }
 
 func nilIfEmpty(text *string) *string {

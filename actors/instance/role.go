@@ -25,7 +25,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateInstanceRole) (turn.O
 	if err := rules.CheckInstanceActions(req.Actions, nil /* a new role had no actions before */); err != nil {
 		return turn.Outcome{}, err
 	}
-	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now}
+	role := protocol.Role{ID: req.ID, Name: req.Name, Actions: rules.Distinct(req.Actions), CreatedAt: t.Now, Position: protocol.PositionInstanceRole}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.CreateInstanceRole(ctx, t.Lease, role)
 	}, turn.ReplyWith(&role))

@@ -31,7 +31,7 @@ func TestCloseEndedSessions(t *testing.T) {
 	if r.err != nil || len(r.messages) != 2 || all == nil || one == nil {
 		t.Fatalf("result = %+v", r)
 	}
-	if !all.Has(ended) || !all.Has(protocol.SessionID{1}) || all.Reason != reasonBanned {
+	if !all.Has(ended) || !all.Has(protocol.SessionID{1}) || all.Reason != protocol.EndAccountBanned {
 		t.Errorf("banned user: %+v", all)
 	}
 	if !slices.Equal(one.Only, []protocol.SessionID{ended}) {

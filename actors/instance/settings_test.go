@@ -49,7 +49,7 @@ func TestSettings(t *testing.T) {
 		t.Errorf("result = %+v, settings %+v", r, get())
 	}
 	public := w.run(w.s.publicSettings(w.turn(protocol.Caller{}), protocol.GetPublicSettings{}))
-	if *public.reply.(*protocol.PublicSettings) != (protocol.PublicSettings{Name: name, RegistrationMode: open, MaxFileSizeBytes: size}) {
+	if *public.reply.(*protocol.PublicSettings) != (protocol.PublicSettings{Name: name, RegistrationMode: open, MaxFileSizeBytes: size, MemberInvites: true}) {
 		t.Errorf("public = %+v", public.reply)
 	}
 	w.newUser("newcomer", "") // the mode OPEN applies at once

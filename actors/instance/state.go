@@ -47,14 +47,14 @@ func (s *State) setupToken(now protocol.Instant) string {
 func (s *State) publicSettings(turn.Turn, protocol.GetPublicSettings) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.PublicSettings{
 		Name: s.rows.Name, RegistrationMode: s.rows.RegistrationMode, MaxFileSizeBytes: s.rows.MaxFileSize,
-		MessageRetentionDays: s.rows.MessageRetentionDays,
+		MessageRetentionDays: s.rows.MessageRetentionDays, MemberInvites: s.rows.MemberInvites,
 	}}, nil
 }
 
 func (s *State) settingsForClients() *protocol.InstanceSettings {
 	rows := &s.rows
 	return &protocol.InstanceSettings{
-		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode,
+		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode, MemberInvites: rows.MemberInvites,
 		CreatedAt: rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
 		VapidPublicKey: rows.VapidKey, VapidSubject: rows.VapidSubject, // for web push
 		MessageRetentionDays: rows.MessageRetentionDays, FileRetentionDays: rows.FileRetentionDays, LogRetentionDays: rows.LogRetentionDays,
@@ -87,6 +87,7 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 		rows.Name = protocol.ValueOr(change.Name, rows.Name)       // an absent or null field keeps the old value
 		rows.Description = change.Description.Or(rows.Description) // an absent field keeps the old value, null clears it
 		rows.RegistrationMode = protocol.ValueOr(change.RegistrationMode, rows.RegistrationMode)
+		rows.MemberInvites = protocol.ValueOr(change.MemberInvites, rows.MemberInvites)
 		rows.DefaultQuota = protocol.ValueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
 		rows.MaxFileSize = protocol.ValueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
 		rows.MessageRetentionDays = change.MessageRetentionDays.Or(rows.MessageRetentionDays)

@@ -37,11 +37,7 @@ func (w *Worker) eraseSome(ctx context.Context, account persistence.ErasingAccou
 		}
 		return finished, err
 	}
-	messagesIn := map[protocol.Place][]protocol.MessageID{}
-	for _, m := range messages {
-		messagesIn[m.Place] = append(messagesIn[m.Place], m.ID)
-	}
-	for place, ids := range messagesIn {
+	for place, ids := range groupByPlace(messages) {
 		if _, err := dispatch.AskPlace(ctx, w.Node, place, &protocol.EraseMessages{Messages: ids}); err != nil {
 			w.Log.Debug("messages of an erased account stay until the next run, because their conversation did not answer",
 				"in", place.String(), "error", err)

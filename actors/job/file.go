@@ -49,11 +49,7 @@ func (f FileDeletions) publishPage(ctx context.Context, deletion *persistence.Un
 	if err != nil {
 		return false, err
 	}
-	messagesIn := map[protocol.Place][]protocol.MessageID{}
-	for _, m := range shownIn {
-		messagesIn[m.Place] = append(messagesIn[m.Place], m.ID)
-	}
-	for place, messages := range messagesIn {
+	for place, messages := range groupByPlace(shownIn) {
 		deleted := &protocol.FilesDeleted{Files: []protocol.FileID{deletion.ID}, Messages: messages}
 		if _, err := dispatch.AskPlace(ctx, f.Cluster, place, deleted); err != nil {
 			return false, fmt.Errorf("notify %s of a deleted file: %w", place, err)

@@ -26,10 +26,15 @@ type Worker struct {
 // Tasks returns the jobs that one node of the cluster runs on a schedule. Postgres stores their names: do not change them.
 func (w *Worker) Tasks() []jobs.ScheduledTask {
 	files := FileDeletions{DB: w.DB, Cluster: w.Node, Log: w.Log}
+	bans := BanCleanups{DB: w.DB, Cluster: w.Node, Log: w.Log}
+	forwards := OrphanedForwards{DB: w.DB, Cluster: w.Node, Log: w.Log}
 	return []jobs.ScheduledTask{
 		{Name: "upload.expire", Schedule: everyMinute, Do: w.expireUploads},
 		{Name: "file.gone", Schedule: everyMinute, Do: files.Continue},
 		{Name: "message.expire", Schedule: everyHour, Do: w.expireMessages},
 		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
+		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
+		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
+		{Name: "forward.clear", Schedule: everyMinute, Do: forwards.Continue},
 	}
 }

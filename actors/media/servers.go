@@ -156,7 +156,7 @@ func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api 
 	return request(api)
 }
 
-// Participants lists the people in a room. Like Remove and SetMuted, it must be called only if Configured returns true.
+// Participants lists the people in a room. Like Remove and SetBlocked, it must be called only if Configured returns true.
 // All three use OwnServer as the API client for any node's server, because all servers share their credentials.
 func (s *Servers) Participants(ctx context.Context, node, room string) (people []protocol.VoiceParticipant, err error) {
 	err = s.unlessIdle(ctx, node, func(api string) (err error) {
@@ -171,10 +171,10 @@ func (s *Servers) Remove(ctx context.Context, node, room, identity string) error
 	return s.unlessIdle(ctx, node, func(api string) error { return s.OwnServer().Remove(ctx, api, room, identity) })
 }
 
-// SetMuted forbids a participant to publish from the microphone, or allows it again.
-func (s *Servers) SetMuted(ctx context.Context, node, room, identity string, muted bool) error {
+// SetBlocked sets what a participant may not publish.
+func (s *Servers) SetBlocked(ctx context.Context, node, room, identity string, blocked protocol.ActionSet) error {
 	return s.unlessIdle(ctx, node, func(api string) error {
-		return s.OwnServer().SetMuted(ctx, api, room, identity, muted)
+		return s.OwnServer().SetBlocked(ctx, api, room, identity, blocked)
 	})
 }
 
@@ -203,7 +203,8 @@ func (s *Servers) SignalURL() string {
 // includes grant.Ticket, a random id that this actor accepts only until the user's login ends.
 func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
-		Identity: identity, Name: name, Room: room, Muted: grant.Muted, Ticket: grant.Ticket.String(), Expires: expires,
+		Identity: identity, Name: name, Room: room, Ticket: grant.Ticket.String(), Expires: expires,
+		Blocked: protocol.BlockedSources(grant.Blocked, grant.Muted),
 	})
 }
 

@@ -36,7 +36,7 @@
 //   - Events are rows in Postgres, so they survive a node failure. The next sender then repeats the last events, and
 //     relays drop the duplicates. A client that connects in between may count a notification twice.
 //   - Database triggers store the reviews, because there are many ways to lose the permission to read.
-//   - The type USER_MENTION is also used for @here, @channel and groups, as existing clients expect.
+//   - The type USER_MENTION is also used for @here, @channel, roles and groups, as existing clients expect.
 //   - Deleting a message waits for the worker that has locked its NoticeRow, so no notification appears after the deletion.
 //   - A user may read a message, or lose access to it, while the notification is being created. They then get both
 //     events, "added" and "withdrawn", so their counters end up correct.

@@ -40,7 +40,7 @@ func TestRing(t *testing.T) {
 	}
 	group, users := protocol.GroupID{1}, map[string]protocol.UserID{}
 	exec(`INSERT INTO direct_message_group (id, is_group) VALUES ($1, true)`, group)
-	for i, name := range []string{"caller", "asleep", "active", "undisturbed", "muting", "blocking", "banned", "outsider"} {
+	for i, name := range []string{"caller", "asleep", "active", "undisturbed", "muting", "mutedGroup", "dnd", "blocking", "banned", "outsider"} {
 		id := protocol.UserID{byte(i + 1)}
 		users[name] = id
 		exec(`INSERT INTO app_user (id, username, password_hash, banned) VALUES ($1, $2, 'x', $3)`, id, name, name == "banned")
@@ -55,6 +55,8 @@ func TestRing(t *testing.T) {
 	exec(`INSERT INTO user_notification_settings (id, user_id, do_not_disturb, dm_notifications)
 		VALUES (gen_random_uuid(), $1, true, true), (gen_random_uuid(), $2, false, false)`, users["undisturbed"], users["muting"])
 	exec(`INSERT INTO user_block (id, blocker_id, blocked_id) VALUES (gen_random_uuid(), $1, $2)`, users["blocking"], users["caller"])
+	exec(`UPDATE direct_message_group_member SET muted_until = CASE user_id WHEN $1 THEN 'infinity' ELSE now() - interval '1 hour' END`, users["mutedGroup"])
+	exec(`UPDATE app_user SET availability = 'dnd' WHERE id = $1`, users["dnd"])
 	s.cfg.Cluster = activeUser(users["active"])
 
 	s.Ring(protocol.CallStarted{GroupID: group, StartedBy: users["caller"], Starter: protocol.Starter{Username: "caller"}})

@@ -22,8 +22,7 @@
 // # Decisions
 //
 //   - Users choose the endpoints, so they could make this server send requests into the operator's network. Only https
-//     is allowed, without redirects and proxies. The IP address is checked when the connection is opened, because a
-//     name that was checked earlier could resolve to a different address by then.
+//     is allowed, without redirects, and package outbound checks the address.
 //   - An endpoint may respond slowly, on purpose or by accident. So a node sends only a few messages to one user at a
 //     time, and pauses deliveries to a slow endpoint for some minutes. See limits.go.
 //   - An active user gets no push. But a user who has just put their phone away still seems active. So Deliver keeps

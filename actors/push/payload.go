@@ -4,14 +4,13 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
-	"strings"
 	"time"
 
 	webpush "github.com/SherClockHolmes/webpush-go"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
 // Limits in characters. With them a payload fits into one push message, even if JSON escapes every character as six bytes.
@@ -32,12 +31,6 @@ type payload struct {
 	ttl     time.Duration   // how long the service stores the message for a browser that is offline; 0: defaultTTL
 }
 
-// span is the part of a stored protocol.Span that notifications need.
-type span struct {
-	Type, Text string
-	UserID     protocol.UserID
-}
-
 // clickData is what the web client needs to open the message when the user clicks on the notification.
 type clickData struct {
 	NotificationID       protocol.AnyID        `json:"notificationId"`
@@ -46,12 +39,13 @@ type clickData struct {
 	DirectMessageGroupID *protocol.GroupID     `json:"directMessageGroupId"`
 	Type                 string                `json:"type"`
 	MessageID            *protocol.MessageID   `json:"messageId"`
+	MarkReadToken        string                `json:"markReadToken"`
 }
 
 // payloadOf returns the notification for a delivery, such as "#general" with the body "Ada: hello".
 func payloadOf(delivery *persistence.Delivery) payload {
 	author := nameOf(delivery.AuthorName, delivery.AuthorDisplayName)
-	var spans []span
+	var spans []protocol.Span
 	_ = json.Unmarshal(delivery.Spans, &spans) // fails if the notification has no message; then it has no text
 	text := textOf(spans)
 	var body string
@@ -69,14 +63,17 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	default:
 		body = author + ": " + text
 	}
-	click := clickData{delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message}
+	click := clickData{
+		delivery.ID, delivery.Channel, delivery.Community, delivery.Group, delivery.Type, delivery.Message,
+		protocol.MarkReadToken(delivery.Subscription.ID, delivery.ID),
+	}
 	return payload{Title: title, Body: body, Tag: delivery.ID.String(), Data: click, urgency: urgencyOf(delivery, spans)}
 }
 
 // urgencyOf returns high urgency for mentions and direct messages. Only that wakes a sleeping Android phone.
-func urgencyOf(delivery *persistence.Delivery, spans []span) webpush.Urgency {
-	mentionsUser := func(s span) bool {
-		return s.UserID == delivery.User || s.Type == protocol.SpanSpecial || s.Type == protocol.SpanAlias
+func urgencyOf(delivery *persistence.Delivery, spans []protocol.Span) webpush.Urgency {
+	mentionsUser := func(s protocol.Span) bool {
+		return (s.UserID != nil && *s.UserID == delivery.User) || s.Type == protocol.SpanSpecial || s.Type == protocol.SpanAlias || s.Type == protocol.SpanRole
 	}
 	switch {
 	case delivery.Type == protocol.NoticeChannelMessage:
@@ -98,15 +95,9 @@ var phraseByType = map[string]string{
 	protocol.NoticeThreadReply: "replied to a thread",
 }
 
-// textOf returns the text of a message without spoilers, cut after maxText characters.
-func textOf(spans []span) string {
-	var texts []string
-	for _, s := range spans {
-		if s.Text != "" {
-			texts = append(texts, s.Text)
-		}
-	}
-	return shorten(strings.TrimSpace(rules.HideSpoilers(strings.Join(texts, " "))), maxText)
+// textOf returns the text of a message in one line, without marks and spoilers, cut after maxText characters.
+func textOf(spans []protocol.Span) string {
+	return shorten(markdown.Line(protocol.ParseSpans(spans)), maxText)
 }
 
 func shorten(text string, limit int) string {

@@ -24,6 +24,7 @@ import (
 	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rookery-chat/rookery/actors/outbound"
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
@@ -32,6 +33,8 @@ import (
 )
 
 const (
+	requestTimeout = 5 * time.Second // from the start of the connection to the end of the response
+
 	defaultTTL = 24 * time.Hour
 	recordSize = 2048 // bytes of each encrypted message; Firefox on Android accepts at most 2302
 
@@ -51,14 +54,15 @@ type Config struct {
 	DB                    *persistence.DB
 	Cluster               Asker
 	Keys                  persistence.VAPID
-	AllowPrivateAddresses bool         // allows endpoints with private addresses, for tests
-	Log                   *slog.Logger // nil: no logs
+	Guard                 outbound.Guard // decides which endpoints the server may connect to
+	AllowPrivateAddresses bool           // allows endpoints with private addresses, for tests
+	Log                   *slog.Logger   // nil: no logs
 }
 
 // Sender sends web push messages. Use New to create one.
 type Sender struct {
 	cfg     Config
-	client  *http.Client
+	client  outbound.Client
 	limits  *deliveryLimits
 	ringing errgroup.Group // the goroutines of Ring
 
@@ -87,8 +91,11 @@ func New(cfg Config) (*Sender, error) {
 	}
 	encode := base64.RawURLEncoding.EncodeToString // the form that browsers expect; configured keys may differ
 	cfg.Keys.PublicKey, cfg.Keys.PrivateKey = encode(public), encode(private)
+	if cfg.AllowPrivateAddresses {
+		cfg.Guard.Allow = outbound.Everywhere
+	}
 	s := &Sender{
-		cfg: cfg, client: newClient(cfg.AllowPrivateAddresses), limits: newDeliveryLimits(),
+		cfg: cfg, client: cfg.Guard.Client(requestTimeout, 0 /* redirects */), limits: newDeliveryLimits(),
 		refusals: expirable.NewLRU[string, struct{}](maxRefusals, nil /* onEvict */, time.Hour),
 	}
 	s.ringing.SetLimit(maxRingingCalls)
@@ -120,7 +127,7 @@ func (s *Sender) Check(sub protocol.Subscribe) error {
 	if err != nil || u.Scheme != "https" || u.User != nil || len(sub.Endpoint) > protocol.MaxEndpoint {
 		return errEndpoint
 	}
-	isAllowedHost := s.cfg.AllowPrivateAddresses || mayBePublic(u.Hostname())
+	isAllowedHost := s.cfg.AllowPrivateAddresses || s.mayBeAllowed(u.Hostname())
 	if u.Hostname() == "" || !isAllowedHost {
 		return errEndpoint
 	}
@@ -130,10 +137,10 @@ func (s *Sender) Check(sub protocol.Subscribe) error {
 	return nil
 }
 
-// mayBePublic reports whether a host is a public IP address, or a name that could resolve to one.
-func mayBePublic(host string) bool {
+// mayBeAllowed reports whether a host is an allowed IP address, or a name that could resolve to one.
+func (s *Sender) mayBeAllowed(host string) bool {
 	if address, err := netip.ParseAddr(host); err == nil {
-		return isPublic(address)
+		return s.cfg.Guard.Allows(address)
 	}
 	return isPublicName(host)
 }
@@ -195,7 +202,7 @@ func doNotDisturb(to *persistence.Recipient, now time.Time) bool {
 func (s *Sender) isActive(ctx context.Context, user protocol.UserID) bool {
 	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.AskOnline{})
 	status, err := cluster.ReplyAs[protocol.IsOnline](reply, err)
-	return err == nil && status.Online && status.Active
+	return err == nil && status.Active
 }
 
 // Test sends a test message to every browser of a user.
@@ -240,16 +247,13 @@ func (s *Sender) send(ctx context.Context, to *protocol.PushSubscription, p payl
 		TTL: int(cmp.Or(p.ttl, defaultTTL).Seconds()), Urgency: cmp.Or(p.urgency, webpush.UrgencyNormal),
 		VAPIDPublicKey: s.cfg.Keys.PublicKey, VAPIDPrivateKey: s.cfg.Keys.PrivateKey,
 	})
-	if errors.Is(err, errNotPublic) {
+	if errors.Is(err, outbound.ErrRefused) {
 		s.cfg.Log.Warn("deleted a push subscription whose endpoint is not on the public internet",
 			"subscription", to.ID.String())
 		return false, s.cfg.DB.DropSubscription(ctx, to.ID, to.Endpoint)
 	}
 	if err != nil {
-		if u, ok := errors.AsType[*url.Error](err); ok { // unwrap it, because its text contains the secret endpoint
-			err = u.Err
-		}
-		return false, fmt.Errorf("send push: %w", err)
+		return false, fmt.Errorf("send push: %w", outbound.WithoutURL(err)) // the endpoint is secret
 	}
 	defer resp.Body.Close()
 	switch status := resp.StatusCode; {

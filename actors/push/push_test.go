@@ -5,11 +5,7 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"errors"
-	"net"
 	"net/http"
-	"net/http/httptest"
-	"net/netip"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -17,61 +13,6 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-func TestPublic(t *testing.T) {
-	t.Parallel()
-	for _, good := range []string{"1.1.1.1", "142.250.1.1", "2606:4700::1111", "::ffff:1.1.1.1"} {
-		if !isPublic(netip.MustParseAddr(good)) {
-			t.Errorf("%s is not reported as public", good)
-		}
-	}
-	for _, bad := range []string{
-		"127.0.0.1", "127.9.9.9", "0.0.0.0", "0.1.2.3", "10.0.0.1", "172.16.0.1", "192.168.1.1", "169.254.169.254", "100.64.0.1", "192.0.0.8",
-		"198.18.0.1", "203.0.113.9", "224.0.0.1", "240.0.0.1", "255.255.255.255",
-		"::", "::1", "fe80::1", "fe80::1%eth0", "fc00::1", "fd12::1", "ff02::1", "::ffff:127.0.0.1", "::ffff:10.0.0.1", "::127.0.0.1",
-		"64:ff9b::7f00:1", "64:ff9b:1::a00:1", "2002:7f00:1::1", "2001::1", "2001:db8::1", "fec0::1",
-	} {
-		if isPublic(netip.MustParseAddr(bad)) {
-			t.Errorf("%s is reported as public", bad)
-		}
-	}
-}
-
-// TestClientRefusesPrivateAddresses requests a server of this test, which has a private address, directly and by a redirect. The
-// client must not reach it.
-func TestClientRefusesPrivateAddresses(t *testing.T) {
-	t.Parallel()
-	reached := false
-	private := httptest.NewServer(http.HandlerFunc(func(http.ResponseWriter, *http.Request) { reached = true }))
-	t.Cleanup(private.Close)
-	_, port, _ := strings.Cut(strings.TrimPrefix(private.URL, "http://"), ":")
-	client := newClient(false)
-	hosts := []string{"127.0.0.1", "[::ffff:127.0.0.1]"}
-	if found, err := net.DefaultResolver.LookupHost(t.Context(), "localhost"); err == nil && slices.Equal(found, []string{"127.0.0.1"}) {
-		hosts = append(hosts, "localhost") // a name, if it leads to this server and nowhere else
-	}
-	for _, host := range hosts {
-		resp, err := client.Get("http://" + host + ":" + port)
-		if err == nil {
-			resp.Body.Close()
-		}
-		if !errors.Is(err, errNotPublic) {
-			t.Errorf("%s: %v", host, err)
-		}
-	}
-	if reached {
-		t.Error("the private server was reached")
-	}
-	redirecting := httptest.NewServer(http.RedirectHandler(private.URL, http.StatusTemporaryRedirect))
-	t.Cleanup(redirecting.Close)
-	resp, err := newClient(true).Get(redirecting.URL)
-	if err != nil || resp.StatusCode != http.StatusTemporaryRedirect || reached {
-		t.Errorf("a redirect was followed: %v %v", resp, err)
-	}
-	if resp != nil {
-		resp.Body.Close()
-	}
-}
 
 // TestCheck checks keys of instances, endpoints, and keys of browsers.
 func TestCheck(t *testing.T) {
@@ -140,7 +81,7 @@ func TestPayload(t *testing.T) {
 	shown, name := "Ada", "general"
 	long := strings.Repeat("ä", 120)
 	channel := protocol.ChannelID{1}
-	spans := []byte(`[{"text":"hello"},{"text":null},{"text":"@bob"}]`)
+	spans := []byte(`[{"type":"PLAINTEXT","text":"hello"},{"text":null},{"type":"USER_MENTION","text":"@bob"}]`)
 	for _, tt := range []struct {
 		d           persistence.Delivery
 		title, body string
@@ -152,10 +93,11 @@ func TestPayload(t *testing.T) {
 		{persistence.Delivery{Type: protocol.NoticeChannelMessage, Channel: &channel, ChannelName: &name, AuthorName: "ada"}, "#general", "ada sent a message"},
 		{persistence.Delivery{Type: protocol.NoticeThreadReply, AuthorName: "ada"}, "New notification", "ada replied to a thread"},
 		{persistence.Delivery{Type: protocol.NoticeSpecialMention, AuthorName: "ada", Spans: spans}, "New notification", "You have a new notification"},
-		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"text":"` + long + `"}]`)}, "Message from ada", strings.Repeat("ä", 100) + "..."},
+		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"` + long + `"}]`)}, "Message from ada", strings.Repeat("ä", 100) + "..."},
+		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"# **Yes** :+1:\n2*3*4"}]`)}, "Message from ada", "Yes 👍 2*3*4"},
 		// Neither the limit of the length nor a mention cuts a spoiler open.
-		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"text":"It is ||` + long + `||!"}]`)}, "Message from ada", "It is •••!"},
-		{persistence.Delivery{Type: protocol.NoticeUserMention, AuthorName: "ada", Spans: []byte(`[{"text":"It is ||"},{"text":"@bob"},{"text":"himself||"}]`)}, "New notification", "ada: It is •••"},
+		{persistence.Delivery{Type: protocol.NoticeDirectMessage, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"It is ||` + long + `||!"}]`)}, "Message from ada", "It is •••!"},
+		{persistence.Delivery{Type: protocol.NoticeUserMention, AuthorName: "ada", Spans: []byte(`[{"type":"PLAINTEXT","text":"It is ||"},{"type":"USER_MENTION","text":"@bob"},{"type":"PLAINTEXT","text":"himself||"}]`)}, "New notification", "ada: It is •••"},
 	} {
 		if p := payloadOf(&tt.d); p.Title != tt.title || p.Body != tt.body {
 			t.Errorf("%+v: %q %q", tt.d, p.Title, p.Body)

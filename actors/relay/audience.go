@@ -189,11 +189,29 @@ func (rs *audiences) selectMoving(m *protocol.MoveSockets) []*subscriber {
 		return nil
 	}
 	only, except := setOf(m.Only), setOf(m.Except)
+	// A change of roles can send many moves, each for a few members. Their sockets are also in their users' topics.
+	if m.SocketsOf.Kind == protocol.TopicKindCommunity && len(only) > 0 && len(only) < len(r.members) {
+		return rs.subscribersOf(only, except, m.SocketsOf)
+	}
 	list := make([]*subscriber, 0, len(r.members))
 	for i := range r.members {
 		s := r.members[i].subscriber
 		if (len(only) == 0 || only[s.caller.UserID]) && !except[s.caller.UserID] {
 			list = append(list, s)
+		}
+	}
+	return list
+}
+
+// subscribersOf returns the subscribers in the audience of a topic whose user is in only and not in except.
+func (rs *audiences) subscribersOf(only, except map[protocol.UserID]bool, in protocol.Topic) (list []*subscriber) {
+	for u := range only {
+		if own := rs.byTopic[protocol.UserTopic(u)]; own != nil && !except[u] {
+			for _, m := range own.members {
+				if m.subscriber.isIn(in) {
+					list = append(list, m.subscriber)
+				}
+			}
 		}
 	}
 	return list

@@ -65,7 +65,7 @@ func TestAudiencesAgainstModel(t *testing.T) {
 				if sub := rs.subscribers[anySocket.Draw(t, "socket")]; sub != nil {
 					sub.greeted, sub.focus = true, &focusState{passive: true}
 					sub.focus.setFocus(&protocol.Focus{Channels: anyTopics.Draw(t, "topics")})
-					sub.updateSections()
+					sub.updateSections(false /* repeat */)
 				}
 			},
 			"silence": func(t *rapid.T) {

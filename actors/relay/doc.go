@@ -18,6 +18,7 @@
 //   - frame: an event in the form in which sockets send it. greeting: the first data that the client receives.
 //   - focused mode: a session in this mode receives messages only of the channels that its client shows (focus.go).
 //   - passive session: a focused one that learns only once that a channel is unread, and then costs nothing (passive.go).
+//   - sink: gets the events of a bot in place of its socket, to translate them (sink.go).
 //   - failover: another actor replaces the failed activation of a stream (failover.go).
 //   - mark: the number of the last event that a session has received, in a stream or from one actor.
 //

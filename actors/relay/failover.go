@@ -39,6 +39,7 @@ type failoverReport struct {
 	request  *failoverRequest
 	unstored []*delivery      // messages that the failed activation published but did not store
 	newest   protocol.SeqMark // newest stored message that the shard has received; zero when it has none in memory
+	hasBots  bool
 }
 
 // missedMessages is the answer of a conversation's next activation to protocol.AskMissed.
@@ -81,6 +82,7 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 	report := &failoverReport{shard: s.ref, request: m}
 	if audience := s.audiences.byTopic[m.event.Stream]; audience != nil {
 		lastStoredSeq, nextEpoch := m.event.Seq, m.event.Epoch
+		report.hasBots = audience.sectionEnds[sectionBots] > 0
 		if isStored := audience.newestBeforeRecent.Seq <= lastStoredSeq; isStored {
 			report.newest = audience.newestBeforeRecent // the last message that was dropped from audience.recent
 		}
@@ -110,6 +112,9 @@ func (f *front) handleFailoverReport(m *failoverReport) {
 		for _, e := range deletionEvents(stream, d.frame.Event().Payload) {
 			f.sendRepair(m, e)
 		}
+	}
+	if m.hasBots && len(m.unstored) > 0 {
+		f.sendRepair(m, deletionEventForBots(stream, m.unstored))
 	}
 	receivedSeq, lastStoredSeq := m.newest.Seq, m.request.event.Seq
 	if receivedSeq != 0 && receivedSeq < lastStoredSeq { // with 0, the shard does not know what its clients have received
@@ -146,6 +151,22 @@ func deletionEvents(stream protocol.Topic, payload []byte) []protocol.Event {
 		}).To(stream))
 	}
 	return events
+}
+
+// deletionEventForBots is deletionEvents for bots, and for all withdrawn messages.
+func deletionEventForBots(stream protocol.Topic, unstored []*delivery) protocol.Event {
+	var deleted protocol.MessagesDeleted
+	for _, d := range unstored {
+		var published struct{ Message, Reply *protocol.MessageRef } // a Message has the same keys, except for seq
+		if json.Unmarshal(d.frame.Event().Payload, &published) != nil {
+			continue
+		}
+		if ref := cmp.Or(published.Message, published.Reply); ref != nil {
+			ref.Seq = d.frame.Event().Seq
+			deleted.Messages = append(deleted.Messages, *ref)
+		}
+	}
+	return protocol.EventMessagesDeleted.With(deleted).ToBots(stream)
 }
 
 // fetchMissed asks the next activation for the messages that shards lack. The answer arrives as *missedMessages.

@@ -89,7 +89,13 @@ func (fs *focusState) setFocus(f *protocol.Focus) {
 	fs.community = protocol.CommunityTopic(f.Community)
 }
 
-// receives reports whether the session receives an event. There are only two restrictions. The events of a channel
+// changesChannelList has the events that go to the topic of a private or hidden channel, and to the community otherwise.
+var changesChannelList = map[string]bool{
+	protocol.EventChannelCreated.Name: true, protocol.EventChannelUpdated.Name: true, protocol.EventChannelDeleted.Name: true,
+	protocol.EventCategoryUpdated.Name: true, protocol.EventCategoryDeleted.Name: true, protocol.EventChannelPermissionsUpdated.Name: true,
+}
+
+// receives reports whether the session receives an event. There are only two restrictions. The events in a channel
 // need the channel to be in focus. A presence event (userOnline, userOffline) needs one of these topics:
 //   - a community that is in focus or that the connection watches;
 //   - the topic of the session's own user, which means that the event is about a friend;
@@ -99,7 +105,7 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 	return slices.ContainsFunc(d.topics, func(t protocol.Topic) bool {
 		switch t.Kind {
 		case protocol.TopicKindChannel:
-			return fs.channels[t]
+			return fs.channels[t] || d.changesList
 		case protocol.TopicKindCommunity:
 			return !isPresence || t == fs.community || sub.watches(t)
 		case protocol.TopicKindUser:
@@ -115,7 +121,7 @@ func (fs *focusState) receives(sub *subscriber, d *delivery) bool {
 func (s *shard) passesFocus(sub *subscriber, d *delivery, now int64) bool {
 	if !sub.focus.receives(sub, d) {
 		isNewMessage := d.frame.Event().Seq != 0 && len(d.topics) == 1 // its only topic is its channel
-		if isNewMessage && sub.focus.passive {
+		if sub.focus.passive && len(d.topics) == 1 {
 			s.announceHeldBack(sub, d, now) // deliver does not visit a passive subscriber after its greeting
 		} else if isNewMessage {
 			s.countUnread(sub, d, now)
@@ -196,7 +202,11 @@ func (s *shard) sendUnread(sub *subscriber, channel protocol.Topic, u *unread, n
 }
 
 func unreadFrame(channel protocol.Topic, counts protocol.UnreadOutOfFocus) *socket.Frame {
-	e := protocol.EventUnread.With(counts)
+	return channelFrame(channel, protocol.EventUnread.With(counts))
+}
+
+// channelFrame returns the frame of an event about a channel out of focus.
+func channelFrame(channel protocol.Topic, e protocol.Event) *socket.Frame {
 	return socket.NewFrame(socket.Event{Name: e.Name, Payload: e.Payload, Stream: channel.String(), Seq: -1}) // no seq: sockets use -1, not 0
 }
 
@@ -259,7 +269,7 @@ func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 	}
 	if sub.focus != nil {
 		sub.focus.setFocus(focus)
-		sub.updateSections()
+		sub.updateSections(focus.Repeat)
 	}
 }
 

@@ -260,9 +260,9 @@ func (f *front) sendToUserOnce(user protocol.UserID, id uint64, event func() pro
 // newDelivery prepares an event for the shards, gives it the next position, and adds it to the history.
 func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
-		name: m.Name, topics: m.Topics, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
+		name: m.Name, topics: m.Topics, stream: m.Stream, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
-		isTyping: m.Name == protocol.EventUserTyping.Name,
+		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: changesChannelList[m.Name], botsOnly: m.BotsOnly,
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
 	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {

@@ -3,12 +3,13 @@ package relay
 import (
 	"encoding/json"
 
+	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A passive session is a focused one without counts. Of a channel out of focus it receives one "unread" event, and then
-// nothing until the channel may have been read. The members of an audience are ordered by their section, so a message
-// costs nothing for those who are silent.
+// nothing until the channel may have been read or has lost its last message. The members of an audience are ordered
+// by their section, so a message costs nothing for those who are silent.
 //
 // Sections do not move with a session. After a resume it waits in all channels again, which at worst repeats an event.
 
@@ -16,7 +17,8 @@ import (
 type section uint8
 
 const (
-	sectionActive  section = iota // shard.deliver visits these members for every event
+	sectionBots    section = iota // active bots; an event for bots costs nothing for the people behind them
+	sectionActive                 // shard.deliver visits these members for every other event
 	sectionWaiting                // passive members who get "unread" for the next message
 	sectionSilent                 // passive members who have got it
 )
@@ -27,14 +29,18 @@ func (s *subscriber) sectionIn(t protocol.Topic) section {
 	if s.greeted && s.focus != nil && s.focus.passive && t.Kind == protocol.TopicKindChannel && !s.focus.channels[t] {
 		return sectionWaiting
 	}
+	if s.caller.Bot {
+		return sectionBots
+	}
 	return sectionActive
 }
 
-// updateSections applies the focus of a subscriber to its audiences. It stays silent in channels that stay out of focus.
-func (s *subscriber) updateSections() {
+// updateSections applies the focus of a subscriber to its audiences. It stays silent in channels that stay out of focus,
+// unless repeat is true.
+func (s *subscriber) updateSections(repeat bool) {
 	for _, j := range s.joined {
 		to := s.sectionIn(j.audience.topic)
-		if to == sectionActive || j.audience.sectionOf(j.memberIndex) == sectionActive {
+		if repeat || to <= sectionActive || j.audience.sectionOf(j.memberIndex) <= sectionActive {
 			j.audience.moveTo(j.memberIndex, to)
 		}
 	}
@@ -52,6 +58,8 @@ func (s *subscriber) waitAgain(channel protocol.Topic) {
 
 func (r *audience) sectionOf(i uint32) section {
 	switch {
+	case i < r.sectionEnds[sectionBots]:
+		return sectionBots
 	case i < r.sectionEnds[sectionActive]:
 		return sectionActive
 	case i < r.sectionEnds[sectionWaiting]:
@@ -75,11 +83,15 @@ func (r *audience) moveTo(i uint32, to section) {
 }
 
 // eachActive is like eachSubscriber, but may skip passive subscribers, who receive no events of a channel out of focus.
-func (rs *audiences) eachActive(topics []protocol.Topic, visit func(*subscriber)) {
-	if len(topics) != 1 { // they may receive the event because of another topic
-		rs.eachSubscriber(topics, visit)
-	} else if r := rs.byTopic[topics[0]]; r != nil {
-		for _, m := range r.members[:r.sectionEnds[sectionActive]] {
+func (rs *audiences) eachActive(d *delivery, visit func(*subscriber)) {
+	if len(d.topics) != 1 || d.changesList { // they may receive the event because of another topic
+		rs.eachSubscriber(d.topics, visit)
+	} else if r := rs.byTopic[d.topics[0]]; r != nil {
+		last := sectionActive
+		if d.botsOnly {
+			last = sectionBots
+		}
+		for _, m := range r.members[:r.sectionEnds[last]] {
 			visit(m.subscriber)
 		}
 	}
@@ -90,10 +102,10 @@ func (d *delivery) makesUnread() bool {
 	return len(d.topics) == 1 && d.frame.Event().Seq != 0 && d.name != protocol.EventNewThreadReply.Name
 }
 
-// announceToWaiting announces a new message to the waiting members of its channel, and returns how many there were.
+// announceToWaiting announces a new message or a deletion to the passive members of its channel, and returns how many it visited.
 func (s *shard) announceToWaiting(d *delivery, now int64) (visits uint64) {
 	if !d.makesUnread() {
-		return 0
+		return s.announceDeletion(d, now)
 	}
 	r := s.audiences.byTopic[d.topics[0]]
 	if r == nil {
@@ -104,10 +116,16 @@ func (s *shard) announceToWaiting(d *delivery, now int64) (visits uint64) {
 	return uint64(end - first)
 }
 
-// announceHeldBack is announceToWaiting for a message that has waited for the greeting of one subscriber.
+// announceHeldBack is announceToWaiting for an event that has waited for the greeting of one subscriber.
 func (s *shard) announceHeldBack(sub *subscriber, d *delivery, now int64) {
 	j, isMember := sub.joinedTo(d.topics[0])
-	if isMember && d.makesUnread() && j.audience.sectionOf(j.memberIndex) == sectionWaiting {
+	if !isMember {
+		return
+	}
+	if frame := d.lastMessageDeletedFrame(); frame != nil {
+		s.push(sub, frame, now)
+		sub.waitAgain(d.topics[0])
+	} else if d.makesUnread() && j.audience.sectionOf(j.memberIndex) == sectionWaiting {
 		s.announce(d, j.audience, j.memberIndex, j.memberIndex+1, now)
 	}
 }
@@ -123,7 +141,7 @@ func (s *shard) announce(d *delivery, r *audience, first, end uint32, now int64)
 		Message struct{ AuthorID protocol.UserID }
 	}
 	_ = json.Unmarshal(ev.Payload, &published) // without an author, the message is unread for everyone
-	frame := unreadFrame(r.topic, protocol.UnreadOutOfFocus{LastSeq: ev.Seq, Unread: 1})
+	frame := unreadFrame(r.topic, protocol.UnreadOutOfFocus{LastSeq: ev.Seq, Unread: 1, AuthorID: published.Message.AuthorID.Ptr()})
 	for i := end; i > first; i-- { // backwards, see moveTo
 		sub := r.members[i-1].subscriber
 		if sub.caller.UserID != published.Message.AuthorID && !sub.resumption.received(d) {
@@ -131,4 +149,34 @@ func (s *shard) announce(d *delivery, r *audience, first, end uint32, now int64)
 			r.moveTo(i-1, sectionSilent)
 		}
 	}
+}
+
+// announceDeletion sends "lastMessageDeleted" to all passive members of a channel, who then wait again.
+func (s *shard) announceDeletion(d *delivery, now int64) (visits uint64) {
+	frame := d.lastMessageDeletedFrame()
+	if frame == nil {
+		return 0
+	}
+	r := s.audiences.byTopic[d.topics[0]]
+	if r == nil {
+		return 0
+	}
+	passive := r.members[r.sectionEnds[sectionActive]:]
+	for _, m := range passive {
+		s.push(m.subscriber, frame, now)
+	}
+	r.sectionEnds[sectionWaiting] = uint32(len(r.members))
+	return uint64(len(passive))
+}
+
+// lastMessageDeletedFrame returns nil unless an event is the deletion of a channel's last message.
+func (d *delivery) lastMessageDeletedFrame() *socket.Frame {
+	if d.name != protocol.EventDeleteMessage.Name || len(d.topics) != 1 {
+		return nil
+	}
+	var deleted protocol.MessageDeleted
+	if json.Unmarshal(d.frame.Event().Payload, &deleted) != nil || deleted.LastSeq == nil {
+		return nil
+	}
+	return channelFrame(d.topics[0], protocol.EventLastMessageDeleted.With(protocol.LastMessageDeleted{LastSeq: *deleted.LastSeq}))
 }

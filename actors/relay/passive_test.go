@@ -26,9 +26,17 @@ func (c *client) greet(taken *protocol.SocketSessionTaken) *client {
 	return c
 }
 
-func (c *client) expectUnread(number int, channel protocol.Topic, seq int) {
+// otherAuthor writes the messages that have an author, and are not the client's own.
+var otherAuthor = protocol.UserID{9}
+
+// expectUnread expects the event for a message. An author is given if the message has one.
+func (c *client) expectUnread(number int, channel protocol.Topic, seq int, author ...protocol.UserID) {
 	c.t.Helper()
-	c.expect(fmt.Sprintf(`{"n":%d,"ev":"unread","ch":"%s","d":{"lastSeq":%d,"unread":1,"mentions":0}}`, number, channel, seq))
+	var authorField string
+	for _, id := range author {
+		authorField = fmt.Sprintf(`,"authorId":"%s"`, id)
+	}
+	c.expect(fmt.Sprintf(`{"n":%d,"ev":"unread","ch":"%s","d":{"lastSeq":%d,"unread":1,"mentions":0%s}}`, number, channel, seq, authorField))
 }
 
 // expectEnd checks that the client has received nothing else after the event with a number.
@@ -36,6 +44,15 @@ func (c *client) expectEnd(number int) {
 	c.t.Helper()
 	c.node.publish(event("end", c.userTopic()))
 	c.expect(fmt.Sprintf(`{"n":%d,"ev":"end"}`, number+1))
+}
+
+// The events about a private or hidden channel go to its topic, and must reach the sidebar of a client that shows another.
+func TestChannelListEventsIgnoreFocus(t *testing.T) {
+	n, channel := startNode(t, Config{Shards: 1, ResumeWindow: time.Minute}), newChannel()
+	c := n.joinPassive(channel).greet(nil)
+	n.publish(event("channelPermissionsUpdated", channel))
+	c.expect(`{"n":1,"ev":"channelPermissionsUpdated"}`)
+	c.expectEnd(1)
 }
 
 func TestPassiveChannel(t *testing.T) {
@@ -52,6 +69,10 @@ func TestPassiveChannel(t *testing.T) {
 		"read while in focus":      {{"focus", ""}, {"read", "readReceiptUpdated"}, {"message", "newMessage"}},
 		"another channel in focus": {{"message", "unread"}, {"focus another", ""}, {"message", ""}},
 		"access lost and regained": {{"message", "unread"}, {"leave", ""}, {"message", ""}, {"join", ""}, {"message", "unread"}},
+		"last message deleted":     {{"message", "unread"}, {"delete last", "lastMessageDeleted"}, {"message", "unread"}, {"message", ""}},
+		"deleted before any event": {{"delete last", "lastMessageDeleted"}, {"message", "unread"}},
+		"older message deleted":    {{"message", "unread"}, {"delete older", ""}, {"message", ""}},
+		"asked to repeat":          {{"message", "unread"}, {"repeat", ""}, {"message", "unread"}, {"message", ""}},
 		"event of several topics":  {{"message", "unread"}, {"shared", "channelUpdated"}},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -73,15 +94,24 @@ func TestPassiveChannel(t *testing.T) {
 					n.publish(f)
 					fields = `,"d":` + string(f.Payload)
 				}
+				publishDeletion := func(payload string) {
+					f := event("deleteMessage", channel)
+					f.Payload = []byte(payload)
+					n.publish(f)
+					fields = fmt.Sprintf(`,"ch":"%s","d":%s`, channel, payload)
+				}
 				focus := func(on protocol.Topic) {
 					n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Channels: []protocol.Topic{on}})
 				}
 				map[string]func(){
-					"message":       func() { publishMessage("newMessage", protocol.NewID[protocol.UserID]()) },
+					"message":       func() { publishMessage("newMessage", otherAuthor) },
 					"own message":   func() { publishMessage("newMessage", c.caller.UserID) },
-					"reply":         func() { publishMessage("newThreadReply", protocol.NewID[protocol.UserID]()) },
+					"reply":         func() { publishMessage("newThreadReply", otherAuthor) },
 					"typing":        func() { n.publish(event("userTyping", channel)) },
 					"shared":        func() { n.publish(event("channelUpdated", channel, protocol.UserTopic(protocol.UserID{1}))) },
+					"delete last":   func() { publishDeletion(`{"lastSeq":0}`) },
+					"delete older":  func() { publishDeletion(`{}`) },
+					"repeat":        func() { n.relay.SetFocus(c.socket, c.caller, protocol.Focus{Only: true, Repeat: true}) },
 					"read":          func() { publishRead(channel) },
 					"read another":  func() { publishRead(another) },
 					"focus":         func() { focus(channel) },
@@ -93,7 +123,7 @@ func TestPassiveChannel(t *testing.T) {
 					number++
 				}
 				if s.received == "unread" {
-					c.expectUnread(number, channel, seq)
+					c.expectUnread(number, channel, seq, otherAuthor)
 				} else if s.received != "" {
 					c.expect(fmt.Sprintf(`{"n":%d,"ev":"%s"%s}`, number, s.received, fields))
 				}

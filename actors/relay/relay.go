@@ -122,7 +122,7 @@ func (r *Relay) SubscribeToResume(s *socket.Socket, conn *actor.PID, caller *pro
 // twice: before reading a user's topics, and after Subscribe has called onJoined. Equal counts mean that none was missed.
 func (r *Relay) Moves() uint64 { return r.moves.Load() }
 
-// Open sends the greeting, the missed events of a resumed session, and the events that were held back. From then on
+// Open sends the greeting, if not nil, the missed events of a resumed session, and the events that were held back. From then on
 // the socket receives every event immediately. taken is what TakeSocketSession returned, or nil for a new session. The relay
 // calls onSent, which may be nil, after it has passed all this to the socket.
 func (r *Relay) Open(s *socket.Socket, caller *protocol.Caller, greeting []byte, taken *protocol.SocketSessionTaken, onSent func()) {

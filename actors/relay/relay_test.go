@@ -62,6 +62,10 @@ func TestTooManyEventsBeforeOpenAbortTheSocket(t *testing.T) {
 	if err := <-c.ended; !errors.Is(err, socket.ErrClosed) {
 		t.Fatal(err)
 	}
+	c.resume(nil) // as a login does that ends after its socket
+	if taken := c.take(""); taken.Fate != protocol.ResumeOverflow {
+		t.Errorf("a session that has lost events ended with the result %d", taken.Fate)
+	}
 }
 
 func TestAudiences(t *testing.T) {

@@ -119,6 +119,9 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeSucceeded, StartOffset: request.Offset}
 	var complete bool
 	switch {
+	case sub.lostEvents:
+	case sub.hasSink: // the sink has the events
+		complete = true
 	case request.Native && sub.focus != nil:
 		s.sendDueUnread(sub, socket.Now()) // sends the pending unread counts, so that they are among the missed events
 		if missedCount, isKnown := sub.keptAfter(request.LastEvent); isKnown {

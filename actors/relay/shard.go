@@ -32,10 +32,13 @@ type shard struct {
 type delivery struct {
 	name           string
 	isTyping       bool          // see typing.go
+	changesList    bool          // the event changes the list of channels, so it does not depend on the focus
+	botsOnly       bool          // people do not receive the event
 	isKept         bool          // in the history, for sessions that resume
 	keptInTopics   int32         // topics of the history that still have it; only the front uses this field
 	frame          *socket.Frame // the event, encoded once for all receivers
 	topics         []protocol.Topic
+	stream         protocol.Topic  // the event's conversation; zero: none
 	exceptConn     protocol.ConnID // does not receive the event
 	authorConn     protocol.ConnID // may receive the event later, with the answer to its request
 	exceptAudience protocol.Topic  // subscribers in this audience do not receive the event; zero: no audience
@@ -118,10 +121,10 @@ func (s *shard) deliver(d *delivery) {
 	delivered, visits := uint64(0), s.announceToWaiting(d, now)
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
 	hasExceptAudience := d.exceptAudience.Kind != 0
-	s.audiences.eachActive(d.topics, func(sub *subscriber) {
+	s.audiences.eachActive(d, func(sub *subscriber) {
 		visits++
 		switch {
-		case sub.connID == d.exceptConn, hasExceptAudience && sub.isIn(d.exceptAudience):
+		case sub.connID == d.exceptConn, d.botsOnly && !sub.caller.Bot, hasExceptAudience && sub.isIn(d.exceptAudience):
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return
@@ -129,6 +132,8 @@ func (s *shard) deliver(d *delivery) {
 			return
 		case !sub.greeted:
 			s.holdBack(sub, d)
+		case sub.hasSink:
+			sub.passToSink(d)
 		case sub.focus != nil && !s.passesFocus(sub, d, now): // out of focus: at most an unread count is sent
 			return
 		case d.isTyping:
@@ -189,7 +194,12 @@ func (s *shard) flushUnanswered() {
 
 // holdBack keeps an event until open sends the greeting. It aborts a socket with too many such events.
 func (s *shard) holdBack(sub *subscriber, d *delivery) {
-	if len(sub.heldBack) >= s.relay.cfg.MaxHeldBack {
+	limit := s.relay.cfg.MaxHeldBack
+	if sub.hasSink {
+		limit *= sinkHeldBackFactor
+	}
+	if len(sub.heldBack) >= limit {
+		sub.lostEvents = true
 		sub.socket.Abort()
 		return
 	}
@@ -210,6 +220,7 @@ func (s *shard) subscribe(m *subscribe) {
 	if sub == nil {
 		sub = &subscriber{
 			socket: m.socket, conn: m.conn, caller: m.caller, connID: m.caller.Conn, startPosition: s.audiences.lastPosition,
+			hasSink: m.socket.Sink() != nil,
 		}
 		s.audiences.subscribers[m.socket] = sub
 		s.relay.sockets.Add(1)
@@ -227,14 +238,20 @@ func (s *shard) open(sock *socket.Socket, greeting []byte, taken *protocol.Socke
 		return
 	}
 	sub.greeted = true
-	sub.updateSections()
-	sub.socket.Send(greeting)
+	sub.updateSections(false /* repeat */)
+	if greeting != nil {
+		sub.socket.Send(greeting)
+	}
 	now := socket.Now()
 	if taken != nil {
 		s.resume(sub, taken, now)
 	}
 	for _, d := range sub.heldBack {
-		if !sub.resumption.received(d) && (sub.focus == nil || s.passesFocus(sub, d, now)) {
+		switch {
+		case sub.resumption.received(d):
+		case sub.hasSink:
+			sub.passToSink(d)
+		case sub.focus == nil || s.passesFocus(sub, d, now):
 			s.push(sub, d.frame, now)
 		}
 	}

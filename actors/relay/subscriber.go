@@ -24,6 +24,8 @@ type subscriber struct {
 	greeted    bool        // the greeting was sent
 	parked     bool        // its session may resume
 	toResume   bool        // see Relay.SubscribeToResume
+	hasSink    bool        // see sink.go
+	lostEvents bool        // too many were held back, so its session cannot resume
 
 	conn          *actor.PID // the connection's actor
 	caller        *protocol.Caller
@@ -137,7 +139,8 @@ func (s *subscriber) receivedAfter(position uint64) []*delivery {
 
 // received reports whether an event in one of the subscriber's audiences was sent to it, by the same rules as shard.deliver.
 func (s *subscriber) received(d *delivery) bool {
-	isExcluded := s.connID == d.exceptConn || (d.exceptAudience.Kind != 0 && s.wasIn(d.exceptAudience, d.position))
+	isExcluded := s.connID == d.exceptConn || (d.botsOnly && !s.caller.Bot) ||
+		(d.exceptAudience.Kind != 0 && s.wasIn(d.exceptAudience, d.position))
 	return !isExcluded && !s.resumption.received(d) // an event is not sent again if an earlier socket of the session got it
 }
 

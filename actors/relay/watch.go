@@ -27,6 +27,7 @@ var changesMemberList = map[string]bool{
 	protocol.EventUserOffline.Name:            true,
 	protocol.EventUserProfileUpdated.Name:     true,
 	protocol.EventMemberAddedToCommunity.Name: true,
+	protocol.EventNicknameChanged.Name:        true,
 	protocol.EventUserBanned.Name:             true,
 	protocol.EventUserKicked.Name:             true,
 	protocol.EventUserTimedOut.Name:           true,

@@ -1,4 +1,4 @@
-// Package rules holds the rules of the domain that need only their arguments: what a member may do in a channel, default
+// Package rules holds the rules of the domain that need only their arguments: what a member may do in a channel, overrides, default
 // roles and their permissions, who may moderate whom, who may edit or delete a message, slow mode, timeouts, and which
 // messages and invites are valid.
 //

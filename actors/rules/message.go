@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
@@ -75,12 +76,45 @@ func NewSpans(message protocol.MessageID, sent []protocol.SpanInput) ([]protocol
 	if length > protocol.MaxMessageText {
 		return nil, spansError("maxLength", fmt.Sprintf("The text of a message must not be longer than %d characters", protocol.MaxMessageText))
 	}
+	dropHiddenMentions(spans)
 	return spans, nil
+}
+
+// dropHiddenMentions turns mentions into text where readers see text, such as in code and links, so that they notify no one.
+func dropHiddenMentions(spans []protocol.Span) {
+	if !slices.ContainsFunc(spans, func(s protocol.Span) bool { return !s.IsText() }) {
+		return
+	}
+	isShown := make([]bool, len(spans))
+	for n := range markdown.All(protocol.ParseSpans(spans)) {
+		if n.Type == markdown.Mention {
+			isShown[n.Span] = true
+		}
+	}
+	for i, s := range spans {
+		if !s.IsText() && !isShown[i] {
+			spans[i] = withText(s, protocol.ValueOr(s.Text, ""))
+		}
+	}
+}
+
+// withText returns a PLAINTEXT span that has the place and the flags of s.
+func withText(s protocol.Span, text string) protocol.Span {
+	return protocol.Span{
+		ID: s.ID, MessageID: s.MessageID, Position: s.Position, Type: protocol.SpanPlaintext, Text: &text,
+		Bold: s.Bold, Italic: s.Italic, Strikethrough: s.Strikethrough, Code: s.Code, Literal: s.Literal,
+	}
 }
 
 // newSpan checks and converts one span. Its caller sets the fields ID, MessageID and Position.
 func newSpan(s protocol.SpanInput) (protocol.Span, error) {
-	span := protocol.Span{Type: s.Type, Text: s.Text, SpecialKind: s.SpecialKind}
+	if s.Type == protocol.SpanCodeBlock || (s.Type == protocol.SpanPlaintext && s.Code) { // code mentions no one
+		s.UserID, s.SpecialKind, s.AliasID = nil, nil, nil
+	}
+	span := protocol.Span{
+		Type: s.Type, Text: s.Text, SpecialKind: s.SpecialKind,
+		Bold: s.Bold, Italic: s.Italic, Strikethrough: s.Strikethrough, Code: s.Code, Literal: s.Literal,
+	}
 	switch {
 	case !slices.Contains(protocol.SpanTypes, s.Type):
 		return span, spansError("isEnum", "type of a span must be one of the following values: "+strings.Join(protocol.SpanTypes, ", "))
@@ -96,6 +130,18 @@ func newSpan(s protocol.SpanInput) (protocol.Span, error) {
 		return span, spansError("isUuid", "communityId of a span must be a UUID")
 	case !parseOptionalID(&span.AliasID, s.AliasID):
 		return span, spansError("isUuid", "aliasId of a span must be a UUID")
+	case s.Type == protocol.SpanRole && protocol.ValueOr(s.Text, "") == "":
+		return span, spansError("isString", "a ROLE_MENTION span must have a text")
+	case s.Type == protocol.SpanRole && (!parseOptionalID(&span.RoleID, s.RoleID) || span.RoleID == nil):
+		return span, spansError("isUuid", "roleId of a span must be a UUID")
+	case (s.Type == protocol.SpanCodeBlock || s.Type == protocol.SpanEmoji) && s.Text == nil:
+		return span, spansError("isString", "text of a "+s.Type+" span must be a string")
+	case s.Type == protocol.SpanEmoji && !parseOptionalID(&span.EmojiID, s.EmojiID):
+		return span, spansError("isUuid", "emojiId of a span must be a UUID")
+	case s.Type == protocol.SpanChannel && !parseOptionalID(&span.ChannelID, s.ChannelID):
+		return span, spansError("isUuid", "channelId of a span must be a UUID")
+	case s.Type == protocol.SpanChannel && s.Text == nil:
+		span.Text = new(protocol.UnknownChannelMention)
 	}
 	return span, nil
 }

@@ -15,7 +15,7 @@ import (
 
 // FitExtra returns a MessageExtra in the form in which it is stored, or nil if nothing remains. It shortens long texts
 // and drops invalid links, because a shortened message is better than none.
-// The caller must make sure that the files in extra are attachments of the message.
+// The caller must make sure that the files in extra belong to the message.
 func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 	extra.Name = fitName(extra.Name)
 	extra.FallbackSpans = 0 // only AddFallback may set it
@@ -33,7 +33,12 @@ func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 		return s, s.Name != "" || s.FileID != nil
 	})
 	hasAuthor := extra.Name != "" || extra.AvatarID != nil || extra.Bot
-	if !hasAuthor && extra.Forwarded == nil && len(extra.Embeds) == 0 && len(extra.Stickers) == 0 {
+	if extra.Thread != nil {
+		thread := *extra.Thread
+		thread.Name, thread.TagIDs = FitThreadName(thread.Name), thread.TagIDs[:min(len(thread.TagIDs), protocol.MaxPostTags)]
+		extra.Thread = &thread
+	}
+	if !hasAuthor && extra.Thread == nil && extra.Forwarded == nil && len(extra.Embeds) == 0 && len(extra.Stickers) == 0 {
 		return nil
 	}
 	return &extra
@@ -62,6 +67,8 @@ func fitEmbed(embed protocol.Embed, charactersLeft *int) (protocol.Embed, bool) 
 		return text
 	}
 	embed.Author, embed.AuthorURL = fit(embed.Author, protocol.MaxEmbedTitle), fitURL(embed.AuthorURL)
+	embed.AuthorIconURL, embed.FooterIconURL = fitURL(embed.AuthorIconURL), fitURL(embed.FooterIconURL)
+	embed.Link, embed.Site = fitURL(embed.Link), fit(embed.Site, protocol.MaxEmbedTitle)
 	embed.Title, embed.URL = fit(embed.Title, protocol.MaxEmbedTitle), fitURL(embed.URL)
 	embed.Description = fit(embed.Description, protocol.MaxEmbedDescription)
 	embed.Fields = fitList(embed.Fields, protocol.MaxEmbedFields, func(f protocol.EmbedField) (protocol.EmbedField, bool) {
@@ -82,8 +89,8 @@ func fitPicture(p *protocol.EmbedPicture) *protocol.EmbedPicture {
 	if p == nil {
 		return nil
 	}
-	fitted := protocol.EmbedPicture{FileID: p.FileID, URL: fitURL(p.URL)}
-	if fitted == (protocol.EmbedPicture{}) {
+	fitted := *p
+	if fitted.URL = fitURL(p.URL); fitted.URL == "" && fitted.FileID == nil {
 		return nil
 	}
 	return &fitted
@@ -103,6 +110,9 @@ func fitURL(text string) string {
 // fitName returns a name in one line, without invisible characters.
 func fitName(text string) string { return fitText(names.Clean(text), protocol.MaxShownName) }
 
+// FitThreadName returns a text as the name of a thread: in one line, and shortened if it is too long.
+func FitThreadName(text string) string { return fitText(names.Clean(text), protocol.MaxThreadName) }
+
 // fitText returns a text that Postgres can store, with at most limit characters. A shortened text ends with "…".
 func fitText(text string, limit int) string {
 	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\x00", "") // Postgres refuses invalid UTF-8 and NUL
@@ -117,7 +127,8 @@ func fitText(text string, limit int) string {
 }
 
 // AddFallback appends the fallback to spans: a span that describes extra in words, for clients that do not know
-// MessageExtra. It sets extra.FallbackSpans to 1, unless there is no room for the span or nothing to describe.
+// MessageExtra. It sets extra.FallbackSpans to 1, unless there is no room for its text or nothing to describe.
+// The span doesn't count toward protocol.MaxSpans.
 func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *protocol.MessageExtra) []protocol.Span {
 	ownLength := utf8.RuneCountInString(textOf(spans))
 	text := describeExtra(extra)
@@ -127,16 +138,27 @@ func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *proto
 	if charactersLeft := protocol.MaxMessageText - ownLength; utf8.RuneCountInString(text) > charactersLeft {
 		text = string([]rune(text)[:max(charactersLeft, 0)])
 	}
-	if text == "" || len(spans) >= protocol.MaxSpans {
+	if text == "" {
 		return spans
 	}
 	extra.FallbackSpans = 1
+	hasMarkdown := slices.ContainsFunc(extra.Embeds, func(e protocol.Embed) bool { return !e.IsPreview() })
 	return append(slices.Clone(spans), protocol.Span{
 		ID: protocol.NewID[protocol.AnyID](), MessageID: message, Position: len(spans), Type: protocol.SpanPlaintext, Text: &text,
+		Fallback: !hasMarkdown,
 	})
 }
 
+// OwnSpans returns the spans of a message without its fallback.
+func OwnSpans(m *protocol.Message) []protocol.Span {
+	if m.Extra == nil {
+		return m.Spans
+	}
+	return slices.Clip(m.Spans[:max(0, len(m.Spans)-m.Extra.FallbackSpans)])
+}
+
 // describeExtra says in words what extra shows. Its own words are English, like the server's errors.
+// protocol.SearchText must know them, so that it can leave them out.
 func describeExtra(extra *protocol.MessageExtra) string {
 	var lines []string
 	add := func(line string) {
@@ -144,7 +166,18 @@ func describeExtra(extra *protocol.MessageExtra) string {
 			lines = append(lines, line)
 		}
 	}
+	if extra.Poll != nil {
+		add(describePoll(extra.Poll))
+	}
+	if extra.EndedPoll != nil {
+		add(describeEndedPoll(extra.EndedPoll))
+	} else if extra.Announces == protocol.AnnouncesPollResults {
+		add("The poll was deleted.")
+	}
 	for _, embed := range extra.Embeds {
+		if embed.IsPreview() { // the text has its link
+			continue
+		}
 		add(embed.Author)
 		add(withLink(embed.Title, embed.URL))
 		add(embed.Description)
@@ -152,20 +185,35 @@ func describeExtra(extra *protocol.MessageExtra) string {
 			add(strings.TrimPrefix(f.Name+": "+f.Value, ": ")) // only the value if there is no name
 		}
 		for _, p := range []*protocol.EmbedPicture{embed.Thumbnail, embed.Image} {
-			if p != nil && p.FileID == nil { // files are attachments, which all clients show
+			if p != nil && p.FileID == nil || p.IsFetched() { // other files are attachments, which all clients show
 				add(p.URL)
 			}
 		}
 		add(embed.Footer)
 	}
+	add(protocol.DescribeComponents(extra.Components))
+	if extra.Interaction != nil {
+		lines = append(lines, describeInteraction(extra.Interaction)...)
+	}
 	for _, s := range extra.Stickers {
 		add(strings.TrimSuffix("Sticker: "+s.Name, ": ")) // only "Sticker" if there is no name
 	}
-	if f := extra.Forwarded; f != nil {
+	if f := extra.Forwarded; f != nil && f.Deleted {
+		add("Forwarded message was deleted")
+	} else if f != nil {
+		if f.Title != "" {
+			add("Thread: " + f.Title)
+		}
 		add(strings.TrimSuffix("Forwarded from "+f.From, " from ")) // only "Forwarded" if the source is unknown
 	}
-	if extra.Name != "" {
+	if extra.Name != "" && extra.WebhookID == nil { // clients of Semaphore Chat find that name in Message.Webhook
 		add("— " + extra.Name)
+	}
+	if t := extra.Thread; t != nil && t.Emptied {
+		add("The first message was deleted.")
+	}
+	if t := extra.Thread; t != nil && t.Name != "" && !t.Automatic {
+		add("Thread: " + t.Name)
 	}
 	return strings.Join(lines, "\n")
 }

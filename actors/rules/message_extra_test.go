@@ -1,6 +1,8 @@
 package rules_test
 
 import (
+	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -50,6 +52,7 @@ func TestAddFallback(t *testing.T) {
 		{"forwarded", plain("hello"), protocol.MessageExtra{Forwarded: &protocol.Forwarded{From: "#general"}}, "hello\nForwarded from #general"},
 		{"forwarded from somewhere", plain("hello"), protocol.MessageExtra{Forwarded: &protocol.Forwarded{}}, "hello\nForwarded"},
 		{"name", plain("hello"), protocol.MessageExtra{Name: "Ada via bridge", Bot: true}, "hello\n— Ada via bridge"},
+		{"most spans", plain(slices.Repeat([]string{"a"}, protocol.MaxSpans)...), protocol.MessageExtra{Name: "Ada"}, strings.Repeat("a", protocol.MaxSpans) + "\n— Ada"},
 		{"only a mark", plain("hello"), protocol.MessageExtra{Bot: true}, "hello"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -157,5 +160,34 @@ func TestKeepFallback(t *testing.T) {
 				t.Errorf("the last span is not the description: %+v", last)
 			}
 		})
+	}
+}
+
+// Users' words in a fallback are no Markdown, and searches find only them.
+func TestFallbackForFlagsAndSearch(t *testing.T) {
+	t.Parallel()
+	type extra = protocol.MessageExtra
+	poll := protocol.Poll{Question: "Is __init__ or *args*?", Answers: []protocol.PollAnswer{{Text: `a\*`}}}
+	ended := &protocol.EndedPoll{Poll: poll, Results: protocol.PollResults{Counts: []int{2}}}
+	for _, c := range []struct {
+		own             string
+		extra           extra
+		shown, searched string
+	}{
+		{"", extra{Poll: &poll}, "Poll: Is __init__ or *args*?\n• a\\*", "is __init__ or *args*? • a\\*"},
+		{"", extra{EndedPoll: ended}, "Poll ended: Is __init__ or *args*?\n• a\\*: 2 votes", "is __init__ or *args*? • a\\*"},
+		{"", extra{Announces: protocol.AnnouncesPollResults}, "The poll was deleted.", ""},
+		{"**a** `", extra{Thread: &protocol.NamedThread{Name: "**x** `"}}, "a `\nThread: **x** `", "**a** ` **x** `"},
+		{"", extra{Thread: &protocol.NamedThread{Name: "Thread: x", Emptied: true}}, "The first message was deleted.\nThread: Thread: x", "thread: x"},
+		{"a", extra{Forwarded: &protocol.Forwarded{Title: "Glue"}}, "a\nThread: Glue\nForwarded", "a glue"},
+		{"", extra{Forwarded: &protocol.Forwarded{Deleted: true}}, "Forwarded message was deleted", ""},
+	} {
+		m := protocol.Message{Spans: rules.AddFallback(protocol.MessageID{1}, plain(c.own), &c.extra)}
+		searched := strings.Join(strings.Fields(protocol.ValueOr(rules.SearchText(m.Spans), "")), " ")
+		converted, _ := protocol.WithFlags(m.AppendJSON(nil))
+		var read protocol.Message
+		if err := json.Unmarshal(converted, &read); err != nil || joined(read.Spans) != c.shown || searched != c.searched {
+			t.Errorf("shows %q and is found by %q (%v), want %q and %q", joined(read.Spans), searched, err, c.shown, c.searched)
+		}
 	}
 }

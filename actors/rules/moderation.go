@@ -58,27 +58,6 @@ func refuseUntil(until, now protocol.Instant, code protocol.Code, reason protoco
 	return &protocol.Error{Code: code, Reason: reason, Message: fmt.Sprintf(text, seconds), RetryAfter: wait}
 }
 
-// Ranks decide who may ban, kick or time out whom in a community: a member may do that only to members of a lower rank.
-// Custom roles give only RankMember, whatever their name: otherwise anybody who may create roles could raise their rank.
-const (
-	RankNone      = 0 // no role in the community
-	RankMember    = 10
-	RankModerator = 50
-	RankAdmin     = 80
-)
-
-// Rank returns the rank that a role of a community gives. A member has the highest rank among their roles.
-func Rank(r protocol.Role) int {
-	switch r.Kind {
-	case protocol.RoleCommunityAdmin:
-		return RankAdmin
-	case protocol.RoleModerator:
-		return RankModerator
-	default:
-		return RankMember
-	}
-}
-
 // ReservedRole reports whether a name is forbidden for custom roles, because it looks like the name of a default role.
 // Invisible characters, accents and full-width letters make no difference.
 func ReservedRole(name string) bool {

@@ -1,28 +1,64 @@
 package rules
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"slices"
 
-// This file decides what a user may do in a community and its channels. Queries use the same rule in the form of the SQL
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// This file decides what a user may do in a community and its channels. Queries use the part about reading in the form of the SQL
 // functions community_permission and channel_permission. TestPermissionsAgreeWithRules in package persistence compares them.
 
 // Member is a user's standing in a community.
 type Member struct {
+	User          protocol.UserID
 	Joined        bool // false for outsiders, and so for banned users
 	InstanceOwner bool
+	Roles         []protocol.RoleID
 	RoleActions   protocol.ActionSet // of all the user's roles in the community
+
+	// These never take away reading.
+	Pending  bool // the member has not accepted the community's rules
+	TimedOut bool
 }
 
-// Channel is what decides about a channel for one user. The zero value is any public channel.
+// Channel is what decides about a channel for one user. The zero value is any public channel without overrides.
 type Channel struct {
-	Private bool
-	Entered bool // the user is a member of the channel; matters only if it is private
+	Private   bool
+	Entered   bool // the user is a member of the channel; matters only if it is private
+	Archived  bool
+	Overrides *Overrides
 }
 
 // Excludes reports whether the channel is closed to the user, whatever their roles.
 func (c Channel) Excludes() bool { return c.Private && !c.Entered }
 
+var (
+	viewing = protocol.NewActionSet(protocol.ActionReadChannel, protocol.ActionReadMessage)
+	reading = viewing.Union(protocol.NewActionSet(protocol.ActionReadCommunity, protocol.ActionReadMember, protocol.ActionReadRole,
+		protocol.ActionReadAliasGroup, protocol.ActionReadAliasGroupMember))
+
+	partsOfMessages = protocol.NewActionSet(protocol.ActionAttachFiles, protocol.ActionMentionEveryone, protocol.ActionEmbedLinks,
+		protocol.ActionCreatePoll)
+	speaking     = protocol.NewActionSet(protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare)
+	partsOfCalls = speaking.Union(protocol.NewActionSet(protocol.ActionCaptureReplay, protocol.ActionMuteParticipant,
+		protocol.ActionMoveParticipant, protocol.ActionReadSoundboardSound))
+
+	timeoutMask = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionCreateReaction).Union(partsOfMessages).Union(speaking)
+	archiveMask = timeoutMask.Union(partsOfCalls).Union(protocol.NewActionSet(protocol.ActionJoinChannel,
+		protocol.ActionPinMessage, protocol.ActionUnpinMessage))
+	pendingMask = protocol.EveryAction().Without(reading).Without(protocol.NewActionSet(protocol.ActionJoinChannel))
+)
+
 // CommunityActions returns what a member may do in the community itself. An instance owner needs no role.
 func CommunityActions(m Member) protocol.ActionSet {
+	if m.Pending && !m.InstanceOwner {
+		return m.granted().Without(pendingMask)
+	}
+	return m.granted()
+}
+
+func (m Member) granted() protocol.ActionSet {
 	switch {
 	case !m.Joined:
 		return protocol.ActionSet{}
@@ -35,10 +71,106 @@ func CommunityActions(m Member) protocol.ActionSet {
 // ChannelActions returns what a member may do in a channel. It also decides what reaches a user unasked, such as events,
 // notifications and unread counts. So it gives nothing to an instance owner who has not joined; see CallerActions.
 func ChannelActions(m Member, c Channel) protocol.ActionSet {
-	if c.Excludes() {
-		return protocol.ActionSet{}
+	var d decision
+	d.decide(m, c)
+	return d.actions
+}
+
+// DeniedByOverrides returns the actions that a channel's overrides take from a member, or would if the member had them.
+func DeniedByOverrides(m Member, c Channel) protocol.ActionSet {
+	var d decision
+	d.decide(m, c)
+	return d.denied
+}
+
+// decision is the state of the rule between its steps.
+type decision struct {
+	actions         protocol.ActionSet
+	allowed, denied protocol.ActionSet                          // by the overrides so far
+	decidedBy       map[protocol.Action]protocol.PermissionRule // nil unless the caller wants an explanation
+}
+
+// decide is the rule.
+func (d *decision) decide(m Member, c Channel) {
+	if !m.Joined {
+		return
 	}
-	return CommunityActions(m)
+	d.actions = m.granted()
+	if m.InstanceOwner {
+		d.note(protocol.RuleOwner, d.actions)
+	} else {
+		d.applyOverrides(m, c.Overrides)
+		d.removeIf(m.TimedOut, protocol.RuleTimeout, timeoutMask)
+		d.removeIf(m.Pending, protocol.RulePending, pendingMask)
+	}
+	d.removeIf(c.Archived, protocol.RuleArchived, archiveMask)
+	d.removeIf(d.denied.Has(protocol.ActionReadChannel), protocol.RuleHidden, protocol.EveryAction())
+	d.removeIf(c.Excludes(), protocol.RulePrivate, protocol.EveryAction())
+}
+
+func (d *decision) applyOverrides(m Member, o *Overrides) {
+	if o == nil {
+		return
+	}
+	d.override(protocol.RuleEveryone, o.everyone)
+	d.override(protocol.RuleRole, o.ofRoles(m.Roles))
+	d.override(protocol.RuleMember, o.members[m.User])
+	if d.allowed.Has(protocol.ActionReadChannel) {
+		d.actions = d.actions.Union(viewing)
+	}
+	// Only overrides imply denials. A role that mutes others without being able to join calls keeps that permission.
+	if d.denied.Has(protocol.ActionCreateMessage) {
+		d.override(protocol.RuleImplied, effect{deny: partsOfMessages.Without(d.denied)})
+	}
+	if d.denied.Has(protocol.ActionJoinChannel) {
+		d.override(protocol.RuleImplied, effect{deny: partsOfCalls.Without(d.denied)})
+	}
+}
+
+// override removes what is denied, and then adds what is allowed.
+func (d *decision) override(rule protocol.PermissionRule, e effect) {
+	d.actions = d.actions.Without(e.deny).Union(e.allow)
+	d.allowed = d.allowed.Without(e.deny).Union(e.allow)
+	d.denied = d.denied.Union(e.deny).Without(e.allow)
+	d.note(rule, e.named())
+}
+
+func (d *decision) removeIf(applies bool, rule protocol.PermissionRule, actions protocol.ActionSet) {
+	if applies {
+		remaining := d.actions.Without(actions)
+		d.note(rule, d.actions.Without(remaining))
+		d.actions = remaining
+	}
+}
+
+func (d *decision) note(rule protocol.PermissionRule, actions protocol.ActionSet) {
+	for a := range d.decidedBy {
+		if actions.Has(a) {
+			d.decidedBy[a] = rule
+		}
+	}
+}
+
+// Explain says for each action that overrides can name whether a member has it in a channel, and which step of the rule
+// decides that. roles are those of the community.
+func Explain(m Member, c Channel, roles []protocol.Role) []protocol.PermissionDecision {
+	d := decision{decidedBy: map[protocol.Action]protocol.PermissionRule{}}
+	for _, a := range protocol.OverridableActions {
+		d.decidedBy[a] = protocol.RuleRoles
+	}
+	d.decide(m, c)
+	roles = slices.DeleteFunc(slices.Clone(roles), func(r protocol.Role) bool { return !slices.Contains(m.Roles, r.ID) })
+	list := make([]protocol.PermissionDecision, len(protocol.OverridableActions))
+	for i, a := range protocol.OverridableActions {
+		allowed, rule, deciding := d.actions.Has(a), d.decidedBy[a], []protocol.RoleID{}
+		for _, r := range roles {
+			if rule == protocol.RuleRoles && actionsOf(r).Has(a) || rule == protocol.RuleRole && c.Overrides.roles[r.ID].says(a, allowed) {
+				deciding = append(deciding, r.ID)
+			}
+		}
+		list[i] = protocol.PermissionDecision{Action: a.String(), Allowed: allowed, DecidedBy: rule, RoleIDs: deciding}
+	}
+	return list
 }
 
 // CallerActions returns what a request may do in the community or channel that it names. asMember is the result of
@@ -51,7 +183,7 @@ func CallerActions(caller protocol.Caller, asMember protocol.ActionSet) protocol
 }
 
 // ListsChannel reports whether a channel is in a member's list of channels. Members who manage channels find all of them
-// there, also private ones in which they may do nothing.
+// there, also private and hidden ones in which they may do nothing.
 func ListsChannel(m Member, c Channel) bool {
-	return CommunityActions(m).Has(protocol.ActionUpdateChannel) || ChannelActions(m, c).Has(protocol.ActionReadChannel)
+	return m.granted().Has(protocol.ActionUpdateChannel) || ChannelActions(m, c).Has(protocol.ActionReadChannel)
 }

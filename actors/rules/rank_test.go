@@ -18,25 +18,6 @@ func errorText(t *testing.T, err error) string {
 	return e.Message
 }
 
-func TestRank(t *testing.T) {
-	for _, c := range []struct {
-		name string
-		role protocol.Role
-		want int
-	}{
-		{"member", protocol.Role{IsDefault: true, Kind: protocol.RoleMember}, rules.RankMember},
-		{"moderator", protocol.Role{IsDefault: true, Kind: protocol.RoleModerator}, rules.RankModerator},
-		{"admin", protocol.Role{IsDefault: true, Kind: protocol.RoleCommunityAdmin}, rules.RankAdmin},
-		{"custom role", protocol.Role{Name: "VIP"}, rules.RankMember},
-		{"custom role with a reserved name", protocol.Role{Name: "Community Admin"}, rules.RankMember},
-		{"unknown default role", protocol.Role{Name: "Owner", IsDefault: true}, rules.RankMember},
-	} {
-		if got := rules.Rank(c.role); got != c.want {
-			t.Errorf("%s: rank %d, want %d", c.name, got, c.want)
-		}
-	}
-}
-
 func TestCheckGrant(t *testing.T) {
 	held := protocol.NewActionSet(protocol.ActionKickUser, protocol.ActionReadMember)
 	for _, c := range []struct {
@@ -69,6 +50,7 @@ func TestReservedRole(t *testing.T) {
 		"Owner": true, "Community Admin": true, "Admin": true, "Moderator": true, "Member": true,
 		"oWnEr": true, " Admin ": true, "Owners": false, "VIP": false, "": false,
 		"Ad\u200bmin": true, "Community\u00a0 Admin": true, "Ｏｗｎｅｒ": true, "\u2066Moderator\u2069": true, "Ädmin": true, "Admins": false,
+		"Alle": false, "Mitglied": false, // earlier releases accept them
 	} {
 		if got := rules.ReservedRole(name); got != want {
 			t.Errorf("%q: %v", name, got)

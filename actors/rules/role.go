@@ -38,19 +38,24 @@ func newDefaultRole(at protocol.Instant, kind protocol.RoleKind, name, actions s
 }
 
 // DefaultCommunityRoles returns the roles of a new community. The first one is Community Admin, which the founder gets.
-// No default role of a community has BAN_USER. So no member has it until an instance owner grants it.
 func DefaultCommunityRoles(at protocol.Instant) []protocol.Role {
 	return []protocol.Role{
-		newDefaultRole(at, protocol.RoleCommunityAdmin, "Community Admin",
-			"UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions),
-		newDefaultRole(at, protocol.RoleModerator, "Moderator", moderatorActions),
+		inCommunity(protocol.PositionAdmin, newDefaultRole(at, protocol.RoleCommunityAdmin, "Community Admin",
+			"UPDATE_COMMUNITY DELETE_COMMUNITY READ_COMMUNITY "+adminAndCreatorActions+" BAN_USER")),
+		inCommunity(protocol.PositionModerator, newDefaultRole(at, protocol.RoleModerator, "Moderator", moderatorActions)),
 		MemberRole(at),
 	}
 }
 
 // MemberRole returns the role that every new member of a community gets.
 func MemberRole(at protocol.Instant) protocol.Role {
-	return newDefaultRole(at, protocol.RoleMember, "Member", memberActions)
+	return inCommunity(protocol.PositionMember, newDefaultRole(at, protocol.RoleMember, "Member", memberActions))
+}
+
+// inCommunity completes a default role of a community.
+func inCommunity(position int, r protocol.Role) protocol.Role {
+	r.Position, r.Hoist, r.Actions = position, true, NewRoleActions(r.Actions, protocol.EveryAction())
+	return r
 }
 
 // DefaultInstanceRoles returns the roles of a new instance; the first one is Instance Admin. In Community Creator only

@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
+	"encoding/json"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -12,6 +13,7 @@ import (
 
 func init() {
 	atEdge(protocol.AccountResetLink, (*Service).createResetLink)
+	atEdge(protocol.AccountSetPassword, (*Service).setPassword)
 }
 
 const (
@@ -43,6 +45,20 @@ func (s *Service) createResetLink(c command[protocol.MakeResetLink]) (link proto
 		s.publishLinkEvent(c, user, at)
 	}
 	return link, err
+}
+
+func (s *Service) setPassword(c command[protocol.SetPassword]) (user protocol.AdminUser, err error) {
+	forLink := &protocol.Command[protocol.MakeResetLink]{Caller: c.Caller, Req: protocol.MakeResetLink{ID: c.Req.ID}}
+	link, err := s.createResetLink(command[protocol.MakeResetLink]{c.Context, forLink})
+	if err != nil {
+		return user, err
+	}
+	body, _ := json.Marshal(protocol.ResetPassword{Token: link.Token, NewPassword: c.Req.Password}) // cannot fail
+	// Without a caller, the administrator's network doesn't become a known network of the account.
+	if _, err := s.dispatcher.Do(c, &protocol.AccountReset.Operation, protocol.Caller{}, protocol.Input{Body: body}); err != nil {
+		return user, err
+	}
+	return s.cfg.DB.AdminUser(c, c.Req.ID)
 }
 
 // publishLinkEvent tells the user's devices about a new link. If that fails, they learn of it when they start the next time.

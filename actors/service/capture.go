@@ -61,7 +61,7 @@ func (s *Service) captureReplay(c command[protocol.CaptureReplay]) (captured pro
 		URL: protocol.ClipURL(made.File),
 	}
 	if !target.IsZero() {
-		message, err := s.postClip(c, c.Caller, target, clip)
+		message, err := s.postClip(c, c.Caller, target, clip, c.Req.Caption)
 		if err != nil {
 			return captured, s.clipSendError(clip, err)
 		}

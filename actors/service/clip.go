@@ -46,15 +46,15 @@ func (s *Service) shareClip(c command[protocol.ShareClip]) (shared protocol.Clip
 	if _, err := s.cfg.DB.Clip(c, c.Req.ID, c.Caller.UserID); err != nil {
 		return shared, err
 	}
-	message, err := s.postClip(c, c.Caller, place, c.Req.ID)
+	message, err := s.postClip(c, c.Caller, place, c.Req.ID, c.Req.Caption)
 	return protocol.ClipShared{MessageID: message, ClipID: c.Req.ID, Destination: c.Req.Destination}, err
 }
 
 // postClip asks the actor of a place to send a message with a clip, and returns the message id. The actor checks the permission.
 func (s *Service) postClip(ctx context.Context, caller protocol.Caller, place protocol.Place,
-	clip protocol.AnyID) (protocol.MessageID, error) {
+	clip protocol.AnyID, caption *string) (protocol.MessageID, error) {
 	posted, err := cluster.ReplyAs[protocol.ClipPosted](dispatch.AskPlace(ctx, s.cfg.Cluster, place, &protocol.PostClip{
-		User: caller.UserID, Owner: caller.Owner, Clip: clip,
+		User: caller.UserID, Owner: caller.Owner, Clip: clip, Caption: caption,
 		Message: protocol.NewID[protocol.MessageID](), // lets the actor recognize a repeated request
 	}))
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 
 func init() {
 	atEdge(protocol.DirectList, (*Service).listGroups)
+	beforeActor(protocol.DirectClose, (*Service).awaitGroupMessages)
 	afterActorUntyped(protocol.DirectSend, (*Service).loadResentMessage)
 	afterActor(protocol.DirectHistory, (*Service).listGroupMessages)
 	afterActor(protocol.DirectMessages, (*Service).getDirectMessages)
@@ -23,6 +24,12 @@ func init() {
 func (s *Service) listGroups(c command[protocol.None]) ([]protocol.DirectGroup, error) {
 	s.awaitUnstored(c, c.Caller, false /* alsoChannels */)
 	return s.cfg.DB.DirectGroups(c, c.Caller.UserID, protocol.MaxGroups)
+}
+
+// awaitGroupMessages waits until Postgres has all messages that the caller may have seen. Otherwise they would reopen the group.
+func (s *Service) awaitGroupMessages(c command[protocol.CloseDirect]) error {
+	s.awaitUnstored(c, c.Caller, false /* alsoChannels */)
+	return nil
 }
 
 // loadGroup reads a group from Postgres, after its actor has created it, changed it or allowed the caller to read it.

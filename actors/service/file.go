@@ -22,6 +22,9 @@ func init() {
 // names. The grant says which message, community or user the file will belong to. The HTTP server then stores the file.
 func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protocol.UploadGrant, err error) {
 	if c.Req.ResourceID == "" { // the file is for something that does not exist yet
+		if c.Req.ResourceType == protocol.FileMessageAvatar && c.Caller.Webhook == nil { // nothing would ever delete it
+			return grant, protocol.ErrForbidden
+		}
 		return grant, nil
 	}
 	id, err := protocol.ParseID[protocol.AnyID](c.Req.ResourceID)
@@ -38,9 +41,17 @@ func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protoco
 	case protocol.FileAttachment:
 		grant.MessageID = new(protocol.MessageID(id))
 		err = check(&protocol.FileForMessage.Operation, "messageId") // may the caller write in the message's place?
-	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji:
+	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForCommunity.Operation, "communityId") // may the caller change the community?
+	case protocol.FileEmoji:
+		grant.CommunityID = new(protocol.CommunityID(id))
+		err = check(&protocol.FileForEmoji.Operation, "communityId")
+	case protocol.FileMessageAvatar: // of a webhook; the resource is its channel
+		var webhooks *protocol.WebhookGrant
+		if webhooks, err = s.authorizeWebhooks(c, c.Caller, protocol.ChannelID(id)); err == nil {
+			grant.CommunityID = &webhooks.Community
+		}
 	case protocol.FileGroupAvatar: // the grant stays empty, because the row of a file stores no group
 		err = check(&protocol.DirectGet.Operation, "id") // may the caller read the group?
 	default: // a file of a user
@@ -125,7 +136,7 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 			return errNotMember
 		}
 		return protocol.ErrFileDenied
-	case protocol.FileAttachment:
+	case protocol.FileAttachment, protocol.FilePreview:
 		return checkAttachmentAccess(access)
 	case protocol.FileGroupAvatar:
 		if !access.Shared {

@@ -20,11 +20,16 @@ func (s *Service) getInvite(c command[protocol.GetInvite]) (protocol.Invite, err
 	return s.cfg.DB.Invite(c, c.Req.Code)
 }
 
-func (s *Service) listInvites(c command[protocol.None]) ([]protocol.Invite, error) {
+func (s *Service) listInvites(c command[protocol.ListInvites]) ([]protocol.Invite, error) {
+	creator := c.Caller.UserID
 	if c.Caller.Owner {
-		return s.cfg.DB.Invites(c, protocol.UserID{}) // the zero id selects the invites of all users
+		creator = protocol.UserID{} // the zero id selects the invites of all users
 	}
-	return s.cfg.DB.Invites(c, c.Caller.UserID)
+	list, err := s.cfg.DB.Invites(c, creator)
+	if c.Req.CommunityID != nil {
+		list = invitesTo(*c.Req.CommunityID, list)
+	}
+	return list, err
 }
 
 // publicInvite returns an invite to anybody who has its code. A valid invite also describes the communities that it leads
@@ -48,22 +53,35 @@ func (s *Service) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, 
 
 // communityInvites returns the caller's invites that lead to a community.
 func (s *Service) communityInvites(c command[protocol.ListCommunityInvites], _ *protocol.InvitesGrant) ([]protocol.Invite, error) {
-	isRequested := func(to protocol.InviteCommunity) bool { return to.CommunityID == c.Req.CommunityID }
-	leadsElsewhere := func(i protocol.Invite) bool { return !slices.ContainsFunc(i.DefaultCommunities, isRequested) }
 	list, err := s.cfg.DB.Invites(c, c.Caller.UserID)
-	return slices.DeleteFunc(list, leadsElsewhere), err
+	return invitesTo(c.Req.CommunityID, list), err
+}
+
+func invitesTo(community protocol.CommunityID, list []protocol.Invite) []protocol.Invite {
+	isRequested := func(to protocol.InviteCommunity) bool { return to.CommunityID == community }
+	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !slices.ContainsFunc(i.DefaultCommunities, isRequested) })
 }
 
 // acceptInvite adds the caller to the communities that an invite leads to, and returns their ids. It skips communities
 // that have banned the caller. Repeated requests count as one use of the invite.
 func (s *Service) acceptInvite(c command[protocol.AcceptInvite]) (protocol.AcceptedInvite, error) {
-	accepted := protocol.AcceptedInvite{CommunityIDs: []protocol.CommunityID{}}
+	accepted := protocol.AcceptedInvite{CommunityIDs: []protocol.CommunityID{}, Joined: []protocol.InviteOutcome{}, Skipped: []protocol.InviteOutcome{}}
 	communities, err := s.cfg.DB.AcceptInvite(c, c.Req.Code, c.Caller.UserID, now()) // checks bans, and counts the use
 	if err != nil {
 		return accepted, err
 	}
 	for _, community := range communities {
-		if !community.IsMember { // the caller has not joined it yet
+		outcome := protocol.InviteOutcome{ID: community.ID, Name: community.Name}
+		switch {
+		case community.IsMember:
+			outcome.Reason = "already_member"
+			accepted.Skipped = append(accepted.Skipped, outcome)
+		case community.Banned:
+			outcome.Reason = "banned"
+			accepted.Skipped = append(accepted.Skipped, outcome)
+			continue
+		default:
+			accepted.Joined = append(accepted.Joined, outcome)
 			if err := s.admit(c, community.ID, c.Caller.UserID); err != nil {
 				return accepted, err
 			}

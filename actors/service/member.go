@@ -14,8 +14,22 @@ func (s *Service) ownMemberships(c command[protocol.None]) ([]protocol.Membershi
 	return s.cfg.DB.MembershipsOf(c, c.Caller.UserID)
 }
 
-func (s *Service) listMembers(c command[protocol.ListMembers], _ *protocol.MembersGrant) ([]protocol.Membership, error) {
-	return s.cfg.DB.Members(c, c.Req.CommunityID, protocol.ParseMemberCursor(c.Req.After), c.Req.Limit)
+func (s *Service) listMembers(c command[protocol.ListMembers], _ *protocol.MembersGrant) (any, error) {
+	if c.Req.ContinuationToken != nil {
+		return toReply(s.memberPage(c))
+	}
+	return toReply(s.cfg.DB.Members(c, c.Req.CommunityID, protocol.ParseMemberCursor(c.Req.After), c.Req.Limit))
+}
+
+func (s *Service) memberPage(c command[protocol.ListMembers]) (page protocol.MemberPage, err error) {
+	limit := min(c.Req.Limit, protocol.MaxMemberPage)
+	members, err := s.cfg.DB.MembersWithRoles(c, c.Req.CommunityID, protocol.ParseMemberCursor(*c.Req.ContinuationToken), limit)
+	page.Members = append([]protocol.Membership{}, members...) // an empty list is [] in JSON, not null
+	if len(members) == limit {
+		last := members[limit-1]
+		page.ContinuationToken = protocol.MemberCursor{JoinedAt: last.JoinedAt, ID: last.ID}.String()
+	}
+	return page, err
 }
 
 func (s *Service) searchMembers(c command[protocol.SearchMembers], _ *protocol.MembersGrant) ([]protocol.Membership, error) {

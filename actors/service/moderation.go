@@ -1,18 +1,52 @@
 package service
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 func init() {
+	afterActor(protocol.ModerationBan, (*Service).afterBan)
+	afterActor(protocol.ModerationMutes, (*Service).listMemberMutes)
 	afterActor(protocol.ModerationBans, (*Service).listBans)
+	afterActor(protocol.ModerationGetBan, (*Service).getBan)
 	afterActor(protocol.ModerationTimeouts, (*Service).listTimeouts)
 	afterActor(protocol.ModerationTimeoutStatus, (*Service).timeoutStatus)
 	afterActor(protocol.ModerationLogs, (*Service).moderationLog)
+}
+
+// afterBan stops the user's direct messages to the members, and begins to delete the user's messages.
+func (s *Service) afterBan(c command[protocol.BanMember], reply *protocol.Moderated) (*protocol.Moderated, error) {
+	s.closeRefusingGroups(c, c.Req.UserID)
+	if since := c.Req.DeleteMessagesSince(now()); since != 0 {
+		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(c, persistence.BanCleanup{
+			Community: c.Req.CommunityID, User: c.Req.UserID, Moderator: c.Caller.UserID,
+			Reason: rules.TruncateReason(c.Req.Reason), Since: since,
+		})
+	}
+	return reply, nil
+}
+
+func (s *Service) listMemberMutes(c command[protocol.ListMemberMutes], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {
+	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.MemberMute, error) {
+		return s.cfg.DB.MemberMutes(c, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
+	})
 }
 
 func (s *Service) listBans(c command[protocol.ListBans], g *protocol.TimedGrant) ([]protocol.Ban, error) {
 	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Ban, error) {
 		return s.cfg.DB.Bans(c, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize) // without bans that ended before g.Now
 	})
+}
+
+func (s *Service) getBan(c command[protocol.GetBan], g *protocol.TimedGrant) (*protocol.Ban, error) {
+	ban, err := s.cfg.DB.Ban(c, c.Req.CommunityID, c.Req.UserID, g.Now)
+	if err == nil && ban == nil {
+		err = protocol.NotFound(protocol.ReasonNotBanned, "User is not banned")
+	}
+	return ban, err
 }
 
 func (s *Service) listTimeouts(c command[protocol.ListTimeouts], g *protocol.TimedGrant) ([]protocol.Timeout, error) {

@@ -19,7 +19,9 @@ import (
 
 // TestMutatedRequestsAreNeverInternal changes valid requests in many ways. Every error must have a status below 500.
 func TestMutatedRequestsAreNeverInternal(t *testing.T) {
-	s, stub := newService(t)
+	stub := &dispatchtest.Cluster{}
+	s := newServiceWith(t, grantingWebhooks{stub})
+	s.cfg.SearchGIFs = func(context.Context, protocol.SearchGIFs) (protocol.GIFPage, error) { return protocol.GIFPage{}, nil }
 	allowedAll := owner // instance owner with all permissions
 	allowedAll.Actions = protocol.EveryAction()
 	for _, op := range protocol.Operations() {
@@ -39,6 +41,17 @@ func TestMutatedRequestsAreNeverInternal(t *testing.T) {
 			checkNotInternal(t, s, op, caller, asREST(op, body))
 		}
 	}
+}
+
+// grantingWebhooks also answers the permission check with which other operations on webhooks begin.
+type grantingWebhooks struct{ *dispatchtest.Cluster }
+
+func (g grantingWebhooks) Ask(ctx context.Context, kind, id string, msg any) (any, error) {
+	reply, err := g.Cluster.Ask(ctx, kind, id, msg)
+	if _, isCheck := msg.(*protocol.Command[protocol.ListWebhooks]); isCheck {
+		reply = &protocol.WebhookGrant{}
+	}
+	return reply, err
 }
 
 // checkNotInternal carries out an operation and fails if it returns an error with a status of 500 or more.

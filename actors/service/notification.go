@@ -12,6 +12,7 @@ func init() {
 	atEdge(protocol.NotificationList, (*Service).listNotifications)
 	atEdge(protocol.NotificationCount, (*Service).countUnreadNotifications)
 	atEdge(protocol.NotificationSubscriptions, (*Service).debugSubscriptions)
+	beforeActor(protocol.NotificationSettingsUpdate, (*Service).normalizeNotificationSettings)
 	afterActor(protocol.NotificationOverrideGet, (*Service).getNotificationLevel)
 	afterActor(protocol.NotificationOverrideSet, (*Service).setNotificationLevel)
 	afterActor(protocol.NotificationOverrideDelete, (*Service).deleteNotificationLevel)
@@ -22,7 +23,21 @@ const defaultNotificationLimit = 50 // notifications in a page if the request co
 func (s *Service) listNotifications(c command[protocol.ListNotifications]) (protocol.NotificationPage, error) {
 	unreadOnly := !slices.Contains([]string{"", "false", "0"}, c.Req.UnreadOnly) // any other text means true
 	limit, offset := protocol.ValueOr(c.Req.Limit, defaultNotificationLimit), protocol.ValueOr(c.Req.Offset, 0)
-	return s.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, limit, offset)
+	withDismissed := c.Req.IncludeDismissed == "true" || (c.Req.IncludeDismissed == "" && c.Caller.UsesFlags)
+	return s.cfg.DB.Notifications(c, c.Caller.UserID, unreadOnly, withDismissed, limit, offset)
+}
+
+// normalizeNotificationSettings replaces the forms of Semaphore Chat by those that the user's actor knows.
+func (*Service) normalizeNotificationSettings(c command[protocol.UpdateNotificationSettings]) error {
+	if c.Req.DNDTimezone.Given && !c.Req.TimeZone.Given {
+		c.Req.TimeZone = c.Req.DNDTimezone
+	}
+	for _, field := range []*protocol.Patch[string]{&c.Req.DNDStartTime, &c.Req.DNDEndTime, &c.Req.TimeZone} {
+		if protocol.ValueOr(field.Value, "") == "" {
+			field.Value = nil
+		}
+	}
+	return nil
 }
 
 // notificationSettings inserts the defaults on the first read. Postgres prevents duplicates, so no actor is needed.

@@ -17,6 +17,7 @@ func init() {
 	atEdge(protocol.PresenceGet, (*Service).userPresence)
 	atEdge(protocol.PresenceBulk, (*Service).allOnline)
 	atEdge(protocol.PresenceMulti, (*Service).presenceOfUsers)
+	atEdge(protocol.PresenceInCommunity, (*Service).communityPresence)
 }
 
 const (
@@ -28,7 +29,7 @@ const (
 func (s *Service) userPresence(c command[protocol.GetPresence]) (protocol.PresenceOf, error) {
 	id, _ := protocol.ParseID[protocol.UserID](c.Req.UserID) // zero for a malformed id
 	online, err := s.onlineAmong(c, c.Caller.UserID, []protocol.UserID{id})
-	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id)}, err
+	return protocol.PresenceOf{UserID: c.Req.UserID, IsOnline: online.has(id), Availability: online.availability(id)}, err
 }
 
 // presenceOfUsers reports which users of a comma-separated list of ids are online. Malformed ids count as offline.
@@ -41,11 +42,7 @@ func (s *Service) presenceOfUsers(c command[protocol.GetPresences]) (protocol.Pr
 		}
 	}
 	online, err := s.onlineAmong(c, c.Caller.UserID, slices.Collect(maps.Values(ids)))
-	presences := protocol.Presences{Presence: map[string]bool{}}
-	for text, id := range ids {
-		presences.Presence[text] = online.has(id)
-	}
-	return presences, err
+	return online.presences(ids), err
 }
 
 // allOnline returns all users who are online and whose presence the caller may see: members of the same communities,
@@ -67,19 +64,56 @@ func (s *Service) allOnline(c command[protocol.ListOnline]) (presences protocol.
 	}
 	s.askUsers(ctx, work, friendsAndGroupMembers, found)
 	err = work.Wait()
-	presences.Presence = map[string]bool{}
+	ids := map[string]protocol.UserID{}
 	for user := range found.Range {
-		presences.Presence[user.(protocol.UserID).String()] = true
+		id := user.(protocol.UserID)
+		ids[id.String()] = id
 	}
-	return presences, err
+	return found.presences(ids), err
+}
+
+func (s *Service) communityPresence(c command[protocol.GetCommunityPresence]) (p protocol.CommunityPresence, err error) {
+	in := protocol.Input{Path: map[string]string{"communityId": c.Req.CommunityID.String()}}
+	if _, err := s.dispatcher.Authorize(c, &protocol.MemberList.Operation, c.Caller, in); err != nil {
+		return p, err
+	}
+	found := &onlineUsers{}
+	if err := s.askMembers(c, c.Req.CommunityID, nil /* all members */, found); err != nil {
+		return p, err
+	}
+	p.OnlineUserIDs = []protocol.UserID{}
+	for user := range found.Range {
+		p.OnlineUserIDs = append(p.OnlineUserIDs, user.(protocol.UserID))
+	}
+	p.OnlineCount = len(p.OnlineUserIDs)
+	p.MemberCount, err = s.cfg.DB.MemberCount(c, c.Req.CommunityID)
+	return p, err
 }
 
 // onlineUsers is a set of users who are online. Several goroutines may add users.
-type onlineUsers struct{ sync.Map } // the keys are of type protocol.UserID
+type onlineUsers struct{ sync.Map } // from protocol.UserID to protocol.Availability
 
 func (o *onlineUsers) has(user protocol.UserID) bool {
 	_, ok := o.Load(user)
 	return ok
+}
+
+func (o *onlineUsers) availability(user protocol.UserID) protocol.Availability {
+	value, _ := o.Load(user)
+	availability, _ := value.(protocol.Availability) // empty for a user who is offline
+	return availability
+}
+
+// presences returns the reply about some users. ids has them by their keys in the reply.
+func (o *onlineUsers) presences(ids map[string]protocol.UserID) protocol.Presences {
+	p := protocol.Presences{Presence: map[string]bool{}, Availability: map[string]protocol.Availability{}}
+	for key, id := range ids {
+		p.Presence[key] = o.has(id)
+		if availability := o.availability(id); availability != "" {
+			p.Availability[key] = availability
+		}
+	}
+	return p
 }
 
 // onlineAmong returns which of the users are online, omitting those whose presence the caller may not see. If several users
@@ -117,7 +151,10 @@ func (s *Service) askMembers(
 	reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AskOnlineMembers{Users: users})
 	if m, ok := reply.(*protocol.OnlineMembers); ok && err == nil {
 		for _, u := range m.Users {
-			found.Store(u, true)
+			found.Store(u, protocol.Availability(""))
+		}
+		for _, p := range m.Unavailable {
+			found.Store(p.User, p.Availability)
 		}
 	}
 	return err
@@ -130,7 +167,7 @@ func (s *Service) askUsers(ctx context.Context, work *errgroup.Group, users []pr
 			defer panics.Recover(&err)
 			reply, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), u.String(), &protocol.AskOnline{})
 			if status, ok := reply.(*protocol.IsOnline); ok && status.Online {
-				found.Store(u, true)
+				found.Store(u, status.Availability)
 			}
 			return err
 		})

@@ -7,8 +7,9 @@ import (
 )
 
 func init() {
-	afterActorUntyped(protocol.ReceiptCounts, (*Service).recountIfUnstored)
+	afterActorUntyped(protocol.ReceiptCounts, (*Service).listUnread)
 	afterActor(protocol.ReceiptMark, (*Service).markRead)
+	beforeActor(protocol.ReceiptMarkCommunity, (*Service).awaitChannelMessages)
 	afterActor(protocol.ReceiptMarkUnread, (*Service).markUnread)
 	afterActor(protocol.ReceiptCount, (*Service).unreadCount)
 	afterActor(protocol.ReceiptLast, (*Service).lastRead)
@@ -26,6 +27,12 @@ func (s *Service) markRead(c command[protocol.MarkRead], g *protocol.ReadGrant) 
 	// check: if Postgres already has the caller's position that far, the position does not move, and others get no event.
 	m.ReadByWriting = g.UnstoredPosition.Seq >= m.Seq
 	return s.cfg.Cluster.Ask(c, string(protocol.KindUser), c.Caller.UserID.String(), m)
+}
+
+// awaitChannelMessages waits until Postgres has all messages that the caller may have seen, so that the marks cover them.
+func (s *Service) awaitChannelMessages(c command[protocol.MarkCommunityRead]) error {
+	s.awaitUnstored(c, c.Caller, true /* alsoChannels */)
+	return nil
 }
 
 // markUnread asks the user actor of the caller to move the read position back, to before a message.
@@ -53,6 +60,14 @@ func (s *Service) readers(c command[protocol.ListReaders], g *protocol.ReadGrant
 		return nil, err
 	}
 	return s.cfg.DB.Readers(c, g.In, seq, sentAt, c.Caller.UserID)
+}
+
+func (s *Service) listUnread(c anyCommand, reply any) (any, error) {
+	reply, err := s.recountIfUnstored(c, reply)
+	if counts, ok := reply.(*[]protocol.Unread); ok && err == nil && c.By().UsesFlags {
+		return toReply(s.cfg.DB.PlaceUnread(c, *counts))
+	}
+	return reply, err
 }
 
 // recountIfUnstored returns reply, the caller's unread counts. If messages are unstored, it waits and asks again.

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"strings"
+
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -46,7 +48,8 @@ func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPag
 		return protocol.SearchPage{}, err
 	}
 	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
-		Query: c.Req.Query, Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
+		Query: c.Req.Query, AnyText: strings.TrimSpace(c.Req.Query) == "",
+		Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset, Continuation: c.Req.ContinuationToken,
 	}, c.Req.AuthorID, c.Req.HasAttachment))
 	return protocol.SearchPage{

@@ -21,18 +21,22 @@ type Config struct {
 	Passwords Hasher
 	Log       *slog.Logger // nil: no logs
 
-	Machine   func() protocol.Machine                // returns the load and the disks of this node
-	Files     protocol.FileSigner                    // signs links to files
-	Voice     Voice                                  // issues tokens for calls
-	Push      Pusher                                 // nil: web push is disabled
-	Recorders Recorders                              // record the shared screens of calls
-	Nodes     *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
-	Console   func(context.Context) protocol.Console // describes what the cluster does at the moment
+	Machine    func() protocol.Machine                // returns the load and the disks of this node
+	Files      protocol.FileSigner                    // signs links to files
+	Voice      Voice                                  // issues tokens for calls
+	Push       Pusher                                 // nil: web push is disabled
+	SearchGIFs GIFSearch                              // nil: the operator has configured no provider
+	Recorders  Recorders                              // record the shared screens of calls
+	Nodes      *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
+	Console    func(context.Context) protocol.Console // describes what the cluster does at the moment
 
 	// Semaphore is another chat server, whose data can be imported. CheckSemaphore connects to its database at a URL
 	// that an instance owner has typed. It returns the address and name of the database without the password. Errors
 	// about the URL or the database are a *protocol.Error.
 	CheckSemaphore func(ctx context.Context, url string) (database string, err error)
+
+	WebhookKey []byte // from which the tokens of webhooks are derived
+	PublicURL  string // begins the URLs of webhooks if a request has no origin; may be empty
 
 	Version string // of the server
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gobwas/ws"
 
+	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/panics"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
@@ -81,7 +82,11 @@ func (s *Socket) closeSlowReader() {
 	}
 	s.poller.slowReaders.Add(1)
 	s.queue.dropUnstarted(s.framing) // keeps only a partly written frame, because the peer must receive its rest
-	s.close(closeFrame(rookeryws.CloseSlowReader, rookeryws.CloseReason(rookeryws.CloseSlowReader)), ErrSlowReader)
+	code := rookeryws.CloseSlowReader
+	if s.framing == Gateway { // to a bot, that code would mean that it must not reconnect
+		code = discord.CloseRetry
+	}
+	s.close(closeFrame(code, rookeryws.CloseReason(rookeryws.CloseSlowReader)), ErrSlowReader)
 }
 
 // closeWithError closes the socket with the close code for an error of this package. The caller holds the mutex.
@@ -89,10 +94,12 @@ func (s *Socket) closeWithError(err error) {
 	s.close(closeFrame(closeCode(err, s.framing), strings.TrimPrefix(err.Error(), "socket: ")), err)
 }
 
-// closeCode returns the close code for an error of this package. Native clients know some codes of their own.
+// closeCode returns the close code for an error of this package. Native clients and bots know some codes of their own.
 func closeCode(err error, framing Framing) ws.StatusCode {
 	isNative := framing == Native
 	switch {
+	case framing == Gateway && (errors.Is(err, ErrTooLarge) || errors.Is(err, errBinary)):
+		return discord.CloseDecodeError
 	case errors.Is(err, ErrTooLarge) && isNative:
 		return rookeryws.CloseBadFrame
 	case errors.Is(err, ErrTooLarge):

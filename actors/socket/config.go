@@ -38,6 +38,7 @@ const maxSocketsPerCall = 64
 const (
 	MaxSocketIOMessage = 1_000_000
 	maxNativeMessage   = rookeryws.MaxFrame
+	maxGatewayMessage  = 16 << 10
 )
 
 func (c Config) withDefaults() Config {
@@ -65,6 +66,7 @@ func (c Config) deadlineInterval() time.Duration {
 type Options struct {
 	Framing   Framing
 	Handler   Handler
+	Sink      Sink   // required for the framing Gateway, and only for it
 	Buffered  []byte // bytes after the upgrade request that the caller has already read from the connection
 	NoOffsets bool   // for Socket.IO clients that cannot resume a session: omit Event.Offset, the point to resume from
 }

@@ -68,17 +68,18 @@ func TestPingInQueueNeedsNoPong(t *testing.T) {
 // The time for the pong does not run while the ping may wait in the queue.
 func TestPongTimeoutStartsAfterQueue(t *testing.T) {
 	transports(t, func(t *testing.T, wrap func(net.Conn) net.Conn) {
-		cfg := Config{SendBuffer: 8 << 10, SlowAfter: time.Hour, PingInterval: 20 * time.Millisecond, PongTimeout: testTimeout}
-		conn := open(t, cfg, Native, wrap)
-		conn.socket.SendReply(make([]byte, 16<<20))
-		deadline := func() int64 {
+		conn := open(t, Config{SendBuffer: 8 << 10, SlowAfter: time.Hour}, Native, wrap)
+		conn.socket.SendReply(make([]byte, 1<<20))
+		deadlineAt := func(now int64) int64 {
+			conn.socket.checkDeadlines(now)
 			conn.socket.mu.Lock()
 			defer conn.socket.mu.Unlock()
 			return conn.socket.pongDeadline
 		}
-		eventually(t, "a ping waits", func() bool { return deadline() != 0 })
-		first := deadline()
-		eventually(t, "the deadline moves", func() bool { return deadline() > first })
+		pingAt := Now() + int64(31*time.Second)
+		if first, later := deadlineAt(pingAt), deadlineAt(pingAt+int64(time.Second)); first == 0 || later == first {
+			t.Errorf("the deadline for the pong was %d and is %d, want it to move", first, later)
+		}
 	})
 }
 

@@ -24,6 +24,7 @@
 //   - A time in an int64, such as the parameter now, is a value of Now: nanoseconds on a monotonic clock.
 //   - The framing of a socket is Socket.IO or native (package rookeryws). All receivers of an event share its encoded
 //     bytes, except for the head of a native event, which contains the event number.
+//   - The socket of a bot has the framing Gateway and a sink, which gets the events, translates them, and writes them.
 //
 // # Concurrency
 //

@@ -21,6 +21,7 @@ type Framing uint8
 const (
 	SocketIO Framing = iota + 1
 	Native
+	Gateway // Discord's protocol for bots; see Sink
 )
 
 // Event is the content of a Frame.
@@ -46,6 +47,7 @@ type Frame struct {
 	tail             atomic.Pointer[[]byte] // the part of a native event that is the same for all receivers
 	offsetRemoved    atomic.Pointer[Frame]
 	reactionsCounted atomic.Pointer[Frame]
+	spansConverted   atomic.Pointer[Frame]
 
 	// raw is a complete frame that is not an event: a reply, ping, pong or close frame. All other fields are then empty.
 	raw []byte
@@ -96,12 +98,26 @@ func (f *Frame) withReactionCounts() *Frame {
 	})
 }
 
+// withSpanFlags returns the event with flags instead of Markdown.
+func (f *Frame) withSpanFlags() *Frame {
+	return cached(&f.spansConverted, func() *Frame {
+		payload, hasChanged := protocol.WithFlags(f.event.Payload)
+		if !hasChanged {
+			return f
+		}
+		event := f.event
+		event.Payload = payload
+		return NewFrame(event)
+	})
+}
+
 // DropEncoded releases the memory of the encoded forms. The frame stays usable and encodes them again when necessary.
 func (f *Frame) DropEncoded() {
 	f.socketIOFrame.Store(nil)
 	f.tail.Store(nil)
 	f.offsetRemoved.Store(nil)
 	f.reactionsCounted.Store(nil)
+	f.spansConverted.Store(nil)
 }
 
 // nativeTail returns the JSON of a native event after the event number. In {"n":7,"ev":...} that is "ev":...}.

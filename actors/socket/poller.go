@@ -3,6 +3,7 @@ package socket
 import (
 	"fmt"
 	"maps"
+	"math"
 	"net"
 	"slices"
 	"sync"
@@ -81,10 +82,15 @@ func (p *Poller) newSocket(o Options) *Socket {
 	if o.NoOffsets { // the Socket.IO client cannot resume, so events need no offset to resume from
 		s.flags |= withoutOffsets
 	}
-	if o.Framing == Native {
-		s.maxMessage = maxNativeMessage
-	}
 	s.setFirstPing(Now())
+	switch o.Framing {
+	case Native:
+		s.maxMessage = maxNativeMessage
+	case Gateway:
+		s.maxMessage, s.handler = maxGatewayMessage, &handlerWithSink{o.Handler, o.Sink}
+		s.nextPing = math.MaxInt64 // the protocol has its own heartbeat
+	default:
+	}
 	return s
 }
 

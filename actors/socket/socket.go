@@ -46,6 +46,7 @@ const (
 	released                           // the descriptor is closed
 	withoutOffsets                     // Socket.IO events omit their id (offset), which a client needs only to resume
 	reactionCounts                     // see UseReactionCounts
+	spanFlags                          // see UseSpanFlags
 )
 
 // isAny reports whether the socket has at least one of the flags. The caller holds the mutex.
@@ -58,6 +59,13 @@ const longAgo = math.MinInt64 / 2
 func (s *Socket) UseReactionCounts() {
 	s.mu.Lock()
 	s.flags |= reactionCounts
+	s.mu.Unlock()
+}
+
+// UseSpanFlags converts the Markdown in all further events to flags.
+func (s *Socket) UseSpanFlags() {
+	s.mu.Lock()
+	s.flags |= spanFlags
 	s.mu.Unlock()
 }
 

@@ -60,6 +60,8 @@ func (s *Socket) onQueueWritten() {
 	s.endPause(tooManyReplies) // reads requests again if unwritten replies had paused the socket
 	if s.isAny(closing) {
 		s.shutWrite() // the peer receives an end of file
+	} else if sink := s.Sink(); sink != nil {
+		sink.OnWritten()
 	}
 }
 

@@ -22,6 +22,8 @@ type Env struct {
 
 	// Wakes the service that updates notifications after messages have changed (package notice). Must not block. May be nil.
 	WakeNotice func()
+	// Queues the links of a message for package preview. Must not block. May be nil.
+	FetchPreviews func(protocol.PreviewRequest)
 
 	Observer Observer // may be nil
 }

@@ -47,6 +47,22 @@ func admitMembers(id protocol.GroupID, members []protocol.UserID) turn.Outcome {
 	}
 }
 
+func (s *State) closeGroup(_ turn.Turn, req protocol.CloseDirect) (turn.Outcome, error) {
+	return s.setGroupClosed(protocol.DirectClosed{DirectMessageGroupID: req.ID, Closed: true})
+}
+
+func (s *State) reopenGroup(_ turn.Turn, req protocol.ReopenDirect) (turn.Outcome, error) {
+	return s.setGroupClosed(protocol.DirectClosed{DirectMessageGroupID: req.ID})
+}
+
+func (s *State) setGroupClosed(change protocol.DirectClosed) (turn.Outcome, error) {
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.SetGroupClosed(ctx, s.id, change)
+	}, func(turn.Turn) (turn.Outcome, error) {
+		return turn.Outcome{Reply: &protocol.None{}, Events: []protocol.Event{s.toDevices(protocol.EventDMClosedUpdated.With(change))}}, nil
+	})
+}
+
 // notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
 	success := &protocol.Success{Success: true}

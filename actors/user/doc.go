@@ -3,11 +3,13 @@
 // The actor replies to a new socket with the topics that it joins (protocol.Connect), changes the topics of connected
 // sockets when a community admits or removes the user, publishes events for the user's own devices, publishes presence,
 // and closes the sockets of logins that end. It also handles the operations on the user's own data: profile, settings,
-// friends, notifications, read messages.
+// friends, notifications, mutes, read messages.
 //
 // # Terms
 //
 //   - Presence is whether a user is online. The node of a socket sends heartbeats, which register the socket again.
+//   - The appearance is what others see: presence and the chosen availability together. An invisible user appears offline,
+//     and the actor tells no community that the user is online.
 //   - A client is idle while the user is away from the screen, and active otherwise.
 //   - After a failover a new activation knows no sockets. It is settled after 90 s (deadAfter), when all sockets have had
 //     time to register.

@@ -24,7 +24,7 @@ func (s *State) changePassword(t turn.Turn, req protocol.ChangePassword) (turn.O
 			return turn.Outcome{}, protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
 		}
 		otherLogins := protocol.Logins{Except: ownSession}
-		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: "Password has been changed"})
+		out, err := s.endSessions(later, &protocol.EndSessions{Logins: otherLogins, Reason: protocol.EndPasswordChanged})
 		out.Reply = &protocol.Tokens{}                   // empty: package login replaces them by new ones
 		out.InvalidateAccounts = []protocol.UserID{s.id} // every node drops the account from its cache
 		return out, err

@@ -33,6 +33,13 @@ func (s *State) markAllNotificationsRead(turn.Turn, protocol.ReadAllNotification
 	})
 }
 
+func (s *State) markThreadNotificationsRead(_ turn.Turn, req protocol.ReadThreadNotifications) (turn.Outcome, error) {
+	return turn.AwaitReply(func(ctx context.Context) (protocol.Count, error) {
+		markedAsRead, err := s.db.ReadThreadNotifications(ctx, s.id, req.ParentMessageID)
+		return protocol.Count{Count: markedAsRead}, err
+	})
+}
+
 // updateNotificationSettings changes the notification settings. If the user now wants a notification for every message,
 // it notifies the user's communities. Their channels may have been creating notifications only for mentions.
 func (s *State) updateNotificationSettings(t turn.Turn, req protocol.UpdateNotificationSettings) (turn.Outcome, error) {

@@ -24,12 +24,13 @@ func nextTurn(msg any) turn.Timer { return turn.Timer{Msg: msg} }
 
 // goOnline makes the user online, because a client has connected. The returned timer publishes the change.
 func (s *State) goOnline(t turn.Turn) []turn.Timer {
+	s.updateAway(t.Now)
 	if !s.online {
 		s.online = true
 		s.recordSeen(t.Now)
 	}
 	s.gracePeriodEnd, s.offlineWhenSettled = 0, false // a pending timer for going offline now does nothing
-	if s.publishedOnline {
+	if s.published == s.appearance() {
 		return nil
 	}
 	return []turn.Timer{nextTurn(&presenceTimer{})}
@@ -42,7 +43,7 @@ func (s *State) startGracePeriodIfNoClient(t turn.Turn) []turn.Timer {
 		return nil
 	}
 	if !s.online {
-		if s.offlineWhenSettled || s.isSettled(t.Now) {
+		if s.offlineWhenSettled || s.isSettled(t.Now) || s.isInvisible() {
 			return nil
 		}
 		// An earlier activation may have published the user as online. Correct that once this activation is settled.
@@ -88,32 +89,32 @@ func (s *State) goOfflineAfterGracePeriod(t turn.Turn, m *gracePeriodTimer) (tur
 	return turn.Outcome{Timers: s.goOffline(t)}, nil
 }
 
-// publishPresence publishes whether the user is online if that has changed. First it reports to the user's communities.
+// publishPresence publishes the user's appearance if it has changed. First it reports to the user's communities.
 // Publications run one after the other, so that an outdated event cannot overtake a newer one.
 func (s *State) publishPresence(t turn.Turn, _ *presenceTimer) (turn.Outcome, error) {
-	if s.publishingPresence || s.publishedOnline == s.online {
+	if s.publishingPresence || s.published == s.appearance() {
 		return turn.Outcome{}, nil
 	}
-	s.publishedOnline, s.publishingPresence, s.reportedAt = s.online, true, t.Now
-	online, communities := s.online, s.communities
+	s.published, s.publishingPresence, s.reportedAt = s.appearance(), true, t.Now
+	presence, communities := s.presenceOf(s.published), s.communities
 	if len(communities) == 0 {
-		return s.publishAfterAnswers(online, nil, nil), nil // no communities, so no answers
+		return s.publishAfterAnswers(presence, nil, nil), nil // no communities, so no answers
 	}
 	out := turn.Outcome{
 		Asks: make([]turn.Ask, len(communities)),
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-			return s.publishAfterAnswers(online, communities, answers), nil
+			return s.publishAfterAnswers(presence, communities, answers), nil
 		},
 	}
 	for i, id := range communities {
-		out.Asks[i] = turn.Ask{Kind: protocol.KindCommunity, ID: id.String(), Msg: &protocol.MemberPresence{User: s.id, Online: online}}
+		out.Asks[i] = turn.Ask{Kind: protocol.KindCommunity, ID: id.String(), Msg: presence}
 	}
 	return out, nil
 }
 
 // publishAfterAnswers publishes the presence event to the communities, which have answered, and to friends and groups.
 // If every community knew the presence already, an earlier activation has published it, and nothing is published.
-func (s *State) publishAfterAnswers(online bool, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
+func (s *State) publishAfterAnswers(presence *protocol.MemberPresence, communities []protocol.CommunityID, answers []turn.Answer) turn.Outcome {
 	topics := []protocol.Topic{protocol.UserTopic(s.id)}
 	mustPublish := len(communities) == 0 // without communities, nobody can say that it is already known
 	for i, a := range answers {
@@ -129,12 +130,12 @@ func (s *State) publishAfterAnswers(online bool, communities []protocol.Communit
 	// When the account is deleted, the handler adds CloseSockets to this outcome. That field is not allowed in
 	// an outcome with a Task, so friends and groups are not read. The actor that deletes the account notifies the groups.
 	if s.noAccount {
-		return s.endPublishing(s.presenceEvent(online, topics))
+		return s.endPublishing(s.presenceEvent(presence, topics))
 	}
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		audience, _ := s.db.PresenceAudience(ctx, s.id) // if this fails, at least the communities get the event
 		return func(turn.Turn) (turn.Outcome, error) {
-			out := s.presenceEvent(online, append(topics, audience.Topics...))
+			out := s.presenceEvent(presence, append(topics, audience.Topics...))
 			out.Readers = cluster.KeysOf(audience.GroupMembers)
 			return s.endPublishing(out), nil
 		}, nil
@@ -145,19 +146,20 @@ func (s *State) publishAfterAnswers(online bool, communities []protocol.Communit
 // adds a timer for the next publication.
 func (s *State) endPublishing(out turn.Outcome) turn.Outcome {
 	s.publishingPresence = false
-	if s.publishedOnline != s.online {
+	if s.published != s.appearance() {
 		out.Timers = []turn.Timer{nextTurn(&presenceTimer{})}
 	}
 	return out
 }
 
-func (s *State) presenceEvent(online bool, topics []protocol.Topic) turn.Outcome {
+func (s *State) presenceEvent(presence *protocol.MemberPresence, topics []protocol.Topic) turn.Outcome {
 	eventType := protocol.EventUserOffline
-	if online {
+	if presence.Online {
 		eventType = protocol.EventUserOnline
 	}
 	return turn.Outcome{Events: []protocol.Event{eventType.With(protocol.UserPresence{
 		UserID: s.id, Username: s.user.Username, DisplayName: s.user.DisplayName, AvatarID: s.user.AvatarID,
+		Availability: presence.Availability,
 	}).To(topics...)}}
 }
 
@@ -172,8 +174,8 @@ func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
 	if t.Now-s.lastSeenWritten >= milliseconds(interval) {
 		s.recordSeen(t.Now)
 	}
-	publicationWillReport := !s.publishedOnline || s.publishingPresence // a publication is pending or in progress
-	if publicationWillReport || t.Now-s.reportedAt < milliseconds(reportInterval) {
+	publicationWillReport := s.published != s.appearance() || s.publishingPresence // a publication is pending or in progress
+	if publicationWillReport || s.isInvisible() || t.Now-s.reportedAt < milliseconds(reportInterval) {
 		return turn.Outcome{}
 	}
 	s.reportedAt = t.Now
@@ -185,16 +187,14 @@ func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
 }
 
 func (s *State) onlineReport(community protocol.CommunityID) turn.Message {
-	return turn.Message{
-		Kind: protocol.KindCommunity, ID: community.String(), Msg: &protocol.MemberPresence{User: s.id, Online: true},
-	}
+	return turn.Message{Kind: protocol.KindCommunity, ID: community.String(), Msg: s.presenceOf(s.appearance())}
 }
 
 // repeatPresenceReport answers a community that considers the user online, but has received no report for some minutes.
 // If the user is offline, an earlier activation failed before publishing that, so it is published now. There is no need
 // to wait until this activation is settled: during those minutes, any open socket would have registered.
 func (s *State) repeatPresenceReport(t turn.Turn, m *protocol.RepeatMemberPresence) (turn.Outcome, error) {
-	if s.online {
+	if s.appearance() != appearsOffline {
 		return turn.Outcome{Messages: []turn.Message{s.onlineReport(m.Community)}}, nil
 	}
 	return s.forcePublishOffline(), nil
@@ -202,7 +202,7 @@ func (s *State) repeatPresenceReport(t turn.Turn, m *protocol.RepeatMemberPresen
 
 // forcePublishOffline publishes that the user is offline, which an earlier activation has not done.
 func (s *State) forcePublishOffline() turn.Outcome {
-	s.publishedOnline = true                               // so that publishPresence finds a change
+	s.published = protocol.AvailabilityOnline              // so that publishPresence finds a change
 	if s.mayBeOnlineUntil != 0 && s.user.LastSeen != nil { // otherwise actors that load later would count the user as online again
 		s.mayBeOnlineUntil = 0
 		s.recordSeen(*s.user.LastSeen)
@@ -213,13 +213,23 @@ func (s *State) forcePublishOffline() turn.Outcome {
 // replyWhetherOnline replies whether the user is online, or may be online with sockets that have not registered yet.
 func (s *State) replyWhetherOnline(t turn.Turn, _ *protocol.AskOnline) (turn.Outcome, error) {
 	_, active := s.countClients()
-	return turn.Outcome{Reply: &protocol.IsOnline{Online: s.online || s.mayHaveUnknownSockets(t), Active: active > 0}}, nil
+	presence := s.presenceOf(s.appearance())
+	return turn.Outcome{Reply: &protocol.IsOnline{
+		Online: presence.Online || s.mayHaveUnknownSockets(t) && !s.isInvisible(), Availability: presence.Availability, Active: active > 0,
+	}}, nil
 }
 
-// recordSeen updates last_seen in the state, and a little later in Postgres.
+// recordSeen updates last_seen, unless the user is invisible.
 func (s *State) recordSeen(now protocol.Instant) {
+	if !s.isInvisible() {
+		s.writeLastSeen(now, s.online)
+	}
+}
+
+// writeLastSeen updates last_seen in the state, and a little later in Postgres.
+func (s *State) writeLastSeen(now protocol.Instant, stillOnline bool) {
 	s.lastSeenWritten, s.user.LastSeen = now, &now
-	s.db.RecordSeen(persistence.Seen{User: s.id, At: now, StillOnline: s.online})
+	s.db.RecordSeen(persistence.Seen{User: s.id, At: now, StillOnline: stillOnline})
 }
 
 // recordSeenBeforeStop ends a grace period in Postgres, because its timer is lost with the activation.

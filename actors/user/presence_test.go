@@ -117,7 +117,7 @@ func TestOnePublicationAtATime(t *testing.T) {
 		t.Error("two publications run at the same time")
 	}
 	r := w.run(out.OnAnswers(w.turn(), []turn.Answer{{Reply: &protocol.PresenceAnswer{Changed: true}}}))
-	if len(r.events) != 2 || r.events[0].Name != "userOnline" || r.events[1].Name != "userOffline" || w.s.publishedOnline {
+	if len(r.events) != 2 || r.events[0].Name != "userOnline" || r.events[1].Name != "userOffline" || w.s.published != appearsOffline {
 		t.Errorf("events = %+v", r.events)
 	}
 }

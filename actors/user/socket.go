@@ -162,11 +162,12 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 	for _, c := range m.Channels {
 		topics = append(topics, protocol.ChannelTopic(c))
 	}
+	added := protocol.MemberAdded{CommunityID: m.Community, UserID: s.id, Pending: m.Pending}
 	out := turn.Outcome{
 		MoveSockets: s.moveSockets(protocol.MoveSockets{Join: topics}),
-		Events:      []protocol.Event{s.toDevices(protocol.EventMemberAddedToCommunity.With(protocol.MemberAdded{CommunityID: m.Community, UserID: s.id}))},
+		Events:      []protocol.Event{s.toDevices(protocol.EventMemberAddedToCommunity.With(added))},
 	}
-	if s.online {
+	if s.appearance() != appearsOffline {
 		out.Messages = []turn.Message{s.onlineReport(m.Community)} // reports to the community that the user is online
 	}
 	return out, nil

@@ -28,7 +28,6 @@ type State struct {
 
 	// Presence; see presence.go.
 	online             bool             // a client is connected, or the grace period runs
-	publishedOnline    bool             // the value of online that was last published
 	publishingPresence bool             // a publication is in progress
 	reportedAt         protocol.Instant // when the user's presence was last reported to the communities
 	gracePeriodEnd     protocol.Instant // 0: there is no grace period
@@ -36,6 +35,12 @@ type State struct {
 	offlineWhenSettled bool             // publish the user as offline once the activation is settled; a new client clears this
 	lastSeenWritten    protocol.Instant // the last value that this activation wrote to last_seen; 0: none
 	mayBeOnlineUntil   protocol.Instant // estimated from last_seen at the load; 0 once the activation knows better
+
+	// What others see; see availability.go.
+	availability protocol.Availability // that the user has chosen
+	published    protocol.Availability // the result of appearance that was last published
+	activeAt     protocol.Instant      // when a client was last known to be active
+	isAway       bool                  // activeAt is at least awayAfter ago
 
 	positions       []position // recent read positions, oldest first; see position.go
 	receiptsVersion int        // rises with each call of forgetReceipts
@@ -55,8 +60,8 @@ func load(ctx context.Context, db *persistence.DB, id protocol.UserID, now proto
 	}
 	s := &State{
 		db: db, id: id, loadedAt: now, noAccount: rows.User == nil, communities: rows.Communities,
-		mayBeOnlineUntil: rows.MayBeOnlineUntil,
-		topicsVersion:    int64(now), // starts at the time, so that it differs from the versions of earlier activations
+		mayBeOnlineUntil: rows.MayBeOnlineUntil, availability: rows.Availability,
+		topicsVersion: int64(now), // starts at the time, so that it differs from the versions of earlier activations
 	}
 	s.user.ID = id
 	if rows.User != nil {
@@ -82,7 +87,7 @@ func (s *State) removeSockets(match func(socket) bool) {
 
 // mustStayInMemory reports whether the actor must stay in memory even when nobody sends it messages.
 func (s *State) mustStayInMemory() bool {
-	return len(s.sockets) > 0 || s.online || s.publishedOnline || s.publishingPresence
+	return len(s.sockets) > 0 || s.online || s.published != appearsOffline || s.publishingPresence
 }
 
 // countClients returns the number of sockets with a connected client, and how many of these clients are not idle.

@@ -10,11 +10,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// allowedUser is a user who may be in the call.
+type allowedUser struct {
+	persistence.VoiceProfile
+	blocked protocol.ActionSet // see protocol.VoiceGrant
+}
+
 // authorize returns the profiles of those users who may be in the call. Postgres knows the valid accounts and tickets,
 // and the actor of the channel or group knows who may join. tickets[i] belongs to users[i]. If tickets is nil, no ticket is
 // checked. authorize reads only fields of the state that never change, so any goroutine may call it.
 func (s *State) authorize(ctx context.Context, users []protocol.UserID,
-	tickets []protocol.AnyID) ([]persistence.VoiceProfile, error) {
+	tickets []protocol.AnyID) ([]allowedUser, error) {
 	if len(users) == 0 {
 		return nil, nil
 	}
@@ -33,8 +39,15 @@ func (s *State) authorize(ctx context.Context, users []protocol.UserID,
 	if err != nil {
 		return nil, err
 	}
-	isRefused := func(p persistence.VoiceProfile) bool { return !slices.Contains(allowed.Users, p.User.ID) }
-	return slices.DeleteFunc(profiles, isRefused), nil
+	var list []allowedUser
+	for _, p := range profiles {
+		if i := slices.Index(allowed.Users, p.User.ID); i >= len(allowed.Blocked) {
+			list = append(list, allowedUser{VoiceProfile: p})
+		} else if i >= 0 {
+			list = append(list, allowedUser{p, allowed.Blocked[i]})
+		}
+	}
+	return list, nil
 }
 
 // parseTicket returns the id of a ticket. For invalid text it returns the zero id, which matches no ticket.
@@ -74,7 +87,7 @@ func (s *State) setMuted(_ turn.Turn, request *protocol.SetVoiceMuted) (turn.Out
 	})
 }
 
-// isMuted reports whether a moderator muted the user in this call, or the user is timed out in the community.
+// isMuted reports whether a moderator muted the user in this call, or the user is timed out or muted in the community.
 func (s *State) isMuted(user protocol.UserID, now protocol.Instant) bool {
 	return s.muted[user] || s.timeouts[user] > now
 }

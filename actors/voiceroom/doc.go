@@ -34,11 +34,13 @@
 // A token for the media server is valid for hours. So every reconciliation checks the rights and tickets of all
 // participants, and removes participants who lost access. When a login ends, its tickets become invalid.
 //
-// The media server blocks the microphones of users who are timed out or muted by a moderator. A mute lasts until the call ends.
+// The media server blocks the microphones of users who are timed out or muted by a moderator. Both belong to the
+// community, and each reconciliation reads them. Mutes that end with the call (SetVoiceMuted) are for clusters in which
+// some nodes run an older release.
 //
 // # Concurrency
 //
-// Tasks work on a copy of the state. Only one reconciliation runs at a time.
+// Tasks work on a copy of the state. Only one reconciliation runs at a time. enforceNow may check permissions beside it.
 //
 // # Decisions
 //

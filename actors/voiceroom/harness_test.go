@@ -36,6 +36,7 @@ type world struct {
 
 	mu           sync.Mutex
 	participants map[string][]protocol.VoiceParticipant // of the media server, by room
+	blocked      []protocol.ActionSet                   // what the channel answers
 	media        mediaServer
 	nodeLeft     bool // the node of the media server has left the cluster
 
@@ -55,7 +56,7 @@ var (
 	notResponding = mediaServer{cannotList: true, cannotMute: true}
 )
 
-// setMutedCall is a call of SetMuted.
+// setMutedCall is a call of SetBlocked.
 type setMutedCall struct {
 	identity string
 	muted    bool
@@ -109,7 +110,7 @@ func newWorldOn(t *testing.T, db *persistence.DB, cfg voiceroom.Config) *world {
 	var err error
 	w.node, err = cluster.Start(t.Context(), cluster.Config{
 		Log:   log,
-		Kinds: []cluster.Kind{voiceroom.New(cfg).Cluster(env), allowingKind(protocol.KindChannel), allowingKind(protocol.KindDM)},
+		Kinds: []cluster.Kind{voiceroom.New(cfg).Cluster(env), w.allowingKind(protocol.KindChannel), w.allowingKind(protocol.KindDM)},
 		Prepare: func(n *cluster.Node) error {
 			env.Node = n
 			_, err := n.Spawn("relay", actor.PropsFromFunc(w.relay))
@@ -141,11 +142,13 @@ func (f errorLog) Write(line []byte) (int, error) {
 }
 
 // allowingKind is a channel or group actor that allows every user in its call.
-func allowingKind(kind protocol.Kind) cluster.Kind {
+func (w *world) allowingKind(kind protocol.Kind) cluster.Kind {
 	return cluster.Kind{Name: string(kind), Props: func(string) *actor.Props {
 		return actor.PropsFromFunc(func(ctx actor.Context) {
 			if m, ok := ctx.Message().(*protocol.CheckVoice); ok {
-				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users})
+				w.mu.Lock()
+				defer w.mu.Unlock()
+				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked})
 			}
 		})
 	}}
@@ -158,7 +161,7 @@ func (w *world) relay(ctx actor.Context) {
 	}
 }
 
-// Configured, IsUsable, Participants, Remove and SetMuted implement voiceroom.Media.
+// Configured, IsUsable, Participants, Remove and SetBlocked implement voiceroom.Media.
 func (w *world) Configured() bool { return true }
 
 func (w *world) IsUsable(string) bool {
@@ -188,7 +191,8 @@ func (w *world) Remove(_ context.Context, _, room, identity string) error {
 	return nil
 }
 
-func (w *world) SetMuted(_ context.Context, _, room, identity string, muted bool) error {
+func (w *world) SetBlocked(_ context.Context, _, room, identity string, blocked protocol.ActionSet) error {
+	muted := blocked.Has(protocol.ActionSpeak)
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.setMutedCalls <- setMutedCall{identity, muted}
@@ -197,7 +201,7 @@ func (w *world) SetMuted(_ context.Context, _, room, identity string, muted bool
 	}
 	for i, p := range w.participants[room] {
 		if p.Identity == identity {
-			w.participants[room][i].Muted = muted
+			w.participants[room][i].Muted, w.participants[room][i].Blocked = muted, blocked.Without(protocol.NewActionSet(protocol.ActionSpeak))
 		}
 	}
 	return nil

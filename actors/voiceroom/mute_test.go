@@ -110,3 +110,28 @@ func TestMute(t *testing.T) {
 	w.wantSetMuted(alice, false)
 	w.wantEvent("voiceChannelUserJoined")
 }
+
+// The media server follows permissions that change during a call.
+func TestBlockedDuringCall(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, EmptyTime: time.Hour})
+	w.setParticipants(w.participant(alice, "PA_1", 1))
+	w.reconcile()
+	w.wantEvent("voiceChannelUserJoined")
+	camera := protocol.NewActionSet(protocol.ActionVideo)
+	for _, c := range []struct {
+		blocked protocol.ActionSet
+		muted   bool
+	}{{camera, false}, {protocol.BlockedSources(camera, true), true}, {protocol.ActionSet{}, false}} {
+		w.mu.Lock()
+		w.blocked = []protocol.ActionSet{c.blocked}
+		w.mu.Unlock()
+		w.ask(&protocol.VoiceHint{AskAtOnce: true})
+		w.wantSetMuted(alice, c.muted)
+		w.mu.Lock()
+		if p := w.participants[lounge.String()][0]; protocol.BlockedSources(p.Blocked, p.Muted) != c.blocked {
+			t.Errorf("want %v blocked: %+v", c.blocked.Names(), p)
+		}
+		w.mu.Unlock()
+	}
+}

@@ -40,7 +40,8 @@ type reconciliation struct {
 	startedAt protocol.Instant
 	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
 
-	listed map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
+	listed  map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
+	blocked map[protocol.UserID]protocol.ActionSet        // what each user may not publish, by permissions or because of a mute
 
 	// Result: the users in the call, in the order of joining, and their properties.
 	users        []protocol.VoiceUser
@@ -160,7 +161,7 @@ func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (use
 	return users
 }
 
-// authorize returns the profiles of the users who may stay in the call, and reads until when they are timed out.
+// authorize returns the profiles of the users who may stay in the call, and reads until when they are timed out or muted.
 func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID) (map[protocol.UserID]protocol.VoiceUser, error) {
 	var tickets []protocol.AnyID // nil: not checked
 	if !r.noParticipants {       // otherwise the users have claims, which have no tickets
@@ -170,8 +171,10 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 	}
 	list, err := r.room.authorize(ctx, users, tickets)
 	allowed := map[protocol.UserID]protocol.VoiceUser{}
+	r.blocked = map[protocol.UserID]protocol.ActionSet{}
 	for _, p := range list {
-		r.room.timeouts[p.User.ID] = p.TimeoutUntil
+		r.room.timeouts[p.User.ID] = p.SilencedUntil
+		r.blocked[p.User.ID] = protocol.BlockedSources(p.blocked, r.room.isMuted(p.User.ID, r.startedAt))
 		if !slices.Contains(r.toRemove, p.User.ID) {
 			allowed[p.User.ID] = p.User
 		}
@@ -179,7 +182,7 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 	return allowed, err
 }
 
-// enforceAll removes the participants who are not allowed, and corrects the mute state of the others at the media server. It
+// enforceAll removes the participants who are not allowed, and corrects what the others may publish. It
 // handles several at a time, so that a participant who cannot be reached does not delay the others.
 func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) {
 	errs := make([]error, len(users))
@@ -187,8 +190,8 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 	all.SetLimit(maxEnforcing)
 	for i, id := range users {
 		_, stays := allowed[id]
-		isMuteCorrect := r.room.isMuted(id, r.startedAt) == r.listed[id].Muted
-		if stays && (isMuteCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
+		isCorrect := r.blocked[id] == protocol.BlockedSources(r.listed[id].Blocked, r.listed[id].Muted)
+		if stays && (isCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
 			continue
 		}
 		all.Go(func() error {
@@ -206,14 +209,14 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 	r.enforceErr = errors.Join(errs...)
 }
 
-// enforce corrects the mute state of a user who stays, or removes a user who does not.
+// enforce corrects what a user who stays may publish, or removes a user who does not.
 func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stays bool) (err error) {
 	defer panics.Recover(&err)
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
 	media, node, room := r.room.cfg.Media, cmp.Or(r.room.node, r.thisNode), r.room.id.String()
 	if stays {
-		err = media.SetMuted(ctx, node, room, user.String(), r.room.isMuted(user, r.startedAt))
+		err = media.SetBlocked(ctx, node, room, user.String(), r.blocked[user])
 	} else {
 		err = media.Remove(ctx, node, room, user.String())
 	}

@@ -41,7 +41,7 @@ func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Ou
 			return err
 		}
 		users, err := s.db.VoiceUsers(ctx, s.id, []protocol.UserID{m.User}, nil /* check no tickets */)
-		timedOut = len(users) > 0 && users[0].TimeoutUntil > t.Now // there is no user if the account was just deleted
+		timedOut = len(users) > 0 && users[0].SilencedUntil > t.Now // there is no user if the account was just deleted
 		return err
 	}
 	buildGrant := func() any { return &protocol.VoiceGrant{Muted: s.muted[m.User] || timedOut, Ticket: ticket} }
@@ -83,6 +83,9 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		return turn.Outcome{}, nil
 	}
 	delete(s.leaving, sid) // undoes markLeaving, because the user is still there
+	if hint.Await {
+		return s.enforceNow(t), nil
+	}
 	if hint.AskAtOnce {
 		return s.reconcile(t), nil
 	}

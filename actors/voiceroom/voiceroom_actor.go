@@ -24,8 +24,8 @@ type Media interface {
 	Participants(ctx context.Context, node, room string) ([]protocol.VoiceParticipant, error)
 	// Remove disconnects a participant.
 	Remove(ctx context.Context, node, room, identity string) error
-	// SetMuted blocks the microphone of a participant, or permits it again.
-	SetMuted(ctx context.Context, node, room, identity string, muted bool) error
+	// SetBlocked sets what a participant may not publish; see protocol.BlockedSources.
+	SetBlocked(ctx context.Context, node, room, identity string, blocked protocol.ActionSet) error
 }
 
 // ErrNodeLost means that a node has left the cluster, or is about to, and that the rooms of its media server must move.
@@ -77,8 +77,8 @@ type State struct {
 	connections map[protocol.UserID]string           // each user's SID; the user's id stands in for an unknown SID
 	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
 	deafened    map[protocol.UserID]deafening        // whether each user has turned off the sound of the call
-	muted       map[protocol.UserID]bool             // users whom a moderator has muted
-	timeouts    map[protocol.UserID]protocol.Instant // until when a moderator has timed out users in the call
+	muted       map[protocol.UserID]bool             // users who are muted until this call ends
+	timeouts    map[protocol.UserID]protocol.Instant // see persistence.VoiceProfile.SilencedUntil
 
 	claims       map[protocol.UserID]claim
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown

@@ -36,8 +36,9 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"search":         measure("search", searches),
 	"notices":        measure("notices", notices), // a mention of everybody
 
-	// The command sizes compares a small community with a large one, and then runs "memberships" and "messages".
-	"sizes":       measure("sizes", sizes, memberships, messageCounts),
+	// The command sizes compares a small community with a large one, and then runs "permissions", "memberships" and "messages".
+	"sizes":       measure("sizes", sizes, permissions, memberships, messageCounts),
+	"permissions": measure("permissions", permissions), // overrides and the order of roles
 	"memberships": measure("memberships", memberships), // a user in few and in many communities
 	"messages":    measure("messages", messageCounts),  // few and many messages in the database
 
@@ -53,7 +54,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|history|search|"+
-			"notices|sizes|memberships|messages|recording|import|fanout|nodes|crowd [flags]")
+			"notices|sizes|permissions|memberships|messages|recording|import|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -38,7 +38,10 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	}
 	s.monitor.activity = activity.New() // counts what actors do
 	// env holds what all actors on this node share. After storing messages, actors wake the notice service.
-	env := &turn.Env{DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity}
+	env := &turn.Env{
+		DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity,
+		FetchPreviews: s.fetchPreviews,
+	}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,
 		Name:      s.cfg.displayName(),

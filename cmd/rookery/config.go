@@ -40,7 +40,8 @@ type config struct {
 	clusterCA        string
 	join             string // comma-separated gossip addresses of other nodes
 
-	https httpsConfig
+	https    httpsConfig
+	outbound outboundConfig
 
 	rateLimits    string // on or off
 	corsOrigin    string // comma-separated
@@ -127,6 +128,7 @@ func (c *config) define(s *settings.Set) {
 		"`URL` of a bucket for uploaded files, instead of --files: s3://, azblob:// or gs://")
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
+	c.outbound.define(s)
 	c.defineVoice(s)
 	c.defineReplay(s)
 	s.Int(&c.writeQueue, "write-queue", "ROOKERY_WRITE_QUEUE", 100_000,

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/connection"
@@ -26,11 +27,20 @@ func (s *server) openEdges(keys *secrets) error {
 	if err != nil {
 		return err
 	}
+	webhookKey, err := keys.webhookKey()
+	if err != nil {
+		return err
+	}
 	s.nodeDirectory = service.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
-	s.dispatcher = dispatch.New(dispatch.Config{Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel})
+	s.dispatcher = dispatch.New(dispatch.Config{
+		Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel,
+		IsUpgrading: func() bool { return s.node.View().HasOlderRelease() },
+	})
+	searchGIFs, gifRoutes := s.openGIFs(linkKey)
 	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
-		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder,
+		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs,
+		WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        machine,                 // a function that returns the load of this machine
@@ -45,8 +55,10 @@ func (s *server) openEdges(keys *secrets) error {
 		s.service.RememberMessage(id, topic)
 	})
 	s.operations = s.newOperationService()
+	s.translator = s.newTranslator(linkKey)
 	s.sockets = s.newSocketServer()
-	s.http, err = s.newHTTPServer(keys, linkKey)
+	s.gateway = s.newGateway()
+	s.http, err = s.newHTTPServer(keys, linkKey, gifRoutes)
 	return err
 }
 
@@ -78,9 +90,9 @@ func (s *server) newSocketServer() *connection.Server {
 		Auth: s.authenticator.Authenticate, Accounts: s.authenticator,
 		// Issued reports whether this instance issued a token, even if the token has expired or was revoked since.
 		// Connecting with such a token does not count as a failed login.
-		Issued: func(token string) bool {
-			_, _, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
-			return err == nil
+		Issued: func(token string) (time.Time, bool) {
+			_, expires, err := s.authenticator.ReadAccess(token) // accepts expired and revoked tokens
+			return expires, err == nil
 		},
 		Start: s.operations.Start, Profiles: s.db.PublicUsers,
 		Limits: connection.Limits{Off: s.cfg.rateLimits == "off", ResumeWindow: s.cfg.effectiveResumeWindow()},
@@ -88,7 +100,7 @@ func (s *server) newSocketServer() *connection.Server {
 }
 
 // newHTTPServer makes the server for the REST API, files, the web client and WebSocket upgrades. linkKey signs file links.
-func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*httpapi.Server, error) {
+func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner, gifRoutes []httpapi.Route) (*httpapi.Server, error) {
 	proxy, err := httpapi.ParseTrustProxy(s.cfg.trustProxy)
 	if err != nil {
 		return nil, fmt.Errorf("--trust-proxy: %w", err)
@@ -110,12 +122,12 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner) (*htt
 		RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes),
 		VideoStored:  func(ctx context.Context, id protocol.FileID) error { return s.jobs.EnqueueThumbnail(ctx, id) },
 		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
-		Routes:    append(s.metricsRoutes(), mediaWebhook),
+		Routes:    slices.Concat(s.metricsRoutes(), gifRoutes, []httpapi.Route{mediaWebhook}),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
 		DevelopmentOrigin: s.cfg.developmentOrigin(),
 		SetupAccess:       httpapi.SetupAccess(s.cfg.setupAccess), SetupLinkToken: keys.setupLinkToken(),
 		SecureCookies: s.cfg.secureCookies, CookieSuffix: cookieSuffix,
-		Recorders: s.recorder, Log: s.log,
+		Recorders: s.recorder, Log: s.log, Discord: s.newDiscordAPI(), Gateway: s.gateway.Serve,
 		Health: s.healthParts(), Ready: s.checkReady, Instance: s.instanceInfo, Version: version,
 		APIDocs: s.cfg.apiDocs == "on", AccessLog: httpapi.AccessLog(s.cfg.monitoring.accessLog),
 		HideAddresses: s.cfg.monitoring.logAddresses == "off", Web: client,

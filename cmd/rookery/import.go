@@ -43,6 +43,7 @@ func importCommand() *cli.Command {
 				&cli.StringFlag{Name: "from", Usage: "`URL` of the old server's Postgres database, which is only read",
 					Sources: cli.EnvVars(settings.ImportVariable)},
 				&cli.StringFlag{Name: "files", Usage: "`folder` or ZIP file with the old server's uploaded files"},
+				&cli.StringFlag{Name: "bucket", Usage: "`URL` of the old server's S3 bucket, which is only read"},
 				&cli.StringFlag{Name: "refresh-secret-file",
 					Usage: "`file` with the old server's JWT_REFRESH_SECRET, to keep users logged in"}),
 			newFileImport("discord", "import DiscordChatExporter JSON exports", "FILE.zip | FOLDER | FILE.json",
@@ -85,7 +86,7 @@ func hasFlagNamed(flags []cli.Flag, name string) bool {
 
 // openSemaphore is the openSource for a Semaphore Chat server.
 func openSemaphore(ctx context.Context, command *cli.Command) (source importSource, err error) {
-	cfg := semaphore.Config{Files: command.String("files")}
+	cfg := semaphore.Config{Files: command.String("files"), Bucket: command.String("bucket")}
 	if command.String("from") == "" {
 		return source, fmt.Errorf("--from is missing: the URL of the old server's Postgres database, %w", errUsage)
 	}
@@ -105,10 +106,13 @@ func openSemaphore(ctx context.Context, command *cli.Command) (source importSour
 	if _, isAboutFiles := errors.AsType[*semaphore.FilesError](err); isAboutFiles {
 		return source, fmt.Errorf("--files: %w", err)
 	}
+	if _, isAboutBucket := errors.AsType[*semaphore.BucketError](err); isAboutBucket {
+		return source, fmt.Errorf("--bucket: %w", err)
+	}
 	if err != nil {
 		return source, fmt.Errorf("--from: %w", err)
 	}
-	if cfg.Files == "" {
+	if cfg.Files == "" && cfg.Bucket == "" {
 		job.Notes = append(job.Notes, "Without --files the names of uploaded files are imported, but not their contents.")
 	}
 	if cfg.RefreshKey == "" {

@@ -88,6 +88,7 @@ func (s *server) stats() metrics.Stats {
 		HTTP:     s.http.Stats(),
 		Sockets:  s.socketPoller.Stats(),
 		Sessions: s.sockets.Sessions(), // s.sockets is the WebSocket server
+		Gateway:  s.gateway.Stats(),
 		Relay:    s.relay.Stats(),
 		Activity: s.monitor.activity.Stats(),
 		Writer:   s.writer.Stats(),

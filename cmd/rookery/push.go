@@ -34,7 +34,7 @@ func (s *server) openPush(ctx context.Context) error {
 	}
 	var err error
 	s.push, err = push.New(push.Config{DB: s.db, Cluster: s.node, Keys: keys, AllowPrivateAddresses: s.cfg.privatePush,
-		Log: s.log})
+		Guard: s.cfg.outbound.guard(), Log: s.log})
 	return err
 }
 

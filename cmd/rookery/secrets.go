@@ -114,6 +114,15 @@ func (s *secrets) clusterKey() ([]byte, error) {
 	return key, nil
 }
 
+// webhookKey returns the key from which the tokens of webhooks are derived.
+func (s *secrets) webhookKey() ([]byte, error) {
+	key, err := hkdf.Key(sha256.New, []byte(s.Access), nil /* salt */, "rookery webhook tokens", 32 /* bytes */)
+	if err != nil {
+		return nil, fmt.Errorf("derive key for webhooks: %w", err)
+	}
+	return key, nil
+}
+
 // linkKey returns the key that signs links to files. Unless the operator has set one, it is derived
 // from the secret of access tokens, so that all nodes have the same key.
 func (s *secrets) linkKey() ([]byte, error) {

@@ -15,11 +15,13 @@ import (
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/gateway"
 	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/actors/job"
 	"github.com/rookery-chat/rookery/actors/media"
 	"github.com/rookery-chat/rookery/actors/media/recorder"
 	"github.com/rookery-chat/rookery/actors/notice"
+	"github.com/rookery-chat/rookery/actors/preview"
 	"github.com/rookery-chat/rookery/actors/push"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/service"
@@ -34,6 +36,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord/translate"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -66,6 +69,8 @@ type server struct {
 	dispatcher    *dispatch.Dispatcher   // sends requests of clients to actors
 	service       *service.Service       // the handlers that run outside actors
 	operations    *operation.Service     // logins and rate limits
+	translator    *translate.Translator  // for the API of Discord
+	gateway       *gateway.Server        // serves the websockets of bots
 	sockets       *connection.Server     // Socket.IO and the native protocol
 	http          *httpapi.Server        // REST, files and the web client
 	profileServer *http.Server           // Go profiles; nil: --profile-listen is not set
@@ -74,8 +79,9 @@ type server struct {
 	jobs          *jobs.Runner           // scheduled work
 	imports       *worker.Worker         // imports that owners start in the web client
 
-	noticeService atomic.Pointer[notice.Service] // set by startJobs; atomic, because actors may read it before that
-	ready         atomic.Bool                    // the server accepts clients
+	noticeService atomic.Pointer[notice.Service]  // set by startJobs; atomic, because actors may read it before that
+	previews      atomic.Pointer[preview.Service] // atomic for the same reason; nil: link previews are off
+	ready         atomic.Bool                     // the server accepts clients
 }
 
 // newServer makes all parts. A part comes after those that it needs. addr is where the server will listen for clients.
@@ -135,6 +141,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 		return nil, err
 	}
 	s.startImports()
+	s.startPreviews()
 	return s, nil
 }
 

@@ -43,6 +43,7 @@ func (s *server) stop() {
 	noteError("answer requests", withTimeout(drainTimeout, s.http.FinishRequests))
 	noteError("close http", withTimeout(requestTimeout, s.http.Shutdown))
 	s.noticeService.Load().Stop()
+	s.stopPreviews()
 	s.recorder.Close()
 	noteError("hand actors over", withTimeout(drainTimeout, s.node.Drain))
 	s.media.Stop() // calls continue on other nodes

@@ -15,8 +15,8 @@ name=rookery-$version-$system-$architecture
 mkdir "$staging/$name"
 cp "$binary" "$staging/$name/rookery"
 # The manual, with the files that it links to.
-git ls-files -z LICENSE README.md deploy/{compose.yaml,docs,helm,monitoring,nginx,systemd} \
-	persistence/migrations/README.md protocol/rookeryws/doc.go | xargs -0 cp --parents --target-directory "$staging/$name"
+git ls-files -z LICENSE README.md deploy/{compose.yaml,docs,examples,helm,monitoring,nginx,systemd} \
+	persistence/migrations/README.md | xargs -0 cp --parents --target-directory "$staging/$name"
 [ "$system" != linux ] || cp deploy/systemd/rookery.service deploy/package/rookery.toml "$staging/$name"
 tar --create --directory "$staging" --sort=name --format=gnu --mtime="@$SOURCE_DATE_EPOCH" \
 	--owner=0 --group=0 --numeric-owner --mode='u=rwX,go=rX' "$name" | gzip -n "-$level" >"$out/$name.tar.gz"

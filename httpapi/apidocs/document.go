@@ -363,8 +363,10 @@ func (d *document) components() object {
 				"type": "string", "examples": protocol.Reasons(), // not an enum: generated clients would refuse new reasons
 				"description": "the reason for the error, which stays the same in later releases",
 			},
-			"details": d.schemas.of(reflect.TypeFor[protocol.ErrorDetails](), false /* in a reply */),
-			"limit":   object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
+			"retryable":    object{"type": "boolean", "description": "the same request may succeed later"},
+			"retryAfterMs": object{"type": "integer", "description": "how long to wait before that, if it is known"},
+			"details":      d.schemas.of(reflect.TypeFor[protocol.ErrorDetails](), false /* in a reply */),
+			"limit":        object{"type": "integer", "description": "If the request body is too large: the allowed size in bytes"},
 		},
 	}
 	for alias, name := range schemaAliases { // existing clients know some schemas by several names

@@ -75,7 +75,7 @@ var schemaNames = map[string]string{
 	"Membership": "MembershipResponseDto", "Message": "EnrichedMessageDto",
 	"MessagePage": "PaginatedMessagesResponseDto", "Moderated": "SuccessMessageDto",
 	"ModerationEntry": "ModerationLogDto", "ModerationLog": "ModerationLogsResponseDto",
-	"MoveChannelUp": "MoveChannelDto", "MuteVoice": "MuteParticipantDto", "MyVoice": "UserVoiceChannelsResponseDto",
+	"MoveChannel": "MoveChannelToCategoryDto", "MoveChannelUp": "MoveChannelDto", "MuteVoice": "MuteParticipantDto", "MyVoice": "UserVoiceChannelsResponseDto",
 	"NoticeMessage": "NotificationMessageDto", "Notification": "StoredNotificationDto",
 	"NotificationPage": "NotificationListResponseDto", "NotificationSettings": "UserNotificationSettingsDto",
 	"PeerRead": "DmPeerReadDto", "PresenceOf": "UserPresenceResponseDto", "Presences": "BulkPresenceResponseDto",

@@ -14,7 +14,7 @@ func (s *Service) changePassword(ctx context.Context, r *Request) (*Reply, error
 	}
 	// The operation has closed the sockets of the user's other sessions. Those of the caller's session close when the
 	// event oldSessionEnd is published.
-	oldSessionEnd := sessionEnd("Password has been changed", r.Caller.Session)
+	oldSessionEnd := sessionEnd(protocol.EndPasswordChanged, r.Caller.Session)
 	reply, err := s.startSessionAfterChange(ctx, r)
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
 		s.publishSessionEnd(ctx, r, r.Caller.UserID, oldSessionEnd)

@@ -50,7 +50,7 @@ func (s *Service) exchangeRefreshToken(ctx context.Context, r *Request, token st
 	case rotation.Stolen:
 		s.logProblem(ctx, r, slog.LevelWarn, "a refresh token was used twice and may be stolen; its session was ended",
 			fmt.Errorf("session %s of user %s", rotation.Session, user))
-		s.publishSessionEnd(ctx, r, user, sessionEnd("session revoked", rotation.Session))
+		s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndRevoked, rotation.Session))
 		return nil, errBadRefresh
 	case !rotation.Valid:
 		return nil, errBadRefresh

@@ -32,7 +32,7 @@ type Authenticator interface {
 	ReadAccess(token string) (caller protocol.Caller, expires time.Time, err error)
 	// ReadRefresh verifies the signature and lifetime of a refresh token. Its session may have ended.
 	ReadRefresh(token string) (user protocol.UserID, tokenID protocol.AnyID, err error)
-	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID) (token string, err error)
+	IssueAccess(user protocol.UserID, username, role string, session protocol.SessionID, usesFlags bool) (token string, err error)
 	IssueRefresh(user protocol.UserID) (token string, tokenID protocol.AnyID, err error)
 	// Verify checks a password against a hash. No password matches an empty hash, but the check takes as long as with a
 	// real hash. isOutdated reports that the hash was made with an older method and should be replaced.
@@ -73,7 +73,18 @@ func New(cfg Config) *Service {
 type Handler func(ctx context.Context, r *Request) (*Reply, error)
 
 // Handler returns the handler of a login operation, or nil for any other operation.
-func (s *Service) Handler(op *protocol.Operation) Handler { return s.handlers[op.Name] }
+func (s *Service) Handler(op *protocol.Operation) Handler {
+	handle := s.handlers[op.Name]
+	if handle == nil {
+		return nil
+	}
+	return func(ctx context.Context, r *Request) (*Reply, error) {
+		if r.Caller.Bot && !op.AllowsBots() { // most of these operations don't pass the dispatcher
+			return nil, protocol.ErrNotForBots
+		}
+		return handle(ctx, r)
+	}
+}
 
 // Request is one call of a login operation.
 type Request struct {
@@ -85,6 +96,14 @@ type Request struct {
 	Cookies Cookies // only over HTTP
 	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
 	TokensInBody bool
+	Device       Device
+}
+
+// Device is what current clients of Semaphore Chat say about themselves in the headers of login operations.
+type Device struct {
+	ID           protocol.AnyID // of the installation; zero for all other clients
+	Name         string         // for the list of sessions; empty: the name follows from the User-Agent
+	HasNoCookies bool
 }
 
 // Cookies are the tokens that a browser sent as cookies. There can be two of each kind, because the HTTP server

@@ -1,6 +1,7 @@
 package login
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"log/slog"
@@ -24,8 +25,8 @@ var (
 const maxAgent = 512
 
 // startSession starts a session for an account whose password was checked against account.Hash. If the request has a
-// refresh token of this account, the new session replaces the session of that token. Only the token can identify the
-// client's previous session, because many clients share a device name and an IP address.
+// refresh token of this account, the new session replaces the session of that token. Only the token or the ID of a device can
+// identify the client's previous session, because many clients share a device name and an IP address.
 func (s *Service) startSession(
 	ctx context.Context, r *Request, account persistence.LoginRow,
 ) (*Reply, error) {
@@ -70,7 +71,7 @@ func (s *Service) newRefreshToken(
 	return persistence.RefreshToken{
 		ID: id, User: user, TokenHash: sha256.Sum256([]byte(token)),
 		At: protocol.InstantOf(now), Expires: protocol.InstantOf(now.Add(protocol.RefreshLifetime)),
-		DeviceName: deviceName(agent), UserAgent: storedAgent, IPAddress: r.Caller.Address,
+		DeviceID: r.Device.ID, DeviceName: cmp.Or(r.Device.Name, deviceName(agent)), UserAgent: storedAgent, IPAddress: r.Caller.Address,
 	}, token, nil
 }
 
@@ -78,7 +79,7 @@ func (s *Service) newRefreshToken(
 func (s *Service) tokenReply(
 	r *Request, user protocol.UserID, username, role string, session protocol.SessionID, refreshToken string,
 ) (*Reply, error) {
-	accessToken, err := s.cfg.Auth.IssueAccess(user, username, role, session)
+	accessToken, err := s.cfg.Auth.IssueAccess(user, username, role, session, r.Caller.UsesFlags || !r.Device.ID.IsZero())
 	if err != nil {
 		return nil, err
 	}
@@ -108,7 +109,7 @@ func (s *Service) logout(ctx context.Context, r *Request) (*Reply, error) {
 	if err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokenIDs, now); err != nil {
 		return nil, err
 	}
-	s.publishSessionEnd(ctx, r, user, sessionEnd("logged out", sessions...))
+	s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndLoggedOut, sessions...))
 	reply := &Reply{Body: protocol.Text{Message: "Logged out successfully"}, ClearAccess: true}
 	// Existing clients expect the refresh cookie to be deleted only if they have sent a refresh token.
 	_, sentRefreshToken := r.refreshTokens()

@@ -65,7 +65,7 @@ func (s *Service) revokeSession(ctx context.Context, r *Request) (*Reply, error)
 		return nil, err
 	}
 	// Make all nodes reject the access tokens of the ended sessions, and close their sockets.
-	s.publishSessionEnd(ctx, r, user, sessionEnd("session revoked", ended...))
+	s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndRevoked, ended...))
 	return &Reply{Body: protocol.Text{Message: "Session revoked successfully"}}, nil
 }
 
@@ -76,6 +76,9 @@ func (s *Service) revokeOtherSessions(ctx context.Context, r *Request) (*Reply, 
 		return nil, err
 	}
 	if current.IsZero() { // no token names a session, so it is unknown which one to keep
+		if r.Caller.UsesFlags { // such a client would take a 401 for the end of its session
+			return nil, protocol.BadRequest(errUnknownSession.Reason, errUnknownSession.Message)
+		}
 		return nil, errUnknownSession
 	}
 	user := r.Caller.UserID
@@ -83,7 +86,7 @@ func (s *Service) revokeOtherSessions(ctx context.Context, r *Request) (*Reply, 
 	if err != nil {
 		return nil, err
 	}
-	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: "session revoked"}
+	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: protocol.EndRevoked}
 	s.publishSessionEnd(ctx, r, user, allButCurrent)
 	text := fmt.Sprintf("Revoked %d sessions", count)
 	if count == 1 {

@@ -18,12 +18,14 @@ type Call struct {
 	Cookies login.Cookies // only for login operations over HTTP
 	// TokensInBody means that the client has no cookies, so it sends and receives its refresh token in the body.
 	TokensInBody bool
+	Device       login.Device // only for login operations over HTTP
 }
 
 // LoginRequest returns the call in the form that a login.Handler takes.
 func (c *Call) LoginRequest() *login.Request {
 	return &login.Request{
 		Operation: c.Name, ID: c.RequestID, Caller: c.Caller, Input: c.Input, Cookies: c.Cookies, TokensInBody: c.TokensInBody,
+		Device: c.Device,
 	}
 }
 
@@ -39,6 +41,9 @@ func (s *Service) Count(ctx context.Context, c *Call, class protocol.RateClass) 
 	limits := ratelimit.ByClass[class]
 	if s.cfg.Limiter == nil || limits == nil || c.Caller.Operator {
 		return ratelimit.Usage{}, nil
+	}
+	if c.Caller.Bot && class == protocol.RateDefault {
+		limits = ratelimit.Bots
 	}
 	var client string                                          // whose calls are counted together
 	if c.Caller.Anonymous() || class == protocol.RateCapture { // more accounts must not allow more captures of clips

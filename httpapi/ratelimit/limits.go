@@ -18,17 +18,23 @@ type Limit struct {
 // A hit is counted against the limits of its class one after the other, until one refuses it. Existing clients rely on
 // these numbers.
 var ByClass = map[protocol.RateClass][]Limit{
-	protocol.RateDefault:  standardLimits(20, 500),
-	protocol.RateLogin:    standardLimits(4, 10),
-	protocol.RateLogout:   standardLimits(2, 5),
-	protocol.RateRegister: standardLimits(3, 10),
-	protocol.RateSetup:    standardLimits(2, 5),
-	protocol.RateInvite:   standardLimits(5, 20),
-	protocol.RatePassword: standardLimits(2, 5),
-	protocol.RateReset:    standardLimits(3, 10),
-	protocol.RatePerItem:  burstLimits, // differs from RateBurst in that it also limits calls over sockets
-	protocol.RateBurst:    burstLimits,
-	protocol.RateExport:   {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
+	protocol.RateDefault:      standardLimits(20, 500),
+	protocol.RateLogin:        standardLimits(4, 10),
+	protocol.RateLogout:       standardLimits(2, 5),
+	protocol.RateRegister:     standardLimits(3, 10),
+	protocol.RateSetup:        standardLimits(2, 5),
+	protocol.RateInvite:       standardLimits(5, 20),
+	protocol.RatePassword:     standardLimits(2, 5),
+	protocol.RateReset:        standardLimits(3, 10),
+	protocol.RatePerItem:      burstLimits, // differs from RateBurst in that it also limits calls over sockets
+	protocol.RateBurst:        burstLimits,
+	protocol.RateExport:       {{"short", 1, time.Second}, {"medium", 3, time.Minute}, {"long", 10, time.Hour}},
+	protocol.RateNickname:     {{"short", 3, time.Second}, {"medium", 10, time.Minute}, {"long", 30, time.Hour}},
+	protocol.RateGIFSearch:    {{"short", 5, time.Second}, {"medium", 60, time.Minute}, {"long", 600, time.Hour}},
+	protocol.RateInteraction:  {{"short", 5, time.Second}, {"medium", 25, 10 * time.Second}, {"long", 100, time.Minute}},
+	protocol.RateAutocomplete: {{"short", 10, time.Second}, {"medium", 60, 10 * time.Second}, {"long", 240, time.Minute}},
+	// At its start, a bot may register each of its commands, or its list for each of its communities.
+	protocol.RateCommandChange: {{"short", 50, time.Second}, {"medium", 300, time.Minute}, {"long", 2000, time.Hour}},
 	// The "short" limit of RateCapture is never reached. It exists because clients see it in headers.
 	protocol.RateCapture: {{"short", 100, 10 * time.Second}, {"medium", 3, time.Minute}, {"long", 15, time.Hour}},
 }

@@ -60,13 +60,13 @@ func (a account) chownTree(dir string) error {
 		return nil
 	}
 	err := filepath.WalkDir(dir, func(path string, _ fs.DirEntry, err error) error {
-		if errors.Is(err, fs.ErrNotExist) {
+		if err == nil {
+			err = os.Lchown(path, int(a.user.Uid), int(a.user.Gid))
+		}
+		if errors.Is(err, fs.ErrNotExist) { // after a crash, the previous Postgres may still be deleting files
 			return nil
 		}
-		if err != nil {
-			return err
-		}
-		return os.Lchown(path, int(a.user.Uid), int(a.user.Gid))
+		return err
 	})
 	if err != nil {
 		return fmt.Errorf("give database directory to user %s: %w", a.name, err)

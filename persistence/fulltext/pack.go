@@ -109,10 +109,11 @@ func (s *shard) add(term uint64, pairs []uint64) {
 // Set is a set of text numbers, as a bitmap.
 type Set [MaxTexts / 64]uint64
 
-// Fill adds all texts from 0 to MaxTexts-1.
-func (s *Set) Fill() {
+// Fill adds the texts from 0 to n-1. n is at most MaxTexts.
+func (s *Set) Fill(n int) {
 	for i := range s {
-		s[i] = ^uint64(0)
+		bitsInWord := min(max(n-64*i, 0), 64)
+		s[i] |= ^uint64(0) >> (64 - bitsInWord)
 	}
 }
 

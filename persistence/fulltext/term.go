@@ -57,9 +57,9 @@ func AppendTerms(list []Term, folded string) []Term {
 	return list
 }
 
-// Version is the version of the index. Raise it when AppendIndexed returns other terms: segments of lower versions are
-// then built again.
-const Version = 1
+// Version is the version of the index. Raise it when a message gets other terms: segments of lower versions are then
+// built again. Segments of version 1 lack the names of files.
+const Version = 2
 
 // AppendIndexed appends the terms with which a text is indexed. These are the terms of this version and, where they
 // differ, those of version 0.

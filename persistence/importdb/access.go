@@ -18,9 +18,12 @@ var (
 			SELECT FROM channel_membership cm JOIN import_row m ON m.kind = 'channel_membership' AND m.id = cm.id
 			WHERE cm.channel_id = c.id AND m.run_id = r.run_id)
 		FROM channel c JOIN import_row r ON r.kind = 'channel' AND r.id = c.id
-		WHERE c.id = ANY ($1) AND c.is_private AND c.deleted_at IS NULL ORDER BY c.name COLLATE "C"`)
+		WHERE c.id = ANY ($1) AND c.is_private AND NOT c.private_by_override AND c.deleted_at IS NULL ORDER BY c.name COLLATE "C"`)
 
-	openChannels = query(`UPDATE channel SET is_private = false WHERE id = ANY ($1)`)
+	// openChannels leaves channels alone that overrides hide from someone.
+	openChannels = query(`
+		UPDATE channel c SET is_private = false WHERE id = ANY ($1)
+			AND NOT EXISTS (SELECT FROM permission_override o WHERE o.channel_id = c.id AND 'READ_CHANNEL' = ANY (o.deny))`)
 )
 
 // PrivateChannel is an imported channel that is private.

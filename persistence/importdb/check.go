@@ -24,6 +24,7 @@ var (
 		SELECT 'user', id FROM users
 		UNION ALL SELECT 'author', id FROM users WHERE ` + persistence.IsImported("app_user", "users.id") + `
 		UNION ALL SELECT 'alias', id FROM aliases
+		UNION ALL SELECT 'role', id FROM role WHERE id = ANY ($1)
 		UNION ALL SELECT 'channel', id FROM channels
 		UNION ALL SELECT 'direct_message_group', id FROM dm_groups`)
 
@@ -31,7 +32,7 @@ var (
 )
 
 type referencedRow struct {
-	Kind string // user, author (a user in whose name an import may write), alias, channel or direct_message_group
+	Kind string // user, author (a user in whose name an import may write), alias, role, channel or direct_message_group
 	ID   protocol.AnyID
 }
 
@@ -74,6 +75,7 @@ func readReferences(ctx context.Context, tx pgx.Tx, messages []*Message) (*messa
 		for _, s := range m.Spans {
 			ids = appendIfSet(ids, s.UserID)
 			ids = appendIfSet(ids, s.AliasID)
+			ids = appendIfSet(ids, s.RoleID)
 		}
 		if m.ParentMessageID != nil {
 			parents = append(parents, *m.ParentMessageID)
@@ -131,6 +133,14 @@ func (b *messageBatch) check(m *Message) {
 	for s := range m.Spans {
 		clearUnknown(b, m, "user", &m.Spans[s].UserID, "it mentions a user who does not exist: only the text stays")
 		clearUnknown(b, m, "alias", &m.Spans[s].AliasID, "it mentions a group that does not exist: only the text stays")
+		clearUnknown(b, m, "role", &m.Spans[s].RoleID, "it mentions a role that does not exist: only the text stays")
+		if span := &m.Spans[s]; span.Type == protocol.SpanRole && span.RoleID == nil {
+			span.Type = protocol.SpanPlaintext
+		}
+	}
+	if m.ReplyToID != nil && *m.ReplyToID == m.ID {
+		m.ReplyToID = nil
+		m.recordChange("it replies to itself: it is an ordinary message")
 	}
 	b.setParent(m)
 	accepted := possibleParent{ID: m.ID, Place: m.Place().ID()} // later messages of the batch may reply to m

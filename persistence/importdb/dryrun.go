@@ -17,11 +17,11 @@ func Inspect(ctx context.Context, db *persistence.DB) (*Import, error) {
 	return &Import{db: db, conn: pooled.Hijack(), Started: protocol.InstantOf(time.Now())}, nil
 }
 
-var selectHasImportTables = query(`SELECT to_regclass('import_row') IS NOT NULL`)
+var selectHasTable = query(`SELECT to_regclass(quote_ident($1)) IS NOT NULL`)
 
 // HasTables reports whether the schema has the tables of imports. If not, nothing was ever imported.
 func HasTables(ctx context.Context, db *persistence.DB) (has bool, err error) {
-	err = db.Pool().QueryRow(ctx, selectHasImportTables).Scan(&has)
+	err = db.Pool().QueryRow(ctx, selectHasTable, "import_row").Scan(&has)
 	return has, persistence.TranslateError(err, "look for earlier imports")
 }
 
@@ -49,7 +49,14 @@ func (t *Table) Requirements(r *Row) []Requirement {
 // KnownRows returns those of the IDs that an import would not add to a table: with true if the row exists, and with false
 // if it was imported and then deleted. table must not come from an export.
 func (i *Import) KnownRows(ctx context.Context, table string, ids []string) (map[string]bool, error) {
-	exists := persistence.RowExists(`FROM ` + table + ` t WHERE t.id = u.id`)
+	var hasTable bool // a setting has none, and a dry run does not migrate the database
+	if err := i.conn.QueryRow(ctx, selectHasTable, table).Scan(&hasTable); err != nil {
+		return nil, persistence.TranslateError(err, "look for table "+table)
+	}
+	exists := "false"
+	if hasTable {
+		exists = persistence.RowExists(`FROM ` + table + ` t WHERE t.id = u.id`)
+	}
 	known, err := persistence.CollectMap[string, bool](ctx, i.conn, `SELECT u.id::text, `+exists+` FROM unnest($1::text[]::uuid[]) AS u (id)
 		WHERE `+exists+` OR `+persistence.RowExists(`FROM import_row r WHERE r.kind = $2 AND r.id = u.id`), ids, table)
 	return known, persistence.TranslateError(err, "look for rows of table "+table)

@@ -3,6 +3,7 @@ package importdb
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/jackc/pgx/v5"
 
@@ -31,67 +32,29 @@ var (
 		LEFT JOIN import_row imported ON imported.kind = 'message' AND imported.id = theirs.id
 		LEFT JOIN import_row replaced ON replaced.kind = '` + importedText + `' AND replaced.id = theirs.id ORDER BY theirs.n`)
 
-	// recordTexts records that the run $1 has replaced texts. It also sets extra ($3), such as embeds, which users cannot edit.
+	// recordTexts records that the run $1 has replaced the texts of the messages $2.
 	recordTexts = query(`
-		WITH edited AS (
-			UPDATE message m SET extra = e.extra FROM unnest($2::uuid[], $3::json[]) AS e (id, extra) WHERE m.id = e.id RETURNING m.id, m.edited_at
-		)
-		INSERT INTO import_row (kind, id, run_id, foreign_id) SELECT '` + importedText + `', id, $1::integer, edited_at::text FROM edited
+		INSERT INTO import_row (kind, id, run_id, foreign_id)
+		SELECT '` + importedText + `', id, $1::integer, edited_at::text FROM message WHERE id = ANY ($2)
 		ON CONFLICT (kind, id) DO UPDATE SET run_id = excluded.run_id, foreign_id = excluded.foreign_id`)
 )
 
-// updateEdited replaces the texts of messages that were edited on the other server since they were imported.
-// It takes the leases of their places, so that no actor keeps an old text in memory. The map leases gets the new leases.
-func (i *Import) updateEdited(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Lease) error {
-	var edited []*Message
-	for _, m := range messages {
-		hasPlace := (m.ChannelID == nil) != (m.DirectMessageGroupID == nil) // a channel or a group, not both
-		storedBeforeThisRun := m.Outcome == Known
-		if storedBeforeThisRun && m.EditedAt != nil && m.DeletedAt == nil && hasPlace {
-			edited = append(edited, m)
-		}
-	}
-	outdated, err := i.findOutdated(ctx, tx, edited)
-	if err != nil || len(outdated) == 0 {
-		return err
-	}
-	if err := i.takeLeases(ctx, tx, outdated, leases); err != nil {
-		return err
-	}
-	outdated, err = i.findOutdated(ctx, tx, outdated) // again, because users could edit them until the leases were taken
-	if err != nil || len(outdated) == 0 {
-		return err
-	}
-	rows, ids, extras := make([]persistence.Row, len(outdated)), make([]protocol.MessageID, len(outdated)), make([][]byte, len(outdated))
-	for n, m := range outdated {
-		rows[n] = &persistence.EditRow{ID: m.ID, EditedAt: *m.EditedAt, SearchText: m.SearchText, Spans: m.Spans}
-		ids[n], extras[n] = m.ID, (&persistence.MessageRow{Message: &m.Message}).ExtraJSON()
-		m.Outcome = Added
-		m.recordChange("it was edited on the other server since the last import: its text is replaced") // for the report
-	}
-	b := &pgx.Batch{}
-	update := rows[0].Statement()
-	b.Queue(update.SQL, update.Args(rows)...)
-	b.Queue(recordTexts, i.run, ids, extras)
-	if err := tx.SendBatch(ctx, b).Close(); err != nil {
-		return fmt.Errorf("replace texts of messages: %w", err)
-	}
-	return nil
-}
-
-// findOutdated returns the messages whose texts must be replaced, and sets the outcomes of the others.
-func (i *Import) findOutdated(ctx context.Context, tx pgx.Tx, messages []*Message) (outdated []*Message, err error) {
-	ids, editedAt := make([]protocol.MessageID, len(messages)), make([]*protocol.Instant, len(messages))
-	for n, m := range messages {
+// findOutdated returns the IDs of the messages that were edited at the origin since they were imported, and not here. It sets
+// the outcomes of the other edited messages.
+func (i *Import) findOutdated(ctx context.Context, tx pgx.Tx, messages []*Message) (map[protocol.MessageID]bool, error) {
+	edited := slices.DeleteFunc(slices.Clone(messages), func(m *Message) bool { return m.EditedAt == nil })
+	ids, editedAt := make([]protocol.MessageID, len(edited)), make([]*protocol.Instant, len(edited))
+	for n, m := range edited {
 		ids[n], editedAt[n] = m.ID, m.EditedAt
 	}
 	states, err := persistence.Collect(ctx, tx, pgx.RowTo[int], selectTextState, i.run, ids, editedAt)
 	if err != nil {
 		return nil, fmt.Errorf("look for edited messages: %w", err)
 	}
-	for n, m := range messages {
+	outdated := map[protocol.MessageID]bool{}
+	for n, m := range edited {
 		if state := Outcome(states[n]); state == Added {
-			outdated = append(outdated, m)
+			outdated[m.ID] = true
 		} else {
 			m.Outcome = state
 		}

@@ -39,7 +39,8 @@ var ErrRunning = errors.New("another import is running: wait for its end, or sto
 
 // Import copies rows of another chat server into the database. It keeps timestamps and, if possible, IDs, and notifies
 // nobody. It leaves the rows of earlier imports alone, even if they were changed or deleted here. The exceptions: it replaces
-// the texts of messages that were edited on the other server, corrects their times, and adds missing pictures and file contents.
+// the texts of messages that were edited on the other server, corrects their times, and adds missing pictures, file contents
+// and settings (setting.go).
 //
 // An Import has its own connection, which holds a lock against a second import. It is not safe for concurrent use.
 type Import struct {

@@ -47,7 +47,7 @@ func TestImportBesideActor(t *testing.T) {
 		m := &importdb.Message{Message: protocol.Message{
 			ID: protocol.NewID[protocol.MessageID](), ChannelID: &channel, SentAt: protocol.InstantOf(time.Date(2024, 6, day, 0, 0, 0, 0, time.UTC)),
 		}}
-		return m, i.Store(t.Context(), func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, []*importdb.Message{m}) },
+		return m, i.Store(t.Context(), func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, []*importdb.Message{m}, nil) },
 			func() importdb.Step { return importdb.Step{Name: "messages", Report: []byte("{}")} })
 	}
 	if m, err := insert(2); err != nil || m.Outcome != importdb.Added || m.Seq != 2 || len(m.Changes) != 0 {
@@ -183,7 +183,7 @@ func TestFalseImport(t *testing.T) {
 		}
 		messages = append(messages, &importdb.Message{Message: m})
 	}
-	if err := i.store(func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, messages) }); err != nil {
+	if err := i.store(func(tx pgx.Tx) error { return i.InsertMessages(t.Context(), tx, messages, nil) }); err != nil {
 		t.Fatal(err)
 	}
 	for n, m := range messages {

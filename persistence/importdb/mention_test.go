@@ -32,7 +32,7 @@ func TestImportLeavesOutDeletedNames(t *testing.T) {
 	}
 	defer i.Close()
 	err = i.Store(t.Context(), func(tx pgx.Tx) error {
-		return i.InsertMessages(t.Context(), tx, []*importdb.Message{imported})
+		return i.InsertMessages(t.Context(), tx, []*importdb.Message{imported}, nil)
 	},
 		func() importdb.Step { return importdb.Step{Name: "messages", Report: []byte("{}")} })
 	if err != nil {

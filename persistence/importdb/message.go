@@ -2,7 +2,6 @@ package importdb
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -20,6 +19,11 @@ type Message struct {
 	protocol.Message
 	RowResult // InsertMessages sets it
 
+	// MayComplete means that the message has something that an earlier import may have left out. Otherwise a stored
+	// message is merged only after an edit at the origin.
+	MayComplete bool
+	IsStandIn   bool // it stands in for the first message of a thread, which the export lacks
+
 	positionAt *protocol.Instant // nil unless the message is backdated
 }
 
@@ -31,14 +35,6 @@ var (
 		SELECT CASE WHEN r.run_id = $1 THEN 2 WHEN r.run_id IS NOT NULL OR EXISTS (SELECT FROM message m WHERE m.id = u.id) THEN 3 ELSE 0 END
 		FROM unnest($2::uuid[]) WITH ORDINALITY AS u (id, n) LEFT JOIN import_row r ON r.kind = 'message' AND r.id = u.id ORDER BY u.n`)
 
-	// selectQuoted returns the author and the text of the message $1 in the channel or group $2. If the JSON in the
-	// column extra has a field "name", clients show that in place of the author's name.
-	selectQuoted = query(`
-		SELECT coalesce(m.extra->>'name', u.display_name, u.username, ''),
-			coalesce((SELECT string_agg(s->>'text', '' ORDER BY n) FROM json_array_elements(m.spans) WITH ORDINALITY AS e (s, n)), '')
-		FROM message m LEFT JOIN app_user u ON u.id = m.author_id
-		WHERE m.id = $1 AND coalesce(m.channel_id, m.direct_message_group_id) = $2 AND m.deleted_at IS NULL`)
-
 	// countImportedReplies adds the new messages $1 to the reply counts of their threads, except deleted messages.
 	countImportedReplies = query(`
 		UPDATE message p SET reply_count = p.reply_count + c.replies, last_reply_at = greatest(p.last_reply_at, c.at)
@@ -47,35 +43,26 @@ var (
 		WHERE p.id = c.parent_message_id`)
 )
 
-// TextToQuote returns the author's name and the text of a message, so that a message in the given place can quote it.
-// Both are empty if the quoted message is in another place, which readers of the quote might not be allowed to read.
-func (i *Import) TextToQuote(ctx context.Context, message protocol.MessageID, place protocol.AnyID) (author, text string, err error) {
-	err = i.db.Pool().QueryRow(ctx, selectQuoted, message, place).Scan(&author, &text)
-	if errors.Is(err, pgx.ErrNoRows) {
-		return "", "", nil
-	}
-	return author, text, persistence.TranslateError(err, "read an answered message")
-}
-
 // InsertMessages appends messages to their places, so they must come in chronological order. If an earlier import has stored
-// a message, its text is updated if it was edited at the origin and not here. References to missing users and alias groups
-// are cleared. A reply to a message that does not exist in the same place becomes an ordinary message.
+// a message, merge decides what it gets of the export's version. References to missing users and alias groups are cleared.
+// A reply in a thread that does not exist in the same place becomes an ordinary message.
 //
 // InsertMessages takes the leases of the places on another connection, and then locks them in tx. So call it only once in a
 // transaction: a second call would wait for that lock. persistence.ErrFenced means that an actor took a lease back: retry in a new tx.
-func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Message) error {
+func (i *Import) InsertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, merge Merge) error {
 	for _, m := range messages {
 		m.Outcome, m.Reason = Pending, "" // an earlier call may have set them
 	}
 	leases := map[protocol.Place]persistence.Lease{} // the leases taken so far
 	// If Postgres refuses a value, storeOrRefuse splits the list into parts, to leave out only the bad message.
 	return storeOrRefuse(ctx, tx, messages, func(ctx context.Context, tx pgx.Tx, part []*Message) error {
-		return i.insertMessages(ctx, tx, part, leases)
+		return i.insertMessages(ctx, tx, part, merge, leases)
 	})
 }
 
 // insertMessages stores the new messages that can be stored, and sets the outcomes of all messages.
-func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, leases map[protocol.Place]persistence.Lease) error {
+func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Message, merge Merge,
+	leases map[protocol.Place]persistence.Lease) error {
 	if err := removeDeletedNames(ctx, tx, messages); err != nil {
 		return fmt.Errorf("look for deleted users: %w", err)
 	}
@@ -95,7 +82,7 @@ func (i *Import) insertMessages(ctx context.Context, tx pgx.Tx, messages []*Mess
 		}
 	}
 	stored := slices.DeleteFunc(slices.Clone(messages), func(m *Message) bool { return m.Outcome != Known })
-	if err := i.updateEdited(ctx, tx, messages, leases); err != nil {
+	if err := i.updateStored(ctx, tx, stored, merge, leases); err != nil {
 		return err
 	}
 	if err := restoreOriginalTimes(ctx, tx, stored); err != nil {
@@ -175,13 +162,13 @@ func (i *Import) copyMessages(ctx context.Context, tx pgx.Tx, messages []*Messag
 		{"message", []string{
 			"id", "channel_id", "direct_message_group_id", "seq", "author_id", "sent_at", "edited_at", "deleted_at", "pending_attachments",
 			"search_text", "pinned", "pinned_at", "pinned_by", "deleted_by", "deleted_by_reason", "parent_message_id", "spans", "extra",
-			"position_at",
+			"position_at", "reply_to_id",
 		}, pgx.CopyFromSlice(len(messages), func(n int) ([]any, error) {
 			m, extra := messages[n], rows[n].(*persistence.MessageRow).ExtraJSON()
 			return []any{
 				m.ID, m.ChannelID, m.DirectMessageGroupID, m.Seq, m.AuthorID, m.SentAt, m.EditedAt, m.DeletedAt, 0, // 0: no pending attachments
 				m.SearchText, m.Pinned, m.PinnedAt, m.PinnedBy, m.DeletedBy, m.DeletedByReason, m.ParentMessageID,
-				protocol.AppendSpans(nil, m.Spans), extra, m.positionAt,
+				protocol.AppendSpans(nil, m.Spans), extra, m.positionAt, m.ReplyToID,
 			}, nil
 		})},
 		// No foreign_id (the ID at the origin): those of Mattermost contain usernames, which must not outlive an account.

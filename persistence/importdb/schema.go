@@ -3,7 +3,18 @@ package importdb
 import (
 	"strconv"
 	"strings"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
 )
+
+// Limits of names, in characters.
+const (
+	maxName     = 100
+	MaxRoleName = 50
+)
+
+const maxRolesOfMember = 50 // as in package community
 
 // The tables into which an import copies rows, ordered so that each row exists before other rows refer to it.
 //   - The second argument of newTable resolves a conflict with an existing row, for example by changing a name that
@@ -44,19 +55,39 @@ var (
 		reference("user_id", "app_user", mustBeUnused), column("endpoint", "text"), column("keys", "jsonb"), column("user_agent", "text"),
 		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
 
-	Communities = newTable("community", freeName(" "), column("name", "text"), column("created_at", "timestamptz"), column("description", "text"))
+	Communities = newTable("community", freeName(" ", maxName), column("name", "text"), column("created_at", "timestamptz"), column("description", "text"))
 
 	Members = newTable("membership", nil,
 		column("joined_at", "timestamptz"), reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExist))
 
-	Roles = newTable("role", freeName(" "),
+	Roles = newTable("role", freeName(" ", maxName),
 		column("name", "text"), reference("community_id", "community", mustExistIfSet), column("is_default", "boolean"), column("actions", "text[]"),
 		column("created_at", "timestamptz"), column("kind", "text"))
 
 	RoleAssignments = newTable("role_assignment", nil,
 		reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExistIfSet), reference("role_id", "role", mustExist))
 
-	Channels = newTable("channel", freeName(" "),
+	// CustomRoles have no permissions. They share the position of Member until PlaceRoles moves them.
+	CustomRoles = newCheckedTable("role", freeName(" ", MaxRoleName),
+		[]rowCheck{atMost(protocol.MaxRoles, "role", "its community has too many", "community_id")},
+		column("name", "text"), reference("community_id", "community", mustExist), column("created_at", "timestamptz"), column("color", "text"),
+		computed("is_default", "false"), computed("actions", "'{}'"), computed("hoist", "false"))
+
+	// CustomRoleAssignments give an account no role that has since got permissions. A placeholder loses such a role when it is claimed.
+	CustomRoleAssignments = newCheckedTable("role_assignment", nil, []rowCheck{
+		atMost(maxRolesOfMember, "role_assignment", "its member has too many", "user_id", "community_id"),
+		{`EXISTS (SELECT FROM membership m WHERE m.user_id = i.user_id AND m.community_id = i.community_id)`, "its user is not a member"},
+		{isPlaceholder("i.user_id") + ` OR EXISTS (SELECT FROM role r WHERE r.id = i.role_id AND ` + persistence.GrantsNothing + `)`,
+			"its role has permissions on this server: assign it yourself"},
+	}, reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExist), reference("role_id", "role", mustExist))
+
+	// Categories follow those that the community has.
+	Categories = newCheckedTable("category", nil,
+		[]rowCheck{atMost(protocol.MaxCategories, "category", "its community has too many", "community_id")},
+		column("name", "text"), reference("community_id", "community", mustExist), column("created_at", "timestamptz"),
+		computed("position", `(SELECT coalesce(max(k.position), -1) FROM category k WHERE k.community_id = i.community_id) + i.n`))
+
+	Channels = newTable("channel", freeName(" ", maxName),
 		column("name", "text"), reference("community_id", "community", mustExist), column("created_at", "timestamptz"), column("type", "text"),
 		column("position", "integer"), column("slowmode_seconds", "integer"), column("is_private", "boolean"))
 
@@ -68,7 +99,7 @@ var (
 		reference("user_id", "app_user", mustExist), reference("channel_id", "channel", mustExist), column("level", "text"),
 		column("created_at", "timestamptz"), column("updated_at", "timestamptz"))
 
-	AliasGroups = newTable("alias_group", freeName("-"),
+	AliasGroups = newTable("alias_group", freeName("-", maxName),
 		column("name", "text"), reference("community_id", "community", mustExist), column("created_at", "timestamptz"))
 
 	AliasMembers = newTable("alias_group_member", nil,
@@ -113,6 +144,12 @@ var (
 		computed("width", `CASE WHEN i.size = 0 THEN 0 END`), computed("height", `CASE WHEN i.size = 0 THEN 0 END`),
 		computed("thumbnail_tries", `CASE WHEN i.size = 0 THEN 5 ELSE 0 END`))
 
+	// PreviewImages has the columns of Files. Store the messages first.
+	PreviewImages = newCheckedTable("file", nil, []rowCheck{{
+		`EXISTS (SELECT FROM message m WHERE m.id = i.message_id AND strpos(m.extra::text, i.id::text) > 0)`,
+		"its link preview was removed, or its message was changed on this server",
+	}}, Files.columns[1:]...)
+
 	Attachments = newTable("message_attachment", nil,
 		reference("message_id", "message", mustBeImported), reference("file_id", "file", mustBeImported), column("position", "integer"))
 
@@ -142,6 +179,11 @@ var (
 		reference("user_id", "app_user", mustExist), reference("file_id", "file", mustBeImported), reference("channel_id", "channel", mayBeMissing),
 		column("duration_seconds", "integer"), column("is_public", "boolean"), column("captured_at", "timestamptz"))
 )
+
+// isPlaceholder is an SQL condition: nobody has claimed the user with this id.
+func isPlaceholder(id string) string {
+	return `EXISTS (SELECT FROM app_user u WHERE u.id = ` + id + ` AND u.placeholder)`
+}
 
 // lastReadColumn is an SQL expression: a column of the last read message of the receipt i, if it is in the same place.
 func lastReadColumn(column string) string {
@@ -174,13 +216,12 @@ func freeUsername(t *Table, r *Row, n int) string {
 }
 
 // freeName appends the separator and a number to the name of a row: 2 in the first attempt, then 3, and so on.
-func freeName(separator string) func(*Table, *Row, int) string {
+func freeName(separator string, maxLength int) func(*Table, *Row, int) string {
 	return func(t *Table, r *Row, n int) string {
 		name := r.Values[t.index("name")]
 		if name == nil {
 			return ""
 		}
-		const maxLength = 100 // of a name
 		r.Values[t.index("name")] = new(withSuffix(*name, separator+r.numberOrID(n+1, n), maxLength))
 		return "its name was taken: changed"
 	}

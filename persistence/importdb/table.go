@@ -19,6 +19,7 @@ import (
 type Table struct {
 	name    string
 	columns []tableColumn
+	checks  []rowCheck
 	sql     string
 
 	// variant changes a row that conflicts with another row, so that attempt n (starting at 1) may store it. It returns a
@@ -31,6 +32,12 @@ type tableColumn struct {
 	refTable   string // table to which the column refers; empty: none
 	reference  referenceKind
 	expression string // SQL that computes the value; empty: Row.Values has the value
+}
+
+// rowCheck refuses a row unless an SQL condition holds. In the condition, i is the row.
+type rowCheck struct {
+	condition string
+	reason    string // for the report; it must not contain a single quote
 }
 
 // referenceKind says what a column requires of its target, the row it refers to. A target that fails this counts as missing.
@@ -76,7 +83,11 @@ type Row struct {
 
 // newTable declares a table. The first column is id.
 func newTable(name string, variant func(*Table, *Row, int) string, columns ...tableColumn) *Table {
-	t := &Table{name: name, variant: variant, columns: append([]tableColumn{column("id", "uuid")}, columns...)}
+	return newCheckedTable(name, variant, nil, columns...)
+}
+
+func newCheckedTable(name string, variant func(*Table, *Row, int) string, checks []rowCheck, columns ...tableColumn) *Table {
+	t := &Table{name: name, variant: variant, checks: checks, columns: append([]tableColumn{column("id", "uuid")}, columns...)}
 	t.sql = query(t.insertSQL())
 	return t
 }
@@ -97,38 +108,21 @@ func (t *Table) index(column string) int { return slices.Index(t.Columns(), colu
 
 // insertSQL returns the statement that stores rows. $1 is the run, $2 has the foreign IDs, and each further argument has
 // the values of one column. For each row, the statement selects the Outcome (1 added, 2 counted, 3 known,
-// 4 refused) and the names of the columns whose targets are missing.
+// 4 refused) and what the row is missing.
 //
-// "given" turns the arguments into typed rows. "i" adds to each row which run has already imported it, whether its ID is in
-// the table, and its missing references. "added" inserts the new rows that lack no required reference (&& means that two
-// arrays overlap), and "recorded" lists them in import_row.
+// "added" inserts the new rows that lack nothing that is required (&& means that two arrays overlap), and "recorded" lists
+// them in import_row.
 func (t *Table) insertSQL() string {
-	var arrays, inputs, casts, missing, required, names, values []string // lists in the SQL, with examples below
-	for position, c := range t.columns {
+	var names, values []string
+	required := t.requiredColumns()
+	for _, c := range t.columns {
 		names, values = append(names, c.name), append(values, c.storedValue()) // id and i.id
-		if isComputed := c.expression != ""; isComputed {
-			continue
-		}
-		input := "c" + strconv.Itoa(position)
-		arrays = append(arrays, fmt.Sprintf("$%d::text[]", 3+len(arrays))) // $3::text[]
-		inputs = append(inputs, input)                                     // c0
-		casts = append(casts, input+"::"+c.cast+" AS "+c.name)             // c0::uuid AS id
-		if c.refTable != "" {
-			missing = append(missing, c.nameIfMissing()) // CASE WHEN NOT (...) THEN 'user_id' END
-		}
-		if c.refTable != "" && c.reference != mayBeMissing {
-			required = append(required, `'`+c.name+`'`) // 'user_id'
-		}
+	}
+	for _, c := range t.checks {
+		required = append(required, `'`+c.reason+`'`)
 	}
 	return `
-	WITH given AS MATERIALIZED (
-		SELECT n, foreign_id, ` + strings.Join(casts, ", ") + `
-		FROM unnest($2::text[], ` + strings.Join(arrays, ", ") + `) WITH ORDINALITY AS u (foreign_id, ` + strings.Join(inputs, ", ") + `, n)
-	), i AS MATERIALIZED (
-		SELECT i.*, r.run_id, EXISTS (SELECT FROM ` + t.name + ` t WHERE t.id = i.id) AS present,
-			array_remove(ARRAY[` + strings.Join(missing, ", ") + `]::text[], NULL) AS missing
-		FROM given i LEFT JOIN import_row r ON r.kind = '` + t.name + `' AND r.id = i.id
-	), added AS (
+	WITH ` + t.inputSQL(t.name) + `, added AS (
 		INSERT INTO ` + t.name + ` (` + strings.Join(names, ", ") + `)
 		SELECT ` + strings.Join(values, ", ") + ` FROM i
 		WHERE i.run_id IS NULL AND NOT i.present AND NOT i.missing && ARRAY[` + strings.Join(required, ", ") + `]::text[] ORDER BY i.n
@@ -139,6 +133,53 @@ func (t *Table) insertSQL() string {
 	)
 	SELECT CASE WHEN added.id IS NOT NULL THEN 1 WHEN i.run_id = $1 THEN 2 WHEN i.run_id IS NOT NULL OR i.present THEN 3 ELSE 4 END, i.missing
 	FROM i LEFT JOIN added ON added.id = i.id ORDER BY i.n`
+}
+
+// inputSQL returns two parts of a WITH clause. "given" turns the arguments into typed rows. "i" adds to each row which run
+// has already imported it, whether its ID is in the table, and what it is missing: references, and the reasons of checks.
+func (t *Table) inputSQL(table string) string {
+	var arrays, inputs, casts, missing []string // lists in the SQL, with examples below
+	for position, c := range t.columns {
+		if isComputed := c.expression != ""; isComputed {
+			continue
+		}
+		input := "c" + strconv.Itoa(position)
+		arrays = append(arrays, fmt.Sprintf("$%d::text[]", 3+len(arrays))) // $3::text[]
+		inputs = append(inputs, input)                                     // c0
+		casts = append(casts, input+"::"+c.cast+" AS "+c.name)             // c0::uuid AS id
+		if c.refTable != "" {
+			missing = append(missing, c.nameIfMissing()) // CASE WHEN NOT (...) THEN 'user_id' END
+		}
+	}
+	for _, c := range t.checks {
+		missing = append(missing, `CASE WHEN r.run_id IS NOT NULL THEN NULL WHEN NOT (`+c.condition+`) THEN '`+c.reason+`' END`)
+	}
+	id := "i." + t.columns[0].name
+	return `given AS MATERIALIZED (
+		SELECT n, foreign_id, ` + strings.Join(casts, ", ") + `
+		FROM unnest($2::text[], ` + strings.Join(arrays, ", ") + `) WITH ORDINALITY AS u (foreign_id, ` + strings.Join(inputs, ", ") + `, n)
+	), i AS MATERIALIZED (
+		SELECT i.*, r.run_id, EXISTS (SELECT FROM ` + table + ` t WHERE t.id = ` + id + `) AS present,
+			array_remove(ARRAY[` + strings.Join(missing, ", ") + `]::text[], NULL) AS missing
+		FROM given i LEFT JOIN import_row r ON r.kind = '` + t.name + `' AND r.id = ` + id + `
+	)`
+}
+
+// requiredColumns returns the references without which a row is refused, as SQL literals such as 'user_id'.
+func (t *Table) requiredColumns() (required []string) {
+	for _, c := range t.columns {
+		if c.refTable != "" && c.reference != mayBeMissing {
+			required = append(required, `'`+c.name+`'`)
+		}
+	}
+	return required
+}
+
+// atMost is a check: a table has at most limit rows with the same values in some columns, counting the new rows before i.
+func atMost(limit int, table, reason string, columns ...string) rowCheck {
+	own, given := "o."+strings.Join(columns, ", o."), "i."+strings.Join(columns, ", i.")
+	return rowCheck{`(SELECT count(*) FROM ` + table + ` o WHERE (` + own + `) = (` + given + `))
+		+ count(*) FILTER (WHERE r.run_id IS NULL) OVER (PARTITION BY ` + given + ` ORDER BY i.n) <= ` + strconv.Itoa(limit), reason}
 }
 
 // storedValue is an SQL expression: the value that the row i gives the column.
@@ -183,7 +224,7 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *Table, rows []*Row) e
 	if err := i.insertAll(ctx, tx, t, rows); err != nil {
 		return err
 	}
-	isMembership := t == Members || t == ChannelMembers || t == RoleAssignments
+	isMembership := t == Members || t == ChannelMembers || t == RoleAssignments || t == CustomRoleAssignments
 	for _, r := range rows {
 		if isMembership && r.Reason == reasonConflict { // the user has it already, under another ID
 			r.Outcome, r.Reason = Known, ""
@@ -194,6 +235,9 @@ func (i *Import) Insert(ctx context.Context, tx pgx.Tx, t *Table, rows []*Row) e
 	}
 	if t == Files { // an earlier import may have stored these files without their content
 		return i.addContents(ctx, tx, rows)
+	}
+	if t == Reactions {
+		return completeReactions(ctx, tx, rows)
 	}
 	return nil
 }
@@ -305,11 +349,17 @@ func valuesOf(rows []*Row, column int) []*string {
 	return values
 }
 
-// setOutcome stores the outcome of a row, and its reasons. missing has the columns whose targets are missing.
+// setOutcome stores the outcome of a row, and its reasons. missing has the columns whose targets are missing, and
+// the reasons of the checks that failed.
 func (t *Table) setOutcome(r *Row, outcome Outcome, missing []string) {
 	r.Outcome, r.Reason = outcome, ""
 	if outcome == Refused {
 		r.Reason = reasonConflict // unless the loop finds that a required reference is missing
+	}
+	for _, c := range t.checks {
+		if slices.Contains(missing, c.reason) {
+			r.Reason = c.reason
+		}
 	}
 	for _, c := range t.columns {
 		switch {

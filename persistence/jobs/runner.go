@@ -89,7 +89,13 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	return &Runner{client: client, thumbnails: cfg.Thumbnails}, nil
 }
 
-const taskQueue = "chore" // stored with each job: do not rename it
+// A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
+// a new taskQueue, and works on the earlier ones too, which older nodes fill.
+const (
+	taskQueue           = "task"
+	taskQueueOf1fa4d355 = "chore"
+	taskQueueOf2671042  = river.QueueDefault
+)
 
 func riverConfig(cfg Config) *river.Config {
 	rescueAfter := cmp.Or(cfg.RescueAfter, 6*time.Minute)
@@ -101,8 +107,9 @@ func riverConfig(cfg Config) *river.Config {
 		Logger:                      slog.New(slog.DiscardHandler), // the server logs the same problems itself
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
-			taskQueue:          {MaxWorkers: taskWorkers},
-			river.QueueDefault: {MaxWorkers: taskWorkers}, // for jobs that release 2671042 left in the database
+			taskQueue:           {MaxWorkers: taskWorkers},
+			taskQueueOf1fa4d355: {MaxWorkers: taskWorkers},
+			taskQueueOf2671042:  {MaxWorkers: taskWorkers},
 		},
 		RescueStuckJobsAfter: rescueAfter,
 		Schema:               schema,

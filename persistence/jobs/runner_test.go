@@ -13,6 +13,8 @@ import (
 	"testing"
 	"time"
 
+	"github.com/riverqueue/river"
+
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -81,6 +83,30 @@ func TestMigrateConcurrently(t *testing.T) {
 			})
 		}
 		nodes.Wait()
+	}
+}
+
+// Nodes of earlier releases must not get jobs of this one, whose tasks they may not know. Their own jobs are still done.
+func TestQueuesOfEarlierReleases(t *testing.T) {
+	t.Parallel()
+	db := newDB(t)
+	done := make(chan struct{}, 3)
+	r := startNode(t, Config{DB: db, Tasks: []ScheduledTask{{
+		Name: "test.queue", Schedule: daily, Do: func(context.Context, protocol.Instant) (bool, error) {
+			done <- struct{}{}
+			return false, nil
+		},
+	}}})
+	receive(t, "the due task runs", done)
+	for _, queue := range []string{"chore", "default"} {
+		found, err := r.client.JobList(t.Context(), river.NewJobListParams().Queues(queue))
+		if err != nil || len(found.Jobs) > 0 {
+			t.Fatalf("jobs in the queue %s: %+v, %v", queue, found, err)
+		}
+		if _, err := r.client.Insert(t.Context(), taskJob{task: "test.queue"}, &river.InsertOpts{Queue: queue}); err != nil {
+			t.Fatal(err)
+		}
+		receive(t, "a job of the queue "+queue+" runs", done)
 	}
 }
 

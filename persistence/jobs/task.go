@@ -58,8 +58,15 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 	return []ScheduledTask{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
 		{"secret.sweep", "10 * * * *", singleStep(db.SweepSecrets)}, // expired secrets, such as set-up tokens
-		{"lease.sweep", "30 4 * * *", db.SweepLeases},               // ownership records of deleted users, channels and so on
-		{"notice.sweep", "15 * * * *", db.SweepNotices},             // messages whose notifications still fail after a day
+		{"lease.sweep", "30 4 * * *", func(ctx context.Context, now protocol.Instant) (bool, error) { // records of deleted users, channels and so on
+			if more, err := db.SweepLeases(ctx, now); more || err != nil {
+				return more, err
+			}
+			return db.DeleteUnusedSnowflakes(ctx, purgeLimit)
+		}},
+		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
+		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
+		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
 		{"notification.sweep", "45 * * * *", walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended

@@ -14,14 +14,14 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// manual returns the package comment without the comment marks. Examples and tables start with a tab.
+// manual returns the description of the protocol. Examples and tables start with a tab.
 func manual(t *testing.T) string {
 	t.Helper()
-	source, err := os.ReadFile("doc.go")
+	source, err := os.ReadFile("../../deploy/docs/native-protocol.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return regexp.MustCompile(`(?m)^// ?`).ReplaceAllString(string(source), "")
+	return string(source)
 }
 
 func TestManualListsCloseCodes(t *testing.T) {
@@ -159,6 +159,9 @@ func TestManualListsEvents(t *testing.T) {
 func fieldNames(payload reflect.Type) string {
 	var list []string
 	for _, f := range reflect.VisibleFields(payload) {
+		if f.Anonymous { // its fields follow
+			continue
+		}
 		name, options, _ := strings.Cut(f.Tag.Get("json"), ",")
 		if options != "" {
 			name += "?"

@@ -77,6 +77,7 @@ type Client struct {
 type Focus struct {
 	Channels  []string `json:"channels"`
 	Community string   `json:"community,omitempty"`
+	Repeat    bool     `json:"repeat,omitempty"` // see "Passive channels" in the package comment
 }
 
 // DecodeHello decodes the content of a hello. An error is always an *Error.

@@ -51,18 +51,21 @@ type Auth struct {
 	Token  string // "token": access token, usually with the prefix "Bearer "
 	PID    string // "pid": secret id of the session, for connection state recovery
 	Offset string // "offset": the offset of the last event that the client has received
+
+	Protocol float64 // "protocol": the version of the application's events; 0: not stated
 }
 
 // DecodeAuth decodes the auth object of a CONNECT packet. If raw is empty, it returns a zero Auth.
-// Like the official server, it ignores members that are not strings.
+// Like the official server, it ignores members of the wrong type.
 func DecodeAuth(raw json.RawMessage) (Auth, error) {
 	if len(raw) == 0 {
 		return Auth{}, nil
 	}
 	var members struct {
-		Token  any `json:"token"`
-		PID    any `json:"pid"`
-		Offset any `json:"offset"`
+		Token    any `json:"token"`
+		PID      any `json:"pid"`
+		Offset   any `json:"offset"`
+		Protocol any `json:"protocol"`
 	}
 	if err := json.Unmarshal(raw, &members); err != nil {
 		return Auth{}, ErrAuth
@@ -71,5 +74,6 @@ func DecodeAuth(raw json.RawMessage) (Auth, error) {
 	a.Token, _ = members.Token.(string)
 	a.PID, _ = members.PID.(string)
 	a.Offset, _ = members.Offset.(string)
+	a.Protocol, _ = members.Protocol.(float64)
 	return a, nil
 }

@@ -69,12 +69,24 @@ func readSpan(v jsonValue) (span protocol.SpanInput, failed []protocol.FieldErro
 		dest **string // the field of span that receives the value
 	}{
 		{"text", &span.Text}, {"userId", &span.UserID},
-		{"specialKind", &span.SpecialKind}, {"communityId", &span.CommunityID}, {"aliasId", &span.AliasID},
+		{"specialKind", &span.SpecialKind}, {"communityId", &span.CommunityID}, {"aliasId", &span.AliasID}, {"roleId", &span.RoleID},
+		{"channelId", &span.ChannelID}, {"emojiId", &span.EmojiID},
+	}
+	flags := [...]struct {
+		name string
+		dest *bool
+	}{
+		{"bold", &span.Bold}, {"italic", &span.Italic}, {"strikethrough", &span.Strikethrough}, {"code", &span.Code}, {"literal", &span.Literal},
 	}
 	v.ForEach(func(name, given jsonValue) bool {
 		if name.Str == "type" && isOneOf(given, protocol.SpanTypes) {
 			i := slices.Index(protocol.SpanTypes, given.Str)
 			span.Type = protocol.SpanTypes[i] // equal to given.Str, but does not keep the whole request body in memory
+		}
+		for _, f := range flags {
+			if f.name == name.Str {
+				*f.dest = given.Type == gjson.True
+			}
 		}
 		for _, f := range textFields {
 			switch {

@@ -48,6 +48,7 @@ func TestNamesAreCleaned(t *testing.T) {
 var notShown = map[string]bool{
 	"user.register username": true, "onboarding.setup adminUsername": true, "session.login username": true,
 	"replay.start roomName": true, "voice.token name": true, "voice.tokenGroup name": true, "import.create fileName": true, "import.semaphore fileName": true,
+	"emoji.create name": true, "emoji.rename name": true, // only ASCII letters, digits and _ are allowed
 }
 
 // textOf returns the text in a string, a *string or a protocol.Patch.

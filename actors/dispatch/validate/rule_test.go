@@ -88,7 +88,8 @@ func TestValidationTexts(t *testing.T) {
 		{"message, span without text", &protocol.MessageSend.Operation, `{"attachments":[],"spans":[{"type":"PLAINTEXT","text":null}]}`, []string{
 			"text of each span must be a string"}},
 		{"message, span of unknown type", &protocol.MessageSend.Operation, `{"attachments":[],"spans":[{"type":"BOLD","text":"a"}]}`, []string{
-			"type of each span must be one of the following values: PLAINTEXT, USER_MENTION, SPECIAL_MENTION, COMMUNITY_MENTION, ALIAS_MENTION"}},
+			"type of each span must be one of the following values: PLAINTEXT, USER_MENTION, SPECIAL_MENTION, COMMUNITY_MENTION, ALIAS_MENTION, ROLE_MENTION, " +
+				"CHANNEL_MENTION, CODE_BLOCK, EMOJI"}},
 		{"message, span that is not an object", &protocol.MessageSend.Operation, `{"attachments":[],"spans":[null]}`, []string{"each value in spans must be an object"}},
 		{"message, too much text", &protocol.MessageSend.Operation,
 			`{"attachments":[],"spans":[{"type":"PLAINTEXT","text":"` + strings.Repeat("x", 20001) + `"}]}`, []string{

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
 // readAll returns the values of a reader, "too long" for those that are, and the error at the end.
@@ -120,7 +122,7 @@ func TestDecode(t *testing.T) {
 		`{"id":true,"at":1e99,"list":null,"last":"x"}`:      {ID: "true", Last: "x"},
 	} {
 		var got value
-		wrong, err := Decode([]byte(text), &got)
+		wrong, err := loosejson.Decode([]byte(text), &got)
 		gotText, _ := json.Marshal(got)
 		wantText, _ := json.Marshal(want)
 		if err != nil || wrong != "" || string(gotText) != string(wantText) {
@@ -128,11 +130,11 @@ func TestDecode(t *testing.T) {
 		}
 	}
 	var got value
-	if wrong, err := Decode([]byte(`{"list":"a","flag":{},"last":"x"}`), &got); wrong != "list" || err != nil || got.Last != "x" {
+	if wrong, err := loosejson.Decode([]byte(`{"list":"a","flag":{},"last":"x"}`), &got); wrong != "list" || err != nil || got.Last != "x" {
 		t.Errorf("%+v %q %v", got, wrong, err)
 	}
 	for _, text := range []string{`5`, `[]`, `{"id":`, ``} {
-		if _, err := Decode([]byte(text), &got); err == nil {
+		if _, err := loosejson.Decode([]byte(text), &got); err == nil {
 			t.Errorf("%q is decoded", text)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
 // KindExport is the kind under which the report counts files that cannot be read completely.
@@ -49,7 +50,7 @@ func ReadList[T any](ctx context.Context, a *Archive, name string, kind importer
 			return nil
 		}
 		v := new(T)
-		wrongField, err := Decode(data, v)
+		wrongField, err := loosejson.Decode(data, v)
 		if err != nil {
 			out.LeaveOut(location, kind, err.Error())
 			continue

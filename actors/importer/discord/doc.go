@@ -19,8 +19,10 @@
 //   - An export does not say who can read a channel. So channels become private, unless Options.Public is set. Their
 //     members are the users who wrote or reacted there, and the owners of the instance. This is the safe choice: a public
 //     channel could expose the discussions of moderators, and an owner can make a private channel public at any time.
-//   - No export has a list of members: everybody who wrote, reacted or was mentioned becomes a member.
-//   - This server has replies only in threads. Any other reply begins with a quote of the original (importer.Quote).
+//   - No export has a list of members: everybody who wrote, reacted or was mentioned becomes a member. Likewise, only
+//     the roles of these members are known, without their permissions.
+//   - A forum has no export of its own. So a channel of which only threads were exported counts as a forum.
+//   - No export has a list of custom emoji, or says to which guild one belongs. A community gets those that are used in it.
 //   - Ids are unique among all guilds. So all exports have the same origin, and somebody who is in two guilds gets one
 //     account.
 //

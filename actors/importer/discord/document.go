@@ -50,6 +50,7 @@ type (
 		Stickers         json.RawMessage `json:"stickers"`
 		Reactions        json.RawMessage `json:"reactions"`
 		Mentions         json.RawMessage `json:"mentions"`
+		InlineEmoji      json.RawMessage `json:"inlineEmojis"`
 		Reference        *reference      `json:"reference"`
 		ForwardedMessage *forwarded      `json:"forwardedMessage"`
 		Interaction      *interaction    `json:"interaction"`
@@ -66,8 +67,10 @@ type (
 	}
 
 	role struct {
-		ID   string `json:"id"`
-		Name string `json:"name"`
+		ID       string `json:"id"`
+		Name     string `json:"name"`
+		Color    string `json:"color"`    // #RRGGBB
+		Position int    `json:"position"` // greater is higher
 	}
 
 	attachment struct {
@@ -82,11 +85,14 @@ type (
 		SourceURL string `json:"sourceUrl"`
 	}
 
+	emoji struct {
+		ID       string `json:"id"` // empty: Name is the character itself
+		Name     string `json:"name"`
+		ImageURL string `json:"imageUrl"`
+	}
+
 	reaction struct {
-		Emoji struct {
-			ID   string `json:"id"` // empty: Name is the character itself
-			Name string `json:"name"`
-		} `json:"emoji"`
+		Emoji emoji           `json:"emoji"`
 		Count int             `json:"count"`
 		Users json.RawMessage `json:"users"`
 	}
@@ -149,7 +155,7 @@ type (
 
 // ignoredFields are the fields that the report does not mention: the exporter's bookkeeping, and copies of what is imported.
 const ignoredFields = `
-	id guildId dateRange messageCount callEndedTimestamp fileSizeBytes width height color position code isAnimated imageUrl
+	id guildId dateRange messageCount callEndedTimestamp fileSizeBytes width height color position code isAnimated
 	inlineEmojis iconCanonicalUrl`
 
 func newUnreadFields() *archive.UnreadFields {

@@ -104,6 +104,8 @@ func (r *records) Add(place string, record importer.Record) error {
 		keep(r.users, v.Key, v)
 	case importer.Member:
 		r.members[v.User] = true
+	case importer.Role: // see TestRolesAndNicknames
+	case importer.Emoji: // see the core's TestCompletion
 	case importer.Community:
 		keep(r.communities, v.Key, v)
 	case importer.Category:

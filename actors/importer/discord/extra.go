@@ -3,6 +3,7 @@ package discord
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 	"time"
 
@@ -10,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/markup"
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // addFiles adds the attachments in a JSON array to c, which collects what one message shows.
@@ -23,17 +25,17 @@ func (c *content) addFiles(list json.RawMessage) {
 	})
 }
 
-// addEmbeds adds the embeds of a message. Previews of links in its text are left out: they only repeat the linked page.
+// addEmbeds adds the embeds of a message. One whose address is in the text is a link preview.
 func (c *content) addEmbeds(list json.RawMessage, text string) {
 	eachOf(list, protocol.MaxEmbeds, c.reader.invalidElementReporter(c.id, "an embed"), func(exported embed) {
 		if exported.URL != "" && strings.Contains(text, exported.URL) {
-			c.reader.reportRepair(c.id, "this server has no link previews: only the link is imported")
+			c.addPreview(exported, text)
 			return
 		}
 		// c.plain converts Markdown to plain text.
 		converted := protocol.Embed{
-			Author: exported.Author.Name, AuthorURL: exported.Author.URL, Title: c.plain(exported.Title), URL: exported.URL,
-			Description: c.plain(exported.Description), Color: markup.Color(exported.Color),
+			Author: exported.Author.Name, AuthorURL: exported.Author.URL, Title: c.label(exported.Title), URL: exported.URL,
+			Description: c.plain(exported.Description), Color: slack.Color(exported.Color),
 			Footer: exported.Footer.Text, Time: instantOf(parseTime(exported.Timestamp)),
 			Image:     c.addEmbedPicture(importer.EmbedImage, exported.Image),
 			Thumbnail: c.addEmbedPicture(importer.EmbedThumbnail, exported.Thumbnail),
@@ -43,11 +45,31 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 		eachOf(exported.Images, imagesPerEmbed, onMoreImages, func(embedPicture) {})
 		onInvalid := c.reader.invalidElementReporter(c.id, "a field of an embed")
 		eachOf(exported.Fields, protocol.MaxEmbedFields, onInvalid, func(f embedField) {
-			field := protocol.EmbedField{Name: c.plain(f.Name), Value: c.plain(f.Value), Inline: f.IsInline}
+			field := protocol.EmbedField{Name: c.label(f.Name), Value: c.plain(f.Value), Inline: f.IsInline}
 			converted.Fields = append(converted.Fields, field)
 		})
 		c.extra.Embeds = append(c.extra.Embeds, converted)
 	})
+}
+
+func (c *content) addPreview(exported embed, text string) {
+	link := markup.PreviewedLink(c.parseMarkdown(text), exported.URL)
+	if link == "" {
+		c.reader.reportRepair(c.id, "a link in a spoiler or in code has a preview: only the link is imported")
+		return
+	}
+	if slices.ContainsFunc(c.extra.Embeds, func(e protocol.Embed) bool { return e.Link == link }) {
+		c.reader.reportRepair(c.id, "a link has several previews: only the first is imported")
+		return
+	}
+	preview := protocol.Embed{Link: link, Author: exported.Author.Name, Title: exported.Title, Description: exported.Description}
+	// Discord calls the image of a page a thumbnail, and also the image to which a link leads.
+	if isImageLink := preview.Title == "" && preview.Description == ""; isImageLink || exported.Image != nil {
+		preview.Image = c.addEmbedPicture(importer.EmbedImage, cmp.Or(exported.Image, exported.Thumbnail))
+	} else {
+		preview.Thumbnail = c.addEmbedPicture(importer.EmbedThumbnail, exported.Thumbnail)
+	}
+	c.extra.Embeds = append(c.extra.Embeds, preview)
 }
 
 // addEmbedPicture adds the file of a picture to c, for the embed that addEmbeds is about to append. It returns the

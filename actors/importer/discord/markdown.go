@@ -3,18 +3,17 @@ package discord
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 	"unicode"
-	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-// Clients of this server show nearly the same Markdown as Discord. What they do not know is converted here: mentions,
-// custom emoji, times, and the line prefixes ">>> " and "-# ".
+// Messages here have the same Markdown as on Discord. Only what refers to something on Discord is converted, such as
+// mentions and custom emoji.
 
 // mentioned is a user whom a message mentions.
 type mentioned struct{ id, name string }
@@ -23,6 +22,8 @@ type mentioned struct{ id, name string }
 type text struct {
 	markup.SpanWriter
 	export *Export
+	guild  string      // id; empty: there are no roles and custom emoji
+	emoji  []emoji     // those that the text may have by name
 	users  []mentioned // whom the message mentions; longest names first, so that "Ann" is not found in "@Anna"
 }
 
@@ -31,198 +32,83 @@ func (e *Export) newText(users []mentioned) *text {
 	return &text{export: e, users: users}
 }
 
+func (r *placeReader) newText(users []mentioned) *text {
+	t := r.Export.newText(users)
+	t.guild = r.place.guild.ID
+	return t
+}
+
 // addMarkdown appends the content of a message.
 func (t *text) addMarkdown(content string) {
-	content = convertLines(shorten(content, markup.MaxText))
-	for content != "" {
-		next := strings.IndexAny(content, "`\\<@#")
-		if next < 0 {
-			break
+	t.AddMarkdown(shorten(content, markup.MaxText), "<@#:", func(content string, at int) (importer.Span, int) {
+		if content[at] == '<' {
+			return t.convertTag(content[at:])
 		}
-		textBefore := content[:next] // empty at the start of the message, and directly after markup
-		t.AddText(textBefore)
-		content = content[next:]
-		length := 0 // bytes of content that the switch consumes
-		switch content[0] {
-		case '`':
-			length = codeLength(content)
-			t.AddText(content[:length])
-		case '\\': // it makes the next character ordinary text
-			length = min(2, len(content))
-			t.AddText(content[:length])
-		case '<':
-			length = t.addTag(content)
-		case '@', '#':
-			const punctuationBeforeWord = `([{*_~|"'>,`
-			previous, _ := utf8.DecodeLastRuneInString(textBefore)
-			followsSeparator := unicode.IsSpace(previous) || strings.ContainsRune(punctuationBeforeWord, previous)
-			beginsWord := textBefore == "" || followsSeparator
-			if beginsWord { // inside a word, the character belongs to an email address or a URL
-				length = t.addName(content)
-			}
+		if content[at] == ':' {
+			return t.convertEmojiName(content[at:])
 		}
-		if length == 0 { // the character begins no markup, so it is ordinary text
-			length = 1
-			t.AddText(content[:1])
+		if !markdown.BeginsWord(content, at) {
+			return importer.Span{}, 0
 		}
-		content = content[length:]
-	}
-	t.AddText(content)
+		return t.convertName(content[at:])
+	})
 }
 
-// convertLines converts two line prefixes of Discord. ">>> " quotes the rest of the message, so each of these lines gets
-// the prefix "> " instead. "-# " shows a line in small print, and is removed.
-func convertLines(content string) string {
-	if !strings.Contains(content, ">>> ") && !strings.Contains(content, "-# ") {
-		return content
-	}
-	inCode, quoted := false, false
-	lines := strings.Split(content, "\n")
-	for i, line := range lines {
-		if !inCode && !quoted {
-			line, quoted = strings.CutPrefix(line, ">>> ")
-		}
-		if !inCode {
-			line = strings.TrimPrefix(line, "-# ")
-		}
-		if strings.Count(line, "```")%2 == 1 {
-			inCode = !inCode
-		}
-		if quoted {
-			line = "> " + line
-		}
-		lines[i] = line
-	}
-	return strings.Join(lines, "\n")
-}
-
-// codeLength returns the length of the code span at the start of content, including its backticks. If the span is never
-// closed, it returns the number of opening backticks.
-func codeLength(content string) int {
-	backticks := len(content) - len(strings.TrimLeft(content, "`"))
-	if end := strings.Index(content[backticks:], content[:backticks]); end >= 0 {
-		return backticks + end + backticks
-	}
-	return backticks
-}
-
-// A tag is markup in angle brackets, such as <@123> for a user. The longest tags are links.
-const maxTagBytes = 2048
-
-// addTag converts the tag at the start of content, such as <@123>, and appends the result. It returns the length of the
-// tag, or 0 if content does not begin with a tag.
-func (t *text) addTag(content string) int {
-	end := strings.IndexByte(content[:min(len(content), maxTagBytes)], '>')
-	if end < 2 { // there is no >, or nothing between < and >
-		return 0
-	}
-	inner := content[1:end]
-	kind, value, _ := strings.Cut(inner, ":") // for <t:1700000000:R>, these are "t" and "1700000000:R"
-	switch {
-	case strings.HasPrefix(inner, "@&"): // a role
-		if !isID(inner[2:]) {
-			return 0
-		}
-		t.AddText("@" + cmp.Or(t.export.roles[inner[2:]], "role"))
-	case inner[0] == '@': // a user
-		id := strings.TrimPrefix(inner[1:], "!") // older clients write <@!123>
-		if !isID(id) {
-			return 0
-		}
-		t.addUser(id)
-	case inner[0] == '#': // a channel
-		if !isID(inner[1:]) {
-			return 0
-		}
-		t.addChannel(inner[1:])
-	case strings.HasPrefix(inner, "https://") || strings.HasPrefix(inner, "http://"):
-		if strings.ContainsAny(inner, blanks) { // a URL has no white space
-			return 0
-		}
-		t.AddText(inner) // on Discord, the brackets only suppress the link preview
-	case kind == "" || kind == "a": // a custom emoji: <:name:123>, or <a:name:123> if it is animated
-		name, id, found := strings.Cut(value, ":")
-		if !found || !isID(id) {
-			return 0
-		}
-		t.AddText(":" + name + ":")
-	case kind == "t": // a time
-		shown, ok := showTime(value)
-		if !ok {
-			return 0
-		}
-		t.AddText(shown)
-	case kind == "id": // a page of Discord's client, such as <id:guide>
-		t.AddText("#" + value)
-	case inner[0] == '/' && isID(value): // a command: </play:123> becomes /play
-		t.AddText(kind)
+// convertTag converts the tag at the start of content, such as <@123>. The length is 0 if there is none.
+func (t *text) convertTag(content string) (span importer.Span, length int) {
+	tag, length := discord.ParseTag(content)
+	switch id := tag.ID.String(); tag.Kind {
+	case discord.TagRole:
+		return t.roleSpan(id), length
+	case discord.TagUser:
+		return t.userSpan(id), length
+	case discord.TagChannel:
+		return t.channelSpan(id), length
+	case discord.TagEmoji:
+		return t.emojiSpan(id, tag.Name), length
 	default:
-		return 0
+		return importer.Span{Text: tag.Fallback()}, length
 	}
-	return end + 1
 }
 
-// showTime formats the value of a time tag: "1700000000:R" for <t:1700000000:R>. It uses UTC, because stored text
-// cannot adapt to the time zone of each reader.
-func showTime(value string) (shown string, ok bool) {
-	seconds, style, _ := strings.Cut(value, ":")
-	n, err := strconv.ParseInt(seconds, 10, 64)
-	at := time.Unix(n, 0).UTC()
-	if err != nil || len(style) > 1 || at.Year() < 1 || at.Year() > 9999 { // a style is one letter, or absent
-		return "", false
-	}
-	switch style {
-	case "t", "T":
-		return at.Format("15:04 UTC"), true
-	case "d", "D":
-		return at.Format("2 January 2006"), true
-	}
-	return at.Format("2 January 2006, 15:04 UTC"), true
-}
-
-func (t *text) addUser(id string) {
+func (t *text) userSpan(id string) importer.Span {
 	name := "unknown"
 	for _, u := range t.users {
 		if u.id == id {
 			name = u.name
 		}
 	}
-	t.Add(importer.Span{Text: "@" + name, User: importer.Key(id)})
+	return importer.Span{Text: "@" + name, User: importer.Key(id)}
 }
 
-// addChannel appends a mention of a channel. Threads and direct conversations are not channels on this server, so a
+// channelSpan returns the mention of a channel. Threads and direct conversations are not channels on this server, so a
 // mention of them becomes plain text.
-func (t *text) addChannel(id string) {
+func (t *text) channelSpan(id string) importer.Span {
 	p := t.export.places[id]
 	switch {
 	case p == nil:
-		t.AddText("#unknown")
+		return importer.Span{Text: "#unknown"}
 	case p.parent != "" || p.isDirect(): // only a thread has a parent
-		t.AddText("#" + p.channel.Name)
-	default:
-		channelKey := p.destination()
-		t.Add(importer.Span{Text: "#" + p.channel.Name, Channel: channelKey})
+		return importer.Span{Text: "#" + p.channel.Name}
 	}
+	return importer.Span{Text: "#" + p.channel.Name, Channel: p.destination()}
 }
 
-// addName appends the mention at the start of content that is written as a name, such as @Ann or #general. By default
-// the exporter writes such names in place of tags. addName returns the length of the mention, or 0 if there is none.
-func (t *text) addName(content string) int {
+// convertName converts the mention at the start of content that is written as a name, such as @Ann or #general. By
+// default the exporter writes such names in place of tags. The length is 0 if there is none.
+func (t *text) convertName(content string) (span importer.Span, length int) {
 	switch {
 	case strings.HasPrefix(content, "@everyone"):
-		t.Add(importer.Span{Text: "@everyone", Everyone: true})
-		return len("@everyone")
+		return importer.Span{Text: "@everyone", Everyone: true}, len("@everyone")
 	case strings.HasPrefix(content, "@here"):
-		t.Add(importer.Span{Text: "@here", Here: true})
-		return len("@here")
+		return importer.Span{Text: "@here", Here: true}, len("@here")
 	case content[0] == '@':
 		for _, u := range t.users {
 			if u.name != "" && strings.HasPrefix(content[1:], u.name) {
-				t.addUser(u.id)
-				return 1 + len(u.name)
+				return t.userSpan(u.id), 1 + len(u.name)
 			}
 		}
-		return 0
+		return t.convertRoleName(content)
 	}
 	// content begins with #, so look for the name of a channel.
 	name := content[1:]
@@ -232,8 +118,7 @@ func (t *text) addName(content string) int {
 	}
 	id := t.export.channelNames[name] // "" unless exactly one channel has this name
 	if name == "" || id == "" {
-		return 0
+		return span, 0
 	}
-	t.addChannel(id)
-	return 1 + len(name)
+	return t.channelSpan(id), 1 + len(name)
 }

@@ -12,7 +12,7 @@ func TestMarkdown(t *testing.T) {
 	thread := &place{file: &file{guild: &guild{ID: guildID}, channel: channel{ID: "8", Type: "GuildPublicThread", Name: "Seeds"}}, parent: generals}
 	general := &place{file: &file{guild: &guild{ID: guildID}, channel: channel{ID: generals, Type: "GuildTextChat", Name: "general"}}}
 	e := &Export{
-		channelNames: map[string]string{"general": generals}, roles: map[string]string{"7": "Gardeners"},
+		channelNames: map[string]string{"general": generals}, roles: map[string]*knownRole{"7": {role: role{Name: "Gardeners"}, guild: guildID}},
 		places: map[string]*place{generals: general, "8": thread},
 	}
 	type spans = []importer.Span
@@ -34,12 +34,13 @@ func TestMarkdown(t *testing.T) {
 		{"# Title\n#nothing", spans{{Text: "# Title\n#nothing"}}},
 		{"<@&7> <@&9>", spans{{Text: "@Gardeners @role"}}},
 		{"<:rose:5> <a:rose:5> <:rose>", spans{{Text: ":rose: :rose: <:rose>"}}},
-		{"<t:1700000000:R>, <t:1700000000:t>, <t:1700000000:D>, <t:x>", spans{{Text: "14 November 2023, 22:13 UTC, 22:13 UTC, 14 November 2023, <t:x>"}}},
-		{"</roll:5> <id:guide> <https://a.example/b>", spans{{Text: "/roll #guide https://a.example/b"}}},
+		{"<t:1700000000:R>, <t:1700000000:t>, <t:1700000000:D>, <t:x>", spans{{Text: "<t:1700000000:R>, <t:1700000000:t>, <t:1700000000:D>, <t:x>"}}},
+		{"</roll:5> <id:guide> <https://a.example/b>", spans{{Text: "/roll #guide <https://a.example/b>"}}},
 		{"`<@" + ada + ">` ```\n@here\n-# x\n``` @here", spans{{Text: "`<@" + ada + ">` ```\n@here\n-# x\n``` "}, here}},
 		{`\<@1> \@here`, spans{{Text: `\<@1> \@here`}}},
-		{"a\n>>> b\nc\n-# d", spans{{Text: "a\n> b\n> c\n> d"}}},
-		{"-# small\n1 < 2 > 0", spans{{Text: "small\n1 < 2 > 0"}}},
+		{"a\n>>> b\n-# 1 < 2 > 0", spans{{Text: "a\n>>> b\n-# 1 < 2 > 0"}}},
+		{"https://a.example/?to=a,@here ``a ` @here``", spans{{Text: "https://a.example/?to=a,@here ``a ` @here``"}}},
+		{"[<:rose:5> rose](https://a.example/_@here)", spans{{Text: "[:rose: rose](https://a.example/_@here)"}}},
 	} {
 		text := e.newText([]mentioned{{ada, "Ada"}, {ben, "Ada B"}})
 		text.addMarkdown(c.from)

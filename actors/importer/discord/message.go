@@ -8,6 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Limits of the lists of a message. Those of Discord are lower.
@@ -42,7 +43,7 @@ func (r *placeReader) addMessage(m *message) error {
 		r.out.LeaveOut(location, importer.KindMessage, "it only refers to the first message of its thread")
 		return nil
 	}
-	author, err := r.addUser(location, &m.Author, true /* can read the place */)
+	author, err := r.addUser(location, &m.Author, asAuthor)
 	if err != nil {
 		return err
 	}
@@ -50,7 +51,11 @@ func (r *placeReader) addMessage(m *message) error {
 	if err != nil {
 		return err
 	}
-	body := r.newContent(m, mentions)
+	used, err := r.addInlineEmoji(location, m)
+	if err != nil {
+		return err
+	}
+	body := r.newContent(m, mentions, used)
 	hasContent := body.addAll(m)       // collects the text, files and extra of m
 	r.contents.add(m.Type, hasContent) // only counts, so that the import can warn if most messages are empty
 	if !hasContent {
@@ -61,7 +66,7 @@ func (r *placeReader) addMessage(m *message) error {
 	if converted.Reactions, err = r.addReactingUsers(location, m); err != nil {
 		return err
 	}
-	r.recentMessages.add(m.ID, m.Author.shownName(), body.summary) // so that later replies can quote m
+	r.lastID = m.ID
 	if m.IsPinned {
 		if len(r.pins.pinned) < maxPins {
 			r.pins.pinned[m.ID] = location
@@ -95,6 +100,9 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 		c.extra.Name, converted.Avatar = m.Author.shownName(), r.messageAvatar(&m.Author)
 	}
 	c.extra.Bot = m.Author.IsBot
+	if thread := r.places[m.ID]; thread != nil && thread.parent == string(r.place.destination()) {
+		c.extra.Thread = &protocol.NamedThread{Name: thread.threadName()}
+	}
 	hasExtra := markup.FitExtra(c.extra, r.locationOf(m.ID), r.out) != nil // it shortens only a copy
 	if hasExtra || len(c.pictures) > 0 {
 		converted.Extra = &c.extra // at full length: the core adds the pictures first and shortens the extra afterwards
@@ -112,7 +120,7 @@ func (r *placeReader) convertMessage(m *message, author importer.Key, c *content
 	} else if startedThread := r.places[m.ID]; startedThread != nil { // r.places has all places, by id
 		startedThread.hasFirstMessage = true
 	}
-	if c.needsQuoteFromCore { // m is a reply, and the original is not among the recent messages that this package can quote
+	if m.Type == "Reply" && m.Reference != nil && isID(m.Reference.MessageID) {
 		converted.ReplyTo = importer.Key(m.Reference.MessageID)
 	}
 	return converted
@@ -147,7 +155,7 @@ func (r *placeReader) addMentionedUsers(location string, m *message) (list []men
 			return
 		}
 		list = append(list, mentioned{u.ID, u.shownName()})
-		_, err = r.addUser(location, &u, false /* a mention does not prove read access */)
+		_, err = r.addUser(location, &u, asMention)
 	})
 	return list, err
 }
@@ -166,19 +174,21 @@ func (r *placeReader) addReactingUsers(location string, m *message) (list []impo
 		if isCustomEmoji := exported.Emoji.ID != ""; isCustomEmoji {
 			emoji = ":" + emoji + ":"
 		}
-		if !markup.AcceptsReaction(emoji, location, r.out) {
+		if err != nil || !markup.AcceptsReaction(emoji, location, r.out) {
 			return
 		}
+		var custom importer.Key
+		custom, err = r.addEmoji(location, exported.Emoji)
 		usersFound := 0
 		eachOf(exported.Users, maxReactionUsers, onInvalid, func(u user) {
 			if err != nil {
 				return
 			}
 			var key importer.Key
-			key, err = r.addUser(location, &u, true /* can read the place */)
+			key, err = r.addUser(location, &u, asReactor)
 			if key != "" { // empty if the export does not identify the user
 				usersFound++
-				list = append(list, importer.Reaction{Emoji: emoji, User: key})
+				list = append(list, importer.Reaction{Emoji: emoji, Custom: custom, User: key})
 			}
 		})
 		if usersFound < exported.Count {

@@ -2,18 +2,14 @@ package discord
 
 import (
 	"cmp"
-	"encoding/json"
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 )
 
-const (
-	// maxRemembered limits each map of users or roles. A full map of users is cleared: passing a user on twice does no harm.
-	maxRemembered = 100_000
-	maxRoles      = 500 // of a user
-)
+// maxRemembered limits each map of users or roles. A full map of users is cleared: passing a user on twice does no harm.
+const maxRemembered = 100_000
 
 func (u *user) shownName() string {
 	return archive.CutName(cmp.Or(strings.TrimSpace(u.Nickname), u.Name, "unknown"))
@@ -34,43 +30,62 @@ func (u *user) key() importer.Key {
 	return importer.Key(u.ID)
 }
 
-// addUser passes on a user, and returns their key. location says where the user appears in the export. canRead is true
-// if the export proves that the user can read the place.
-func (r *placeReader) addUser(location string, u *user, canRead bool) (importer.Key, error) {
+// appearance is how a user appears in a message.
+type appearance int
+
+const (
+	asAuthor  appearance = iota
+	asMention            // it does not prove that the user can read the place
+	asReactor            // it has no roles, and may have the user's global name in place of the nickname
+)
+
+type membership struct{ guild, user string }
+
+// addUser passes on a user, and returns their key. location says where the user appears in the export.
+func (r *placeReader) addUser(location string, u *user, as appearance) (importer.Key, error) {
 	key := u.key()
 	if key == "" {
 		return "", nil
 	}
-	if err := r.addUserOnce(location, key, u); err != nil {
+	if err := r.addUserOnce(location, u, as != asReactor); err != nil {
 		return "", err
 	}
-	if !canRead {
+	if as == asMention {
 		return key, nil
 	}
 	return key, r.addParticipant(location, key)
 }
 
-// addUserOnce passes on a user, unless that was done before. In a guild, the user becomes a member of the community.
-func (r *placeReader) addUserOnce(location string, key importer.Key, u *user) error {
-	if r.addedUsers[string(key)] {
+// addUserOnce passes on a user, unless that was done before with as much detail. In a guild, the user becomes a member of
+// the community.
+func (r *placeReader) addUserOnce(location string, u *user, hasProfile bool) error {
+	if hadProfile, isAdded := r.addedUsers[u.ID]; isAdded && (hadProfile || !hasProfile) {
 		return nil
 	}
 	if len(r.addedUsers) >= maxRemembered {
 		clear(r.addedUsers)
 	}
-	r.addedUsers[string(key)] = true
-	if hasRoles := r.rememberRoles(u.Roles); hasRoles {
-		r.reportRolesOnce(location, key)
+	r.addedUsers[u.ID] = hasProfile
+	record := importer.User{Key: u.key(), Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL)}
+	if r.place.isDirect() { // here the nickname is the name that the user has everywhere
+		return r.out.Add(location, record)
 	}
-	if err := r.out.Add(location, importer.User{
-		Key: key, Username: u.Name, DisplayName: u.shownName(), Avatar: r.picture(folderOf(r.file), u.AvatarURL),
-	}); err != nil {
+	record.DisplayName = archive.CutName(cmp.Or(u.Name, record.DisplayName))
+	if err := r.out.Add(location, record); err != nil {
 		return err
 	}
-	if r.place.isDirect() {
-		return nil
+	member, in := importer.Member{Community: importer.Key(r.place.guild.ID), User: u.key()}, membership{r.place.guild.ID, u.ID}
+	if hasProfile && len(r.profiled) < maxRemembered {
+		r.profiled[in] = true
 	}
-	return r.out.Add(location, importer.Member{Community: importer.Key(r.place.guild.ID), User: key})
+	if u.shownName() != record.DisplayName && (hasProfile || !r.profiled[in]) {
+		member.Nickname = u.shownName()
+	}
+	var err error
+	if member.Roles, err = r.addRoles(location, u); err != nil {
+		return err
+	}
+	return r.out.Add(location, member)
 }
 
 // addParticipant records that a user can read the place. In a private channel, the user becomes a member of the channel.
@@ -90,29 +105,6 @@ func (r *placeReader) addParticipant(location string, key importer.Key) error {
 	}
 	channel := r.place.destination() // the channel that gets the messages of the place
 	return r.out.Add(location, importer.ChannelMember{Channel: channel, User: key})
-}
-
-// rememberRoles decodes the JSON array of a user's roles. It stores their names, for the text of mentions.
-func (r *placeReader) rememberRoles(list json.RawMessage) (hasRoles bool) {
-	ignoreInvalid := func() {} // a mention of a role without a known name becomes "@role"
-	const maxNameBytes = 200
-	eachOf(list, maxRoles, ignoreInvalid, func(found role) {
-		hasRoles = true
-		if isID(found.ID) && len(r.roles) < maxRemembered {
-			r.roles[found.ID] = strings.Clone(shorten(found.Name, maxNameBytes))
-		}
-	})
-	return hasRoles
-}
-
-// reportRolesOnce reports the roles of a user in the first place that has them, however often the places are read.
-func (r *placeReader) reportRolesOnce(location string, key importer.Key) {
-	if r.rolesFoundIn[key] == nil && len(r.rolesFoundIn) < maxRemembered {
-		r.rolesFoundIn[key] = r.place
-	}
-	if first := r.rolesFoundIn[key]; first == nil || first == r.place {
-		r.out.Repaired(location, importer.KindUser, "it has roles: here it is an ordinary member")
-	}
 }
 
 // maxDirectMembers is how many people a direct conversation can have. Discord allows fewer.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/actors/importer/markup"
 )
 
 // place is a channel, thread or direct conversation with all its exports.
@@ -105,14 +106,13 @@ func (e *Export) sortedPlaces() []*place {
 	})
 }
 
-// readPlaces passes on communities, categories and channels.
+// readPlaces passes on communities, roles, categories and channels.
 func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 	for _, s := range e.skipped {
 		out.LeaveOut(shortPath(s.Name), archive.KindExport, s.Reason)
 	}
 	var channels []importer.Channel
-	paths := map[importer.Key]string{}    // for each entry of channels, the path of the export that describes it
-	categories := map[importer.Key]bool{} // those that were passed on
+	described := map[importer.Key]*place{} // for each entry of channels, the place whose export describes it
 	for _, p := range e.sortedPlaces() {
 		if p.isDirect() {
 			continue // addConversation passes it on later, when its members are known
@@ -120,30 +120,27 @@ func (e *Export) readPlaces(_ context.Context, out importer.Output) error {
 		if err := e.addCommunity(out, p); err != nil { // the core ignores repeated ones
 			return err
 		}
-		if _, known := paths[p.destination()]; known { // p is a thread of a channel that was added
-			continue
+		if described[p.destination()] == nil { // otherwise p is a thread of a channel that was added
+			described[p.destination()], channels = p, append(channels, e.destinationChannel(p))
 		}
-		c := e.destinationChannel(p)
-		paths[c.Key] = p.path
-		if c.Category != "" && !categories[c.Category] {
-			categories[c.Category] = true
-			category := importer.Category{Key: c.Category, Community: c.Community, Name: p.channel.Category}
-			if err := out.Add(shortPath(p.path), category); err != nil {
-				return err
-			}
-		}
-		channels = append(channels, c)
 	}
 	slices.SortStableFunc(channels, func(a, b importer.Channel) int { // the channels of a category follow each other
 		return cmp.Compare(numberOf(string(a.Category)), numberOf(string(b.Category)))
 	})
 	for i, c := range channels {
+		p := described[c.Key]
+		if beginsCategory := c.Category != "" && (i == 0 || channels[i-1].Category != c.Category); beginsCategory {
+			category := importer.Category{Key: c.Category, Community: c.Community, Name: p.channel.Category}
+			if err := out.Add(shortPath(p.path), category); err != nil {
+				return err
+			}
+		}
 		c.Position = i
-		if err := out.Add(shortPath(paths[c.Key]), c); err != nil {
+		if err := out.Add(shortPath(p.path), c); err != nil {
 			return err
 		}
 	}
-	return nil
+	return e.addKnownRoles(out)
 }
 
 // destinationChannel describes the channel that gets the messages of p. Usually that is p itself. For a thread with a
@@ -155,9 +152,12 @@ func (e *Export) destinationChannel(p *place) importer.Channel {
 		Private: !e.options.Public || p.isPrivateThread(), CreatedAt: timeOf(string(p.destination())),
 	}
 	if p.parent == "" {
-		c.Name, c.Topic = p.channel.Name, p.channel.Topic
+		topic := e.newText(nil /* mentioned users */)
+		topic.addMarkdown(p.channel.Topic)
+		c.Name, c.Topic = p.channel.Name, markup.Plain(topic.Spans())
 	} else {
 		c.Name = p.channel.Category // the export of a thread names its channel in this field
+		c.Forum = e.places[p.parent] == nil && p.channel.Type != "GuildNewsThread"
 	}
 	if !p.isThread() { // the category of a thread is unknown, because its CategoryID holds its channel
 		c.Category = importer.Key(p.channel.CategoryID)

@@ -136,7 +136,7 @@ func readableMessages(document []byte) (map[string]bool, error) {
 // TestMarkdownKeepsText: text without marks stays as it is, and no text is lost or invalid.
 func TestMarkdownKeepsText(t *testing.T) {
 	t.Parallel()
-	e := &Export{channelNames: map[string]string{"general": generals}, roles: map[string]string{}, places: map[string]*place{}}
+	e := &Export{channelNames: map[string]string{"general": generals}, places: map[string]*place{}}
 	users := []mentioned{{ada, "Ada"}, {ben, "Ada B"}}
 	rapid.Check(t, func(t *rapid.T) {
 		pieces := rapid.SliceOf(rapid.OneOf(rapid.String(), rapid.SampledFrom([]string{

@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
 // maxDamaged is how many damaged messages are reported for each file. After one more, the rest of the file is left out.
@@ -28,12 +29,12 @@ type placeReader struct {
 	file  *file // the export that is being read
 	done  int64 // bytes of the files that were read before
 
-	addedUsers     map[string]bool         // ids of users that were passed on
-	participants   map[string]bool         // ids of users who have written or reacted, and so can read the place
-	recentMessages recentMessages          // the latest messages, which replies can quote
-	pins           pins                    // pinned messages, and the notices that say who pinned them
-	threads        map[string]threadNotice // notices "Started a thread" that wait for addThreadStarts, by thread id
-	contents       contentCounts           // how many messages are empty, and how many are not
+	addedUsers   map[string]bool         // ids of users that were passed on; true: with their profiles
+	participants map[string]bool         // ids of users who have written or reacted, and so can read the place
+	lastID       string                  // of the message that was added last; reports locate a message without an id by it
+	pins         pins                    // pinned messages, and the notices that say who pinned them
+	threads      map[string]threadNotice // notices "Started a thread" that wait for addThreadStarts, by thread id
+	contents     contentCounts           // how many messages are empty, and how many are not
 }
 
 // reader returns the importer.Part.Read function for a place.
@@ -42,8 +43,7 @@ func (p *place) reader(e *Export) func(ctx context.Context, out importer.Output)
 		r := &placeReader{
 			Export: e, place: p, out: out,
 			addedUsers: map[string]bool{}, participants: map[string]bool{}, threads: map[string]threadNotice{},
-			recentMessages: recentMessages{quotes: map[string]quotable{}},
-			pins:           pins{pinned: map[string]string{}, notices: map[string]importer.Pin{}},
+			pins: pins{pinned: map[string]string{}, notices: map[string]importer.Pin{}},
 		}
 		for _, f := range p.files {
 			r.file = f
@@ -118,7 +118,7 @@ func (r *placeReader) reportUnreadHeader(name string, value []byte) (keepReading
 	var known header
 	field, err := json.Marshal(map[string]json.RawMessage{name: value})
 	if err == nil {
-		_, err = archive.Decode(field, &known)
+		_, err = loosejson.Decode(field, &known)
 	}
 	if value == nil || err != nil {
 		r.out.LeaveOut(location, archive.KindField, "it is too large or not valid JSON")
@@ -157,7 +157,7 @@ func (r *placeReader) decode(raw []byte) (*message, error) {
 		}
 	}
 	m := &message{}
-	wrongField, err := archive.Decode(raw, m)
+	wrongField, err := loosejson.Decode(raw, m)
 	if err != nil {
 		return nil, err
 	}
@@ -202,7 +202,7 @@ func idOf(raw []byte) string {
 // locationOf says where a message is in the export, for reports.
 func (r *placeReader) locationOf(id string) string {
 	name := shortPath(r.file.path)
-	previousID := r.recentMessages.last
+	previousID := r.lastID
 	switch {
 	case !isID(id) && previousID == "":
 		return name + ": a message without id"

@@ -30,10 +30,11 @@ type Export struct {
 	// it is the key. The value is the path.
 	byHash map[string]string
 
-	// roles holds the names of roles by id, for mentions of roles. An export lists roles only with the users who have
-	// them. The core reads all parts once before it imports them, so the map is complete when the import begins.
-	roles        map[string]string
-	rolesFoundIn map[importer.Key]*place // by user: the place that reports that the user's roles are not imported
+	// An export lists roles only with the users who have them. The core reads all parts once before it imports them, so
+	// these maps are complete when the import begins.
+	roles      map[string]*knownRole   // by id
+	guildRoles map[string][]*knownRole // by id of the guild
+	profiled   map[membership]bool     // the users who appear in a guild as authors or in mentions
 }
 
 // Open finds the exports in a folder or zip file. The caller must call Close.
@@ -46,7 +47,7 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	e := &Export{
 		options: options, archive: a, usage: archive.NewUsage(a), unread: newUnreadFields(),
 		byHash: map[string]string{}, places: map[string]*place{}, channelNames: map[string]string{},
-		roles: map[string]string{}, rolesFoundIn: map[importer.Key]*place{},
+		roles: map[string]*knownRole{}, guildRoles: map[string][]*knownRole{}, profiled: map[membership]bool{},
 	}
 	if err := e.findFiles(ctx); err != nil {
 		_ = a.Close()

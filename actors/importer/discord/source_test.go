@@ -34,7 +34,7 @@ func TestMessageWithEverything(t *testing.T) {
 	want := importer.Message{
 		Key: "1200000000000001000", Channel: generals, Author: ada, SentAt: got.SentAt, Order: 1200000000000001000, EditedAt: got.EditedAt,
 		Text:      []importer.Span{{Text: "Who waters the **tomatoes**, "}, {Text: "@Ben", User: ben}, {Text: "?"}},
-		Reactions: []importer.Reaction{{Emoji: "👍", User: ada}, {Emoji: "👍", User: ben}, {Emoji: ":party:", User: ben}},
+		Reactions: []importer.Reaction{{Emoji: "👍", User: ada}, {Emoji: "👍", User: ben}, {Emoji: ":party:", Custom: guildID + "/77", User: ben}},
 		Files:     []importer.File{{Key: "1200000000000001001", Name: "plan.png", Path: "general.json_Files/plan-0052d0ec55c7ea0a.png"}},
 	}
 	if !reflect.DeepEqual(got, want) {
@@ -43,13 +43,13 @@ func TestMessageWithEverything(t *testing.T) {
 	if !got.SentAt.Equal(timeOf("1200000000000001000")) || !got.EditedAt.Equal(time.Date(2024, 1, 26, 7, 0, 0, 5e8, time.UTC)) {
 		t.Errorf("sent %v, edited %v", got.SentAt, got.EditedAt)
 	}
-	if text := r.text("1200000000000002000"); text != "> **Ada**: Who waters the **tomatoes**, @Ben?\nI do." {
+	if text := r.text("1200000000000002000"); text != "I do." || r.messages["1200000000000002000"].ReplyTo != want.Key {
 		t.Errorf("answer: %q", text)
 	}
 	if pin := r.pins["1200000000000001000"]; pin.User != ben || !pin.At.Equal(timeOf("1200000000000003000")) || len(r.pins) != 1 {
 		t.Errorf("pins: %+v", r.pins)
 	}
-	if u := r.users[ben]; u.Username != "ben" || u.DisplayName != "Ben" || !r.members[ben] || !r.readers[importer.ChannelMember{Channel: generals, User: ben}] {
+	if u := r.users[ben]; u.Username != "ben" || u.DisplayName != "ben" || !r.members[ben] || !r.readers[importer.ChannelMember{Channel: generals, User: ben}] {
 		t.Errorf("user %+v, members %v, readers %v", u, r.members, r.readers)
 	}
 	c := r.channels[generals]
@@ -86,21 +86,28 @@ func TestThreads(t *testing.T) {
 	r.wantReports(t,
 		"z.json: message 1200000000000004000 | messages | it only announces a thread, which is imported",
 		"a.json: message 1200000000000001500 | messages | it only refers to the first message of its thread")
-	for _, want := range []struct{ id, channel, thread, text string }{
-		{onMessage, generals, "", "Seeds?"},
-		{"1200000000000002000", generals, onMessage, "Peas"},
-		{alone, generals, "", "Started a thread: Tools"},
-		{"1200000000000005500", generals, alone, "Spade"},
-		{deleted, generals, "", "**Lost**"},
-		{"1200000000000006500", generals, deleted, "Where?"},
-		{post, forum, "", "**My roses**\nThey are sad"},
-		{"1200000000000007500", forum, post, "Water"},
-		{"1200000000000008500", private, "", "Cake"},
-		{"1200000000000009500", "1200000000000009000", "", "Round"},
+	for _, want := range []struct{ id, channel, thread, text, name string }{
+		{onMessage, generals, "", "Seeds?", "Seeds"},
+		{"1200000000000002000", generals, onMessage, "Peas", ""},
+		{alone, generals, "", "Started a thread: Tools", "Tools"},
+		{"1200000000000005500", generals, alone, "Spade", ""},
+		{deleted, generals, "", "", "Lost"},
+		{"1200000000000006500", generals, deleted, "Where?", ""},
+		{post, forum, "", "They are sad", "My roses"},
+		{"1200000000000007500", forum, post, "Water", ""},
+		{"1200000000000008500", private, "", "Cake", ""},
+		{"1200000000000009500", "1200000000000009000", "", "Round", ""},
 	} {
 		m := r.messages[importer.Key(want.id)]
 		if string(m.Channel) != want.channel || string(m.Thread) != want.thread || r.text(m.Key) != want.text {
 			t.Errorf("%s: channel %s, thread %s, text %q, want %+v", want.id, m.Channel, m.Thread, r.text(m.Key), want)
+		}
+		var thread protocol.NamedThread
+		if m.Extra != nil {
+			thread = *m.Extra.Thread
+		}
+		if thread.Name != want.name || thread.Emptied != (want.id == deleted) || m.IsStandIn != (want.id == deleted || want.id == alone) {
+			t.Errorf("%s: thread %+v, stand-in %t, want the name %q", want.id, thread, m.IsStandIn, want.name)
 		}
 		delete(r.messages, importer.Key(want.id))
 	}
@@ -109,6 +116,9 @@ func TestThreads(t *testing.T) {
 	}
 	if names := channelNames(r); !slices.Equal(names, []string{"Surprise", "circle", "general", "help"}) {
 		t.Errorf("channels: %v", names)
+	}
+	if !r.channels[forum].Forum || r.channels[generals].Forum {
+		t.Errorf("only help is a forum: %+v", r.channels)
 	}
 	if c := r.channels[private]; !c.Private || !r.readers[importer.ChannelMember{Channel: private, User: ada}] {
 		t.Errorf("private thread: %+v, readers %v", c, r.readers)
@@ -180,7 +190,10 @@ func TestContent(t *testing.T) {
 			Title: "Build 7", URL: "https://ci.example/7", Description: "It **works**, @role", Color: 0xff00, Fields: []protocol.EmbedField{{Name: "Time", Value: "3 min", Inline: true}},
 			Image: &protocol.EmbedPicture{URL: "https://ci.example/graph.png"},
 		}}}, 1},
-		"preview":          {written("1200000000000001000", bot, "see https://ci.example/7", `"embeds": [`+embed+`]`), "see https://ci.example/7", protocol.MessageExtra{}, 0},
+		"preview": {written("1200000000000001000", bot, "see https://ci.example/7", `"embeds": [`+embed+`]`), "see https://ci.example/7", protocol.MessageExtra{Embeds: []protocol.Embed{{
+			Link: "https://ci.example/7", Title: "Build 7", Description: "It **works**, <@&55>", Image: &protocol.EmbedPicture{URL: "https://ci.example/graph.png"},
+		}}}, 1},
+		"hidden preview":   {written("1200000000000001000", bot, "||https://ci.example/7||", `"embeds": [`+embed+`]`), "||https://ci.example/7||", protocol.MessageExtra{}, 0},
 		"sticker":          {written("1200000000000001000", bot, "", `"stickers": [{"id": "5", "name": "Wave", "format": "Png", "sourceUrl": "media/wave-0A2D1.png"}]`), "", protocol.MessageExtra{Stickers: []protocol.Sticker{{Name: "Wave"}}}, 1},
 		"animated sticker": {written("1200000000000001000", bot, "", `"stickers": [{"id": "5", "name": "Wave", "format": "Lottie", "sourceUrl": "media/wave-0A2D1.png"}]`), "", protocol.MessageExtra{Stickers: []protocol.Sticker{{Name: "Wave"}}}, 0},
 		"forwarded": {written("1200000000000001000", bot, "", `"reference": {"type": "Forward", "messageId": "5", "channelId": "`+generals+`"}`,
@@ -194,8 +207,8 @@ func TestContent(t *testing.T) {
 			"general.json": document(t, generalChannel, exported, want.message), "media/graph-0A2D0.png": "png", "media/wave-0A2D1.png": "png", "media/builds-0052D.png": "png",
 		}), Options{})
 		r.reports = slices.DeleteFunc(r.reports, func(report string) bool { return strings.HasPrefix(report, "media/") }) // of other cases
-		if strings.Contains(name, "preview") {
-			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | this server has no link previews: only the link is imported")
+		if name == "hidden preview" {
+			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | a link in a spoiler or in code has a preview: only the link is imported")
 		} else {
 			r.wantReports(t)
 		}

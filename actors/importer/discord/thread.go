@@ -1,10 +1,13 @@
 package discord
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // On this server every thread needs a first message. In Discord, that is the message on which the thread was started, and
@@ -14,7 +17,7 @@ import (
 // substitute with the thread's id as its Key, so that the replies find it. The substitute is:
 //
 //  1. the notice "Started a thread" from the channel, which is passed on after the whole channel was read,
-//  2. otherwise a message with the name of the thread, which is passed on after the whole thread was read.
+//  2. otherwise an empty message, which is passed on after the whole thread was read.
 
 // maxHeldNotices is how many notices "Started a thread" of one channel stay in memory.
 const maxHeldNotices = 100_000
@@ -42,13 +45,16 @@ func (r *placeReader) holdThreadNotice(location string, announced *reference, m 
 		return false
 	}
 	m.Key = importer.Key(threadID)
-	m.Text = []importer.Span{{Text: "Started a thread: " + thread.channel.Name}}
+	m.Text, m.IsStandIn = []importer.Span{{Text: "Started a thread: " + thread.channel.Name}}, true
+	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
+	extra.Thread = &protocol.NamedThread{Name: thread.threadName()}
+	m.Extra = &extra
 	r.threads[threadID] = threadNotice{location, m}
 	return true
 }
 
 // addThreadStarts passes on the substitutes for missing first messages, as described above. After a channel was read,
-// these are the notices that were held back. After a thread was read, it is a message with the name of the thread.
+// these are the notices that were held back. After a thread was read, it is an empty message.
 func (r *placeReader) addThreadStarts() error {
 	for _, id := range slices.Sorted(maps.Keys(r.threads)) {
 		if r.places[id].hasFirstMessage { // an export has the real first message, so no substitute is needed
@@ -65,19 +71,19 @@ func (r *placeReader) addThreadStarts() error {
 	if !r.isReadingThread() || r.place.hasFirstMessage || r.place.hasNotice {
 		return nil
 	}
-	return r.addTitleMessage()
+	return r.addEmptyFirstMessage()
 }
 
-// addTitleMessage passes on a first message for the thread that was just read. Its text is the name of the thread.
-func (r *placeReader) addTitleMessage() error {
+// addEmptyFirstMessage passes on a first message for the thread that was just read. It has only the name of the thread.
+func (r *placeReader) addEmptyFirstMessage() error {
 	id := r.place.channel.ID
 	return r.out.Add(shortPath(r.place.path), importer.Message{
 		Key: importer.Key(id), Channel: r.place.destination(),
 		SentAt: timeOf(id),          // a Discord id contains the time of its creation
 		Order:  int64(numberOf(id)), // messages of the same millisecond are sorted by id
-		Text:   []importer.Span{{Text: threadTitle(r.place)}},
+		Extra:  &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: r.place.threadName(), Emptied: true}}, IsStandIn: true,
 	})
 }
 
-// threadTitle returns the name of a thread as a bold line, for the text of its first message.
-func threadTitle(p *place) string { return importer.Bold(p.channel.Name) }
+// threadName is never empty, which would mean that the name was erased.
+func (p *place) threadName() string { return cmp.Or(rules.FitThreadName(p.channel.Name), "Thread") }

@@ -18,7 +18,6 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 		in+`fields | the field "poll" of messages is not imported`,
 		in+`fields | the field with another name of messages is not imported`,
 		in+`fields | the field "embeds.video" of messages is not imported`,
-		in+"repaired users | it has roles: here it is an ordinary member",
 		in+"repaired messages | an embed has several images: only the first is imported",
 		`general.json | fields | the field "events" of exported files is not imported`,
 		"old.html | exported files | nothing that is imported uses it")

@@ -4,7 +4,11 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/protocol/markdown"
 )
+
+// MaxText is how much of a text is converted, in bytes. It is more than a message can have.
+const MaxText = 500_000
 
 // SpanWriter collects the text of a message as spans. A span is either plain text or one mention. The writer
 // merges adjacent plain texts into one span. It ignores what is added after MaxText bytes, because mentions
@@ -37,6 +41,22 @@ func (w *SpanWriter) Add(span importer.Span) {
 	}
 }
 
+// Converter returns what replaces the markup at text[at:], such as a mention, and the length of that markup. The length
+// is 0 if there is none.
+type Converter func(text string, at int) (span importer.Span, length int)
+
+// AddMarkdown adds a text that is Markdown already. It calls convert at each of the characters in starts, and uses the
+// result except in code, in addresses and after a backslash.
+func (w *SpanWriter) AddMarkdown(text, starts string, convert Converter) {
+	for _, piece := range markdown.Split(text, starts, convert) {
+		if piece.IsMarkup {
+			w.Add(piece.Markup)
+		} else {
+			w.AddText(piece.Text)
+		}
+	}
+}
+
 // Spans returns everything that was added.
 func (w *SpanWriter) Spans() []importer.Span {
 	w.flushText()
@@ -52,7 +72,7 @@ func (w *SpanWriter) flushText() {
 }
 
 // Plain joins the texts of spans. For a mention it uses Span.Text, the text to show if the mentioned user,
-// channel or group is unknown.
+// channel, role or group is unknown.
 func Plain(spans []importer.Span) string {
 	var b strings.Builder
 	for _, s := range spans {

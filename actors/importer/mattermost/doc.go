@@ -7,13 +7,13 @@
 //
 //   - source.go finds the file and opens attachments, and survey.go collects the names of users and channels before
 //     the import begins (Source.known).
-//   - lines.go decodes the lines. people.go and posts.go convert them, and text.go finds mentions in texts.
+//   - lines.go decodes the lines. people.go, emoji.go and posts.go convert them, and text.go finds mentions in texts.
 //   - keys.go makes keys of names. twins.go tells posts with the same key apart, and twins_earlier.go finds them among
 //     the messages of an earlier import. renames.go recognizes users, channels and teams that were renamed since then,
 //     by the posts that samples.go collects.
 //
 // A post is a message. A notice is a post that Mattermost itself has written, such as "mia has joined". A card is what
-// a program attaches to a post (markup.Card). A span is a piece of the text of a message: either a mention or
+// a program attaches to a post (slack.Card). A span is a piece of the text of a message: either a mention or
 // ordinary text.
 //
 // The core is package importer, which stores the records. To pass a record on means to give it to the core with

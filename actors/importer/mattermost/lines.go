@@ -12,7 +12,8 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
-	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol/loosejson"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // line is a line of the JSONL file. At most one of the pointers is set. None is set for a type of line that is not
@@ -24,6 +25,7 @@ type line struct {
 	User          *user          `json:"user"`
 	Bot           *bot           `json:"bot"`
 	Post          *post          `json:"post"`
+	Emoji         *emoji         `json:"emoji"`
 	DirectChannel *directChannel `json:"direct_channel"`
 	DirectPost    *post          `json:"direct_post"`
 }
@@ -79,6 +81,11 @@ type bot struct {
 
 func (b *bot) displayName() string { return string(cmp.Or(b.DisplayName, archive.Text(b.Username))) }
 
+type emoji struct {
+	Name  archive.Name `json:"name"`
+	Image archive.Text `json:"image"` // a path
+}
+
 type directChannel struct {
 	Members      []archive.Name `json:"members"`
 	Participants []struct {     // since version 9, in place of members
@@ -126,11 +133,11 @@ func (p *post) isNotice() bool { return strings.HasPrefix(string(p.Type), "syste
 
 // props are the properties that webhooks and bots add to a post.
 type props struct {
-	Cards       []markup.Card `json:"attachments"`
-	FromWebhook archive.Text  `json:"from_webhook"` // "true"
-	FromBot     archive.Text  `json:"from_bot"`
-	Name        archive.Text  `json:"override_username"`
-	Username    archive.Name  `json:"username"` // of a notice: the name that its user had at the time
+	Cards       []slack.Card `json:"attachments"`
+	FromWebhook archive.Text `json:"from_webhook"` // "true"
+	FromBot     archive.Text `json:"from_bot"`
+	Name        archive.Text `json:"override_username"`
+	Username    archive.Name `json:"username"` // of a notice: the name that its user had at the time
 }
 
 // props decodes the properties of a post. It ignores values of unexpected types, because programs can put anything there,
@@ -144,7 +151,7 @@ func (p *post) props() (decoded props, err error) {
 	if data[0] == '"' && json.Unmarshal(data, &text) == nil { // the object may be encoded inside of a JSON string
 		data = []byte(text)
 	}
-	if _, err := archive.Decode(data, &decoded); archive.IsOverLimit(err) {
+	if _, err := loosejson.Decode(data, &decoded); loosejson.IsOverLimit(err) {
 		return decoded, err
 	}
 	return decoded, nil
@@ -164,9 +171,8 @@ var notImported = map[archive.Text]struct {
 	kind   importer.Kind
 	reason string
 }{
-	"emoji":  {"custom emoji", "this server has no emoji of its own"},
-	"role":   {"roles", "every user becomes an ordinary member"},
-	"scheme": {"permission schemes", "every user becomes an ordinary member"},
+	"role":   {"roles", "it defines permissions, and those of Mattermost are not imported"},
+	"scheme": {"permission schemes", "it defines permissions, and those of Mattermost are not imported"},
 }
 
 // kindLine is what reports call a line that has a problem, in place of a kind of record such as "users".
@@ -200,14 +206,14 @@ func (s *Source) eachLine(ctx context.Context, out importer.Output,
 			continue
 		}
 		l := &line{}
-		wrongField, err := archive.Decode(data, l)
-		if err != nil && !archive.IsOverLimit(err) && !bytes.HasSuffix(data, []byte("\n")) {
+		wrongField, err := loosejson.Decode(data, l)
+		if err != nil && !loosejson.IsOverLimit(err) && !bytes.HasSuffix(data, []byte("\n")) {
 			out.LeaveOut(location, archive.KindExport, "the file cannot be read from there on: "+importer.EndsTooEarly)
 			continue
 		}
 		if err != nil {
 			kind := kindLine
-			if archive.IsOverLimit(err) { // only threads get that large
+			if loosejson.IsOverLimit(err) { // only threads get that large
 				kind = importer.KindMessage
 			}
 			out.LeaveOut(location, kind, err.Error())

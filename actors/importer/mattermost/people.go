@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/actors/importer/markup"
 )
 
 func (u *user) displayName() string {
@@ -21,14 +23,14 @@ func (s *Source) addChannel(location string, c *channel, out importer.Output) er
 	name := channelName(c.Team, c.Name)
 	record := importer.Channel{
 		Key: s.keys.channel(c.Team, c.Name), Community: s.keys.team(c.Team), Name: c.title(),
-		Topic: string(cmp.Or(c.Header, c.Purpose)), Private: c.isPrivate(),
+		Topic: markup.Plain(s.spans(markup.Topic(string(c.Header), string(c.Purpose)), c.Team)), Private: c.isPrivate(),
 	}
 	if known := s.known.channels[name]; known != nil {
 		record.Position = known.position
 	}
 	reportRename(location, importer.KindChannel, channelName(archive.Name(record.Community), c.Name), record.Key, out)
 	if c.DeletedAt > 0 {
-		out.Repaired(location, importer.KindChannel, "it is archived: here it is an ordinary channel")
+		record.Archived, record.ArchivedAt = true, time.UnixMilli(int64(c.DeletedAt))
 	}
 	return out.Add(location, record)
 }
@@ -55,10 +57,6 @@ func (s *Source) addUser(location string, u *user, out importer.Output) error {
 		return err
 	}
 	isSystemGuest := hasRole(u.Roles, "system_guest")
-	isTeamAdmin := slices.ContainsFunc(u.Teams, func(t teamMember) bool { return hasRole(t.Roles, "team_admin") })
-	if isTeamAdmin || hasRole(u.Roles, "system_admin") {
-		out.Repaired(location, importer.KindUser, "it is an administrator: here it is an ordinary member")
-	}
 	for _, t := range u.Teams {
 		for _, c := range t.Channels {
 			if known := s.known.channels[channelName(t.Name, c.Name)]; known == nil || !known.isPrivate {
@@ -73,7 +71,13 @@ func (s *Source) addUser(location string, u *user, out importer.Output) error {
 				"as a guest it could read only some channels, but members can read all public ones")
 			continue
 		}
-		if err := out.Add(location, importer.Member{Community: s.keys.team(t.Name), User: key}); err != nil {
+		member := importer.Member{Community: s.keys.team(t.Name), User: key}
+		if hasRole(t.Roles, "team_admin") || hasRole(u.Roles, "system_admin") {
+			err = importer.AddAdmin(out, location, member)
+		} else {
+			err = out.Add(location, member)
+		}
+		if err != nil {
 			return err
 		}
 	}

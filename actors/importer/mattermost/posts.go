@@ -8,6 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // ordersPerLine is how many values of importer.Message.Order each line of the export gets. Order sorts messages with the
@@ -57,7 +58,7 @@ func (r *postReader) addThread(location string, lineNumber int, p *post) error {
 // addMessage completes m, which has the key and the place of p, and passes it on with its pin. exportedKey is the key
 // that p has without renames.
 func (r *postReader) addMessage(location string, p *post, exportedKey importer.Key, m *importer.Message) error {
-	whyLeftOut := ""
+	var whyLeftOut string
 	switch err := r.convertPost(location, p, m); {
 	case err != nil:
 		whyLeftOut = err.Error()
@@ -92,7 +93,8 @@ func (r *postReader) convertPost(location string, p *post, m *importer.Message) 
 		m.EditedAt = millis(p.EditedAt)
 	}
 	for _, exported := range p.Reactions {
-		reaction := importer.Reaction{Emoji: markup.Reaction(string(exported.Emoji)), User: r.keys.user(exported.User)}
+		reaction := importer.Reaction{Emoji: slack.Reaction(string(exported.Emoji)), User: r.keys.user(exported.User)}
+		reaction.Custom = r.emojiKey(p.Team, string(exported.Emoji))
 		if exported.CreatedAt > 0 {
 			reaction.At = millis(exported.CreatedAt)
 		}
@@ -110,7 +112,7 @@ func (r *postReader) convertPost(location string, p *post, m *importer.Message) 
 		extra.Name = string(props.Name) // shown in place of the author's name
 	}
 	keepText := func(text string) string { return text } // the texts of cards are Markdown already
-	for _, card := range props.Cards[:min(len(props.Cards), markup.MaxCards)] {
+	for _, card := range props.Cards[:min(len(props.Cards), slack.MaxCards)] {
 		card.Blocks = nil // Mattermost shows the fallback instead
 		extra.Embeds = append(extra.Embeds, card.Embed(keepText, keepText))
 	}

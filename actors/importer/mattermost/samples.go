@@ -8,7 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
-	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 const (
@@ -33,7 +33,7 @@ func (s sample) trace(k keys) importer.Trace {
 		t.Message = k.message(t.Message, s.reply)
 	}
 	if s.reaction.User != "" {
-		t.Reaction = importer.Reaction{Emoji: markup.Reaction(string(s.reaction.Emoji)), User: k.user(s.reaction.User)}
+		t.Reaction = importer.Reaction{Emoji: slack.Reaction(string(s.reaction.Emoji)), User: k.user(s.reaction.User)}
 	}
 	return t
 }

@@ -48,8 +48,8 @@ type files interface {
 const extension = ".jsonl"
 
 // attachmentFolders are the folders next to the JSONL file that can contain attachments. Mattermost writes the first
-// one. The tool that converts the exports of other chat servers writes the second one.
-var attachmentFolders = []string{"data", "bulk-export-attachments"}
+// one, and its older versions write the last one. The tool that converts the exports of other chat servers writes the second.
+var attachmentFolders = []string{"data", "bulk-export-attachments", "exported_emoji"}
 
 // Open opens an export, and reads its users and channels.
 func Open(ctx context.Context, cfg Config) (*Source, error) {
@@ -180,6 +180,8 @@ func (s *Source) readLines(ctx context.Context, out importer.Output, counter *tw
 			return s.addUser(location, l.User, out)
 		case l.Bot != nil:
 			return s.addBot(location, l.Bot, out)
+		case l.Emoji != nil:
+			return s.addEmoji(location, l.Emoji, out)
 		case l.Post != nil:
 			return posts.addThread(location, lineNumber, l.Post)
 		case l.DirectChannel != nil:

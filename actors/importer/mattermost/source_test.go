@@ -88,7 +88,14 @@ func TestRecords(t *testing.T) {
 	if !slices.Equal(got, want) {
 		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
 	}
-	reasons := []string{"only a notice", "as a guest", "custom emoji", "line 2: roles", "archived", `"user.email"`, `"user.teams.channels.roles"`, `"bot.owner"`, "an administrator"}
+	channels, members := archivetest.Of[importer.Channel](out), archivetest.Of[importer.Member](out)
+	if channels[0].Topic != "Green" || channels[0].Archived || !channels[3].Archived || channels[3].ArchivedAt.Unix() != 1700000000 {
+		t.Errorf("topics and archived channels: %+v", channels)
+	}
+	if roles := archivetest.Of[importer.Role](out); len(roles) != 1 || !slices.Equal(members[0].Roles, []importer.Key{roles[0].Key}) || members[1].Roles != nil {
+		t.Errorf("only ann is an administrator: %+v %+v", roles, members)
+	}
+	reasons := []string{"only a notice", "as a guest", "line 2: roles", `"user.email"`, `"user.teams.channels.roles"`, `"bot.owner"`, "an administrator"}
 	if len(out.LeftOut) != len(reasons) || slices.ContainsFunc(reasons, func(reason string) bool { return !out.HasLeftOut(reason) }) {
 		t.Errorf("%q", out.LeftOut)
 	}

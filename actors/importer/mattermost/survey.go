@@ -16,6 +16,7 @@ type survey struct {
 	users    map[string]string // display names by username
 	bots     map[string]bool   // by username
 	teams    map[string]bool
+	emoji    map[string]bool          // the names of the custom emoji
 	channels map[string]*knownChannel // by channelName
 	twins    twins
 }
@@ -44,7 +45,7 @@ var errNotExport = errors.New("it is no bulk export of Mattermost: it has neithe
 func (s *Source) readSurvey(ctx context.Context) error {
 	s.known = survey{
 		users: map[string]string{}, bots: map[string]bool{}, teams: map[string]bool{}, channels: map[string]*knownChannel{},
-		twins: twins{seed: maphash.MakeSeed()},
+		emoji: map[string]bool{}, twins: twins{seed: maphash.MakeSeed()},
 	}
 	var channels []*knownChannel
 	isExport := false
@@ -54,6 +55,8 @@ func (s *Source) readSurvey(ctx context.Context) error {
 		switch root := cmp.Or(l.Post, l.DirectPost); {
 		case l.Team != nil:
 			s.known.teams[string(l.Team.Name)] = true
+		case l.Emoji != nil:
+			s.known.emoji[string(l.Emoji.Name)] = true
 		case l.User != nil:
 			s.known.users[string(l.User.Username)] = archive.CutName(l.User.displayName())
 		case l.Bot != nil:

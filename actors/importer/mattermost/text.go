@@ -9,37 +9,31 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/markup"
 )
 
-// possibleMention matches a word that could mention a user (@name) or a channel (~name). The word must not directly
-// follow a letter, a digit or a character such as "/", because then it is part of an e-mail address or a URL.
-var possibleMention = regexp.MustCompile(`(?:^|[^\w@~/.=-])([@~][\w.-]{1,100})`)
+// possibleMention matches a word that could mention a user (@name) or a channel (~name).
+var possibleMention = regexp.MustCompile(`^[@~][\w.-]{1,100}`)
 
-// spans converts a text, which is Markdown already. Only mentions become spans of their own.
+// insideWord matches a character after which @ and ~ are part of an e-mail address, a path or a mark.
+var insideWord = regexp.MustCompile(`[\w@~/.=-]`)
+
+// spans converts a text, which is Markdown already. Only mentions and custom emoji become spans of their own.
 func (s *Source) spans(text string, team archive.Name) []importer.Span {
 	w := &markup.SpanWriter{}
 	text = text[:min(len(text), markup.MaxText)] // MaxText is more than fits into a message anyway
-	for piece, isCode := range markup.Pieces(text) {
-		if isCode { // text in backticks has no mentions or emoji
-			w.AddText(piece)
-			continue
+	w.AddMarkdown(text, "@~:", func(text string, at int) (importer.Span, int) {
+		if text[at] == ':' {
+			return s.convertEmoji(text[at:], team)
 		}
-		for {
-			found := possibleMention.FindStringSubmatchIndex(piece)
-			if found == nil {
-				break
-			}
-			start, end := found[2], found[3] // of the first capture group: the name with its @ or ~
-			span, length := s.parseMention(piece[start:end], team)
-			w.AddText(markup.ReplaceEmoji(piece[:start]))
-			w.Add(span)
-			piece = piece[start+length:]
+		word := possibleMention.FindString(text[at:])
+		if word == "" || insideWord.MatchString(text[max(0, at-1):at]) {
+			return importer.Span{}, 0
 		}
-		w.AddText(markup.ReplaceEmoji(piece))
-	}
+		return s.parseMention(word, team)
+	})
 	return w.Spans()
 }
 
 // parseMention returns the mention at the start of word, and the number of bytes of word that it covers. If word
-// mentions nothing, the span is the whole word as ordinary text.
+// mentions nothing, that number is 0.
 //
 // A name can end with ".", "_" or "-", but these can also be punctuation. So for "@mia." parseMention tries "mia."
 // first, and then "mia".
@@ -53,7 +47,7 @@ func (s *Source) parseMention(word string, team archive.Name) (importer.Span, in
 			return span, len(sign) + len(name)
 		}
 	}
-	return importer.Span{Text: word}, len(word)
+	return importer.Span{}, 0
 }
 
 // findMentioned returns the span for sign+name if that names a channel of the team, a user, or a group such as @here.

@@ -8,9 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"time"
-	"unicode/utf8"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
@@ -270,6 +268,15 @@ func timeOfDay(v value) *string {
 	return v.text
 }
 
+// timeZone is the check for a name such as Europe/Paris. It refuses a row with any other value.
+func timeZone(v value) *string {
+	name := protocol.ValueOr(v.text, "")
+	if _, err := time.LoadLocation(name); err != nil || name == "" || name == "Local" {
+		v.refuse("this server does not know it")
+	}
+	return v.text
+}
+
 // jsonObject returns a check for a JSON object with at most limit bytes. Any other value becomes NULL.
 func jsonObject(limit int) check {
 	return func(v value) *string {
@@ -286,17 +293,11 @@ func jsonObject(limit int) check {
 }
 
 // knownActions is the check for the permissions of a role, a Postgres array such as {BAN_USER,KICK_USER}. It removes
-// the permissions that do not exist here.
+// the permissions that do not exist here, and splits, which roleSettings imports.
 func knownActions(v value) *string {
-	if v.text == nil {
-		return new("{}")
-	}
 	var known []string
 	unknown := false
-	for action := range strings.SplitSeq(strings.Trim(*v.text, "{}"), ",") {
-		if action == "" {
-			continue
-		}
+	for _, action := range parseList(v.text) {
 		if _, ok := protocol.ParseAction(action); !ok {
 			unknown = true
 			continue
@@ -306,8 +307,15 @@ func knownActions(v value) *string {
 	if unknown {
 		v.change("some of its permissions do not exist here: removed")
 	}
-	return new("{" + strings.Join(known, ",") + "}")
+	return formatList(protocol.WithoutSplits(known))
 }
+
+// parseList returns the words in a Postgres array such as {BAN_USER,KICK_USER}, which may be NULL.
+func parseList(text *string) []string {
+	return strings.FieldsFunc(protocol.ValueOr(text, ""), func(r rune) bool { return r == '{' || r == ',' || r == '}' })
+}
+
+func formatList(words []string) *string { return new("{" + strings.Join(words, ",") + "}") }
 
 // instanceRole is the check for the role of a user in the whole instance: owner or ordinary user. An owner of the old
 // server stays an owner only if this instance has no owners of its own.
@@ -351,17 +359,6 @@ func email(v value) *string {
 
 // maxEmail is the longest e-mail address, in bytes (RFC 5321).
 const maxEmail = 254
-
-// emoji is the check for the emoji of a reaction.
-func emoji(v value) *string {
-	if v.text == nil || utf8.RuneCountInString(*v.text) > maxEmoji || rules.CheckEmoji(*v.text) != nil {
-		v.refuse("its emoji is not valid")
-	}
-	return v.text
-}
-
-// maxEmoji is the longest emoji of a reaction, in characters.
-const maxEmoji = 64
 
 // pushEndpoint is the check for the URL of a push service.
 func pushEndpoint(v value) *string {

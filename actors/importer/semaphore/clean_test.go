@@ -159,7 +159,7 @@ func TestFilePaths(t *testing.T) {
 // contentOf returns the content of a file of the old server; "": it was refused.
 func contentOf(t *testing.T, s *source, stored string) string {
 	t.Helper()
-	file, err := s.open(&stored)
+	file, err := s.open(t.Context(), oldBlob{path: &stored})
 	if err != nil {
 		return ""
 	}

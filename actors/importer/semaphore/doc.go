@@ -8,7 +8,8 @@
 // for the report that the user sees, or refuse the whole row.
 //
 // An import is a list of steps, and most steps copy one table. tables.go lists the tables with their columns and
-// checks, and rows.go reads them. messages.go, files.go, logins.go, links.go and settings.go have the special steps.
+// checks, and rows.go reads them. messages.go (with spans.go and extra.go), files.go, logins.go, links.go and
+// settings.go have the special steps, and role.go and overwrite.go those for the permissions of newer versions.
 // unknown.go reports what no step reads, such as the tables and columns of a newer Semaphore.
 //
 // Each step gets an importer.Store, named "to", which writes to this instance and collects the report: to.Do runs a

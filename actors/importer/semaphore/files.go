@@ -145,7 +145,9 @@ func (s *source) copyContents(ctx context.Context, to *importer.Store, rows []*i
 // size and the checksum in r. If the content cannot be read or fails a check, the file is imported with its name but without content.
 // If isComplete is true, an earlier import has handled the file, and nothing is copied.
 func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importer.Row, isComplete bool) error {
-	oldPath, oldThumbnail, oldChecksum := r.Values[filePath], r.Values[fileThumbnail], r.Values[fileChecksum]
+	isInS3 := protocol.ValueOr(r.Values[fileStorage], "") == protocol.StorageS3
+	original, thumbnail := oldBlob{r.Values[filePath], isInS3}, oldBlob{r.Values[fileThumbnail], isInS3}
+	oldChecksum := r.Values[fileChecksum]
 	// First describe an empty file without a thumbnail. The real values follow when the copy has succeeded.
 	newPath := blob.NewPath()
 	r.Values[fileStorage], r.Values[filePath], r.Values[fileThumbnail] = new(to.StorageType()), &newPath, nil
@@ -153,7 +155,7 @@ func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importe
 	if isComplete {
 		return nil // the row is stored already, so its values are not used
 	}
-	content, err := s.copyBlob(ctx, to, oldPath, *r.Values[fileMediaType], *r.Values[fileResource], newPath)
+	content, err := s.copyBlob(ctx, to, original, *r.Values[fileMediaType], *r.Values[fileResource], newPath)
 	if missing, ok := errors.AsType[*importer.NoContentError](err); ok {
 		r.Changes = append(r.Changes, missing.Reason+": only its name is imported")
 		return nil
@@ -168,20 +170,20 @@ func (s *source) copyContent(ctx context.Context, to *importer.Store, r *importe
 	if isComparable && !strings.EqualFold(*oldChecksum, content.OriginalChecksum) {
 		r.Changes = append(r.Changes, "its content is not what was uploaded: imported as it is")
 	}
-	if oldThumbnail == nil {
+	if thumbnail.path == nil {
 		return nil
 	}
-	return s.copyThumbnail(ctx, to, r, oldThumbnail)
+	return s.copyThumbnail(ctx, to, r, thumbnail)
 }
 
 // copyThumbnail copies the thumbnail of a file and sets its new path in r. It skips a thumbnail that is no valid image.
-func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *importer.Row, oldPath *string) error {
+func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *importer.Row, from oldBlob) error {
 	id, err := protocol.ParseID[protocol.FileID](*r.Values[fileID])
 	if err != nil {
 		return err
 	}
 	thumbnailPath := blob.ThumbnailPath(id)
-	_, err = s.copyBlob(ctx, to, oldPath, "" /* any type */, protocol.FileUserAvatar /* whose checks apply */, thumbnailPath)
+	_, err = s.copyBlob(ctx, to, from, "" /* any type */, protocol.FileUserAvatar /* whose checks apply */, thumbnailPath)
 	if _, isMissing := errors.AsType[*importer.NoContentError](err); isMissing {
 		return nil // this server will make a new thumbnail
 	}
@@ -192,10 +194,16 @@ func (s *source) copyThumbnail(ctx context.Context, to *importer.Store, r *impor
 	return nil
 }
 
-// copyBlob copies the bytes at a path of the old server into the storage.
-func (s *source) copyBlob(ctx context.Context, to *importer.Store, oldPath *string,
+// oldBlob says where the old server has the bytes of a file.
+type oldBlob struct {
+	path   *string // in S3, the key of the object
+	isInS3 bool
+}
+
+// copyBlob copies bytes of the old server into the storage.
+func (s *source) copyBlob(ctx context.Context, to *importer.Store, from oldBlob,
 	declaredType, resource, newPath string) (importer.Content, error) {
-	file, err := s.open(oldPath)
+	file, err := s.open(ctx, from)
 	if err != nil {
 		return importer.Content{}, err
 	}
@@ -203,13 +211,18 @@ func (s *source) copyBlob(ctx context.Context, to *importer.Store, oldPath *stri
 	return to.StoreContent(ctx, file, declaredType, resource, newPath)
 }
 
-// open opens a file by its path on the old server. It opens nothing outside of s.files, the old server's uploads.
-func (s *source) open(oldPath *string) (io.ReadCloser, error) {
-	if s.files == nil {
-		return nil, &importer.NoContentError{Reason: "the files of the old server were not given"}
-	}
-	if oldPath == nil || *oldPath == "" || len(*oldPath) > maxPath || strings.ContainsRune(*oldPath, 0) {
+// open opens a file of the old server. It opens nothing outside of the given bucket and uploads.
+func (s *source) open(ctx context.Context, from oldBlob) (io.ReadCloser, error) {
+	oldPath := from.path
+	switch {
+	case oldPath == nil || *oldPath == "" || len(*oldPath) > maxPath || strings.ContainsRune(*oldPath, 0):
 		return nil, &importer.NoContentError{Reason: "its path is not valid"}
+	case from.isInS3 && s.bucket != nil:
+		return s.openObject(ctx, *oldPath)
+	case from.isInS3 && s.files == nil:
+		return nil, &importer.NoContentError{Reason: "it is in the bucket of the old server, which was not given"}
+	case s.files == nil:
+		return nil, &importer.NoContentError{Reason: "the files of the old server were not given"}
 	}
 	for name := range relativeNames(*oldPath) {
 		file, err := s.files.Open(name)
@@ -221,6 +234,19 @@ func (s *source) open(oldPath *string) (io.ReadCloser, error) {
 		}
 	}
 	return nil, &importer.NoContentError{Reason: "its content is missing in the files of the old server"}
+}
+
+func (s *source) openObject(ctx context.Context, key string) (io.ReadCloser, error) {
+	object, err := s.bucket.Open(ctx, key)
+	switch {
+	case err == nil:
+		return object, nil
+	case ctx.Err() != nil:
+		return nil, ctx.Err()
+	case errors.Is(err, blob.ErrNotFound):
+		return nil, &importer.NoContentError{Reason: "its content is missing in the bucket of the old server"}
+	}
+	return nil, &importer.NoContentError{Reason: "it cannot be read from the bucket of the old server"}
 }
 
 // relativeNames yields the paths under which a file of the old server could be in the uploads, the most specific one

@@ -2,11 +2,8 @@ package semaphore
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
-	"unicode/utf8"
 
 	"github.com/jackc/pgx/v5"
 
@@ -19,20 +16,14 @@ import (
 // batchMessages is how many messages are stored in one transaction.
 const batchMessages = 1000
 
-// Limits of a message, whose text is a list of spans: pieces of plain text and mentions. The limits are higher than
-// those for new messages, because older versions of Semaphore had no limits.
-const (
-	maxSpans    = 1000
-	maxSpanText = 100_000 // characters
-)
-
-// messageColumns are the columns of the table Message that selectMessages reads. The spans follow as the last column.
+// messageColumns are the columns of the table Message that selectMessages reads. The spans and the name of the
+// webhook follow.
 var messageColumns = []string{
 	"id", "channelId", "directMessageGroupId", "authorId", "sentAt", "editedAt", "deletedAt", "pinned", "pinnedAt", "pinnedBy",
-	"deletedBy", "deletedByReason", "parentMessageId",
+	"deletedBy", "deletedByReason", "parentMessageId", "replyToId", "linkPreviews", "webhookId",
 }
 
-// selectMessages returns the query for all messages. Its last column has the spans of the message as a JSON array.
+// selectMessages returns the query for all messages. It has the spans of a message as a JSON array.
 //
 // The messages of each channel and of each direct conversation are sorted by time. A reply (m) must come after its
 // parent (p). So a reply with an earlier time is sorted by its parent's time, and among equal times replies come last.
@@ -44,9 +35,9 @@ func (s *source) selectMessages() string {
 		FROM (
 			SELECT json_build_array(%[3]s) AS element FROM "MessageSpan" span WHERE span."messageId" = t.id
 			ORDER BY span.position, span.id LIMIT %[4]d
-		) AS span`, archive.MaxValue, tooLarge, spanColumns(), maxSpans+1)
+		) AS span`, archive.MaxValue, tooLarge, s.spanColumns(), maxSpans+1)
 	return `SELECT ` + s.columnList("Message", messageColumns...) + `,
-		(` + selectSpans + `)::text
+		(` + selectSpans + `)::text, ` + s.columnList("Message", s.selectWebhookName()) + `
 		FROM (
 			SELECT m.* FROM "Message" m LEFT JOIN "Message" p ON p.id = m."parentMessageId"
 			ORDER BY m."channelId", m."directMessageGroupId", greatest(m."sentAt", p."sentAt"), p.id IS NOT NULL, m.id OFFSET 0
@@ -55,14 +46,6 @@ func (s *source) selectMessages() string {
 
 // tooLarge stands in the result of selectMessages for spans that exceed archive.MaxValue.
 const tooLarge = "too large"
-
-func spanColumns() string {
-	list := []string{"id", "type", "text", "userId", "specialKind", "communityId", "aliasId"}
-	for i, name := range list {
-		list[i] = fmt.Sprintf("left(span.%s::text, %d)", quote(name), maxSpanText+1)
-	}
-	return strings.Join(list, ", ")
-}
 
 // copyMessages is the step that copies messages with their spans.
 func (s *source) copyMessages(ctx context.Context, to *importer.Store) error {
@@ -119,7 +102,9 @@ func (s *source) message(location string, values []*string) *importer.MessageRow
 	m.DeletedBy = idOrNil[protocol.UserID](s, get("deletedBy"))
 	m.DeletedByReason = checked("deletedByReason", textUpTo(maxText))
 	m.ParentMessageID = idOrNil[protocol.MessageID](s, get("parentMessageId"))
+	m.ReplyToID = idOrNil[protocol.MessageID](s, get("replyToId"))
 	m.Spans = s.spans(m, values[len(messageColumns)])
+	setExtra(m, idOrNil[protocol.WebhookID](s, get("webhookId")), values[len(messageColumns)+1], get("linkPreviews"))
 	m.SearchText = rules.SearchText(m.Spans)
 	return m
 }
@@ -159,52 +144,4 @@ func (s *source) sentAt(m *importer.MessageRow, text *string) protocol.Instant {
 		return min(*parseCheckedTime(nearest), s.now)
 	}
 	return s.now
-}
-
-// spans converts the JSON array of spans in the last column of selectMessages.
-func (s *source) spans(m *importer.MessageRow, list *string) []protocol.Span {
-	spans := []protocol.Span{}
-	if list == nil {
-		return spans
-	}
-	var rows [][7]*string
-	if err := json.Unmarshal([]byte(*list), &rows); err != nil {
-		m.Changes = append(m.Changes, "its text cannot be read: left empty")
-		return spans
-	}
-	change := func(text string) {
-		if !slices.Contains(m.Changes, text) {
-			m.Changes = append(m.Changes, text)
-		}
-	}
-	const shortened = "its text is too long: shortened"
-	if len(rows) > maxSpans {
-		rows = rows[:maxSpans]
-		change(shortened)
-	}
-	for i, row := range rows {
-		id, spanType, text, user, special, community, alias := row[0], row[1], row[2], row[3], row[4], row[5], row[6]
-		if text != nil && utf8.RuneCountInString(*text) > maxSpanText {
-			text = new(firstRunes(*text, maxSpanText))
-			change(shortened)
-		}
-		span := protocol.Span{MessageID: m.ID, Position: i, Type: protocol.SpanPlaintext, Text: text}
-		if id != nil {
-			span.ID = s.idOf(*id)
-		}
-		if spanType != nil && slices.Contains(protocol.SpanTypes, *spanType) {
-			span.Type = *spanType
-		} else if spanType != nil {
-			change("a part of it has a type that this server does not know: only the text of that part is imported")
-		}
-		span.UserID = idOrNil[protocol.UserID](s, user)
-		span.CommunityID, span.AliasID = idOrNil[protocol.AnyID](s, community), idOrNil[protocol.AnyID](s, alias)
-		if special != nil && (*special == protocol.SpecialHere || *special == protocol.SpecialChannel) {
-			span.SpecialKind = special
-		} else if special != nil {
-			change("it has a mention that this server does not know: only its text is imported")
-		}
-		spans = append(spans, span)
-	}
-	return spans
 }

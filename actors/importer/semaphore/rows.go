@@ -32,6 +32,7 @@ type table struct {
 	// order is the SQL after ORDER BY, or empty for any order. If rows conflict, for example because they have the same
 	// name, the first row wins.
 	order string
+	where string // an SQL condition for the rows to read; empty: all
 	// before is optional. It runs before each batch of rows is inserted, in the same transaction.
 	before func(ctx context.Context, to *importer.Store, tx pgx.Tx, rows []*importer.Row) error
 }
@@ -78,6 +79,9 @@ func (s *source) copyTable(tbl table) func(context.Context, *importer.Store) err
 			}
 		}
 		sql := s.selectTable(tbl)
+		if tbl.where != "" {
+			sql += ` WHERE ` + tbl.where
+		}
 		if tbl.order != "" {
 			sql += ` ORDER BY ` + tbl.order
 		}

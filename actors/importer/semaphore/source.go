@@ -11,6 +11,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -18,6 +19,7 @@ import (
 type Config struct {
 	Database *pgx.ConnConfig
 	Files    string // folder with the uploaded files, or a zip file of it; empty: none are copied
+	Bucket   string // URL of the old server's S3 bucket; empty: its objects are looked up in Files
 	// RefreshKey is the JWT_REFRESH_SECRET with which the old server signs logins. Empty: users have to log in again.
 	RefreshKey string
 }
@@ -30,18 +32,25 @@ type source struct {
 	cfg     Config
 	conn    *pgx.Conn
 	tx      pgx.Tx
-	files   *archive.Archive           // nil: no files are copied
+	files   *archive.Archive           // nil without Config.Files
+	bucket  *blob.ForeignBucket        // nil without Config.Bucket
 	columns map[string]map[string]bool // columns[table][column] is true if the source has that column
+	actions protocol.ActionSet         // those that the source knows
 	now     protocol.Instant           // the time of the import, by the clock of the source database
 	origin  string                     // identifies the old server, such as "semaphore/<its id>"
 
 	hasOtherOwners bool // this instance has owners of its own: those of the old server become ordinary users
 }
 
-// FilesError is the error of Open if Config.Files cannot be opened. All other errors of Open concern the database.
+// FilesError is the error of Open if Config.Files cannot be opened.
 type FilesError struct{ error }
 
 func (e *FilesError) Unwrap() error { return e.error }
+
+// BucketError is the error of Open if Config.Bucket cannot be opened. All other errors of Open concern the database.
+type BucketError struct{ error }
+
+func (e *BucketError) Unwrap() error { return e.error }
 
 // Open opens the database of a Semaphore server, only for reading. closeSource must be called at the end.
 func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func(), err error) {
@@ -62,6 +71,11 @@ func Open(ctx context.Context, cfg Config) (job importer.Job, closeSource func()
 		}
 		s.files.StripEnclosingFolder() // if a zip file wraps everything in one folder, drop that folder from the paths
 	}
+	if cfg.Bucket != "" {
+		if s.bucket, err = blob.OpenForeignBucket(ctx, cfg.Bucket); err != nil {
+			return job, nil, &BucketError{err}
+		}
+	}
 	job, err = s.job(ctx)
 	return job, s.close, persistence.OneLine(err)
 }
@@ -72,6 +86,9 @@ func (s *source) close() {
 	}
 	if s.files != nil {
 		_ = s.files.Close()
+	}
+	if s.bucket != nil {
+		_ = s.bucket.Close()
 	}
 }
 
@@ -101,7 +118,10 @@ func (s *source) connect(ctx context.Context) error {
 		SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0`); err != nil {
 		return err
 	}
-	return s.readColumns(ctx)
+	if err := s.readColumns(ctx); err != nil {
+		return err
+	}
+	return s.readActions(ctx)
 }
 
 // readColumns finds out which tables and columns there are: older versions of Semaphore lack some.

@@ -16,10 +16,10 @@ const (
 	kindSettings       importer.Kind = "settings of the instance"
 	kindAppearance     importer.Kind = "settings of appearance"
 	kindNotifySettings importer.Kind = "settings of notifications"
+	kindTimeZone       importer.Kind = "time zones"
 	kindOverride       importer.Kind = "settings of channels"
 	kindBlock          importer.Kind = "blocked users"
 	kindFriendship     importer.Kind = "friendships"
-	kindRole           importer.Kind = "roles"
 	kindAssignment     importer.Kind = "roles of users"
 	kindAliasMember    importer.Kind = "members of groups of users"
 	kindBan            importer.Kind = "bans"
@@ -36,6 +36,8 @@ const (
 	kindClip           importer.Kind = "clips"
 	kindLogin          importer.Kind = "logins"
 	kindPush           importer.Kind = "push subscriptions"
+	kindWebhook        importer.Kind = "webhooks"
+	kindSound          importer.Kind = "soundboard sounds"
 	kindRecording      importer.Kind = "recordings"
 )
 
@@ -75,12 +77,20 @@ func (s *source) steps() []step {
 		}
 	}
 	addTables(people)
+	if s.columns[timeZones.name]["dndTimezone"] {
+		list = append(list, step{string(kindTimeZone), timeZones.name, "", s.copyTable(timeZones), repeats})
+	}
 	addTables(communities)
+	for _, t := range s.roleSettings() {
+		list = append(list, step{string(t.kind), t.name, "", s.copyTable(t), repeats})
+	}
+	list = append(list, step{string(kindOverwrite), "Channel", "", s.copyOverwrites, repeats})
 	addTables(invites)
 	addTables(conversations)
 	list = append(list,
 		step{"messages", "Message", importer.KindMessage, s.copyMessages, repeats},
 		step{"files", "File", importer.KindFile, s.copyFiles, repeats})
+	addTables([]table{customEmoji, webhooks})
 	addTables(aboutMessages)
 	return append(list,
 		step{"pictures of users", "User", "", s.linkUsers, runsOnce},
@@ -88,6 +98,7 @@ func (s *source) steps() []step {
 		step{"logins", "RefreshToken", kindLogin, s.copyLogins, repeats},
 		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), repeats},
 		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, repeats},
+		step{"sounds", "SoundboardSound", kindSound, s.leaveOutByName("SoundboardSound", kindSound), repeats},
 		step{"unknown tables and columns", "User", "", s.reportUnknown, repeats},
 		step{"other files", "File", "", s.reportUnusedFiles, repeats},
 		step{"search index", "Message", "", importer.UpdateSearch, repeats})
@@ -146,6 +157,11 @@ var people = []table{
 		}},
 }
 
+var timeZones = table{
+	name: "UserNotificationSettings", kind: kindTimeZone, into: importdb.TimeZones, where: `t."dndTimezone" <> ''`,
+	columns: []column{{"dndTimezone", timeZone}},
+}
+
 // communityOfAssignedRole is an SQL expression for a row of UserRoles. It yields the community of the role, or the empty
 // string for a role of the whole instance. It yields NULL if the role does not exist, or is assigned in a community to
 // which it does not belong. The check roleCommunity refuses such a row.
@@ -160,7 +176,7 @@ var communities = []table{
 	{name: "Membership", kind: importer.KindMember, into: importdb.Members, columns: []column{
 		{"joinedAt", pastTime}, {"userId", foreignKey}, {"communityId", foreignKey},
 	}},
-	{name: "Role", kind: kindRole, into: importdb.Roles, order: oldestFirst, before: freeRoleNames, columns: []column{
+	{name: "Role", kind: importer.KindRole, into: importdb.Roles, order: oldestFirst, before: freeRoleNames, columns: []column{
 		{"name", nameOrDefault(maxName, "Role")}, {"communityId", foreignKey}, {"isDefault", boolOrDefault(false)},
 		{"actions", knownActions}, {"createdAt", pastTime},
 		{"(NULL)", textUpTo(maxName)}, // Semaphore has no kinds: the trigger role_kind_from_name sets them

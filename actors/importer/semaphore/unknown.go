@@ -17,7 +17,6 @@ import (
 const (
 	kindUnknownRow   importer.Kind = "rows of unknown tables"
 	kindUnknownValue importer.Kind = "values of unknown columns"
-	kindOverwrite    importer.Kind = "permissions of channels"
 )
 
 // otherColumns are the known columns that no table lists: special steps or SQL expressions read them, or this server
@@ -26,20 +25,26 @@ var otherColumns = map[string][]string{
 	"User":           {"avatarUrl", "bannerUrl", "bannedById", "storageUsedBytes"},
 	"Community":      {"avatar", "banner"},
 	"UserRoles":      {"communityId", "isInstanceRole"},
+	"Role":           {"position"},
+	"Channel":        {"preset"},
+	overwriteTable:   {"id", "channelId", "targetType", "roleId", "userId", "allow", "deny", "createdAt", "updatedAt"},
 	"InstanceInvite": {"uses"},
-	"Message":        append([]string{"pendingAttachments", "searchText", "replyCount", "lastReplyAt"}, messageColumns...),
-	"MessageSpan":    {"id", "messageId", "position", "type", "text", "userId", "specialKind", "communityId", "aliasId"},
-	"File":           {"deletedAt"},
-	"RefreshToken":   {"tokenHash", "familyId", "consumed", "consumedAt"},
+	"Message":        append([]string{"pendingAttachments", "searchText", "replyCount", "lastReplyAt", "clientNonce"}, messageColumns...),
+	"MessageSpan":    append([]string{"messageId", "position"}, spanFields...),
+	"File":           {"deletedAt", "width", "height"},
+	"RefreshToken":   {"tokenHash", "familyId", "consumed", "consumedAt", "deviceId", "clientType"},
 }
 
-// ignoredTables need no line: the first is the history of the schema, and leaveOutRecordings reports the second.
-var ignoredTables = []string{"_prisma_migrations", "EgressSession"}
+// ignoredTables need no line.
+var ignoredTables = []string{
+	"_prisma_migrations", "PasswordResetToken", "MessageNonceTombstone", // bookkeeping
+	"EgressSession", "SoundboardSound", // steps of their own report these
+}
 
 // knownColumns returns the columns that the import knows, by table.
 func knownColumns() map[string][]string {
 	known := maps.Clone(otherColumns)
-	single := []table{settingsTable, fileTable, logins, pushSubscriptions}
+	single := []table{settingsTable, fileTable, logins, pushSubscriptions, customEmoji, webhooks, timeZones}
 	for _, t := range slices.Concat(single, people, communities, invites, conversations, aboutMessages) {
 		names := []string{"id"}
 		for _, c := range t.columns {
@@ -72,8 +77,6 @@ func (s *source) reportUnknown(ctx context.Context, to *importer.Store) error {
 			to.LeaveOut(t.Name, "tables", fmt.Sprintf("the user of the database has no permission to read %q", t.Name))
 		case known[t.Name] != nil:
 			err = s.reportColumns(ctx, to, t.Name, known[t.Name])
-		case t.Name == overwriteTable && s.hasOverwrites():
-			err = s.reportOverwrites(ctx, to)
 		default:
 			err = s.reportRows(ctx, to, t.Name)
 		}
@@ -82,6 +85,19 @@ func (s *source) reportUnknown(ctx context.Context, to *importer.Store) error {
 		}
 	}
 	return nil
+}
+
+// leaveOutByName returns the step that reports the rows of a table for which this server has no feature.
+func (s *source) leaveOutByName(table string, kind importer.Kind) func(context.Context, *importer.Store) error {
+	return func(ctx context.Context, to *importer.Store) error {
+		sql := `SELECT ` + s.columnList(table, "name") + ` FROM ` + quote(table) + ` t ORDER BY 1`
+		return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
+			for _, values := range rows {
+				to.LeaveOut(locationOf(table, values[0]), kind, "this server does not support them")
+			}
+			return nil
+		})
+	}
 }
 
 func (s *source) reportRows(ctx context.Context, to *importer.Store, table string) error {
@@ -113,34 +129,6 @@ func (s *source) reportColumns(ctx context.Context, to *importer.Store, table st
 		}
 	}
 	return nil
-}
-
-// overwriteTable has the permissions that a channel adds to those of roles, or takes from them.
-const overwriteTable = "ChannelPermissionOverwrite"
-
-func (s *source) hasOverwrites() bool {
-	return s.columns[overwriteTable]["channelId"] && s.columns["Channel"] != nil && s.columns["Community"] != nil
-}
-
-// reportOverwrites gives each channel with permissions of its own a line, because a read-only channel is open without them.
-func (s *source) reportOverwrites(ctx context.Context, to *importer.Store) error {
-	const maxNamed = 1000
-	rows, _ := s.tx.Query(ctx, `
-		SELECT coalesce(left(c.name, 100), '?'), coalesce(left(g.name, 100), '?'), count(*) FROM `+quote(overwriteTable)+` t
-		LEFT JOIN "Channel" c ON c.id = t."channelId" LEFT JOIN "Community" g ON g.id = c."communityId"
-		GROUP BY c.id, c.name, g.name ORDER BY 2, 1`) // ForEachRow returns the error
-	var channel, community string
-	var count int64
-	named := 0
-	_, err := pgx.ForEachRow(rows, []any{&channel, &community, &count}, func() error {
-		which := "more channels"
-		if named++; named <= maxNamed {
-			which = fmt.Sprintf("the channel %q of %q", channel, community)
-		}
-		to.LeaveOutMany(overwriteTable, kindOverwrite, "this server has none, so only roles decide who can write in "+which, count)
-		return nil
-	})
-	return err
 }
 
 // reportUnusedFiles is the step that reports the old server's uploads to which no row of the table File refers.

@@ -23,10 +23,10 @@ const newerVersion = `
 	CREATE TABLE "Empty" (id text);
 	CREATE TABLE _prisma_migrations (id text); INSERT INTO _prisma_migrations VALUES ('1');
 	CREATE TABLE "ChannelPermissionOverwrite" (id text, "channelId" text); INSERT INTO "ChannelPermissionOverwrite" SELECT id, id FROM "Channel";
-	ALTER TABLE "Message" ADD "replyToId" text, ADD "neverSet" text;
-	UPDATE "Message" SET "replyToId" = id WHERE pinned;
+	ALTER TABLE "Message" ADD "mood" text, ADD "neverSet" text;
+	UPDATE "Message" SET "mood" = id WHERE pinned;
 	ALTER TABLE "MessageSpan" ALTER type TYPE text;
-	UPDATE "MessageSpan" SET type = 'CODE_BLOCK' WHERE text = 'first of all';
+	UPDATE "MessageSpan" SET type = 'DRAWING' WHERE text = 'first of all';
 	INSERT INTO "Message" (id, "channelId") SELECT name, c.id FROM (SELECT id FROM "Channel") c, unnest('{long,huge}'::text[]) name;
 	INSERT INTO "MessageSpan" (id, "messageId", position, type, text)
 		SELECT 'long' || n, 'long', n, 'PLAINTEXT', 'a' FROM generate_series(1, 1001) n UNION ALL
@@ -63,13 +63,13 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 	}
 	for text, count := range map[string]int{
 		`the table "Sticker": 2 `: 1, "does not know the table": 1,
-		`the column "Message.replyToId": 1 `: 1, "does not know the column": 1,
-		`who can write in the channel "general" of "Home": 1 `: 1,
-		"has a type that this server does not know":            1,
-		"nothing that is imported uses it: 1 (stray)":          1,
-		"it is larger than 64 MB: 1 (Message huge)":            1,
-		"its text is too long: shortened: 1 (Message long)":    1,
-		"users: a text is too long: shortened: 1 ":             1,
+		`the column "Message.mood": 1 `: 1, "does not know the column": 1,
+		`check the channel "general" of "Home": an override is not valid here: 1 `: 1,
+		"has a type that this server does not know":                                1,
+		"nothing that is imported uses it: 1 (stray)":                              1,
+		"it is larger than 64 MB: 1 (Message huge)":                                1,
+		"its text is too long: shortened: 1 (Message long)":                        1,
+		"users: a text is too long: shortened: 1 ":                                 1,
 	} {
 		if got := strings.Count(out.String(), text); got != count {
 			t.Errorf("the report has %q %d times", text, got)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // withDay returns an export with one channel and these elements in its day file.
@@ -44,9 +45,9 @@ func TestBlocks(t *testing.T) {
 			`{"type":"rich_text_preformatted","elements":[`+text("x < *y*")+`]}`),
 			"**2\\*3** [user U1 @ann]🎉[page](https://example.org/?a&b)\n1. one\n2. two\n> \\# a\n> b\n```\nx < *y*\n```", ""},
 		{"buttons", "", `{"type":"actions","elements":[{"type":"button","text":{"type":"plain_text","text":"Open"},"url":"https://example.org"},{"type":"static_select"}]}`,
-			"[Open](https://example.org)", lostControls},
-		{"an image at Slack", "", `{"type":"image","alt_text":"a leaf","image_url":"https://files.slack.com/a?t=xoxe-1"}`, "a leaf", lostImage},
-		{"an unknown block", "", `5,{"type":"poll","title":"When?"}`, "When?", lostBlock},
+			"[Open](https://example.org)", slack.LostControls},
+		{"an image at Slack", "", `{"type":"image","alt_text":"a leaf","image_url":"https://files.slack.com/a?t=xoxe-1"}`, "a leaf", slack.LostImage},
+		{"an unknown block", "", `5,{"type":"poll","title":"When?"}`, "When?", slack.LostBlock},
 	} {
 		_, out := read(t, withDay(`{"user":"U1","ts":"1700000000.000100",`+c.fields+`"blocks":[`+c.blocks+`]}`).Folder(t, "x"))
 		messages := archivetest.Of[importer.Message](out)
@@ -87,7 +88,6 @@ func TestNothingIsDroppedSilently(t *testing.T) {
 	}).Zip(t, "x.zip"))
 	const message = "general/2023-11-14.json: element 1"
 	want := []string{
-		"channels.json: element 1: channels: it is archived: here it is an ordinary channel",
 		"channels.json: element 1: pins: it pins a file, and this server pins only messages",
 		message + `: fields: the field "metadata" of messages is not imported`,
 		message + `: fields: the field "files.plain_text" of messages is not imported`,

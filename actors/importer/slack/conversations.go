@@ -13,6 +13,8 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // conversationList describes a file of the export that lists the conversations of one kind.
@@ -55,6 +57,7 @@ type listEntry struct {
 // conversation is what the package remembers of a channel or a direct conversation.
 type conversation struct {
 	id, name              string
+	workspace             *workspace
 	isDirect              bool
 	isGeneral, isArchived bool
 	pinsComeFromList      bool   // its listEntry names pins; if not, the pins are taken from its messages
@@ -80,7 +83,7 @@ func (s *Source) listConversations(ctx context.Context, w *workspace) error {
 			}
 			c := &conversation{
 				id: string(e.ID), name: string(e.Name), isDirect: list.isDirect, isGeneral: e.General, isArchived: e.Archived,
-				pinsComeFromList: len(e.Pins) > 0 && !list.isDirect,
+				pinsComeFromList: len(e.Pins) > 0 && !list.isDirect, workspace: w,
 			}
 			if c.id != "" && !seen[c.id] {
 				seen[c.id] = true
@@ -216,14 +219,11 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 	out importer.Output) error {
 	key := importer.Key(e.ID)
 	err := out.Add(location, importer.Channel{
-		Key: key, Community: w.key, Name: string(e.Name), Topic: string(cmp.Or(e.Topic.Value, e.Purpose.Value)),
-		Position: position, Private: list.isPrivate, CreatedAt: unixTime(e.Created),
+		Key: key, Community: w.key, Name: string(e.Name), Topic: s.topicOf(e),
+		Position: position, Private: list.isPrivate, Archived: e.Archived, CreatedAt: unixTime(e.Created),
 	})
 	if err != nil {
 		return err
-	}
-	if e.Archived {
-		out.Repaired(location, importer.KindChannel, "it is archived: here it is an ordinary channel")
 	}
 	_, hasUsers := s.files.Find(w.folder + "users.json")
 	for _, member := range keys(e.Members) {
@@ -251,6 +251,11 @@ func (s *Source) addChannel(location string, w *workspace, list conversationList
 		}
 	}
 	return nil
+}
+
+func (s *Source) topicOf(e *listEntry) string {
+	topic := markup.Topic(string(e.Topic.Value), string(e.Purpose.Value))
+	return s.withNames(slack.ToMarkdown(topic))
 }
 
 // reportUnlisted reports the folders with day files that belong to no listed conversation. Their messages are not

@@ -7,14 +7,14 @@
 //
 //   - source.go finds the lists and the folders, and decides in which order they are read.
 //   - people.go and conversations.go read the lists.
-//   - messages.go reads the day files, and files.go finds uploaded files.
-//   - markdown.go converts Slack's markup and blocks.go its blocks. text.go resolves mentions and links.
+//   - messages.go reads the day files, files.go finds uploaded files, and emoji.go the images of custom emoji.
+//   - text.go resolves mentions, after package protocol/slack has converted Slack's markup and blocks.
 //
 // Slack does not put uploaded files into exports, only their URLs. The package neither opens nor shows these
 // URLs, because they contain a token with which anybody can read the files.
 //
 // The ts of a message is its time, and identifies it within its conversation. A notice is a message that Slack itself
-// has written, such as "Mia has joined". A card is what a program attaches to a message (markup.Card). A span is a
+// has written, such as "Mia has joined". A card is what a program attaches to a message (slack.Card). A span is a
 // piece of the text of a message: either a mention or ordinary text.
 //
 // The core is package importer, which stores the records. To pass a record on means to give it to the core with

@@ -2,12 +2,11 @@ package slack
 
 import (
 	"cmp"
-	"net/url"
 	"regexp"
-	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // file is an uploaded file as messages describe it.
@@ -32,10 +31,10 @@ func (s *Source) addFiles(location string, c *conversation, files []file, record
 		case f.Mode == "hidden_by_limit":
 			out.LeaveOut(location, importer.KindFile, "Slack has hidden it, because the workspace has no paid plan")
 		case f.External:
-			if !isPublicURL(string(f.URL)) {
+			if !slack.IsPublicURL(string(f.URL)) {
 				out.LeaveOut(location, importer.KindFile, "it is only a link, which is not valid or could reveal a token of Slack")
 			}
-			addLine(record, unescape.Replace(linkTo(string(f.URL), literal(string(cmp.Or(f.Title, f.Name))))))
+			addLine(record, slack.Link(string(f.URL), string(cmp.Or(f.Title, f.Name))))
 		default:
 			record.Files = append(record.Files,
 				importer.File{Key: importer.Key(f.ID), Name: name, MediaType: string(f.Type), Path: s.findUpload(c, string(f.ID))})
@@ -62,29 +61,6 @@ func (s *Source) firstFile(folder, id, separator string) string {
 		}
 	}
 	return ""
-}
-
-// linkTo returns a link in tagged Markdown, or only the text if isPublicURL refuses the address.
-func linkTo(address, tagged string) string {
-	if !isPublicURL(address) {
-		return tagged
-	}
-	return markdownLink(escape.Replace(address), tagged)
-}
-
-// isPublicURL reports whether an address is an HTTP(S) URL that cannot contain a token of Slack, with which anybody could
-// read the files.
-func isPublicURL(address string) bool {
-	const tokenPrefix = "xoxe-" // of the tokens in exports
-	u, err := url.Parse(address)
-	isHTTP := err == nil && (u.Scheme == "http" || u.Scheme == "https")
-	return isHTTP && !isSlackHost(u.Hostname()) && !strings.Contains(address, tokenPrefix)
-}
-
-func isSlackHost(host string) bool {
-	host = "." + strings.ToLower(host)
-	return strings.HasSuffix(host, ".slack.com") || strings.HasSuffix(host, ".slack-files.com") ||
-		strings.HasSuffix(host, ".slack-edge.com")
 }
 
 // addLine adds a text to a message, in a line of its own.

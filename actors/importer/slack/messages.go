@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/archive"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 // message is an element of a day file.
@@ -37,7 +38,7 @@ type message struct {
 	PinnedTo    []archive.Text    `json:"pinned_to"` // ids of conversations
 	Files       []file            `json:"files"`
 	File        *file             `json:"file"` // in older exports, where a message has at most one file
-	Cards       []markup.Card     `json:"attachments"`
+	Cards       []slack.Card      `json:"attachments"`
 	Blocks      []json.RawMessage `json:"blocks"`
 	UserProfile *profile          `json:"user_profile"`
 	BotProfile  struct {
@@ -111,7 +112,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 	}
 	record.Author = author.Key
 	for _, r := range m.Reactions {
-		emoji, users := markup.Reaction(string(r.Name)), keys(r.Users)
+		emoji, users := slack.Reaction(string(r.Name)), keys(r.Users)
 		if !markup.AcceptsReaction(emoji, location, out) {
 			continue
 		}
@@ -120,7 +121,7 @@ func (s *Source) addMessage(location string, c *conversation, m *message, out im
 		}
 		for _, user := range users {
 			// The export has no times of reactions. The server sorts reactions by time, so each gets 1 ms more.
-			reaction := importer.Reaction{Emoji: emoji, User: user}
+			reaction := importer.Reaction{Emoji: emoji, Custom: s.emojiKey(c, string(r.Name)), User: user}
 			reaction.At = at.Add(time.Duration(len(record.Reactions)) * time.Millisecond)
 			record.Reactions = append(record.Reactions, reaction)
 		}
@@ -162,8 +163,8 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 		}
 	}
 	extra := protocol.MessageExtra{Bot: m.Bot != "" || m.Subtype == "bot_message" || s.people.isBot[string(record.Author)]}
-	blocks := &blockConverter{}
-	record.Text = s.spans(blocks.body(text, m.Blocks, extra.Bot))
+	blocks := &slack.Converter{}
+	record.Text = s.withEmoji(c, s.spans(blocks.Body(text, m.Blocks, extra.Bot)))
 	files := m.Files
 	if len(files) == 0 && m.File != nil && m.Subtype != "file_comment" { // a comment does not repeat the file
 		files = []file{*m.File}
@@ -172,24 +173,22 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 	if extra.Bot {
 		extra.Name = s.oneTimeBotName(m, record.Author)
 	}
-	for _, card := range m.Cards[:min(len(m.Cards), markup.MaxCards)] {
-		extra.Embeds = append(extra.Embeds, s.convertCard(card, blocks))
+	for _, card := range m.Cards[:min(len(m.Cards), slack.MaxCards)] {
+		extra.Embeds = append(extra.Embeds, s.convertCard(card, record.Text, blocks))
 	}
 	record.Extra = markup.FitExtra(extra, location, out)
-	for _, loss := range blocks.losses {
+	for _, loss := range blocks.Losses {
 		out.Repaired(location, importer.KindMessage, loss)
 	}
 }
 
-func (s *Source) convertCard(card markup.Card, blocks *blockConverter) protocol.Embed {
-	withNames := func(tagged string) string { return markup.Plain(s.spans(tagged)) }
-	embed := card.Embed(s.plainText, func(text string) string { return withNames(toMarkdown(text)) })
-	fromBlocks := withNames(blocks.body("", card.Blocks, true /* from an app */))
-	if len(card.Blocks) > 0 && embed.Description == "" && fromBlocks == "" {
-		fromBlocks = withNames(toMarkdown(string(card.Fallback)))
+// convertCard returns a link preview if the card is about a link in the message's text, and has no more than a preview.
+func (s *Source) convertCard(card slack.Card, text []importer.Span, blocks *slack.Converter) protocol.Embed {
+	link := markup.PreviewedLink(text, slack.Unescape(string(cmp.Or(card.Original, card.Link))))
+	if link != "" && len(card.Fields) == 0 && len(card.Blocks) == 0 && card.Pretext == "" {
+		return card.Preview(link, func(text string) string { return slack.PlainText(text, s.withNames) })
 	}
-	embed.Description = strings.TrimSpace(embed.Description + "\n" + fromBlocks)
-	return embed
+	return blocks.Embed(card, s.withNames)
 }
 
 // author returns the author of a message, or an empty user if it has none. For a user from the lists, only Key is set.

@@ -177,9 +177,6 @@ func (u *user) reportLosses(location string, out importer.Output) {
 	if realName := cmp.Or(u.Profile.RealName, u.RealName); realName != "" && string(realName) != u.displayName() {
 		out.Repaired(location, importer.KindUser, "it has a display name and a full name: only the display name is imported")
 	}
-	if u.IsAdmin {
-		out.Repaired(location, importer.KindUser, "it is an administrator: here it is an ordinary member")
-	}
 }
 
 func (s *Source) convertUser(u *user) importer.User {
@@ -207,7 +204,11 @@ func (s *Source) addMember(location string, w *workspace, u *user, out importer.
 		out.LeaveOut(location, importer.KindMember, "it belongs to another workspace, with which channels were shared")
 		return nil
 	}
-	return out.Add(location, importer.Member{Community: w.key, User: importer.Key(u.ID)})
+	member := importer.Member{Community: w.key, User: importer.Key(u.ID)}
+	if u.IsAdmin {
+		return importer.AddAdmin(out, location, member)
+	}
+	return out.Add(location, member)
 }
 
 // origin has the ids of a user's workspace and organisation. Older exports name neither.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"maps"
 	"path"
 	"path/filepath"
 	"regexp"
@@ -32,6 +33,7 @@ type Source struct {
 	workspaces []*workspace
 	people     people
 	channels   map[string]string // names of all channels by id
+	emoji      map[string]string // paths of the images of custom emoji, by name
 	givenName  string            // Config.Name
 }
 
@@ -56,6 +58,7 @@ func Open(ctx context.Context, cfg Config) (*Source, error) {
 	files.Unread = archive.NewUnreadFields(ignoredFields, nil)
 	s := &Source{files: files, usage: archive.NewUsage(files), channels: map[string]string{}, givenName: cfg.Name}
 	s.findWorkspaces(cfg)
+	s.findEmoji()
 	if len(s.workspaces) == 0 {
 		// If the zip file is truncated, IncompleteOr reports that instead: the lists may be in the missing part.
 		err = fmt.Errorf("%s: %w", cfg.Path, files.IncompleteOr(errNotSlack))
@@ -215,6 +218,9 @@ func (s *Source) Parts(context.Context) ([]importer.Part, error) {
 			listPaths = append(listPaths, w.folder+l.file)
 		}
 		add(strings.TrimPrefix(w.folder, s.top)+"channels", s.sizeOf(listPaths), s.readConversations(w))
+	}
+	if len(s.emoji) > 0 {
+		add("custom emoji", s.sizeOf(slices.Collect(maps.Values(s.emoji))), s.readEmoji)
 	}
 	for _, w := range s.workspaces {
 		for _, c := range w.conversations {

@@ -109,12 +109,12 @@ func TestRecords(t *testing.T) {
 			t.Errorf("%q is missing in\n%s", message, strings.Join(got, "\n"))
 		}
 	}
-	for _, reason := range []string{"only a notice", "as a guest", "another workspace", "deleted in Slack", "profile.email", "archived", "canvas_in", "integration_logs", "full name"} {
+	for _, reason := range []string{"only a notice", "as a guest", "another workspace", "deleted in Slack", "profile.email", "canvas_in", "integration_logs", "full name"} {
 		if !out.HasLeftOut(reason) {
 			t.Errorf("%q is missing in %q", reason, out.LeftOut)
 		}
 	}
-	if len(out.LeftOut) != 9 {
+	if len(out.LeftOut) != 8 {
 		t.Errorf("%q", out.LeftOut)
 	}
 }

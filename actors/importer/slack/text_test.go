@@ -11,6 +11,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol/markdown"
+	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
 var texts = &Source{
@@ -31,13 +33,15 @@ func TestSpans(t *testing.T) {
 		`¯\_(ツ)_/¯ www.example.org/_a_/b`:              `¯\_(ツ)_/¯ www.example.org/_a_/b`,
 		"*bold `code` too*":                            "**bold `code` too**",
 		"`a\nb`":                                       "\\`a\nb\\`",
-		"# text\n&gt; ## more\n#tag\n+ 1\n---\n- item": "\\# text\n> \\## more\n#tag\n\\+ 1\n\\---\n- item",
-		"a|b\n-|-":                          "a|b\n\\-|-",
-		"```line1\nline2```":                "```\nline1\nline2\n```",
-		"see ```go\n# a &lt; b``` then":     "see \n```\ngo\n# a < b\n```\n then",
-		"```\na\n```\nb":                    "```\na\n```\nb",
-		"&gt; ```a\nb```":                   "> ```\n> a\n> b\n> ```",
-		"intro\n&gt;&gt;&gt; long\n```a```": "intro\n> long\n> ```\n> a\n> ```",
+		"# text\n&gt; ## more\n#tag\n+ 1\n---\n- item": "\\# text\n> \\## more\n#tag\n+ 1\n\\---\n- item",
+		"&gt;quoted\n-# large":                         "> quoted\n\\-# large",
+		`C:\a\_b\.c`:                                   `C:\a\_b\.c`,
+		"a|b\n-|-":                                     "a|b\n\\-|-",
+		"```line1\nline2```":                           "```\nline1\nline2\n```",
+		"see ```go\n# a &lt; b``` then":                "see \n```\ngo\n# a < b\n```\n then",
+		"```\na\n```\nb":                               "```\na\n```\nb",
+		"&gt; ```a\nb```":                              "> ```\n> a\n> b\n> ```",
+		"intro\n&gt;&gt;&gt; long\n```a```":            "intro\n> long\n> ```\n> a\n> ```",
 		"<tel:1|1> <tel:+4930123|+49 30 123> <tel:7|call> <tel:8>": "1 +49 30 123 call (tel:7) 8",
 		"<slack://open|app> <mailto:a@example.org|Ann>":            "app (slack://open) [Ann](mailto:a@example.org)",
 		"<mailto:a_@example.org|a_@example.org>":                   "a_@example.org",
@@ -50,14 +54,15 @@ func TestSpans(t *testing.T) {
 		"<#C1> <#C2|plants> <#C3|>":                                "[channel C1 #general] [channel C2 #plants] [channel C3 #private-channel]",
 		"<!here> <!channel> <!everyone|@everyone>":                 "[here] [everyone] [everyone]",
 		"<!subteam^S1|@gardeners> <!subteam^S1>":                   "@gardeners @subteam",
-		"<!date^1700000000^{date}|14 November 2023>":               "14 November 2023",
+		"<!date^1700000000^{date} at {time}|14 November>":          "<t:1700000000:D> at <t:1700000000:t>",
+		"<!date^1700000000^{weekday}|Tuesday>":                     "Tuesday",
 		"```<https://example.org> <@U1> :tada:```":                 "```\nhttps://example.org @U1 :tada:\n```",
 		"&gt; quoted :tada:":                                       "> quoted 🎉",
 		"never < closed *x*":                                       "never < closed **x**",
 		"<> <|x>":                                                  "<> <x>",
 		"*<@U1>*":                                                  "**[user U1 @Ann]**",
 	} {
-		if got := archivetest.TextOf(importer.Message{Text: texts.spans(toMarkdown(text))}); got != want {
+		if got := archivetest.TextOf(importer.Message{Text: texts.spans(slack.ToMarkdown(text))}); got != want {
 			t.Errorf("%q:\ngot  %q\nwant %q", text, got, want)
 		}
 	}
@@ -77,7 +82,7 @@ func TestNoLetterIsLost(t *testing.T) {
 	part := rapid.SampledFrom([]string{"*", "~", "_", "`", "```", " ", "\n", "q", "é", "7", "(", "<@U1>", "<https://x.example>", "&", ":"}) // ":a:" would be an emoji
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
-		got, want := markup.Plain(texts.spans(toMarkdown(text))), strings.ReplaceAll(text, "<@U1>", "Ann")
+		got, want := markup.Plain(texts.spans(slack.ToMarkdown(text))), strings.ReplaceAll(text, "<@U1>", "Ann")
 		if strings.Contains(text, "`") { // mentions in code keep their ids
 			got, want = strings.ReplaceAll(got, "Ann", "U1"), strings.ReplaceAll(want, "Ann", "U1")
 		}
@@ -87,12 +92,25 @@ func TestNoLetterIsLost(t *testing.T) {
 	})
 }
 
+// TestLiteralTextIsShownAsItIs: the escapes are those that the parser needs and removes.
+func TestLiteralTextIsShownAsItIs(t *testing.T) {
+	t.Parallel()
+	part := rapid.SampledFrom([]string{"*", "**", "~~", "_", "__", "||", "`", "```", " ", "q", "7", ".", "[a](b)", `\`, "\n# q", "\n-# q"})
+	rapid.Check(t, func(t *rapid.T) {
+		text := "q" + strings.Join(rapid.SliceOf(part).Draw(t, "text"), "")
+		converted := markup.Plain(texts.spans(slack.Literal(text)))
+		if got := markdown.Line(markdown.Parse(markdown.Span{Text: converted})); got != strings.Join(strings.Fields(text), " ") {
+			t.Fatalf("%q became %q, which is shown as %q", text, converted, got)
+		}
+	})
+}
+
 // TestHostileTextsAreFast: texts that were made to be slow take about as long as others.
 func TestHostileTextsAreFast(t *testing.T) {
 	t.Parallel()
-	for _, part := range []string{"<", "<a>", "<@U1>", "*a* ", "*a", "~*", "<|", "&lt;", "```a```", "&gt; ", "www."} {
+	for _, part := range []string{"<", "<a>", "<@U1>", "*a* ", "*a", "~*", "<|", "&lt;", "```a```", "&gt; ", "www.", "`` ` "} {
 		began := time.Now()
-		texts.spans(toMarkdown(strings.Repeat(part, markup.MaxText/len(part))))
+		texts.spans(slack.ToMarkdown(strings.Repeat(part, markup.MaxText/len(part))))
 		if took := time.Since(began); took > 20*time.Second { // milliseconds alone; quadratic work takes minutes
 			t.Errorf("%q takes %v", part, took)
 		}
@@ -102,7 +120,7 @@ func TestHostileTextsAreFast(t *testing.T) {
 func FuzzSpans(f *testing.F) {
 	f.Add("*a* <@U1|x> `b` :tada: <!date^1^x|y>")
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, span := range texts.spans(toMarkdown(text)) {
+		for _, span := range texts.spans(slack.ToMarkdown(text)) {
 			if span == (importer.Span{}) {
 				t.Errorf("%q has an empty span", text)
 			}

@@ -18,5 +18,5 @@ const ignoredFields = `
 	external_id external_url username thumb_* original_w original_h media_display_type file_access comments_count lines
 	lines_more preview_highlight preview_is_truncated converted_pdf duration_ms audio_wave_samples
 
-	mrkdwn_in callback_id original_url service_icon service_url author_icon author_id author_subname footer_icon
+	mrkdwn_in callback_id service_icon service_url author_icon author_id author_subname footer_icon
 	channel_id channel_team channel_name message_blocks msg_subtype video_html video_html_* app_unfurl_url`

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/livekit/protocol/livekit"
 	lksdk "github.com/livekit/server-sdk-go/v2"
@@ -34,12 +33,12 @@ func (s *Server) Participants(ctx context.Context, serverURL, room string) ([]pr
 			continue // not a person, or hidden from the others, or no longer connected
 		}
 		joined := cmp.Or(p.JoinedAtMs, p.JoinedAt*1000) // older servers report only seconds
-		sources := p.Permission.GetCanPublishSources()  // empty: the participant may publish from all sources
+		blocked := blockedBy(p.Permission)
 		people = append(people, protocol.VoiceParticipant{
 			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Metadata: p.Metadata,
 			Ticket: p.Attributes[ticketAttribute],             // id of the permission to join, from the participant's token
 			Active: p.State == livekit.ParticipantInfo_ACTIVE, // false: still connecting
-			Muted:  len(sources) > 0 && !slices.Contains(sources, livekit.TrackSource_MICROPHONE),
+			Muted:  blocked.Has(protocol.ActionSpeak), Blocked: blocked,
 		})
 	}
 	return people, nil
@@ -54,14 +53,10 @@ func (s *Server) Remove(ctx context.Context, serverURL, room, identity string) e
 	return nil
 }
 
-// SetMuted mutes or unmutes a participant. The server ends and refuses the microphone tracks of muted participants.
-func (s *Server) SetMuted(ctx context.Context, serverURL, room, identity string, muted bool) error {
+// SetBlocked sets what a participant may not publish. The server ends and refuses the tracks of these sources.
+func (s *Server) SetBlocked(ctx context.Context, serverURL, room, identity string, blocked protocol.ActionSet) error {
 	// The update replaces all permissions of the participant.
-	permission := &livekit.ParticipantPermission{CanPublish: true, CanSubscribe: true, CanPublishData: true, CanUpdateMetadata: true}
-	if muted {
-		permission.CanPublishSources = sourcesOfMuted // does not include the microphone
-	}
-	update := &livekit.UpdateParticipantRequest{Room: room, Identity: identity, Permission: permission}
+	update := &livekit.UpdateParticipantRequest{Room: room, Identity: identity, Permission: permissionWithout(blocked)}
 	if _, err := s.roomService(serverURL).UpdateParticipant(ctx, update); err != nil {
 		return fmt.Errorf("change what a participant may publish: %w", err)
 	}

@@ -7,7 +7,8 @@ import (
 
 	"github.com/golang-jwt/jwt/v5"
 	"github.com/livekit/protocol/auth"
-	"github.com/livekit/protocol/livekit"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Token allows a participant to join a room.
@@ -15,9 +16,10 @@ type Token struct {
 	Identity string // id of the user
 	Name     string // the user's name, as the other participants see it
 	Room     string // id of the channel or group
-	Muted    bool   // the participant may not publish from the microphone
 	Ticket   string // optional: a random id that Rookery stores for the user's login; it is valid until that login ends
 	Expires  time.Time
+
+	Blocked protocol.ActionSet // what the participant may not publish
 }
 
 type tokenClaims struct {
@@ -27,17 +29,15 @@ type tokenClaims struct {
 
 const ticketAttribute = "rookery.ticket" // the participant attribute that holds Token.Ticket
 
-// sourcesOfMuted are what a muted participant may publish: everything but the microphone.
-var sourcesOfMuted = []livekit.TrackSource{
-	livekit.TrackSource_CAMERA, livekit.TrackSource_SCREEN_SHARE, livekit.TrackSource_SCREEN_SHARE_AUDIO,
-}
-
 // Sign encodes a token as a JWT that LiveKit accepts.
 func (s *Server) Sign(t Token) (string, error) {
 	grant := &auth.VideoGrant{Room: t.Room, RoomJoin: true}
 	grant.SetCanUpdateOwnMetadata(true) // a client reports in its metadata whether it has turned off the sound
-	if t.Muted {
-		grant.SetCanPublishSources(sourcesOfMuted)
+	if p := permissionWithout(t.Blocked); !p.CanPublish {
+		grant.SetCanPublish(false)
+		grant.SetCanPublishData(true) // it would follow CanPublish
+	} else if len(p.CanPublishSources) > 0 {
+		grant.SetCanPublishSources(p.CanPublishSources)
 	}
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodHS256, tokenClaims{
 		// There is no NotBefore, because the clock of the media server may be behind.

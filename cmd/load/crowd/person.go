@@ -76,10 +76,11 @@ func (p *Person) loadFirstScreen() error {
 		"start.get":                {"communityId": v.Community},
 		"instance.public":          {},
 		"block.list":               {},
-		"notification.count":       {},
 		"appearance.get":           {},
 		"role.mineOfInstance":      {},
-		"role.mine":                {"communityId": v.Community},
+		"role.summaries":           {"communityId": v.Community},
+		"nickname.list":            {"communityId": v.Community, "userIds": ""},
+		"permission.mine":          {"communityId": v.Community},
 		"moderation.timeoutStatus": {"communityId": v.Community, "userId": v.User},
 		"presence.multi":           {"userIds": v.User},
 	} {

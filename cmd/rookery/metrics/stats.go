@@ -7,6 +7,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/activity"
 	"github.com/rookery-chat/rookery/actors/connection"
+	"github.com/rookery-chat/rookery/actors/gateway"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
@@ -32,6 +33,7 @@ type Stats struct {
 	Sockets  socket.Stats           // connections of clients
 	Relay    relay.Stats            // events to clients
 	Sessions connection.ResumeStats // event streams of clients, including disconnected ones that may resume
+	Gateway  gateway.Stats          // sessions of bots that use Discord's API
 	Cluster  cluster.Stats          // actors and their messages
 	Activity activity.Stats         // what the actors do
 	HTTP     httpapi.Stats

@@ -269,7 +269,7 @@ func TestObjectAccess(t *testing.T) {
 }
 
 // changingTables are tables that the server changes without a request.
-var changingTables = []string{"actor_lease", "goose_db_version"}
+var changingTables = []string{"change_mark", "actor_lease", "goose_db_version"}
 
 // tableContents returns the rows of each table. It leaves out rows of the deleted scene, because
 // the server purges them in the background.
@@ -290,6 +290,9 @@ func (a *accessTest) tableContents(t *testing.T) map[string]string {
 		}
 		if table == "file" { // the server measures pictures in the background
 			return "(to_jsonb(x) - '{width,height}'::text[])::text"
+		}
+		if table == "community_ban" { // a job clears this column when it has deleted the messages
+			return "(to_jsonb(x) - 'delete_messages_since')::text"
 		}
 		return "x::text"
 	}

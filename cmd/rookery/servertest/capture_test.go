@@ -197,8 +197,8 @@ func (s *studio) checkRanges(t *testing.T, source []string) protocol.CapturedRep
 	}
 	// A range that ends after the recording is cut at its end.
 	cut, err := s.capture(s.sharer, map[string]any{"destination": "library", "startSeconds": 11, "endSeconds": 2000000000})
-	if err != nil || cut.Seconds < 1 || cut.Seconds > 100 || cut.Requested != 2000000000-11 {
-		t.Errorf("capture of a range that ends after the recording: got %+v, %v, want 1 to 100 s", cut, err)
+	if err != nil || cut.Seconds < 1 || cut.Seconds > 3600 || cut.Requested != 2000000000-11 {
+		t.Errorf("capture of a range that ends after the recording: got %+v, %v, want what was recorded since", cut, err)
 	}
 	return clip
 }

@@ -6,6 +6,7 @@ import (
 	"image"
 	"image/jpeg"
 	"net/http"
+	"reflect"
 	"slices"
 	"testing"
 
@@ -70,7 +71,7 @@ func (c *clientStart) testStartData(t *testing.T) {
 		}
 	}
 	for i, c := range start.Communities[0].Channels {
-		if u := unread[protocol.AnyID(c.ID)]; c.Channel != channels[i] || c.Unread != u.UnreadCount || c.Mentions != u.MentionCount ||
+		if u := unread[protocol.AnyID(c.ID)]; !reflect.DeepEqual(c.Channel, channels[i]) || c.Unread != u.UnreadCount || c.Mentions != u.MentionCount ||
 			(c.LastReadMessageID == nil) != (u.LastReadMessageID == nil) {
 			t.Errorf("channel %+v, want %+v with %+v", c, channels[i], u)
 		}
@@ -94,8 +95,8 @@ func (c *clientStart) testMemberWindow(t *testing.T) {
 	for _, g := range r.Groups {
 		total += g.Count
 	}
-	if total != 6 || len(r.Rows) != 6 || !r.Rows[0].Online || r.Rows[0].UserID.String() != c.scene.vars["me"] || r.Groups[len(r.Groups)-1].Online {
-		t.Errorf("got member list %+v, want 6 members with the client first and offline members last", r)
+	if total != 7 || len(r.Rows) != 7 || !r.Rows[0].Online || r.Rows[0].UserID.String() != c.scene.vars["me"] || r.Groups[len(r.Groups)-1].Online {
+		t.Errorf("got member list %+v, want 7 members with the client first and offline members last", r)
 	}
 	founder := dialNative(t, c.node, c.scene.stage.token(t, c.scene.id("founder"), newID()))
 	founder.awaitFrame("ready", func(f frame) bool { return f.Ev == "ready" })

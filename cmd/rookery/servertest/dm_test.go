@@ -193,7 +193,8 @@ func (d *directTest) testLeaving(t *testing.T, pair string) (last string) {
 	last = d.ann.say(t, pair, "bob is back")
 	d.bob.mu.Lock()
 	for _, e := range d.bob.received {
-		if containsText(e.payload, missed) {
+		// Notifications are created a moment after the message. By then bob may be back, and can read it.
+		if e.name != "newNotification" && containsText(e.payload, missed) {
 			t.Errorf("bob received %s %s, which was sent while he was not a member", e.name, e.payload)
 		}
 	}

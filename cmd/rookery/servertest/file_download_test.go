@@ -225,7 +225,7 @@ func (d *downloadTest) testAuthentication(t *testing.T) {
 		status             int
 		text               string
 	}{
-		{"no authentication", "", "", nil, 401, `{"message":"Authentication required","error":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED"}`},
+		{"no authentication", "", "", nil, 401, `{"message":"Authentication required","error":"Unauthorized","statusCode":401,"errorCode":"UNAUTHENTICATED","retryable":false}`},
 		{"invalid token", "", "x.y.z", nil, 401, "Authentication required"},
 		{"invalid token and a cookie", "", "x.y.z", []string{"Cookie: access_token=" + d.scene.token}, 200, ""},
 		{"cookie", "", "", []string{"Cookie: access_token=" + d.scene.token}, 200, ""},

@@ -42,8 +42,8 @@ func TestAcceptInvite(t *testing.T) {
 	}
 }
 
-// TestInviteOfCommunityAdmin: the admin of a community has no right to invite people to the instance. So users with an
-// account can join the community with the admin's link, but nobody can register with the link.
+// TestInviteOfCommunityAdmin: the admin of a community has no right to invite people to the instance. But on a new server,
+// people can use the admin's link whether they have an account or not.
 func TestInviteOfCommunityAdmin(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)
@@ -53,12 +53,12 @@ func TestInviteOfCommunityAdmin(t *testing.T) {
 	if err := api.WithToken(scene.token).Call(within(t), "POST", "/api/invite/community/"+community, nil, &invite); err != nil {
 		t.Fatal(err)
 	}
-	if err := api.Call(within(t), "GET", "/api/invite/public/"+invite.Code, nil, &shown); err != nil || shown.Disabled || shown.AllowsRegistration == nil || *shown.AllowsRegistration {
+	if err := api.Call(within(t), "GET", "/api/invite/public/"+invite.Code, nil, &shown); err != nil || shown.Disabled || shown.AllowsRegistration == nil || !*shown.AllowsRegistration {
 		t.Errorf("the invite as others see it: %+v, %v", shown, err)
 	}
 	newcomer := map[string]string{"username": "n" + invite.Code, "password": "correct horse battery", "code": invite.Code}
-	if err := api.Call(within(t), "POST", "/api/users", newcomer, nil); status(err) != 404 {
-		t.Errorf("register with it: %v, want 404", err)
+	if err := api.Call(within(t), "POST", "/api/users", newcomer, nil); err != nil {
+		t.Errorf("register with it: %v", err)
 	}
 	var in protocol.AcceptedInvite
 	stranger := api.WithToken(stage.token(t, scene.id("stranger"), newID()))

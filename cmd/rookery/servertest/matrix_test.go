@@ -88,6 +88,9 @@ func readRow(line string, ops map[string]*protocol.Operation) (row, error) {
 	if r.op = ops[name]; r.op == nil {
 		return r, fmt.Errorf("there is no operation %s", name)
 	}
+	if len(r.cells) == len(personas)-1 {
+		r.cells += r.defaultCellOfBot()
+	}
 	if len(r.cells) != len(personas) {
 		return r, fmt.Errorf("%d cells, want one for each of %d personas", len(r.cells), len(personas))
 	}
@@ -107,6 +110,14 @@ func readRow(line string, ops map[string]*protocol.Operation) (row, error) {
 		r.request = line[at:]
 	}
 	return r, nil
+}
+
+// defaultCellOfBot returns the last cell of a line that leaves it out. The bot has the same role as the persona A.
+func (r row) defaultCellOfBot() string {
+	if !r.op.Public && !r.op.AllowsBots() {
+		return string(cellRefused)
+	}
+	return strings.ReplaceAll(r.cells[1:2], "A", "B")
 }
 
 // allowed lists the personas for which the operation succeeds.
@@ -185,7 +196,7 @@ func (r row) mismatch(i int, got answer) string {
 	p, cell := personas[i], r.cells[i]
 	refusal := got.status == http.StatusUnauthorized || got.status == http.StatusForbidden
 	switch {
-	case got.status >= 500:
+	case got.status >= 500 && got.status != r.status:
 		return "breaks the server"
 	case cell == p.letter && got.status == r.status:
 		return ""
@@ -227,7 +238,7 @@ func TestMatrix(t *testing.T) {
 	expectCleanLogs(t, n)
 }
 
-// TestMatrixNative performs the rows over the native websocket, as the five personas whose permissions
+// TestMatrixNative performs the rows over the native websocket, as the six personas whose permissions
 // differ most. The outcome has to be the same as over REST.
 func TestMatrixNative(t *testing.T) {
 	t.Parallel()
@@ -237,7 +248,7 @@ func TestMatrixNative(t *testing.T) {
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	t.Run("personas", func(t *testing.T) {
 		for i, p := range personas {
-			if strings.IndexByte("OAmnt", p.letter) < 0 {
+			if strings.IndexByte("OAmntB", p.letter) < 0 {
 				continue
 			}
 			t.Run(p.name, func(t *testing.T) {

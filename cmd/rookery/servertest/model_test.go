@@ -25,6 +25,9 @@ var views = []view{
 	{"target", "people", "/api/users/$target"},
 	{"community", "community", "/api/community/$community"},
 	{"channels", "channels", "/api/channels/community/$community"},
+	{"categories", "categories", "/api/categories/community/$community"},
+	{"emoji", "emoji", "/api/custom-emoji/community/$community"},
+	{"webhooks", "webhooks", "/api/channels/$general/webhooks"},
 	{"mentionable", "channels", "/api/channels/community/$community/mentionable"},
 	{"general", "channels", "/api/channels/$general"},
 	{"private", "channels", "/api/channels/$private"},
@@ -49,6 +52,7 @@ var views = []view{
 	{"blocked", "friends", "/api/users/blocked"},
 	{"directMessages", "directMessages", "/api/messages/group/$dm?limit=50"},
 	{"thread", "messages", "/api/threads/$message/replies?limit=50"},
+	{"voters", "polls", "/api/polls/$poll/voters?answer=0"},
 	{"messages", "messages", "/api/messages/channel/$general?limit=50"},
 	{"privateMessages", "messages", "/api/messages/channel/$private?limit=50"},
 	{"hiddenMessages", "messages", "/api/messages/channel/$hidden?limit=50"},
@@ -60,10 +64,19 @@ var refetchedGroups = map[string][]string{
 	"memberAddedToCommunity": {"all"},
 	"communityUpdated":       {"mine", "community"},
 	"communityDeleted":       {"all"},
-	"channelCreated":         {"channels", "members", "messages", "pins"}, // clients open a channel that becomes visible
-	"channelUpdated":         {"channels", "members", "messages", "pins"},
-	"channelDeleted":         {"channels", "members", "messages", "pins"},
+	"channelCreated":         {"channels", "members", "messages", "pins", "polls"}, // clients open a channel that becomes visible
+	"channelUpdated":         {"channels", "members", "messages", "pins", "polls"},
+	"channelDeleted":         {"channels", "members", "messages", "pins", "polls"},
 	"channelsReordered":      {"channels"},
+	"categoryCreated":        {"categories"},
+	"categoryUpdated":        {"categories"},
+	"categoryDeleted":        {"categories"},
+	"customEmojiCreated":     {"emoji"},
+	"customEmojiUpdated":     {"emoji"},
+	"customEmojiDeleted":     {"emoji"},
+	"webhookCreated":         {"webhooks"},
+	"webhookUpdated":         {"webhooks"},
+	"webhookDeleted":         {"webhooks"},
 	"roleCreated":            {"roles"},
 	"roleUpdated":            {"all"}, // what a user may see depends on roles
 	"roleDeleted":            {"roles"},
@@ -72,8 +85,10 @@ var refetchedGroups = map[string][]string{
 	"userBanned":             {"all"},
 	"userKicked":             {"all"},
 	"userTimedOut":           {"moderation"},
+	"userUnbanned":           {"moderation"},
 	"timeoutRemoved":         {"moderation"},
 	"userProfileUpdated":     {"people", "members", "moderation", "pins", "dms", "friends"},
+	"nicknameChanged":        {"members"},
 	"newDirectMessage":       {"dms"},
 	"dmGroupUpdated":         {"dms", "directMessages"},
 	"friendshipUpdated":      {"friends"},
@@ -87,6 +102,9 @@ var refetchedGroups = map[string][]string{
 	"unreadUpdated":      {"receipts"},
 	"messagePinned":      {"pins"},
 	"messageUnpinned":    {"pins"},
+
+	"pollUpdated":   {"polls"},
+	"deleteMessage": {"polls"},
 }
 
 // receivedEvent is an event that a client received.

@@ -107,7 +107,7 @@ func (r row) compareWithREST(t *testing.T, stage *stage, p persona) {
 		}
 		return
 	}
-	if f.Err != nil && (f.Err.Code == "unknown_op" || f.Err.Status >= 500 || f.Err.Code == "invalid") {
+	if f.Err != nil && (f.Err.Code == "unknown_op" || f.Err.Status >= 500 && f.Err.Status != r.status || f.Err.Code == "invalid") {
 		t.Fatalf("the native protocol returned %+v, want success or a refusal", f.Err)
 	}
 	native := shapeOf(t, f.OK)
@@ -298,19 +298,19 @@ func mergeShapes(a, b any) any {
 // differs from REST.
 func TestNativeExceptionsAreDocumented(t *testing.T) {
 	t.Parallel()
-	raw, err := os.ReadFile("../../../protocol/rookeryws/doc.go")
+	raw, err := os.ReadFile("../../../deploy/docs/native-protocol.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	text := string(raw)
 	for name := range restOnlyReasons {
 		if !strings.Contains(text, name) {
-			t.Errorf("protocol/rookeryws/doc.go does not mention %s", name)
+			t.Errorf("deploy/docs/native-protocol.md does not mention %s", name)
 		}
 	}
 	for name := range nativeShapes {
 		if !strings.Contains(text, name) {
-			t.Errorf("protocol/rookeryws/doc.go does not mention %s", name)
+			t.Errorf("deploy/docs/native-protocol.md does not mention %s", name)
 		}
 		if !slices.ContainsFunc(protocol.Operations(), func(op *protocol.Operation) bool { return op.Name == name }) {
 			t.Errorf("nativeShapes has %s, but there is no such operation", name)

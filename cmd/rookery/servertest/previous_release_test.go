@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -95,10 +96,12 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	s.checkDelivery(t, viaOld, viaNew)
 
 	await(t, "the new node refuses plaintext", func() bool { return !answersPlaintext(t, upgraded) })
+	hidden := w.hideChannel(t, upgraded)
 
 	old.args = append(old.args, "--join", upgraded.gossip)
 	old.start()
 	w.expectOneCluster(t, "after the return of the old node", nodes)
+	hidden.expectClosed(t, "after the return of the old node", nodes)
 	w.expectMarksAgree(t, old, upgraded)
 	w.expectMarksAgree(t, upgraded, old)
 	for _, step := range []struct {
@@ -116,11 +119,51 @@ func TestUpgradeNodeByNode(t *testing.T) {
 		step.node.args = append(step.node.args, programPrefix+step.program)
 		step.node.start()
 		w.expectOneCluster(t, step.name, nodes)
+		hidden.expectClosed(t, step.name, nodes)
 	}
 	for _, n := range nodes {
 		await(t, "the upgraded cluster refuses plaintext", func() bool { return !answersPlaintext(t, n) })
 	}
 	expectCleanLogs(t, nodes...)
+}
+
+// hiddenChannel is a channel that an override hides from a member.
+type hiddenChannel struct{ id, community, ownerToken, memberToken string }
+
+// hideChannel hides a channel from a user who is stored as its member, because it was private once.
+func (w *workload) hideChannel(t *testing.T, n *node) hiddenChannel {
+	t.Helper()
+	user, token, err := n.api().Register(within(t), "curious", w.owner.Invite)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var channel struct{ ID string }
+	call := func(method, path string, body map[string]any, reply any) {
+		if err := n.api().WithToken(w.owner.Token).Call(within(t), method, path, body, reply); err != nil {
+			t.Fatal(err)
+		}
+	}
+	call("POST", "/api/channels", map[string]any{"name": "staff", "communityId": w.owner.Community, "type": "TEXT", "isPrivate": true}, &channel)
+	call("POST", "/api/channel-membership", map[string]any{"userId": user, "channelId": channel.ID}, nil)
+	call("PATCH", "/api/channels/"+channel.ID, map[string]any{"isPrivate": false}, nil)
+	awaitMembers(t, n, 1) // overrides can't change beside an older node
+	call("PUT", "/api/channels/"+channel.ID+"/overwrites", map[string]any{"preset": "MODS_ONLY"}, nil)
+	return hiddenChannel{channel.ID, w.owner.Community, w.owner.Token, token}
+}
+
+// expectClosed renames the channel through each node, and checks that the member can neither list nor read it there.
+func (c hiddenChannel) expectClosed(t *testing.T, when string, nodes []*node) {
+	t.Helper()
+	for _, n := range nodes {
+		if err := n.api().WithToken(c.ownerToken).Call(within(t), "PATCH", "/api/channels/"+c.id, map[string]any{"name": unique("staff")}, nil); err != nil {
+			t.Errorf("renaming the hidden channel %s: %v", when, err)
+		}
+		list := getAs(t, n, c.memberToken, "/api/channels/community/"+c.community)
+		history := getAs(t, n, c.memberToken, "/api/messages/channel/"+c.id)
+		if list.status != http.StatusOK || strings.Contains(list.body, c.id) || history.status != http.StatusForbidden {
+			t.Errorf("the hidden channel %s: list %v, history %v", when, list, history)
+		}
+	}
 }
 
 // expectOneCluster waits until the nodes are members, and sends a message to every channel through each of them. So they

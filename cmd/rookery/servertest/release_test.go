@@ -22,6 +22,7 @@ import (
 
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // A release is named by its commit.
@@ -251,6 +252,9 @@ func checkReleasedData(t *testing.T, r release) {
 			sortByConversation(before)
 			sortByConversation(now)
 		}
+		if is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
+			addNewerActions(before)
+		}
 		lost := lostValues(before, now, "")
 		if is.Sum != was.Sum {
 			lost = append(lost, " has another content")
@@ -260,6 +264,26 @@ func checkReleasedData(t *testing.T, r release) {
 				t.Error(l)
 			}
 		}
+	}
+}
+
+var communityRolesPath = regexp.MustCompile(`^/api/roles/(my/|user/[^/]+/)?(community|channel)/[^/]+$`)
+
+// addNewerActions gives the roles in an answer of a release all that an upgrade may add: the actions that were split from
+// theirs, and BAN_USER for Community Admin.
+func addNewerActions(answer any) {
+	for _, entry := range answer.(map[string]any)["roles"].([]any) {
+		role := entry.(map[string]any)
+		actions := role["actions"].([]any)
+		if ban := any("BAN_USER"); role["name"] == "Community Admin" && !slices.Contains(actions, ban) {
+			actions = append(actions, ban)
+		}
+		for _, s := range protocol.Splits() {
+			if slices.Contains(actions, any(s.Parent.String())) {
+				actions = append(actions, s.Action.String())
+			}
+		}
+		role["actions"] = actions
 	}
 }
 

@@ -76,14 +76,19 @@ func (s *scene) insertRows(t *testing.T) {
 func (s *scene) addUser(name, role string) protocol.AnyID {
 	id := newID()
 	username := name + "-" + id.String()[:18]
-	// Without the columns for searching, the server would update each user.
-	folded, display := fulltext.FoldName(username), fulltext.FoldName(name)
-	parts := fulltext.AppendPieces(fulltext.AppendPieces(nil, folded), display)
-	slices.Sort(parts)
+	folded, parts := foldedNames(username, name)
 	s.insert("app_user", "id,username,display_name,password_hash,role,folded_name,name_parts",
-		id, username, name, s.stage.hash, role, folded+"\n"+display, slices.Compact(parts))
+		id, username, name, s.stage.hash, role, folded, parts)
 	s.vars[name+".name"] = username
 	return s.setVar(name, id)
+}
+
+// foldedNames returns the columns for searching a user. Without them, the server would update each user.
+func foldedNames(username, displayName string) (folded string, parts []int32) {
+	folded, display := fulltext.FoldName(username), fulltext.FoldName(displayName)
+	parts = fulltext.AppendPieces(fulltext.AppendPieces(nil, folded), display)
+	slices.Sort(parts)
+	return folded + "\n" + display, slices.Compact(parts)
 }
 
 // addUsers adds the caller with two sessions, and the other users of the scene.
@@ -92,19 +97,24 @@ func (s *scene) addUsers(t *testing.T) {
 	if s.caller.owner {
 		role = protocol.RoleOwner
 	}
-	me := s.addUser("me", role)
-	if s.caller.instance != "" {
-		s.insertNew("role_assignment", "user_id,role_id", me, s.stage.instanceRoles[s.caller.instance])
-	}
 	for _, name := range []string{"founder", "target", "witness", "silenced", "stranger", "banned", "friend", "asker", "asked", "blocked"} {
 		s.addUser(name, protocol.RoleUser)
 	}
 	s.addUser("owner", protocol.RoleOwner)
+	if s.caller.bot {
+		s.token = s.addBotUser("me", "founder", true)
+	} else {
+		s.addUser("me", role)
+	}
+	me := s.id("me")
+	if s.caller.instance != "" {
+		s.insertNew("role_assignment", "user_id,role_id", me, s.stage.instanceRoles[s.caller.instance])
+	}
 	later := time.Now().Add(24 * time.Hour)
 	family := newID()
 	s.setVar("session", s.insertNew("refresh_token", "user_id,family_id,token_hash,expires_at", me, family, randomHash(), later))
 	s.setVar("otherSession", s.insertNew("refresh_token", "user_id,family_id,token_hash,expires_at", me, newID(), randomHash(), later))
-	if s.caller != anonymous {
+	if s.caller != anonymous && !s.caller.bot {
 		s.token = s.stage.token(t, me, family)
 	}
 }
@@ -114,19 +124,21 @@ func randomHash() []byte {
 	return append(a[:], b[:]...)
 }
 
-// addCommunity adds a community with the default roles and two more, and its members. The founder is its
+// addCommunity adds a community with the default roles and three more, and its members. The founder is its
 // admin.
 func (s *scene) addCommunity() {
 	s.vars["communitySuffix"] = newID().String()[24:]
 	c := s.setVar("community", s.insertNew("community", "name", "c-"+s.vars["communitySuffix"]))
 	at := time.Now()
 	for i, r := range rules.DefaultCommunityRoles(0) {
-		id := s.insertNew("role", "name,community_id,is_default,actions,created_at", r.Name, c, true, r.Actions, at.Add(time.Duration(i)*time.Millisecond))
+		id := s.insertNew("role", "name,community_id,is_default,actions,created_at", r.Name, c, true,
+			protocol.WithoutSplits(r.Actions), at.Add(time.Duration(i)*time.Millisecond))
 		s.setVar("role "+r.Name, id)
 	}
 	s.vars["memberRole"], s.vars["adminRole"] = s.vars["role Member"], s.vars["role Community Admin"]
 	s.vars["moderatorRole"] = s.vars["role Moderator"]
 	s.setVar("role", s.insertNew("role", "name,community_id,actions,created_at", "spare", c, []string{"READ_MESSAGE"}, at.Add(time.Second)))
+	s.setVar("openRole", s.insertNew("role", "name,community_id,self_assignable,created_at", "open", c, true, at.Add(3*time.Second)))
 	s.setVar("given", s.insertNew("role", "name,community_id,actions,created_at", "given", c, []string{"READ_MESSAGE"}, at.Add(2*time.Second)))
 	s.addMember("founder", "Community Admin")
 	for _, name := range []string{"target", "witness", "silenced"} {
@@ -155,14 +167,17 @@ func (s *scene) addBans() {
 }
 
 // addChannels adds two public channels, the channel "private" with most members, "hidden" without the
-// caller, a voice channel, and an alias group.
+// caller, a forum, a voice channel, two empty categories, and an alias group.
 func (s *scene) addChannels() {
 	c := s.id("community")
 	s.setVar("general", s.insertNew("channel", "name,community_id,position", "general", c, 0))
 	s.setVar("second", s.insertNew("channel", "name,community_id,position", "second", c, 1))
 	s.setVar("private", s.insertNew("channel", "name,community_id,position,is_private", "private", c, 2, true))
 	s.setVar("hidden", s.insertNew("channel", "name,community_id,position,is_private", "hidden", c, 3, true))
+	s.setVar("forum", s.insertNew("channel", "name,community_id,position,forum", "forum", c, 4, protocol.NewForum()))
 	s.setVar("voice", s.insertNew("channel", "name,community_id,position,type", "voice", c, 0, protocol.ChannelVoice))
+	s.setVar("category", s.insertNew("category", "name,community_id,position", "first", c, 0))
+	s.setVar("lastCategory", s.insertNew("category", "name,community_id,position", "last", c, 1))
 	for _, channel := range []string{"private", "hidden"} {
 		for _, name := range []string{"founder", "target"} {
 			s.insertNew("channel_membership", "user_id,channel_id", s.id(name), s.id(channel))
@@ -223,11 +238,17 @@ func (s *scene) addMessages() {
 		s.insertNew("read_receipt", "user_id,channel_id,last_read_message_id,last_read_seq,last_read_sent_at",
 			s.id(read.author), s.id("general"), s.id(read.message), read.seq, time.Now())
 	}
+	for name, author := range map[string]string{"post": "target", "ownPost": "me"} { // too old to be unread
+		message(name, "forum", author, "sent_at,extra", time.Now().AddDate(0, 0, -1), &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: name}})
+	}
 	message("confided", "private", "target", "")
 	message("clipped", "private", "me", "")
 	message("secret", "hidden", "target", "")
 	message("reply", "general", "me", "parent_message_id", s.id("message"))
-	message("othersReply", "general", "target", "parent_message_id", s.id("message"))
+	endsAt := time.Now().Add(time.Hour)
+	poll := protocol.Poll{Question: "Lunch?", Answers: []protocol.PollAnswer{{Text: "Yes"}, {Text: "No"}}, EndsAt: protocol.InstantOf(endsAt)}
+	message("othersReply", "general", "target", "parent_message_id,extra", s.id("message"), (&protocol.MessageExtra{Poll: &poll}).AppendJSON(nil))
+	s.insert("poll", "message_id,ends_at", s.setVar("poll", s.id("othersReply")), endsAt)
 	s.insertNew("message_reaction", "message_id,emoji,user_id", s.id("reacted"), "x", s.id("me"))
 }
 
@@ -334,6 +355,10 @@ func (s *scene) addAttachments() {
 	attached("secretFile", "secret")
 	s.setVar("emoji", s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,community_id",
 		"emoji.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), "CUSTOM_EMOJI", newID().String(), s.id("community")))
+	s.setVar("customEmoji", s.insertNew("custom_emoji", "name,community_id,file_id", "rook", s.id("community"), s.id("emoji")))
+	for name, channel := range map[string]string{"webhook": "general", "hiddenWebhook": "hidden"} {
+		s.setVar(name, s.insertNew("webhook", "name,channel_id,style,token_hash", name, s.id(channel), protocol.WebhookDiscord, randomHash()))
+	}
 }
 
 // addClip adds an empty replay clip that is attached to a message. The server has abandoned its thumbnail.

@@ -27,6 +27,7 @@ type persona struct {
 	community string // role in the community of the scene; empty if not a member
 	banned    bool   // from the community
 	timedOut  bool   // in the community
+	bot       bool
 }
 
 var anonymous = persona{letter: 'a', name: "anonymous"}
@@ -45,6 +46,7 @@ var personas = []persona{
 	{letter: 'U', name: "user manager", instance: "User Manager"},
 	{letter: 'V', name: "invite manager", instance: "Invite Manager"},
 	anonymous,
+	{letter: 'B', name: "bot", community: "Community Admin", bot: true},
 }
 
 func personaOf(letter byte) persona {
@@ -133,6 +135,7 @@ func (s *stage) newScene(t *testing.T, p persona) *scene {
 	t.Helper()
 	scene := s.prepareCommunity(t, p)
 	scene.addPlaceholder()
+	scene.addBots()
 	scene.addMessages()
 	scene.addDirectMessages()
 	scene.addFriends()
@@ -194,7 +197,8 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 	api := s.nodes[0].api().WithToken(owner.token)
 	for _, path := range []string{"messages/$message", "moderation/message/$secret", "channels/$hidden", "alias-groups/$alias",
 		"roles/community/$community/$role", "roles/instance/$instanceRole", "friends/$friendship",
-		"invite/$invite", "invite/$foreignInvite", "invite/$ownersInvite", "invite/$communityInvite", "community/$community", "users/admin/$me", "users/admin/$target",
+		"invite/$invite", "invite/$foreignInvite", "invite/$ownersInvite", "invite/$communityInvite", "community/$community",
+		"users/admin/$bot", "users/admin/$ownBot", "users/admin/$publicBot", "users/admin/$privateBot", "users/admin/$me", "users/admin/$target",
 		"users/admin/$stranger", "users/admin/$friend", "users/admin/$asker", "users/admin/$asked", "users/admin/$banned",
 		"users/admin/$silenced", "users/admin/$witness", "users/admin/$blocked", "users/admin/$founder"} {
 		path = variable.ReplaceAllStringFunc("/api/"+path, func(name string) string { return scene.vars[name[1:]] })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"net/http"
+	"slices"
 	"testing"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -95,4 +96,51 @@ func checkRefusedReplies(t *testing.T, member, outsider directUser, parent, repl
 	member.expectStatus(t, http.StatusBadRequest, "POST", "/api/threads/"+reply+"/replies", replyBody(reply, "x"))
 	member.expectStatus(t, http.StatusBadRequest, "POST", "/api/threads/"+parent+"/replies", map[string]any{"spans": []any{}})
 	member.expectStatus(t, http.StatusBadRequest, "POST", "/api/threads/"+parent+"/replies", map[string]any{})
+}
+
+// TestThreadsOfChannel pages through threads whose latest replies have the same time, while the thread at which the
+// first page ended gets a reply.
+func TestThreadsOfChannel(t *testing.T) {
+	t.Parallel()
+	stage := sharedStage(t)
+	scene := stage.newScene(t, personaOf('O'))
+	const threads = protocol.ThreadsPerPage + 5
+	stage.exec(t, `
+		INSERT INTO message (id, channel_id, seq, reply_count, last_reply_at, deleted_at)
+		SELECT gen_random_uuid(), $1, n, CASE n WHEN 1 THEN 0 ELSE 1 END, '2020-01-01', CASE n WHEN 2 THEN now() END
+		FROM generate_series(1, $2::int + 2) AS n`, scene.id("second"), threads) // the first has no replies left, the second is removed
+	api := stage.nodes[0].api().WithToken(scene.token)
+	list := func(token string) (ids []string, next string) {
+		t.Helper()
+		var page protocol.ChannelThreads
+		if err := api.Call(within(t), "GET", "/api/channels/"+scene.vars["second"]+"/threads?continuationToken="+token, nil, &page); err != nil {
+			t.Fatal(err)
+		}
+		for _, thread := range page.Threads {
+			ids = append(ids, thread.ID.String())
+		}
+		return ids, page.ContinuationToken
+	}
+
+	first, token := list("")
+	if len(first) != protocol.ThreadsPerPage {
+		t.Fatalf("the first page has %d threads, want %d", len(first), protocol.ThreadsPerPage)
+	}
+	answered := first[len(first)-1]
+	if err := api.Call(within(t), "POST", "/api/threads/"+answered+"/replies", replyBody(answered, "again"), nil); err != nil {
+		t.Fatal(err)
+	}
+	second, next := list(token)
+	distinct := slices.Compact(slices.Sorted(slices.Values(slices.Concat(first, second))))
+	if len(second) != 5 || len(distinct) != threads || next != "" {
+		t.Errorf("the second page has %d threads and the token %q, and both have %d; want 5, none and %d", len(second), next, len(distinct), threads)
+	}
+	if again, _ := list(""); again[0] != answered {
+		t.Errorf("the first thread is %s, want %s, which has the latest reply", again[0], answered)
+	}
+	for _, invalid := range []string{"x", "1_", "_" + answered, "-1_" + answered, "9223372036854775807_" + answered} {
+		if ids, _ := list(invalid); len(ids) > 0 {
+			t.Errorf("the token %q gives %d threads, want none", invalid, len(ids))
+		}
+	}
 }

@@ -406,6 +406,9 @@ func (s *callScene) testTimeout() {
 	if !microphoneBlocked(second) {
 		s.t.Error("the microphone of a user who is timed out is allowed on a new connection")
 	}
+	if second.LocalParticipant.Permissions().GetCanPublish() {
+		s.t.Error("a user who is timed out may publish a camera or screen")
+	}
 	s.callAsOwner("DELETE", timeout, nil, nil)
 	await(s.t, "the microphone is allowed", func() bool { return !microphoneBlocked(second) })
 	if microphone, err = publishMicrophone(s.t, second); err != nil {

@@ -225,12 +225,11 @@ func disconnected(r *lksdk.Room) func() bool {
 	return func() bool { return r.ConnectionState() == lksdk.ConnectionStateDisconnected }
 }
 
-// microphoneBlocked reports whether the media server allows a participant some sources, but not the
-// microphone.
+// microphoneBlocked reports whether the media server refuses a participant's microphone.
 func microphoneBlocked(r *lksdk.Room) bool {
 	permissions := r.LocalParticipant.Permissions()
 	if permissions == nil || len(permissions.CanPublishSources) == 0 {
-		return false
+		return permissions != nil && !permissions.CanPublish
 	}
 	for _, s := range permissions.CanPublishSources {
 		if s.String() == "MICROPHONE" {

@@ -159,6 +159,8 @@ func TextOf(m importer.Message) string {
 			fmt.Fprintf(&b, "[user %s %s]", s.User, s.Text)
 		case s.Channel != "":
 			fmt.Fprintf(&b, "[channel %s %s]", s.Channel, s.Text)
+		case s.Role != "":
+			fmt.Fprintf(&b, "[role %s %s]", s.Role, s.Text)
 		case s.Here:
 			b.WriteString("[here]")
 		case s.Everyone:

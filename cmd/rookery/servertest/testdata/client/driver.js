@@ -11,11 +11,11 @@ const readline = require("readline");
 const socks = new Map();
 const print = (o) => process.stdout.write(JSON.stringify(o) + "\n");
 
-function connect({ id, sock, url, token, from, reconnect }) {
+function connect({ id, sock, url, token, from, reconnect, protocol }) {
   const entry = { token };
   const s = io(url, {
     transports: ["websocket"],
-    auth: (cb) => cb({ token: "Bearer " + entry.token }),
+    auth: (cb) => cb({ token: "Bearer " + entry.token, protocol }),
     reconnection: !!reconnect,
     reconnectionDelay: 200,
     reconnectionDelayMax: 1000,

@@ -1,0 +1,62 @@
+package community
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// maxApprovalsForBots limits the events about pending members who are approved at once, because the rules were removed.
+const maxApprovalsForBots = 500
+
+func (s *State) hasBots() bool { return s.botCount() > 0 }
+
+// memberChangedEvents returns the event that tells bots of a member's present state, or nil if there are no bots.
+func (s *State) memberChangedEvents(now protocol.Instant, user protocol.UserID, change string) []protocol.Event {
+	if !s.hasBots() {
+		return nil
+	}
+	payload := protocol.MemberChanged{
+		CommunityID: s.id, UserID: user, Change: change, RoleIDs: append([]protocol.RoleID{} /* not null */, s.roster.rolesOf(user)...),
+		Nickname: s.nicknameOf(user).Nickname, Pending: s.pending[user],
+	}
+	if until := s.timeouts[user]; until > now {
+		payload.TimeoutUntil = &until
+	}
+	return []protocol.Event{protocol.EventMemberChanged.With(payload).ToBots(protocol.CommunityTopic(s.id))}
+}
+
+// withMemberUpdate adds the event for bots to the event about a changed member.
+func (s *State) withMemberUpdate(now protocol.Instant, user protocol.UserID, events ...protocol.Event) []protocol.Event {
+	if !s.roster.has(user) { // the timeout of a former member can be removed too
+		return events
+	}
+	return slices.Concat(events, s.memberChangedEvents(now, user, protocol.MemberChangeUpdated))
+}
+
+// approveAll ends the pending state of all members, and returns the events for bots.
+func (s *State) approveAll(now protocol.Instant) (events []protocol.Event) {
+	approved := slices.Collect(maps.Keys(s.pending))
+	clear(s.pending)
+	for _, user := range approved[:min(len(approved), maxApprovalsForBots)] {
+		events = append(events, s.memberChangedEvents(now, user, protocol.MemberChangeUpdated)...)
+	}
+	return events
+}
+
+// channelMembersChangedEvents tells the bots that see a private channel of a change of its members, which they compute
+// permissions from.
+func (s *State) channelMembersChangedEvents(c protocol.Channel) []protocol.Event {
+	if !s.hasBots() {
+		return nil
+	}
+	e := s.channelEvent(protocol.EventChannelUpdated, c)
+	return []protocol.Event{e.ToBots(e.Topics...)}
+}
+
+// isFirstBot reports whether a member is the only bot. Channels learn from their settings that there is one.
+func (s *State) isFirstBot(user protocol.UserID) bool {
+	_, isBot := s.roleOfBot(user)
+	return isBot && s.botCount() == 1
+}

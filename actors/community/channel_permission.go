@@ -1,0 +1,124 @@
+package community
+
+import (
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// viewer is the member whose permissions a reply reports.
+type viewer struct {
+	rules.Member
+	timedOutUntil *protocol.Instant
+	postingRoles  map[*rules.Overrides][]protocol.Role // those found so far
+}
+
+func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
+	v := viewer{Member: m, postingRoles: map[*rules.Overrides][]protocol.Role{}}
+	if until := s.timeouts[m.User]; until > now && !m.InstanceOwner {
+		v.TimedOut, v.timedOutUntil = true, &until
+	}
+	return v
+}
+
+// channelForViewer is channelFor, except that the requests of an instance owner enter every channel.
+func (s *State) channelForViewer(c protocol.Channel, v viewer) rules.Channel {
+	facts := s.channelFor(c, v.User)
+	facts.Entered = facts.Entered || v.InstanceOwner
+	return facts
+}
+
+func (s *State) listMyPermissions(t turn.Turn, _ protocol.ListMyPermissions) (turn.Outcome, error) {
+	return turn.Outcome{Reply: s.communityPermissions(s.viewerOf(s.callerAsMember(t.Caller), t.Now))}, nil
+}
+
+func (s *State) getMyPermissions(t turn.Turn, req protocol.GetMyPermissions) (turn.Outcome, error) {
+	c, exists := s.channelByID(req.ID)
+	switch {
+	case !exists && t.Caller.Owner:
+		return turn.Outcome{}, errNoChannel
+	case !exists || !s.lists(t.Caller, c):
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return turn.Outcome{Reply: new(s.channelPermissions(s.viewerOf(s.callerAsMember(t.Caller), t.Now), c))}, nil
+}
+
+func (s *State) viewAsRole(t turn.Turn, req protocol.ViewAsRole) (turn.Outcome, error) {
+	role, exists := s.roleByID(req.RoleID)
+	if !exists {
+		return turn.Outcome{}, errNoRole
+	}
+	return turn.Outcome{Reply: s.communityPermissions(s.viewerOf(s.holderOf(role), t.Now))}, nil
+}
+
+// holderOf returns a member who has a role besides Member, which everybody gets when they join.
+func (s *State) holderOf(role protocol.Role) rules.Member {
+	member, _ := s.defaultRole(protocol.RoleMember) // without one, the zero role adds nothing
+	return rules.HolderOf(role, member)
+}
+
+func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions) (turn.Outcome, error) {
+	c, exists := s.channelByID(req.ID)
+	switch {
+	case !exists:
+		return turn.Outcome{}, errNoChannel
+	case !s.roster.has(req.UserID):
+		return turn.Outcome{}, errNoMembership
+	}
+	v := s.viewerOf(s.member(req.UserID), t.Now)
+	decisions := rules.Explain(v.Member, s.channelForViewer(c, v), rules.HighestFirst(s.roles))
+	return turn.Outcome{Reply: &protocol.PermissionExplanation{ChannelID: c.ID, UserID: req.UserID, Decisions: decisions}}, nil
+}
+
+func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
+	reply := &protocol.CommunityPermissions{
+		CommunityID: s.id, Actions: rules.CommunityActions(v.Member).Names(), Channels: []protocol.ChannelPermissions{},
+		OnlineCount: len(s.online),
+	}
+	for _, c := range s.channels {
+		if rules.ListsChannel(v.Member, s.channelForViewer(c, v)) {
+			reply.Channels = append(reply.Channels, s.channelPermissions(v, c))
+		}
+	}
+	return reply
+}
+
+func (s *State) channelPermissions(v viewer, c protocol.Channel) protocol.ChannelPermissions {
+	actions := rules.ChannelActions(v.Member, s.channelForViewer(c, v))
+	if rules.CommunityActions(v.Member).Has(protocol.ActionManageChannelPermissions) { // also where they can do nothing else
+		actions = actions.Union(protocol.NewActionSet(protocol.ActionManageChannelPermissions))
+	}
+	has := actions.Has
+	p := protocol.ChannelPermissions{
+		ChannelID: c.ID, Actions: actions.Names(), TimedOutUntil: v.timedOutUntil,
+		View: has(protocol.ActionReadChannel), Post: has(protocol.ActionCreateMessage), ThreadReply: has(protocol.ActionCreateMessage),
+		Attach: has(protocol.ActionAttachFiles), React: has(protocol.ActionCreateReaction), Connect: has(protocol.ActionJoinChannel),
+		Speak: has(protocol.ActionSpeak), Video: has(protocol.ActionVideo), Share: has(protocol.ActionScreenShare),
+		ManagePermissions: has(protocol.ActionManageChannelPermissions), Pin: has(protocol.ActionPinMessage),
+		DeleteAny: has(protocol.ActionDeleteAnyMessage), SeeRemoved: has(protocol.ActionDeleteAnyMessage),
+		PostingRoleNames: []string{}, PostingRoleIDs: []protocol.RoleID{},
+	}
+	if p.Post || !p.View || c.ArchivedAt != nil {
+		return p
+	}
+	for _, r := range s.postingRoles(v, s.overridesOf(c.ID)) {
+		p.PostingRoleNames, p.PostingRoleIDs = append(p.PostingRoleNames, r.Name), append(p.PostingRoleIDs, r.ID)
+	}
+	return p
+}
+
+// postingRoles returns the roles that alone suffice to post under some overrides, the highest first.
+func (s *State) postingRoles(v viewer, o *rules.Overrides) []protocol.Role {
+	roles, isKnown := v.postingRoles[o]
+	if isKnown {
+		return roles
+	}
+	for _, r := range s.roles {
+		holder := rules.Member{Joined: true, Roles: []protocol.RoleID{r.ID}, RoleActions: s.roster.rights[r.ID].actions}
+		if rules.ChannelActions(holder, rules.Channel{Overrides: o}).Has(protocol.ActionCreateMessage) {
+			roles = append(roles, r)
+		}
+	}
+	v.postingRoles[o] = rules.HighestFirst(roles)
+	return v.postingRoles[o]
+}

@@ -1,0 +1,66 @@
+package conversation
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var errForwardNotEditable = protocol.BadRequest(protocol.ReasonForwardNotEditable, "A forwarded message cannot be edited")
+
+// forwardMessage sends a copy of a message. The caller's node has checked that the caller can read the original.
+func (s *State) forwardMessage(t turn.Turn, req protocol.ForwardMessage) (turn.Outcome, error) {
+	if (req.ChannelID == nil) == (req.DirectMessageGroupID == nil) {
+		return turn.Outcome{}, errNotOnePlace
+	}
+	spans, extra, err := rules.ForwardOf(req.Original)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	forward := &draft{
+		id: req.ID, nonce: req.Nonce, spans: spans, extra: extra, forwardOf: req.Original.ID, needs: protocol.MessageForward.Permission,
+	}
+	for _, a := range req.Original.Attachments {
+		forward.files = append(forward.files, a.ID)
+	}
+	return s.sendDraft(t, forward)
+}
+
+// allowAll lets the author attach all of the files, whoever has uploaded them. A forward shares those of its original.
+func (f loadedFiles) allowAll() {
+	for i := range f {
+		f[i].Attachable = true
+	}
+}
+
+// clearForwards deletes the content of forwards for a background job. After a failure, the job requests them again.
+func (s *State) clearForwards(_ turn.Turn, req *protocol.ClearForwards) (turn.Outcome, error) {
+	if err := s.rules.CheckExists(); err != nil || len(req.Messages) == 0 {
+		return turn.Outcome{}, err
+	}
+	var loaded storedMessages
+	return s.loadThenRun(loadJob{
+		queue: queueKey{message: req.Messages[0]},
+		load: func(ctx context.Context) (err error) {
+			loaded, err = s.storage.messages(ctx, req.Messages)
+			return err
+		},
+		run: func(t turn.Turn) (turn.Outcome, error) {
+			out := turn.Outcome{OnRefused: stopActivation}
+			for _, id := range req.Messages {
+				// A forward that a moderator has removed isn't loaded, but Postgres still has its text.
+				cleared := rules.ClearedForward(protocol.Message{ID: id})
+				if e := s.findOrAdd(id, loaded[id]); e != nil {
+					cleared = rules.ClearedForward(*e.msg)
+					s.replaceMessage(e, &cleared, e.reactions)
+					out.Events = append(out.Events, s.updateEvents(t, e)...)
+				}
+				out.Rows = append(out.Rows, &persistence.ClearedForwardRow{Message: &cleared, At: t.Now})
+			}
+			return out, nil
+		},
+	}), nil
+}

@@ -1,0 +1,31 @@
+package conversation
+
+import (
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// joinText is what clients show that don't know protocol.AnnouncesJoin. It has no name, so that a deleted account leaves none.
+const joinText = "Joined the community."
+
+// announceJoin posts that a user has joined. The user is the author, but needs no permission, and slow mode doesn't count the
+// message. It notifies nobody.
+func (s *State) announceJoin(t turn.Turn, req *protocol.AnnounceJoin) (turn.Outcome, error) {
+	if s.isDeleted() || s.byID[req.Message] != nil {
+		return turn.Outcome{}, nil
+	}
+	spans, err := rules.NewSpans(req.Message, []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(joinText)}})
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	out := s.addMessage(t, &protocol.Message{
+		ID: req.Message, ChannelID: s.channel, AuthorID: new(req.User), SentAt: t.Now, Spans: spans, SearchText: rules.SearchText(spans),
+		Reactions: []protocol.Reaction{}, Attachments: []protocol.Attachment{}, PendingAttachments: new(0),
+		Extra: &protocol.MessageExtra{Announces: protocol.AnnouncesJoin},
+	}, nil /* no parent */)
+	out.Reply = nil
+	return out, nil
+}
+
+func isAnnouncement(m *protocol.Message) bool { return m.Extra != nil && m.Extra.Announces != "" }

@@ -1,0 +1,97 @@
+package conversation
+
+import (
+	"context"
+	"maps"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// deleteMany is deleteByModerator for several messages. Clients get the same events as for single deletions.
+func (s *State) deleteMany(t turn.Turn, req protocol.RemoveMessages) (turn.Outcome, error) {
+	var loaded storedMessages
+	return s.loadThenRun(loadJob{
+		queue:  queueKey{message: req.MessageIDs[0]}, // see eraseMessages
+		caller: t.Caller, needs: protocol.MessageDeleteMany.Permission,
+		load: func(ctx context.Context) (err error) {
+			if loaded, err = s.storage.messages(ctx, req.MessageIDs); err != nil {
+				return err
+			}
+			return s.storage.addParents(ctx, loaded)
+		},
+		run: func(t turn.Turn) (turn.Outcome, error) { return s.deleteLoaded(t, req, loaded) },
+	}), nil
+}
+
+func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded storedMessages) (turn.Outcome, error) {
+	out := turn.Outcome{
+		Reply:    &protocol.Moderated{Success: true, Message: "Messages deleted successfully"},
+		OnStored: s.storage.wakeNotice, OnRefused: stopActivation,
+	}
+	var hidden []persistence.Row
+	var deleted []*protocol.Message
+	var details protocol.LogDetails
+	reason := rules.TruncateReason(req.Reason)
+	for _, id := range req.MessageIDs {
+		e := s.findWithParent(id, loaded)
+		if e == nil {
+			continue
+		}
+		s.removeLoaded(e, loaded, t.Now)
+		out.Events, deleted = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(deleted, e.msg)
+		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id})
+		hidden = append(hidden, &persistence.HideMessageRow{ID: id, At: t.Now, By: t.Caller.UserID, Reason: reason})
+		if details.MessageCount++; details.MessageCount == 1 {
+			details.AuthorID = e.msg.AuthorID
+		} else if details.AuthorID != nil && (e.msg.AuthorID == nil || *e.msg.AuthorID != *details.AuthorID) {
+			details.AuthorID = nil
+		}
+	}
+	if len(hidden) == 0 {
+		return turn.Outcome{}, errNoMessage
+	}
+	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
+	out.Rows = append(out.Rows, hidden...) // after all notices, so that each kind of row takes one statement
+	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
+	return out, nil
+}
+
+// addParents adds the parents of the thread replies among the loaded messages.
+func (st *storage) addParents(ctx context.Context, loaded storedMessages) error {
+	var missing []protocol.MessageID
+	for _, m := range loaded {
+		if parent := m.ParentMessageID; parent != nil && loaded[*parent] == nil {
+			missing = append(missing, *parent)
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	parents, err := st.messages(ctx, rules.Distinct(missing))
+	maps.Copy(loaded, parents)
+	return err
+}
+
+// findWithParent is findOrAdd for a message that removeLoaded is about to remove. It also adds the parent of a reply if
+// that was loaded, so that clients get the new reply count.
+func (s *State) findWithParent(id protocol.MessageID, loaded storedMessages) *entry {
+	if m := loaded[id]; m != nil && m.ParentMessageID != nil {
+		s.findOrAdd(*m.ParentMessageID, loaded[*m.ParentMessageID])
+	}
+	return s.findOrAdd(id, loaded[id])
+}
+
+// removeLoaded is removeWithReplies that also updates loaded. Otherwise findWithParent could bring back a deleted
+// message, or an evicted parent with its old reply count.
+func (s *State) removeLoaded(e *entry, loaded storedMessages, removedAt protocol.Instant) {
+	s.removeWithReplies(e, removedAt)
+	maps.DeleteFunc(loaded, func(id protocol.MessageID, m *persistence.MessageWithReactions) bool {
+		return id == e.msg.ID || m.ParentMessageID != nil && *m.ParentMessageID == e.msg.ID
+	})
+	if id := e.msg.ParentMessageID; id != nil && loaded[*id] != nil && s.byID[*id] != nil {
+		loaded[*id] = &persistence.MessageWithReactions{Message: *s.byID[*id].msg, UserReactions: s.byID[*id].reactions}
+	}
+}

@@ -1,0 +1,43 @@
+package conversation
+
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// clearReactions removes reactions for a moderator. If none match, it succeeds without an event or an entry in the log.
+func (s *State) clearReactions(t turn.Turn, req protocol.ClearReactions) (turn.Outcome, error) {
+	const done = "Reactions removed successfully"
+	matches := func(r protocol.Reacted) bool {
+		return (req.UserID == nil || r.User == *req.UserID) && (req.Emoji == nil || protocol.SameEmoji(r.Emoji, *req.Emoji))
+	}
+	return s.withMessage(t, req.MessageID, protocol.ReactionClear.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		if e == nil {
+			return turn.Outcome{}, errNoMessage
+		}
+		var removedEmoji []string
+		for _, r := range e.reactions {
+			if matches(r) && !slices.Contains(removedEmoji, r.Emoji) {
+				removedEmoji = append(removedEmoji, r.Emoji)
+			}
+		}
+		if len(removedEmoji) == 0 {
+			return s.moderationOutcome(req.MessageID, done, nil /* rows */, nil /* events */), nil
+		}
+		remaining := slices.DeleteFunc(slices.Clone(e.reactions), matches)
+		// The entry has no target message: programs would conclude that the message was deleted.
+		logged := s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, nil, /* reason */
+			protocol.LogDetails{AuthorID: e.msg.AuthorID, ReactionCount: len(e.reactions) - len(remaining)}.JSON())
+		s.setReactions(e, remaining)
+		rows, events := []persistence.Row{logged}, []protocol.Event(nil)
+		for _, emoji := range removedEmoji {
+			rows = append(rows, &persistence.ClearReactionsRow{Message: req.MessageID, Emoji: emoji, User: req.UserID})
+			events = append(events, s.allReactionsEvent(t, e, emoji, req.UserID))
+		}
+		events = append(events, s.reactionsClearedEvents(e.msg, req, removedEmoji)...)
+		return s.moderationOutcome(req.MessageID, done, rows, events), nil
+	})
+}

@@ -1,0 +1,81 @@
+package conversation
+
+import (
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// createPost sends the first message of a post.
+func (s *State) createPost(t turn.Turn, req protocol.CreatePost) (turn.Outcome, error) {
+	forum := s.rules.Forum()
+	if forum == nil {
+		return turn.Outcome{}, rules.ErrNotForum
+	}
+	tags, err := rules.ChooseTags(forum, nil /* no old tags */, req.TagIDs, s.rules.ActionsOf(t.Caller).Has(protocol.ActionManageThreads))
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	return s.sendDraft(t, &draft{
+		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, needs: protocol.PostCreate.Permission,
+		extra: &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: req.Name, TagIDs: tags}}, rich: req.Rich,
+	})
+}
+
+// makePost completes a new message outside of threads, if the conversation is a forum.
+func (s *State) makePost(m *protocol.Message) {
+	switch {
+	case s.rules.Forum() == nil:
+	case m.Thread() != nil:
+		*m = rules.WithThread(*m, *m.Thread())
+	default: // the title comes from the text, so it needs no fallback
+		extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
+		extra.Thread = &protocol.NamedThread{Name: rules.TitleOf(m), Automatic: true}
+		m.Extra = &extra
+	}
+}
+
+// postAuthorRows returns what a new message in a forum means for its author: they follow their own post, and have read
+// the post to which they reply.
+func (s *State) postAuthorRows(m *protocol.Message) []persistence.Row {
+	switch {
+	case s.rules.Forum() == nil || m.AuthorID == nil:
+		return nil
+	case m.ParentMessageID == nil:
+		return []persistence.Row{&persistence.SubscribedRow{ID: newRowID(), User: *m.AuthorID, Parent: m.ID, At: m.SentAt}}
+	}
+	return []persistence.Row{&persistence.PostReadRow{User: *m.AuthorID, Channel: s.place.Channel, Post: m.ParentMessageID, Seq: m.Seq}}
+}
+
+// grantPosts grants reading posts from Postgres, once all earlier rows are stored there.
+func grantPosts[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
+	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
+}
+
+func (s *State) markPostRead(t turn.Turn, req protocol.MarkPostRead) (turn.Outcome, error) {
+	return s.withMessage(t, req.MessageID, protocol.PostMarkRead.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		if e == nil {
+			return turn.Outcome{}, errNoMessage
+		}
+		return s.readPosts(t, new(protocol.ValueOr(e.msg.ParentMessageID, e.msg.ID)), e.msg.Seq, e.msg.SentAt)
+	})
+}
+
+func (s *State) markAllPostsRead(t turn.Turn, _ protocol.MarkPostsRead) (turn.Outcome, error) {
+	return s.readPosts(t, nil /* all posts */, s.lastSeq, t.Now)
+}
+
+// readPosts stores that the caller has read a post up to a seq, and tells the caller's other devices.
+func (s *State) readPosts(t turn.Turn, post *protocol.MessageID, seq int64, through protocol.Instant) (turn.Outcome, error) {
+	if s.rules.Forum() == nil {
+		return turn.Outcome{}, rules.ErrNotForum
+	}
+	user, channel := t.Caller.UserID, s.place.Channel
+	read := protocol.EventPostRead.With(protocol.PostRead{ChannelID: channel, PostID: post, Through: through})
+	return turn.Outcome{
+		Reply:  &protocol.None{},
+		Rows:   []persistence.Row{&persistence.PostReadRow{User: user, Channel: channel, Post: post, Seq: seq}},
+		Events: []protocol.Event{read.To(protocol.UserTopic(user))},
+	}, nil
+}

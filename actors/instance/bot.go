@@ -1,0 +1,31 @@
+package instance
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// deleteBot deletes a bot of the caller like any other account.
+func (s *State) deleteBot(t turn.Turn, req protocol.DeleteBot) (turn.Outcome, error) {
+	deletion := persistence.AccountDeletion{User: req.BotID, By: t.Caller.UserID, At: t.Now}
+	return turn.Await(func(ctx context.Context) error {
+		if _, err := s.db.OwnBot(ctx, req.BotID, t.Caller.UserID); err != nil {
+			return err
+		}
+		return s.db.BeginAccountDeletion(ctx, t.Lease, deletion)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		return s.deleteClosedAccount(t, req.BotID, &protocol.Success{Success: true}), nil
+	})
+}
+
+// closeSocketsOfBots returns the timers that disconnect the bots of an account that was banned or closed. Package auth
+// refuses them as soon as it refuses their owner.
+func closeSocketsOfBots(bots []protocol.UserID, reason string) (timers []turn.Timer) {
+	for _, bot := range bots {
+		timers = append(timers, turn.Timer{Msg: &closeReconnectedSockets{bot, reason}}, closeReconnectedLater(bot, reason))
+	}
+	return timers
+}

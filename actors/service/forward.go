@@ -1,0 +1,53 @@
+package service
+
+import (
+	"github.com/rookery-chat/rookery/actors/dispatch"
+	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+func init() {
+	beforeActor(protocol.MessageForward, (*Service).readOriginal)
+	afterActorUntyped(protocol.MessageForward, (*Service).loadResentMessage)
+	afterActorUntyped(protocol.MessageDelete, (*Service).clearForwards)
+	afterActorUntyped(protocol.MessageDeleteByModerator, (*Service).clearForwards)
+	afterActorUntyped(protocol.MessageDeleteMany, (*Service).clearForwards)
+}
+
+// readOriginal adds the message that the caller wants to forward to the command. It fails unless the caller can read it.
+func (s *Service) readOriginal(c command[protocol.ForwardMessage]) (err error) {
+	if c.Invalid != nil {
+		return nil // the actor refuses it
+	}
+	id := c.Req.MessageID
+	get := protocol.Input{Path: map[string]string{"id": id.String()}}
+	c.Req.Original, err = cluster.ReplyAs[protocol.Message](s.dispatcher.Do(c, &protocol.MessageGet.Operation, c.Caller, get))
+	if err != nil || !dispatch.MayBeUnstored(id) {
+		return err
+	}
+	// If the forward were stored before its original, Postgres would take the original for deleted.
+	dispatch.RetryWhileUnstored(c, s.storeTimeout, func() (done bool) {
+		_, err = s.cfg.DB.PlaceOfMessage(c, id)
+		return !protocol.HasCode(err, protocol.CodeNotFound)
+	})
+	if protocol.HasCode(err, protocol.CodeNotFound) {
+		return protocol.ErrUnavailable
+	}
+	return err
+}
+
+// clearForwards runs after a user has deleted messages, so that their forwards need not wait for the job.
+func (s *Service) clearForwards(c anyCommand, reply any) (any, error) {
+	forwards := job.OrphanedForwards{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}
+	switch cmd := c.AnyCommand.(type) {
+	case *protocol.Command[protocol.DeleteMessage]:
+		forwards.ClearOf(c, cmd.Req.ID)
+		return nil, nil
+	case *protocol.Command[protocol.RemoveMessage]:
+		forwards.ClearOf(c, cmd.Req.MessageID)
+	case *protocol.Command[protocol.RemoveMessages]:
+		forwards.ClearOf(c, cmd.Req.MessageIDs...)
+	}
+	return reply, nil
+}

@@ -1,0 +1,40 @@
+package voiceroom
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+)
+
+// enforceNow replies when the media server enforces the current permissions. A reconciliation does that, unless one is
+// running already: it may have read the old permissions. Then the participants are checked beside it, and the next
+// reconciliation publishes the result.
+func (s *State) enforceNow(t turn.Turn) turn.Outcome {
+	wasRunning := s.reconciling
+	out := s.reconcile(t)
+	if !wasRunning {
+		return out
+	}
+	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now}
+	out.Task = func(ctx context.Context) (turn.Continuation, error) {
+		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
+		defer cancel()
+		r.enforceOnly(ctx)
+		return func(t turn.Turn) (turn.Outcome, error) { // a reconciliation that started in between may have been undone
+			return turn.Outcome{Timers: s.schedule(t.Now, repeatDelay)}, nil
+		}, nil
+	}
+	return out
+}
+
+// enforceOnly is the part of run that acts on the media server. The next reconciliation repeats what fails.
+func (r *reconciliation) enforceOnly(ctx context.Context) {
+	participants, err := r.participants(ctx)
+	if err != nil {
+		return
+	}
+	users := r.identify(participants)
+	if allowed, err := r.authorize(ctx, users); err == nil {
+		r.enforceAll(ctx, users, allowed)
+	}
+}

@@ -1,0 +1,89 @@
+package servertest
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+)
+
+// TestHiddenChannelLeaksNowhere makes random changes to who may see the channels of a community on two nodes. After the
+// reply to each change, every member must learn of a channel exactly what package rules allows, in every way in which the
+// server tells of channels.
+//
+// The number of cases is set here and not by rapid.Check, whose hundred cases and shrinking would take too long.
+func TestHiddenChannelLeaksNowhere(t *testing.T) {
+	t.Parallel()
+	cases, steps := 2, 12
+	if soak() {
+		cases, steps = 6, 30
+	}
+	browser, certificate := startPushBrowser(t)
+	database := pgtest.URL(t)
+	stage := newStage(t, database, startCluster(t, database, 2, "--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)...)
+	seed := testSeed(t)
+	for n := range cases {
+		t.Run(fmt.Sprint("case ", n), func(t *testing.T) {
+			c := newWatchedCommunity(t, stage, browser)
+			for !t.Failed() && c.step < steps {
+				c.step++
+				change := c.changes().Example(int(seed%1e9)*1e6 + n*1000 + c.step)
+				t.Logf("%d. %s", c.step, change.description)
+				c.checkChange(change)
+			}
+			// Without this, a generator that never hides or never shows a channel would pass.
+			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !soak() {
+				t.Errorf("members gained a channel %d times and lost one %d times, want both", c.gains, c.losses)
+			}
+		})
+	}
+	expectCleanLogs(t, stage.nodes...)
+}
+
+// checkChange makes a change, and compares what each member then learns with the rule.
+func (c *watchedCommunity) checkChange(change accessChange) {
+	before := c.sights()
+	change.apply()
+	now := c.sights()
+	c.countTransitions(before, now)
+	for _, m := range c.members {
+		c.checkAnswers(m, storedSurfaces, now)
+		c.checkFiles(m, now)
+		c.checkCategories(m, now)
+		c.checkExport(m, now)
+	}
+	c.checkBotAnswers(now)
+	positions := c.positions()
+	c.causeEvents()
+	for _, m := range c.members {
+		c.checkAnswers(m, newsSurfaces, now)
+		if m.sockets != nil {
+			c.checkEvents(m, before, now)
+			c.checkLostSession(m, positions, now)
+		}
+	}
+	c.checkBotEvents(before, now)
+	c.checkPushes(now)
+}
+
+func (c *watchedCommunity) countTransitions(before, now sights) {
+	for pair, sight := range now {
+		switch {
+		case sight.reads && !before[pair].reads:
+			c.gains++
+		case !sight.reads && before[pair].reads:
+			c.losses++
+		}
+	}
+}
+
+// expect compares whether something has reached a member with whether it may.
+func (c *watchedCommunity) expect(m *watchedMember, ch *watchedChannel, what string, got, want bool) {
+	c.t.Helper()
+	switch {
+	case got && !want:
+		c.t.Errorf("step %d: %s leaks to %s: %s", c.step, ch.name, m.name, what)
+	case want && !got:
+		c.t.Errorf("step %d: %s is missing for %s: %s", c.step, ch.name, m.name, what)
+	}
+}

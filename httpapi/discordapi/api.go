@@ -1,0 +1,104 @@
+package discordapi
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"io"
+	"net/http"
+	"strconv"
+
+	"github.com/rookery-chat/rookery/httpapi/ratelimit"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/discord/translate"
+)
+
+// Config configures an API.
+type Config struct {
+	// AuthenticateInteraction finds the interaction of a token, or returns protocol.ErrInteractionNotFound.
+	AuthenticateInteraction func(ctx context.Context, token string) (protocol.InteractionOrigin, error)
+
+	Translator *translate.Translator
+	Webhooks   WebhookStore
+	Limiter    *ratelimit.Limiter // nil: no rate limits
+}
+
+// API serves the routes.
+type API struct{ cfg Config }
+
+// New returns an API.
+func New(cfg Config) *API { return &API{cfg} }
+
+// Exchange is one request as package httpapi sees it.
+type Exchange interface {
+	// Origin returns the scheme and host at which the client reaches the server.
+	Origin() string
+	// Authenticate returns the caller of the Authorization header.
+	Authenticate() (protocol.Caller, error)
+	// ActAs makes a caller the user in the log and the owner of uploads. It returns the caller with the client's address.
+	ActAs(caller protocol.Caller) protocol.Caller
+	// HasAnswered reports whether the response has begun.
+	HasAnswered() bool
+
+	// ReadBody reads a body of at most limit bytes.
+	ReadBody(limit int64) ([]byte, error)
+	// ReceiveForm reads a multipart body whose fields have at most limit bytes, and stores its files as attachments.
+	ReceiveForm(limit int64) (fields map[string]string, files []protocol.FileID, err error)
+	// StoreFile stores a file like an upload.
+	StoreFile(upload protocol.UploadFile, name string, content io.Reader) (protocol.FileID, error)
+
+	// ServeFile sends a file if the reader may read it.
+	ServeFile(file protocol.FileID, reader protocol.UserID) error
+	// ServePicture sends a file to anybody if it has one of the resource types. It may scale it down to a width.
+	ServePicture(file protocol.FileID, width int, resourceTypes ...string) error
+}
+
+// Serve answers a request. It returns the cause of a failure that it has already answered, for the log.
+func (a *API) Serve(x Exchange, route Route, w http.ResponseWriter, httpRequest *http.Request, params map[string]string) error {
+	r := &request{api: a, x: x, row: route.row, w: w, http: httpRequest, params: params}
+	r.View = a.cfg.Translator.View(httpRequest.Context(), protocol.Caller{}, x.Origin())
+	r.actAs(protocol.Caller{})
+	reply, err := r.run()
+	switch {
+	case x.HasAnswered():
+	case err != nil:
+		writeError(w, r.errorOf(err))
+	case reply == nil:
+		w.WriteHeader(http.StatusNoContent)
+	default:
+		err = writeJSON(w, cmp.Or(r.row.status, http.StatusOK), reply)
+	}
+	return err
+}
+
+var errNotBot = discord.ErrUnauthorized.Because("401: Unauthorized. This API takes only the token of a bot")
+
+func (r *request) run() (any, error) {
+	if !r.row.public {
+		caller, err := r.x.Authenticate()
+		if err != nil {
+			return nil, err
+		}
+		if !caller.Bot {
+			return nil, errNotBot
+		}
+		r.actAs(caller)
+		if err := r.limit(caller.UserID.String()); err != nil {
+			return nil, err
+		}
+	}
+	return r.row.handle(r)
+}
+
+func writeJSON(w http.ResponseWriter, status int, reply any) error {
+	body, err := json.Marshal(reply)
+	if err != nil {
+		return err
+	}
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Content-Length", strconv.Itoa(len(body)))
+	w.WriteHeader(status)
+	_, _ = w.Write(body) // if it fails, the client has disconnected
+	return nil
+}

@@ -1,0 +1,136 @@
+package discordapi
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/discord/translate"
+)
+
+// An invite leads to a community and not to a channel, and a bot finds only those that it has created.
+func init() {
+	register(
+		route{method: "POST", path: "/channels/{channel}/invites", handle: createInvite},
+		route{method: "GET", path: "/channels/{channel}/invites", handle: listChannelInvites},
+		route{method: "GET", path: "/guilds/{guild}/invites", handle: listGuildInvites},
+		route{method: "GET", path: "/invites/{code}", handle: getInvite},
+		route{method: "DELETE", path: "/invites/{code}", handle: deleteInvite},
+	)
+}
+
+// inviteOf translates an invite. It names the given channel, or else the first one that the bot sees.
+func (r *request) inviteOf(o *translate.Outline, channel protocol.AnyID, i protocol.Invite) (discord.Invite, error) {
+	community := o.Native.Community
+	invite := discord.Invite{
+		Code: i.Code, GuildID: o.GuildID, CreatedAt: discord.Time(i.CreatedAt), ExpiresAt: discord.TimeOf(i.ValidUntil),
+		MaxUses: protocol.ValueOr(i.MaxUses, 0), Uses: i.Uses,
+		Guild: discord.InviteGuild{
+			ID: o.GuildID, Name: community.Name, Description: community.Description,
+			Icon: r.PictureHash(community.Avatar), Banner: r.PictureHash(community.Banner),
+		},
+	}
+	if i.ValidUntil != nil {
+		invite.MaxAge = int(i.ValidUntil.Time().Sub(i.CreatedAt.Time()).Round(time.Minute).Seconds())
+	}
+	if channel.IsZero() && len(o.Native.Channels) > 0 {
+		channel = protocol.AnyID(o.Native.Channels[0].ID)
+	}
+	shown, err := o.Channel(channel)
+	invite.Channel = discord.InviteChannel{ID: shown.ID, Type: shown.Type, Name: string(shown.Name)}
+	if err == nil && i.CreatedByID != nil {
+		invite.Inviter = new(discord.User)
+		*invite.Inviter, err = r.User(*i.CreatedByID)
+	}
+	return invite, err
+}
+
+func createInvite(r *request) (any, error) {
+	const day = 24 * 60 * 60
+	var body struct {
+		MaxAge  *int32 `json:"max_age"`
+		MaxUses int    `json:"max_uses"`
+	}
+	c, err := r.managedChannel()
+	if err := cmp.Or(err, r.read(&body)); err != nil {
+		return nil, err
+	}
+	fields := translate.Fields{"communityId": c.outline.Native.Community.ID}
+	if seconds := protocol.ValueOr(body.MaxAge, day); seconds != 0 {
+		fields["validUntil"] = protocol.InstantOf(time.Now().Add(time.Duration(seconds) * time.Second))
+	}
+	if body.MaxUses != 0 {
+		fields["maxUses"] = body.MaxUses
+	}
+	invite, err := translate.Do[protocol.Invite](r.View, protocol.CommunityInviteCreate, fields)
+	if err != nil {
+		return nil, err
+	}
+	return r.inviteOf(c.outline, c.id, invite)
+}
+
+// openInvites returns the bot's invites to a community that can still be used.
+func (r *request) openInvites(community protocol.CommunityID) ([]protocol.Invite, error) {
+	list, err := translate.Do[[]protocol.Invite](r.View, protocol.CommunityInviteList, translate.Fields{"communityId": community})
+	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !i.IsOpen(protocol.InstantOf(time.Now())) }), err
+}
+
+func (r *request) listInvites(o *translate.Outline, channel protocol.AnyID) (any, error) {
+	list, err := r.openInvites(o.Native.Community.ID)
+	invites := make([]discord.Invite, len(list))
+	for i := 0; i < len(list) && err == nil; i++ {
+		invites[i], err = r.inviteOf(o, channel, list[i])
+	}
+	return invites, err
+}
+
+func listChannelInvites(r *request) (any, error) {
+	c, err := r.managedChannel()
+	if err != nil {
+		return nil, err
+	}
+	return r.listInvites(c.outline, c.id)
+}
+
+func listGuildInvites(r *request) (any, error) {
+	o, err := r.outline()
+	if err != nil {
+		return nil, err
+	}
+	return r.listInvites(o, protocol.AnyID{})
+}
+
+// invite finds {code} among the bot's own invites, and sets r.community.
+func (r *request) invite() (discord.Invite, error) {
+	communities, err := translate.Do[[]protocol.Community](r.View, protocol.CommunityMine, translate.Fields{})
+	if err != nil {
+		return discord.Invite{}, err
+	}
+	for _, community := range communities {
+		list, err := r.openInvites(community.ID)
+		if err != nil && !translate.IsRefusal(err) {
+			return discord.Invite{}, err
+		}
+		if i := slices.IndexFunc(list, func(i protocol.Invite) bool { return i.Code == r.params["code"] }); i >= 0 {
+			r.community = community.ID
+			o, err := r.Outline(community.ID)
+			if err != nil {
+				return discord.Invite{}, err
+			}
+			return r.inviteOf(o, protocol.AnyID{}, list[i])
+		}
+	}
+	return discord.Invite{}, discord.ErrUnknownInvite
+}
+
+func getInvite(r *request) (any, error) { return r.invite() }
+
+func deleteInvite(r *request) (any, error) {
+	invite, err := r.invite()
+	if err != nil {
+		return nil, err
+	}
+	return invite, do(r, protocol.CommunityInviteDelete, translate.Fields{"communityId": r.community, "code": invite.Code})
+}

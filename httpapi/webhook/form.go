@@ -1,0 +1,53 @@
+package webhook
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"net/url"
+
+	"github.com/rookery-chat/rookery/protocol/loosejson"
+)
+
+// ErrNoPayload means that a body is neither a JSON object nor a form with fields that a webhook knows.
+var ErrNoPayload = errors.New("the body is neither a JSON object nor a form with one in the field payload or payload_json")
+
+// formFields are the texts that a form without JSON can have.
+var formFields = []string{"content", "text", "username", "thread_name"}
+
+// Payload returns the repaired JSON of a body that is JSON or a URL-encoded form. It ignores the content type, because curl
+// and many scripts label JSON as a form.
+func Payload(body []byte) ([]byte, error) {
+	if text := bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff"))); bytes.HasPrefix(text, []byte("{")) {
+		return loosejson.Repair(text), nil
+	}
+	for _, name := range []string{"payload=", "payload_json="} { // curl -d doesn't encode it
+		if text, isFirst := bytes.CutPrefix(body, []byte(name)); isFirst && bytes.HasPrefix(text, []byte(`{"`)) {
+			if text = loosejson.Repair(text); json.Valid(text) {
+				return text, nil
+			}
+		}
+	}
+	form, _ := url.ParseQuery(string(body)) // has the fields that are well-formed
+	return FormPayload(form)
+}
+
+// FormPayload returns the repaired JSON that the fields of a form contain or stand for.
+func FormPayload(form url.Values) ([]byte, error) {
+	for _, name := range []string{"payload_json", "payload"} {
+		if form.Has(name) {
+			return loosejson.Repair([]byte(form.Get(name))), nil
+		}
+	}
+	fields := map[string]string{}
+	for _, name := range formFields {
+		if form.Has(name) {
+			fields[name] = form.Get(name)
+		}
+	}
+	if len(fields) == 0 {
+		return nil, ErrNoPayload
+	}
+	payload, err := json.Marshal(fields)
+	return loosejson.Repair(payload), err
+}

@@ -1,0 +1,92 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const categoryColumns = `k.id, k.name, k.community_id, k.created_at, k.position, k.preset`
+
+var (
+	selectCategories = query(`
+		SELECT ` + categoryColumns + ` FROM category k WHERE k.community_id = $1 ORDER BY k.position, k.created_at, k.id`)
+
+	// selectStartCategories returns the categories of all communities of the user $1, and whether the user manages channels there.
+	selectStartCategories = query(`
+		SELECT ` + categoryColumns + `, k.community_id IN (` + permittedCommunities("$1", protocol.ActionUpdateChannel) + `)
+		FROM membership m JOIN category k ON k.community_id = m.community_id
+		WHERE m.user_id = $1 ORDER BY k.position, k.created_at, k.id`)
+
+	upsertCategory = query(`
+		INSERT INTO category (id, name, community_id, created_at, position, preset) VALUES ($1, $2, $3, $4, $5, $6)
+		ON CONFLICT (id) DO UPDATE SET name = $2, position = $5`)
+
+	deleteCategory = query(`DELETE FROM category WHERE id = $1`)
+
+	moveChannels = query(`
+		UPDATE channel c SET position = n.position, category_id = n.category_id, permissions_synced = n.synced
+		FROM unnest($1::uuid[], $2::integer[], $3::uuid[], $4::boolean[]) AS n (id, position, category_id, synced) WHERE c.id = n.id`)
+)
+
+// LayoutChange is a change of a community's categories and of the places of its channels.
+type LayoutChange struct {
+	Categories []protocol.Category // new, renamed or moved
+	Moved      []protocol.Channel  // with a new position or category
+	Deleted    *protocol.Category
+	Overrides  []OverrideChange
+}
+
+// ChangeLayout stores a change in one transaction.
+func (db *DB) ChangeLayout(ctx context.Context, lease Lease, change LayoutChange) error {
+	b := &pgx.Batch{}
+	queueLayoutChange(b, change)
+	return db.fencedBatch(ctx, lease, "change layout", b)
+}
+
+func queueLayoutChange(b *pgx.Batch, change LayoutChange) {
+	for _, k := range change.Categories {
+		b.Queue(upsertCategory, k.ID, k.Name, k.CommunityID, k.CreatedAt, k.Position, k.Preset)
+	}
+	if n := len(change.Moved); n > 0 {
+		ids, positions, categories, synced := make([]protocol.ChannelID, n), make([]int, n), make([]*protocol.CategoryID, n), make([]bool, n)
+		for i, c := range change.Moved {
+			ids[i], positions[i], categories[i], synced[i] = c.ID, c.Position, c.CategoryID, c.PermissionsSynced
+		}
+		b.Queue(moveChannels, ids, positions, categories, synced)
+	}
+	for _, overrides := range change.Overrides {
+		QueueOverrides(b, overrides)
+	}
+	if change.Deleted != nil {
+		b.Queue(deleteCategory, change.Deleted.ID)
+	}
+}
+
+type startCategory struct {
+	protocol.Category
+	ManagesChannels bool
+}
+
+// fillCategories gives each community of s whose channels are listed the categories that the user may know.
+func fillCategories(s *protocol.Start, categories []startCategory) {
+	hasListedChannel := map[protocol.CategoryID]bool{}
+	byID := make(map[protocol.CommunityID]*protocol.StartCommunity, len(s.Communities))
+	for i := range s.Communities {
+		if community := &s.Communities[i]; community.Channels != nil {
+			community.Categories, byID[community.ID] = []protocol.Category{}, community
+		}
+		for _, c := range s.Communities[i].Channels {
+			if c.CategoryID != nil {
+				hasListedChannel[*c.CategoryID] = true
+			}
+		}
+	}
+	for _, k := range categories {
+		if community := byID[k.CommunityID]; community != nil && (k.ManagesChannels || hasListedChannel[k.ID]) {
+			community.Categories = append(community.Categories, k.Category)
+		}
+	}
+}

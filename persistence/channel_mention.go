@@ -1,0 +1,35 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// selectMentionedChannels returns those of the channels $3 that are in the community of the channel $2 and that the user $1
+// can see; $4: the user is an instance owner or a webhook, who may mention all. The name is null unless every member can see the channel.
+var selectMentionedChannels = query(`
+	SELECT c.id, CASE WHEN NOT c.is_private AND NOT c.view_overridden THEN c.name END
+	FROM channel c JOIN channel here ON here.id = $2 AND here.community_id = c.community_id
+	WHERE c.id = ANY ($3::uuid[]) AND c.deleted_at IS NULL AND ($4::boolean
+		OR EXISTS (SELECT FROM channel_permission($1, 'READ_CHANNEL', c.community_id, c.id, ` + isGated + `, c.view_overridden)))`)
+
+// ChannelMentionTexts returns the text of a mention for each of the channels that the author may mention in a channel.
+func (db *DB) ChannelMentionTexts(
+	ctx context.Context, author protocol.Caller, in protocol.ChannelID, mentioned []protocol.ChannelID,
+) (map[protocol.ChannelID]string, error) {
+	type channel struct {
+		ID   protocol.ChannelID
+		Name *string
+	}
+	channels, err := listRows(ctx, db, "find mentioned channels", scanStruct[channel], selectMentionedChannels, author.UserID, in, mentioned,
+		author.Owner || author.Webhook != nil)
+	texts := make(map[protocol.ChannelID]string, len(channels))
+	for _, c := range channels {
+		texts[c.ID] = protocol.PrivateChannelMention
+		if c.Name != nil {
+			texts[c.ID] = "#" + *c.Name
+		}
+	}
+	return texts, err
+}

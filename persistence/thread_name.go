@@ -1,0 +1,94 @@
+package persistence
+
+import "github.com/rookery-chat/rookery/protocol"
+
+// ThreadRow stores the changed named thread of a message, and the fallback text with its name.
+type ThreadRow struct {
+	Message *protocol.Message
+}
+
+var updateThreads = newStatement(Statement{
+	Name: "update named threads",
+	SQL: `
+	UPDATE message m SET extra = t.extra, search_text = message_search_text(known.spans, t.search_text), spans = coalesce(known.spans, '[]')
+	FROM unnest($1::uuid[], $2::json[], $3::text[], $4::json[]) AS t (id, extra, search_text, spans)
+	CROSS JOIN LATERAL message_spans_known(t.spans) AS known (spans)
+	WHERE m.id = t.id`,
+	Args: func(rows []Row) []any {
+		return []any{
+			Column(rows, func(r *ThreadRow) protocol.MessageID { return r.Message.ID }),
+			Column(rows, func(r *ThreadRow) []byte { return r.Message.Extra.AppendJSON(nil) }),
+			Column(rows, func(r *ThreadRow) *string { return r.Message.SearchText }),
+			Column(rows, func(r *ThreadRow) []byte { return protocol.AppendSpans(nil, r.Message.Spans) }),
+		}
+	},
+})
+
+// Statement implements Row.
+func (*ThreadRow) Statement() *Statement { return updateThreads }
+
+// Key implements Keyed.
+func (r *ThreadRow) Key() any { return r.Message.ID }
+
+// Size implements Sized.
+func (r *ThreadRow) Size() int {
+	return messageSize(r.Message.Spans, r.Message.SearchText) + r.Message.Extra.Size()
+}
+
+// EmptiedRow deletes what belongs to a message whose named thread outlives it: files, reactions, a poll, mentions and
+// notifications. A ThreadRow must follow, which replaces the text.
+type EmptiedRow struct {
+	ID       protocol.MessageID
+	At       protocol.Instant
+	IsErased bool // the message also loses its author
+}
+
+var emptyMessages = newStatement(Statement{
+	Name: "empty first messages",
+	SQL: `
+	WITH files AS (
+		UPDATE file SET deleted_at = coalesce(deleted_at, (SELECT max(at) FROM unnest($2::timestamptz[]) AS at)), message_id = NULL
+		WHERE resource_type <> 'REPLAY_CLIP' AND id IN (` + filesOf(`SELECT unnest($1::uuid[])`) + `)
+	), attachments AS (
+		DELETE FROM message_attachment WHERE message_id = ANY ($1::uuid[])
+	), reactions AS (
+		DELETE FROM message_reaction WHERE message_id = ANY ($1::uuid[])
+	), mentions AS (
+		DELETE FROM message_mention WHERE message_id = ANY ($1::uuid[])
+	), polls AS (
+		DELETE FROM poll WHERE message_id = ANY ($1::uuid[])
+	), notices AS (
+		DELETE FROM notice WHERE message_id = ANY ($1::uuid[])
+	), reviewed AS (
+		INSERT INTO notification_review (message_id) SELECT id FROM message WHERE id = ANY ($1::uuid[])
+	)
+	UPDATE message m SET edited_at = NULL, reply_to_id = NULL, reply_notifies = false, pending_attachments = 0, author_id = CASE WHEN NOT e.is_erased THEN m.author_id END
+	FROM unnest($1::uuid[], $3::boolean[]) AS e (id, is_erased) WHERE m.id = e.id`,
+})
+
+// Statement implements Row.
+func (*EmptiedRow) Statement() *Statement { return emptyMessages }
+
+// Key implements Keyed.
+func (r *EmptiedRow) Key() any { return r.ID }
+
+// replaceThreadCreator returns a statement that changes up to $2 threads that the user $1 has named. newThread is an SQL
+// expression in which "old" is the thread as jsonb.
+func replaceThreadCreator(newThread string) string {
+	return query(`
+		UPDATE message m SET extra = (SELECT jsonb_set(m.extra::jsonb, '{thread}', ` + newThread + `) FROM (SELECT m.extra::jsonb -> 'thread') AS t (old))::json
+		WHERE id = ANY (ARRAY (
+			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM thread_listing WHERE creator_id = $1 LIMIT $2))
+			FOR NO KEY UPDATE SKIP LOCKED))`)
+}
+
+var (
+	removeThreadCreator = replaceThreadCreator(`old - 'creatorId'`)
+	moveThreadCreator   = replaceThreadCreator(`old || jsonb_build_object('creatorId', $3::uuid)`)
+
+	// exportThreadNames has the names that the user $1 gave to threads below others' messages. Their own messages have the rest.
+	exportThreadNames = query(withReadable + `
+		SELECT json_build_object('messageId', m.id, 'channelId', m.channel_id, 'name', m.extra -> 'thread' ->> 'name', ` + channelNames + `)
+		FROM message m JOIN readable ON readable.id = m.channel_id
+		WHERE m.id IN (SELECT message_id FROM thread_listing WHERE creator_id = $1) ORDER BY m.id`)
+)

@@ -1,0 +1,99 @@
+package protocol
+
+import "encoding/json"
+
+// Events that only bots receive. Unlike those for people, each reports exactly one change that has happened, and none is
+// throttled. Actors publish them only where a bot is a member.
+var (
+	EventMessageChanged  = DefineEvent[MessageChanged]("messageChanged")
+	EventThreadChanged   = DefineEvent[ThreadChanged]("threadChanged")
+	EventMessagesDeleted = DefineEvent[MessagesDeleted]("messagesDeleted")
+	EventReactionChanged = DefineEvent[ReactionChanged]("reactionChanged")
+	EventVoteChanged     = DefineEvent[VoteChanged]("voteChanged")
+	EventMemberChanged   = DefineEvent[MemberChanged]("memberChanged")
+)
+
+// ToBots is like To, for the sockets of bots only.
+func (e Event) ToBots(topics ...Topic) Event {
+	e.BotsOnly = true
+	return e.To(topics...)
+}
+
+// MessageRef describes a message without its content. It stays useful after the message is deleted.
+type MessageRef struct {
+	ID                   MessageID  `json:"id"`
+	ChannelID            *ChannelID `json:"channelId"`
+	DirectMessageGroupID *GroupID   `json:"directMessageGroupId"`
+	ParentMessageID      *MessageID `json:"parentMessageId"`
+	AuthorID             *UserID    `json:"authorId"`
+	Seq                  int64      `json:"seq"`
+	SentAt               Instant    `json:"sentAt"`
+	Pinned               bool       `json:"pinned,omitempty"`
+	HasThread            bool       `json:"hasThread,omitempty"` // in MessagesDeleted: its thread is deleted too
+}
+
+// Ref returns the reference to a message.
+func (m *Message) Ref() MessageRef {
+	return MessageRef{
+		ID: m.ID, ChannelID: m.ChannelID, DirectMessageGroupID: m.DirectMessageGroupID, ParentMessageID: m.ParentMessageID,
+		AuthorID: m.AuthorID, Seq: m.Seq, SentAt: m.SentAt, Pinned: m.Pinned, HasThread: m.LastReplyAt != nil || m.Thread() != nil,
+	}
+}
+
+// Place returns where the message was written.
+func (r *MessageRef) Place() Place {
+	place, _ := PlaceOf(r.ChannelID, r.DirectMessageGroupID) // cannot fail: exactly one of the two pointers is set
+	return place
+}
+
+// Values of MemberChanged.Change.
+const (
+	MemberChangeJoined  = "JOINED"
+	MemberChangeUpdated = "UPDATED"
+	MemberChangeLeft    = "LEFT" // also by a kick, a ban or the deletion of the account
+)
+
+// Payloads of the events for bots.
+type (
+	// MessageChanged is the payload of messageChanged: a message or thread reply was edited, pinned or unpinned.
+	MessageChanged struct {
+		Message    json.RawMessage `json:"message"` // a Message
+		Seq        int64           `json:"seq"`
+		PinChanged bool            `json:"pinChanged,omitempty"`
+	}
+	// ThreadChanged is the payload of threadChanged. A thread is created by its name or by its first reply, whichever
+	// comes first. A post has no such event, because its message creates it.
+	ThreadChanged struct {
+		Message json.RawMessage `json:"message"` // the Message that the thread belongs to
+		Seq     int64           `json:"seq"`
+		Created bool            `json:"created,omitempty"`
+	}
+	// MessagesDeleted is the payload of messagesDeleted. It doesn't list the replies of deleted threads.
+	MessagesDeleted struct {
+		Messages []MessageRef `json:"messages"` // of one channel or group
+	}
+	// ReactionChanged is the payload of reactionChanged.
+	ReactionChanged struct {
+		Message MessageRef `json:"message"`
+		Added   bool       `json:"added"`
+		Emoji   *string    `json:"emoji"`  // null: a moderator has removed all reactions
+		UserID  *UserID    `json:"userId"` // null: a moderator has removed those of all users
+	}
+	// VoteChanged is the payload of voteChanged. Its lists have the indexes of answers.
+	VoteChanged struct {
+		Message MessageRef `json:"message"`
+		UserID  UserID     `json:"userId"`
+		Added   []int      `json:"added"`
+		Removed []int      `json:"removed"`
+	}
+	// MemberChanged is the payload of memberChanged. It has the member's state after the change.
+	MemberChanged struct {
+		CommunityID  CommunityID `json:"communityId"`
+		UserID       UserID      `json:"userId"`
+		Change       string      `json:"change" enum:"JOINED,UPDATED,LEFT"`
+		RoleIDs      []RoleID    `json:"roleIds"`
+		Nickname     *string     `json:"nickname"`
+		Pending      bool        `json:"pending"`
+		TimeoutUntil *Instant    `json:"timeoutUntil"`
+	}
+)

@@ -1,0 +1,97 @@
+package protocol
+
+// MaxCategories is the largest number of categories in a community.
+const MaxCategories = 100
+
+// Category is a heading in the list of a community's channels. Clients show the channels without a category first, and
+// text channels before voice channels in each category. Names need not be unique.
+type Category struct {
+	ID          CategoryID  `json:"id"`
+	Name        string      `json:"name"`
+	CommunityID CommunityID `json:"communityId"`
+	CreatedAt   Instant     `json:"createdAt"`
+	Position    int         `json:"position"` // lower comes first
+	Preset      string      `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+}
+
+// ListCategories returns, in order, the categories that have a channel in the caller's list. Callers who may manage
+// channels get all.
+type ListCategories ListChannels
+
+// CreateCategory adds an empty category after all others.
+type CreateCategory struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Name        string      `json:"name" rule:"name,max=100,nonempty,string"`
+
+	ID CategoryID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+}
+
+// RenameCategory changes the name of a category.
+type RenameCategory struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+	Name        string      `json:"name" rule:"name,max=100,nonempty,string"`
+}
+
+// DeleteCategory deletes a category. Its channels keep their permissions, and follow those without a category.
+type DeleteCategory struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+}
+
+// MoveCategory moves a category with its channels.
+type MoveCategory struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+	BeforeID    *CategoryID `json:"beforeId" rule:"optional,uuid"` // the category that will follow it; null: none
+}
+
+// Operations on categories.
+var (
+	CategoryList = Define[ListCategories, []Category](Operation{
+		Name: "category.list", Method: "GET", Path: "/api/categories/community/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadChannel,
+	})
+	CategoryCreate = Define[CreateCategory, Category](Operation{
+		Name: "category.create", Method: "POST", Path: "/api/categories/community/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+	})
+	CategoryRename = Define[RenameCategory, Category](Operation{
+		Name: "category.rename", Method: "PATCH", Path: "/api/categories/community/{communityId}/{id}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+	})
+	CategoryDelete = Define[DeleteCategory, None](Operation{
+		Name: "category.delete", Method: "DELETE", Path: "/api/categories/community/{communityId}/{id}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+	})
+	CategoryMove = Define[MoveCategory, []Category](Operation{
+		Name: "category.move", Method: "POST", Path: "/api/categories/community/{communityId}/{id}/move", Status: 200,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+	})
+)
+
+// Events. Only members who have the category in their list get them.
+var (
+	EventCategoryCreated = DefineEvent[CategoryChanged]("categoryCreated")
+	// EventCategoryUpdated also precedes the event of a channel that enters the category, whose viewers may not know it yet.
+	EventCategoryUpdated = DefineEvent[CategoryChanged]("categoryUpdated")
+	EventCategoryDeleted = DefineEvent[CategoryDeleted]("categoryDeleted")
+)
+
+// CategoryChanged is the payload of the events categoryCreated and categoryUpdated.
+type CategoryChanged struct {
+	CommunityID CommunityID `json:"communityId"`
+	Category    Category    `json:"category"`
+}
+
+// CategoryDeleted is the payload of the event categoryDeleted.
+type CategoryDeleted struct {
+	CommunityID CommunityID `json:"communityId"`
+	CategoryID  CategoryID  `json:"categoryId"`
+}
+
+// Errors about categories.
+var (
+	ReasonCategoryNotFound  = defineReason("CATEGORY_NOT_FOUND")
+	ReasonTooManyCategories = defineReason("TOO_MANY_CATEGORIES")
+)

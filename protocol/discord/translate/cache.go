@@ -1,0 +1,111 @@
+package translate
+
+import (
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+)
+
+// cache is a bounded map whose entries expire. A nil *cache stores nothing.
+type cache[K comparable, V any] struct {
+	lifetime time.Duration
+
+	mu            sync.Mutex
+	entries       *simplelru.LRU[K, cached[V]]
+	invalidations uint64 // so far; a value that was being read during one may be stale
+}
+
+type cached[V any] struct {
+	value   V
+	exists  bool // false: the key is known to have no value
+	expires time.Time
+}
+
+func newCache[K comparable, V any](size int, lifetime time.Duration) *cache[K, V] {
+	entries, _ := simplelru.NewLRU[K, cached[V]](size, nil /* onEvict */) // fails only if the size is not positive
+	return &cache[K, V]{lifetime: lifetime, entries: entries}
+}
+
+// detailsOf returns c if the view may use the caches of things that change, and otherwise nil.
+func detailsOf[K comparable, V any](v *View, c *cache[K, V]) *cache[K, V] {
+	if !v.usesCaches {
+		return nil
+	}
+	return c
+}
+
+// getAll returns the values of keys. It calls read at most once, with each missing key once. It also remembers which
+// keys have no value.
+func (c *cache[K, V]) getAll(keys []K, read func(missing []K) (map[K]V, error)) (map[K]V, error) {
+	values, missing, invalidations := c.lookUp(keys)
+	if len(missing) == 0 {
+		return values, nil
+	}
+	found, err := read(missing)
+	if err != nil {
+		return nil, err
+	}
+	c.store(missing, found, invalidations)
+	maps.Copy(values, found)
+	return values, nil
+}
+
+func (c *cache[K, V]) lookUp(keys []K) (values map[K]V, missing []K, invalidations uint64) {
+	if c != nil {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		invalidations = c.invalidations
+	}
+	values, isMissing, now := make(map[K]V, len(keys)), map[K]bool{}, time.Now()
+	for _, key := range keys {
+		var e cached[V]
+		if c != nil {
+			e, _ = c.entries.Get(key)
+		}
+		switch isValid := now.Before(e.expires); {
+		case isValid && e.exists:
+			values[key] = e.value
+		case !isValid && !isMissing[key]:
+			missing, isMissing[key] = append(missing, key), true
+		}
+	}
+	return values, missing, invalidations
+}
+
+// store adds what was read after lookUp has returned this count of invalidations.
+func (c *cache[K, V]) store(keys []K, found map[K]V, invalidations uint64) {
+	if c == nil {
+		return
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.invalidations != invalidations {
+		return
+	}
+	expires := time.Now().Add(c.lifetime)
+	for _, key := range keys {
+		value, exists := found[key]
+		c.entries.Add(key, cached[V]{value, exists, expires})
+	}
+}
+
+func (c *cache[K, V]) forget(key K) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.invalidations++
+	c.entries.Remove(key)
+}
+
+// forgetIf passes the zero value for a key that has none.
+func (c *cache[K, V]) forgetIf(matches func(K, V) bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.invalidations++
+	for _, key := range c.entries.Keys() {
+		if e, _ := c.entries.Peek(key); matches(key, e.value) {
+			c.entries.Remove(key)
+		}
+	}
+}

@@ -1,0 +1,126 @@
+package protocol
+
+import (
+	"regexp"
+	"strings"
+)
+
+// Limits of custom emoji. Their files are limited by the resource type FileEmoji.
+const (
+	MaxEmoji     = 2000 // per community, still and animated ones together
+	MaxEmojiSide = 1024 // pixels; a small file can hold a huge picture, and readers' devices decode hundreds at once
+)
+
+var emojiName = regexp.MustCompile(`^[a-z0-9_]{2,32}$`)
+
+// IsEmojiName reports whether a custom emoji can have this name. The rules of CreateEmoji and RenameEmoji repeat the pattern.
+func IsEmojiName(name string) bool { return emojiName.MatchString(name) }
+
+const customReactionPrefix = "custom:"
+
+// CustomReaction returns the text that stands for a custom emoji in reactions.
+func CustomReaction(id EmojiID) string { return customReactionPrefix + id.String() }
+
+// ParseCustomReaction reverses CustomReaction. For a custom reaction that is spelled in any other way, id is zero.
+func ParseCustomReaction(emoji string) (id EmojiID, isCustom bool) {
+	text, isCustom := strings.CutPrefix(emoji, customReactionPrefix)
+	if id, err := ParseID[EmojiID](text); isCustom && err == nil && id.String() == text {
+		return id, true
+	}
+	return EmojiID{}, isCustom
+}
+
+// CustomEmoji is a picture that members can use in the messages and reactions of their community. Messages refer to it
+// by its id and keep that id when it is deleted, so clients show the text of a span whose emoji they don't find.
+type CustomEmoji struct {
+	ID          EmojiID     `json:"id"`
+	CommunityID CommunityID `json:"communityId"`
+	Name        string      `json:"name"` // without colons
+	FileID      FileID      `json:"fileId"`
+	CreatedBy   *UserID     `json:"createdBy"` // null: the account was deleted
+	CreatedAt   Instant     `json:"createdAt"`
+}
+
+// ListEmoji returns the custom emoji of a community by name. Every member may list them.
+type ListEmoji struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+}
+
+// CreateEmoji adds a custom emoji. Upload its file first, with the resource type CUSTOM_EMOJI and the community's id.
+type CreateEmoji struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Name        string      `json:"name" rule:"pattern=^[a-z0-9_]{2\\,32}$|name must have 2 to 32 lowercase letters\\, digits or underscores,string"`
+	FileID      FileID      `json:"fileId" rule:"uuid"`
+
+	ID EmojiID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+}
+
+// NeedsCurrentRelease implements ReleaseDependent: an older node would refuse the messages that use the emoji.
+func (*CreateEmoji) NeedsCurrentRelease() bool { return true }
+
+// RenameEmoji changes the name of a custom emoji. Earlier messages keep showing it.
+type RenameEmoji struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
+	Name        string      `json:"name" rule:"pattern=^[a-z0-9_]{2\\,32}$|name must have 2 to 32 lowercase letters\\, digits or underscores,string"`
+}
+
+// DeleteEmoji deletes a custom emoji with its file.
+type DeleteEmoji struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	EmojiID     EmojiID     `path:"emojiId" json:"emojiId" rule:"pathUUID"`
+}
+
+// UploadForEmoji asks whether the caller may upload the file of a custom emoji.
+type UploadForEmoji UploadForCommunity
+
+// Operations on custom emoji.
+var (
+	EmojiList = Define[ListEmoji, []CustomEmoji](Operation{
+		Name: "emoji.list", Method: "GET", Path: "/api/custom-emoji/community/{communityId}", Rate: RateBurst,
+		Home: KindCommunity, Key: "communityId",
+	})
+	EmojiCreate = Define[CreateEmoji, CustomEmoji](Operation{
+		Name: "emoji.create", Method: "POST", Path: "/api/custom-emoji/community/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+	})
+	EmojiRename = Define[RenameEmoji, CustomEmoji](Operation{
+		Name: "emoji.rename", Method: "PATCH", Path: "/api/custom-emoji/community/{communityId}/{emojiId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+	})
+	EmojiDelete = Define[DeleteEmoji, None](Operation{
+		Name: "emoji.delete", Method: "DELETE", Path: "/api/custom-emoji/community/{communityId}/{emojiId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+	})
+	FileForEmoji = Define[UploadForEmoji, None](Operation{
+		Name: "file.forEmoji", Method: "GET", Path: "/api/file-upload/emoji/{communityId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+	})
+)
+
+// Events. All members get them.
+var (
+	EventEmojiCreated = DefineEvent[EmojiChanged]("customEmojiCreated")
+	EventEmojiUpdated = DefineEvent[EmojiChanged]("customEmojiUpdated")
+	EventEmojiDeleted = DefineEvent[EmojiDeleted]("customEmojiDeleted")
+)
+
+// EmojiChanged is the payload of the events customEmojiCreated and customEmojiUpdated.
+type EmojiChanged struct {
+	CommunityID CommunityID `json:"communityId"`
+	EmojiID     EmojiID     `json:"emojiId"`
+	Emoji       CustomEmoji `json:"emoji"`
+}
+
+// EmojiDeleted is the payload of the event customEmojiDeleted.
+type EmojiDeleted struct {
+	CommunityID CommunityID `json:"communityId"`
+	EmojiID     EmojiID     `json:"emojiId"`
+}
+
+// Errors about custom emoji.
+var (
+	ReasonEmojiNameTaken = defineReason("EMOJI_NAME_TAKEN")
+	ReasonEmojiNotFound  = defineReason("EMOJI_NOT_FOUND")
+	ReasonTooManyEmoji   = defineReason("TOO_MANY_EMOJI")
+)

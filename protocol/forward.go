@@ -1,0 +1,32 @@
+package protocol
+
+// Errors of forwards.
+var (
+	ReasonNotForwardable     = defineReason("NOT_FORWARDABLE")
+	ReasonForwardNotEditable = defineReason("FORWARD_NOT_EDITABLE")
+)
+
+// ForwardMessage sends a copy of a message that the caller can read to a channel or a direct message group. The copy has
+// the text, files, embeds and stickers, but not the author. It can't be edited, its mentions notify no one, and it loses
+// its content when the original is deleted. Polls and announcements can't be forwarded.
+type ForwardMessage struct {
+	ChannelID            *ChannelID `json:"channelId" rule:"optional,uuid"`
+	DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
+	MessageID            MessageID  `json:"messageId" rule:"uuid"`
+	Nonce                string     `json:"nonce" rule:"optional,atMost=64,string"` // see SendMessage
+
+	ID       MessageID `json:"-" cbor:"id"`       // chosen by the edge, the same for every retry
+	Original *Message  `json:"-" cbor:"original"` // the edge has read it as the caller
+}
+
+// MessageForward forwards a message.
+var MessageForward = Define[ForwardMessage, Message](Operation{
+	Name: "message.forward", Method: "POST", Path: "/api/messages/forward",
+	Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionCreateMessage,
+})
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ForwardMessage) NeedsCurrentRelease() bool { return true }
+
+// IsForward reports whether the message is a copy of another one.
+func (m *Message) IsForward() bool { return m.Extra != nil && m.Extra.Forwarded != nil }

@@ -1,0 +1,7 @@
+package protocol
+
+// ClearForwards asks a conversation to delete the content of forwards, because their originals were deleted. The answer
+// is *Done when that is stored.
+type ClearForwards struct {
+	Messages []MessageID `json:"m"` // at most MaxErased
+}

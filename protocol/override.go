@@ -1,0 +1,169 @@
+package protocol
+
+// MaxOverrides is the largest number of overrides of one channel or category.
+const MaxOverrides = 1000
+
+// Whom an override applies to.
+const (
+	TargetEveryone = "EVERYONE"
+	TargetRole     = "ROLE"
+	TargetMember   = "MEMBER"
+)
+
+// OverridableActions are the actions that an override can name, in the order in which clients show them.
+// Managing a channel is not among them, so no override can keep a manager from changing it back.
+var OverridableActions = []Action{
+	ActionReadChannel, ActionCreateMessage, ActionAttachFiles, ActionMentionEveryone,
+	ActionCreateReaction, ActionPinMessage, ActionUnpinMessage, ActionDeleteAnyMessage,
+	ActionManageThreads, ActionJoinChannel, ActionSpeak, ActionVideo, ActionScreenShare,
+	ActionMuteParticipant, ActionCaptureReplay, ActionReadSoundboardSound, ActionManageWebhooks,
+}
+
+// Override allows and denies actions in a channel, whatever the roles say. READ_CHANNEL stands for seeing the channel
+// and reading its messages. The API calls overrides "overwrites", as Semaphore Chat does.
+type Override struct {
+	TargetType string   `json:"targetType" enum:"EVERYONE,ROLE,MEMBER"`
+	RoleID     *RoleID  `json:"roleId"` // only for ROLE
+	UserID     *UserID  `json:"userId"` // only for MEMBER
+	Allow      []string `json:"allow"`
+	Deny       []string `json:"deny"`
+}
+
+// HasTargetOf reports whether two overrides apply to the same role or member, or both to everyone.
+func (o Override) HasTargetOf(other Override) bool {
+	return ValueOr(o.RoleID, RoleID{}) == ValueOr(other.RoleID, RoleID{}) && ValueOr(o.UserID, UserID{}) == ValueOr(other.UserID, UserID{})
+}
+
+// ChannelOverrides are the overrides of a channel: that for everyone first, then those of roles, then those of members.
+type ChannelOverrides struct {
+	ChannelID         ChannelID  `json:"channelId"`
+	Preset            string     `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+	PermissionsSynced bool       `json:"permissionsSynced"` // the channel follows the overrides of its category
+	Overrides         []Override `json:"overwrites"`
+}
+
+// ChannelWithOverrides is an entry of the reply to ListOverrides.
+type ChannelWithOverrides struct {
+	ChannelOverrides
+	Name      string `json:"name"`
+	Type      string `json:"type" enum:"TEXT,VOICE"`
+	IsPrivate bool   `json:"isPrivate"`
+	Position  int    `json:"position"`
+}
+
+// CategoryOverrides are the overrides of a category. Its synced channels have copies of them.
+type CategoryOverrides struct {
+	CategoryID CategoryID `json:"categoryId"`
+	Preset     string     `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
+	Overrides  []Override `json:"overwrites"`
+}
+
+// ListOverrides returns the overrides of all channels of a community, including those that the caller cannot see.
+type ListOverrides ListChannels
+
+// GetOverrides returns the overrides of a channel.
+type GetOverrides GetChannel
+
+// SetOverrides replaces the overrides of a channel. Without a list, the channel gets the overrides of the preset.
+type SetOverrides struct {
+	ID         ChannelID   `path:"id" json:"id" rule:"pathUUID"`
+	Preset     string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
+	Overrides  *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
+	KeepAccess bool        `json:"keepAccess" rule:"optional,bool"` // refuse a change that hides the channel from the caller
+}
+
+// SyncOverrides gives a channel the overrides of its category, now and whenever they change.
+type SyncOverrides struct {
+	ID         ChannelID `path:"id" json:"id" rule:"pathUUID"`
+	KeepAccess bool      `json:"keepAccess" rule:"optional,bool"` // see SetOverrides
+}
+
+// GetCategoryOverrides returns the overrides of a category.
+type GetCategoryOverrides struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+}
+
+// SetCategoryOverrides is SetOverrides for a category and its synced channels.
+type SetCategoryOverrides struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+	Preset      string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
+	Overrides   *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
+	KeepAccess  bool        `json:"keepAccess" rule:"optional,bool"`
+}
+
+// ChangeOverrides replaces the overrides of a channel that have the targets of the listed ones, and keeps the others. An
+// entry without actions removes an override.
+type ChangeOverrides struct {
+	ID        ChannelID  `path:"id" json:"id" rule:"pathUUID"`
+	Overrides []Override `json:"overwrites" rule:"arrayMax=100,array"`
+}
+
+// ChangeCategoryOverrides is ChangeOverrides for a category and its synced channels.
+type ChangeCategoryOverrides struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	ID          CategoryID  `path:"id" json:"id" rule:"pathUUID"`
+	Overrides   []Override  `json:"overwrites" rule:"arrayMax=100,array"`
+}
+
+// Operations on overrides.
+var (
+	OverrideList = Define[ListOverrides, []ChannelWithOverrides](Operation{
+		Name: "override.list", Method: "GET", Path: "/api/channels/community/{communityId}/permissions",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+	})
+	OverrideGet = Define[GetOverrides, ChannelOverrides](Operation{
+		Name: "override.get", Method: "GET", Path: "/api/channels/{id}/overwrites",
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+	})
+	OverrideSet = Define[SetOverrides, ChannelOverrides](Operation{
+		Name: "override.set", Method: "PUT", Path: "/api/channels/{id}/overwrites",
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+	})
+	OverrideChange = Define[ChangeOverrides, ChannelOverrides](Operation{
+		Name: "override.change", Method: "PATCH", Path: "/api/channels/{id}/overwrites",
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+	})
+	OverrideSync = Define[SyncOverrides, ChannelOverrides](Operation{
+		Name: "override.sync", Method: "POST", Path: "/api/channels/{id}/sync-permissions", Status: 200,
+		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+	})
+	OverrideGetOfCategory = Define[GetCategoryOverrides, CategoryOverrides](Operation{
+		Name: "override.getOfCategory", Method: "GET", Path: "/api/categories/community/{communityId}/{id}/overwrites",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+	})
+	OverrideChangeOfCategory = Define[ChangeCategoryOverrides, CategoryOverrides](Operation{
+		Name: "override.changeOfCategory", Method: "PATCH", Path: "/api/categories/community/{communityId}/{id}/overwrites",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+	})
+	OverrideSetOfCategory = Define[SetCategoryOverrides, CategoryOverrides](Operation{
+		Name: "override.setOfCategory", Method: "PUT", Path: "/api/categories/community/{communityId}/{id}/overwrites",
+		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+	})
+)
+
+// EventChannelPermissionsUpdated tells those who see a channel that its overrides have changed.
+var EventChannelPermissionsUpdated = DefineEvent[ChannelPermissionsUpdated]("channelPermissionsUpdated")
+
+// ChannelPermissionsUpdated is the payload of the event channelPermissionsUpdated.
+type ChannelPermissionsUpdated struct {
+	CommunityID CommunityID `json:"communityId"`
+	ChannelID   ChannelID   `json:"channelId"`
+}
+
+// Errors about what a member may do in a channel.
+var (
+	ReasonAttachNotAllowed  = defineReason("ATTACH_NOT_ALLOWED")
+	ReasonChannelArchived   = defineReason("CHANNEL_ARCHIVED")
+	ReasonDeniedInChannel   = defineReason("DENIED_IN_CHANNEL")
+	ReasonLocksOut          = defineReason("LOCKS_OUT")
+	ReasonRulesNotAccepted  = defineReason("RULES_NOT_ACCEPTED")
+	ReasonUpgradeInProgress = defineReason("UPGRADE_IN_PROGRESS")
+)
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ChangeOverrides) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ChangeCategoryOverrides) NeedsCurrentRelease() bool { return true }

@@ -1,0 +1,32 @@
+package protocol
+
+// Requests that change several assignments of roles in one step.
+type (
+	// SetMemberRoles replaces the roles of a member, except Member, which it neither gives nor takes. It changes nothing
+	// unless the caller could make each change with AssignRole or UnassignRole.
+	SetMemberRoles struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
+		RoleIDs     []RoleID    `json:"roleIds" rule:"arrayMax=250,eachUUID,array"`
+	}
+	// ForceDeleteRole is DeleteRole for a role that members may still have. The only event is roleDeleted.
+	ForceDeleteRole DeleteRole
+)
+
+// Operations.
+var (
+	RoleSetOfMember = Define[SetMemberRoles, None](Operation{
+		Name: "role.setOfMember", Method: "PUT", Path: "/api/roles/community/{communityId}/users/{userId}/roles", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember,
+	})
+	RoleForceDelete = Define[ForceDeleteRole, None](Operation{
+		Name: "role.forceDelete", Method: "POST", Path: "/api/roles/community/{communityId}/{roleId}/force-delete", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteRole,
+	})
+)
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*SetMemberRoles) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ForceDeleteRole) NeedsCurrentRelease() bool { return true }

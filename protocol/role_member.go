@@ -1,0 +1,60 @@
+package protocol
+
+// What every member may know and do about roles.
+
+// RoleSummary is a Role without its permissions. Clients need it to show names in color, to complete mentions, and to
+// offer moderation only where the order of roles allows it.
+type RoleSummary struct {
+	ID             RoleID   `json:"id"`
+	Name           string   `json:"name"`
+	Kind           RoleKind `json:"kind,omitempty" enum:"COMMUNITY_ADMIN,MODERATOR,MEMBER"`
+	Position       int      `json:"position"`
+	Color          *string  `json:"color"`
+	Mentionable    bool     `json:"mentionable"`
+	SelfAssignable bool     `json:"selfAssignable"`
+	Rank           int      `json:"rank"` // that the role gives; see MemberRoleIDs
+
+	BotID *UserID `json:"botId,omitempty"` // as in Role
+}
+
+// MemberRoleIDs has the roles of a member. The member's rank is the highest among these roles, or 0 without one. Members
+// may moderate only members of a lower rank, and no instance owner.
+type MemberRoleIDs struct {
+	UserID        UserID   `json:"userId"`
+	RoleIDs       []RoleID `json:"roleIds"`
+	InstanceOwner bool     `json:"instanceOwner"`
+}
+
+type (
+	// ListRoleSummaries returns the roles of a community, the highest first.
+	ListRoleSummaries ListRoles
+	// ListMemberRoleIDs returns the roles of up to 100 members. It leaves out users who are not members.
+	ListMemberRoleIDs struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+		UserIDs     []UserID    `json:"userIds" rule:"arrayMax=100,eachUUID,array"`
+	}
+	// TakeRole gives the caller a self-assignable role. It succeeds if the caller has the role already.
+	TakeRole DeleteRole
+	// DropRole takes a self-assignable role from the caller. It succeeds if the caller doesn't have the role.
+	DropRole DeleteRole
+)
+
+// Operations.
+var (
+	RoleSummaries = Define[ListRoleSummaries, []RoleSummary](Operation{
+		Name: "role.summaries", Method: "GET", Path: "/api/roles/community/{communityId}/summaries", Rate: RateBurst,
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadCommunity,
+	})
+	RoleOfMembers = Define[ListMemberRoleIDs, []MemberRoleIDs](Operation{
+		Name: "role.ofMembers", Method: "POST", Path: "/api/roles/community/{communityId}/members", Status: 200, Rate: RateBurst,
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,
+	})
+	RoleTake = Define[TakeRole, None](Operation{
+		Name: "role.take", Method: "PUT", Path: "/api/roles/my/community/{communityId}/{roleId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadCommunity,
+	})
+	RoleDrop = Define[DropRole, None](Operation{
+		Name: "role.drop", Method: "DELETE", Path: "/api/roles/my/community/{communityId}/{roleId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionReadCommunity,
+	})
+)

@@ -1,0 +1,23 @@
+package protocol
+
+// Values of Role.Position.
+const (
+	PositionAdmin        = 10
+	PositionModerator    = 20
+	PositionMember       = 100 // unless another role needs this or a greater position, because Member stays last
+	PositionInstanceRole = 50  // of custom roles of the instance; the order of instance roles has no effect
+	MaxPosition          = 100_000
+)
+
+// ReorderRoles changes the order of a community's roles. RoleIDs lists every role once, the highest first. Member may
+// be missing, and stays last. Roles that are not below the caller's highest one must keep their places.
+type ReorderRoles struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	RoleIDs     []RoleID    `json:"roleIds" rule:"arrayMax=1000,eachUUID,array"`
+}
+
+// RoleReorder replies with all roles, the highest first. Each role whose position changes causes the event roleUpdated.
+var RoleReorder = Define[ReorderRoles, []Role](Operation{
+	Name: "role.reorder", Method: "PATCH", Path: "/api/roles/community/{communityId}/reorder",
+	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateRole,
+})

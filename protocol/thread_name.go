@@ -1,0 +1,57 @@
+package protocol
+
+// Limits of a named thread.
+const (
+	MaxThreadName = 100 // characters
+	MaxPostTags   = 5
+)
+
+// NamedThread is the name and the state of the thread below a message in a channel. In a forum it makes the message a post.
+type NamedThread struct {
+	Name   string  `json:"name"`             // empty if it went with the first message or with its creator's messages
+	TagIDs []AnyID `json:"tagIds,omitempty"` // clients ignore those that the forum no longer has
+	Locked bool    `json:"locked,omitempty"` // only members with MANAGE_THREADS can reply or change the thread
+	Solved bool    `json:"solved,omitempty"`
+
+	CreatorID *UserID `json:"creatorId,omitempty"` // who named the thread, if that was not the message's author
+	Emptied   bool    `json:"emptied,omitempty"`   // the message was deleted, and stays without content for the sake of its replies
+	Automatic bool    `json:"automatic,omitempty"` // no one chose the name: it follows the text of the message
+}
+
+// Thread returns the named thread below the message, or nil.
+func (m *Message) Thread() *NamedThread {
+	if m.Extra == nil {
+		return nil
+	}
+	return m.Extra.Thread
+}
+
+// UpdateThread names the thread below a message in a channel, or changes a named thread. Absent fields keep their value.
+// Any member who can reply can give a thread its first name. After that, only that member, the message's author and
+// members with MANAGE_THREADS can change it. Only the last can lock it.
+type UpdateThread struct {
+	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
+	Name            *string   `json:"name" rule:"optional,name,max=100,string,nonempty"`
+	TagIDs          *[]AnyID  `json:"tagIds" rule:"optional,arrayMax=5,array,eachUUID"`
+	Locked          *bool     `json:"locked" rule:"optional,bool"`
+	Solved          *bool     `json:"solved" rule:"optional,bool"`
+}
+
+// RemoveThread removes a named thread with its first message and all replies, as RemoveMessage does. DeleteMessage
+// only empties the first message of a named thread that has replies.
+type RemoveThread struct {
+	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
+	Reason          *string   `json:"reason" rule:"optional,max=500,string"`
+}
+
+// Operations on named threads. Clients learn of a change from the event updateMessage.
+var (
+	ThreadUpdate = Define[UpdateThread, Message](Operation{
+		Name: "thread.update", Method: "PATCH", Path: "/api/threads/{parentMessageId}",
+		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+	})
+	ThreadRemove = Define[RemoveThread, Moderated](Operation{
+		Name: "thread.remove", Method: "DELETE", Path: "/api/threads/{parentMessageId}",
+		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionManageThreads,
+	})
+)
