@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"fmt"
 	"os"
 	"testing"
 
@@ -8,20 +9,40 @@ import (
 )
 
 // fakeMicrophone gives a page a microphone with a continuous tone. The beeps of the browser's fake device
-// are too short to count as speech.
+// are too short to count as speech. The page keeps the tracks that it gets in `microphones` and `cameras`.
 const fakeMicrophone = `(() => {
 	const devices = navigator.mediaDevices, real = devices.getUserMedia.bind(devices);
+	Object.assign(globalThis, { microphones: [], cameras: [] });
 	devices.getUserMedia = async (wanted) => {
-		if (!wanted.audio) return real(wanted);
+		if (!wanted.audio) return real(wanted).then((stream) => (cameras.push(...stream.getTracks()), stream));
 		const context = new AudioContext(), tone = new OscillatorNode(context), output = context.createMediaStreamDestination();
 		tone.connect(output);
 		tone.start();
+		microphones.push(...output.stream.getTracks());
 		return output.stream;
 	};
 	return true;
 })()`
 
-// TestCall has two users speak in a voice channel. One turns the camera on, and leaves. The test is not
+// lockVolume makes a page report, as on iOS, that media elements ignore their volume. The page keeps the element that
+// plays a voice in `voice`, and the newest gain of an audio context in `gain`.
+const lockVolume = `(() => {
+	const { supports } = CSS, { matches } = Element.prototype, { play } = HTMLMediaElement.prototype, { createGain } = AudioContext.prototype;
+	CSS.supports = (...condition) => condition[0].includes(":volume-locked") || supports(...condition);
+	Audio.prototype.matches = function (selector) { return selector === ":volume-locked" || matches.call(this, selector); };
+	Audio.prototype.play = function () { globalThis.voice = this; return play.call(this); };
+	AudioContext.prototype.createGain = function () { const node = createGain.call(this); globalThis.gain = node.gain; return node; };
+	return true;
+})()`
+
+// setField sets the value of a list or a slider, as the browser does when the user changes it. value is an expression
+// that may use `field`.
+func setField(p *webtest.Person, label, value string) {
+	p.Until(fmt.Sprintf(`((field) => field && (field.value = %s, ["input", "change"].map((name) =>
+		field.dispatchEvent(new Event(name, { bubbles: true })))))(find("field", %q))`, value, label))
+}
+
+// TestCall has two users speak in a voice channel. They use the camera, volumes and push to talk. The test is not
 // parallel, because browsers that encode video use all processors of a small machine.
 func TestCall(t *testing.T) {
 	server := webtest.StartWithCalls(t)
@@ -29,6 +50,7 @@ func TestCall(t *testing.T) {
 	bea := server.NewVisitor(t, window)
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, window, "oskar", bea.Invite())
+	webtest.Eval[bool](bea, lockVolume)
 	for _, p := range []*webtest.Person{bea, oskar} {
 		webtest.Eval[bool](p, fakeMicrophone)
 		p.Click("voice-chat")
@@ -43,6 +65,32 @@ func TestCall(t *testing.T) {
 		checkAccessibility(t, bea, screen{name: "call"})
 	}
 	bea.Until(`document.querySelector("video")?.getVideoPlaybackQuality().totalVideoFrames > 10`)
+
+	oskar.Click("voice-chat")
+	oskar.Click("Devices")
+	oskar.Until(`find("field", "Camera")?.options.length > 1`) // the browser lists its devices a moment later
+	setField(oskar, "Camera", "field.options[1].value")
+	oskar.Until(`cameras.length === 2`)
+	setField(oskar, "Camera", `""`) // the system's default
+	oskar.Until(`cameras[2]?.readyState === "live"`)
+	oskar.Click("Push to talk")
+	oskar.Press("Escape")
+	oskar.Click("Turn camera off")
+	oskar.Until(`!microphones.at(-1).enabled`)
+	// The library restarts a microphone that has ended, and turns the new one on.
+	oskar.Until(`microphones.length === 1 && microphones[0].dispatchEvent(new Event("ended"))`)
+	oskar.Until(`microphones[1]?.enabled === false`)
+	oskar.Until(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "F8", code: "F8", bubbles: true })), microphones[1].enabled`)
+
+	bea.Click("Options for oskar")
+	setField(bea, "oskar's volume", "50")
+	bea.Until(`voice.muted && Math.abs(gain.value - 0.5) < 0.01`)
+	bea.Press("Escape")
+	bea.Click("Deafen")
+	bea.Until(`!voice.srcObject.getAudioTracks()[0].enabled`)
+	bea.Click("Undeafen")
+	bea.Until(`voice.srcObject.getAudioTracks()[0].enabled`)
+
 	oskar.Click("Leave")
 	bea.See("No one else is here yet")
 }

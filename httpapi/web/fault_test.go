@@ -29,10 +29,11 @@ func TestClientRecoversFromFaults(t *testing.T) {
 	oskar.See("Good morning")
 	oskar.See("Heron & Hull")
 	oskar.See("Couldn't load your permissions.")
-	oskar.Until(`unavailable.delete("role.mine")`)
+	oskar.Until(`unavailable.delete("permission.mine")`)
 	oskar.SeeNot("Couldn't load")
 	oskar.Until(`(document.querySelector("[data-message]").focus(), true)`)
-	oskar.Press("t") // only with the permission to send messages, this opens a thread
+	oskar.Press("ArrowUp") // enters the list
+	oskar.Press("t")       // only with the permission to send messages, this opens a thread
 	oskar.Until(`!!document.querySelector("aside textarea")`)
 
 	// A panel says that it failed instead of being empty.

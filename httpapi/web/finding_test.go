@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"path"
 	"strconv"
 	"testing"
 
@@ -59,6 +60,38 @@ func TestKeyboardNavigation(t *testing.T) {
 	typeText(oskar, "i have it")
 	oskar.Press("Enter")
 	bea.See("i have it")
+}
+
+// TestSearchWithFilters finds a file by its name, and messages by filters alone.
+func TestSearchWithFilters(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	webtest.Ask[any](bea, "POST", "/api/messages", map[string]any{
+		"channelId": path.Base(bea.PathOf("general")), "spans": []any{map[string]string{"type": "PLAINTEXT", "text": ""}},
+		"attachments": []string{bea.Upload("slipway-plan.png", "image/png", picture(t))},
+	})
+	// Messages are written behind, and a search finds only what is stored.
+	bea.Until(`ask("GET", "/api/messages/search/channel/` + path.Base(bea.PathOf("general")) + `?q=slipway").then((found) => found.length)`)
+
+	bea.Register("oskar", bea.Invite())
+	bea.Press("Ctrl+F")
+	for _, step := range []struct{ typed, shown string }{
+		{"slipway", "1 message"},
+		{"from:nobody", "Couldn't tell who “nobody” is"},
+		{"from:@Bea in:general after:2020", "2 messages"},
+		{"from:oskar", "No results match these filters"},
+		{"from:bea", "2 messages"},
+		{"before:2020", "No results match these filters"},
+		{"has:image", "1 message"},
+	} {
+		// All at once, so that no search for a part of the text runs.
+		bea.Until(`((field) => field && Object.assign(field, { value: ` + strconv.Quote(step.typed) + ` })
+			.dispatchEvent(new Event("input")))(find("field", "Search messages"))`)
+		bea.See(step.shown)
+	}
+	bea.See("slipway-plan.png")
 }
 
 // TestSearchOlderMessages continues a search that stops at the server's limit of rows: all messages have the words of the

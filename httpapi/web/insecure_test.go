@@ -39,6 +39,7 @@ func TestPlainHTTP(t *testing.T) {
 
 	recordCopies(bea)
 	webtest.Eval[any](bea, `document.querySelector("main li img[alt='plan.png']").closest("li[tabindex]").focus()`)
+	bea.Press("ArrowDown") // enters the list
 	bea.Press("c")
 	bea.Until(`globalThis.copied === "The plan" && document.activeElement.matches("main li")`)
 

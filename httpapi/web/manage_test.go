@@ -55,7 +55,9 @@ func TestManageCommunity(t *testing.T) {
 	oskar.Click("Heron & Hull: menu")
 	oskar.See("Create channel")
 
-	// His link is for people with an account: he may not invite people to the server.
+	// Without member invites, his link is for people with an account: he may not invite people to the server.
+	webtest.Ask[any](bea, "PATCH", "/api/instance/settings", map[string]any{"memberInvites": false})
+	oskar.Open("/")
 	oskar.Click("Invite people")
 	oskar.See("people who already have an account")
 	oskar.Until(`find("field", "Link")?.value`)

@@ -25,6 +25,7 @@ func TestMessagesSurviveOutages(t *testing.T) {
 	bea.Say("3 still down")
 	bea.See("2 messages will send")
 	bea.Click("Pinned messages") // the client has not loaded the code of this panel yet
+	bea.See("This will open once you're reconnected.")
 	server.Launch(t)
 	oskar.See("3 still down")
 	bea.See("No pins yet")

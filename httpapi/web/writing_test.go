@@ -41,9 +41,20 @@ func TestMessageWithMentionAndFiles(t *testing.T) {
 		row.querySelector("button")?.innerText === "@oskar" && row.querySelector("img[alt='plan.png']")?.naturalWidth === 30)`)
 	bea.SeeNot("ready")
 
+	// Pasted names are highlighted and resolved, but not in a link. Enter doesn't send an open code block.
+	oskar.Fill("Message #general", "@BEA see https://example.org/@channel :+1: ```go")
+	oskar.Until(`[...document.querySelectorAll("form mark")].map((mark) => mark.dataset.text).join() === "@BEA"`)
+	oskar.Press("Enter")
+	oskar.Until(`find("field", "Message #general").value.endsWith("go\n")`)
+	oskar.Until("document.execCommand('insertText', false, 'return nil```')")
+	oskar.Press("Enter")
+	bea.Until(`[...document.querySelectorAll("main li")].some((row) =>
+		row.querySelector("p button")?.innerText === "@bea" && row.innerText.includes("👍") &&
+		row.querySelector("a[href='https://example.org/@channel']") && row.querySelector("pre span")?.innerText === "return")`)
+
 	bea.Fill("Message #general", "x")
 	bea.Until(`document.execCommand("insertText", false, "x".repeat(20000))`)
-	bea.Click("Send")
+	bea.Press("Ctrl+Enter")
 	bea.See("This message has 20,001 characters.")
 	bea.Until(`find("field", "Message #general").value.length === 20001`)
 

@@ -16,9 +16,18 @@ import (
 // assets is the directory of all files whose names contain a hash of their content.
 const assets = "assets"
 
-// browsers are the oldest ones that the client supports.
-var browsers = []api.Engine{
-	{Name: api.EngineChrome, Version: "123"}, {Name: api.EngineSafari, Version: "17.5"}, {Name: api.EngineFirefox, Version: "120"},
+// readBrowsers returns the oldest browsers that the client supports, as far as esbuild knows them.
+func readBrowsers(clientDir string) ([]api.Engine, error) {
+	content, err := os.ReadFile(filepath.Join(clientDir, "browsers.json"))
+	if err != nil {
+		return nil, err
+	}
+	var oldest map[string]string
+	err = json.Unmarshal(content, &oldest)
+	return []api.Engine{
+		{Name: api.EngineChrome, Version: oldest["chrome"]}, {Name: api.EngineFirefox, Version: oldest["firefox"]},
+		{Name: api.EngineSafari, Version: oldest["safari"]}, {Name: api.EngineIOS, Version: oldest["safari_ios"]},
+	}, err
 }
 
 // build bundles the sources in clientDir. It returns the files by URL path, without the leading slash.
@@ -28,6 +37,18 @@ func build(clientDir string) (map[string][]byte, error) {
 		return nil, err
 	}
 	chunksPlugin, err := fewChunks(clientDir) // puts all scripts of the first page into one file
+	if err != nil {
+		return nil, err
+	}
+	browsers, err := readBrowsers(clientDir)
+	if err != nil {
+		return nil, err
+	}
+	first, err := findFirstPage(clientDir)
+	if err != nil {
+		return nil, err
+	}
+	iconsPlugin, err := ownIcons(clientDir, first)
 	if err != nil {
 		return nil, err
 	}
@@ -53,7 +74,7 @@ func build(clientDir string) (map[string][]byte, error) {
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsLinked,
 		Metafile:          true,
-		Plugins:           []api.Plugin{allStyles(clientDir), lateStyles /* turns late styles into scripts */, chunksPlugin},
+		Plugins:           []api.Plugin{allStyles(clientDir, first), lateStyles(first, browsers), chunksPlugin, iconsPlugin},
 	})
 	if err != nil {
 		return nil, err
@@ -97,7 +118,7 @@ func runEsbuild(options api.BuildOptions) (api.BuildResult, error) {
 // shell/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
 // separate style file for each module is no alternative: the order of the rules would depend on which module was
 // imported first.
-func allStyles(clientDir string) api.Plugin {
+func allStyles(clientDir string, first firstPage) api.Plugin {
 	return api.Plugin{Name: "styles", Setup: func(b api.PluginBuild) {
 		b.OnLoad(api.OnLoadOptions{Filter: `/shell/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
 			source, err := os.ReadFile(args.Path)
@@ -108,7 +129,7 @@ func allStyles(clientDir string) api.Plugin {
 			if err != nil {
 				return api.OnLoadResult{}, err
 			}
-			styles = slices.DeleteFunc(styles, isLate)
+			styles = slices.DeleteFunc(styles, first.isLateStyle)
 			slices.SortStableFunc(styles, func(a, b string) int { return cmp.Compare(stylePosition(a), stylePosition(b)) })
 			for _, style := range styles {
 				source = fmt.Appendf(source, "\nimport %q;", style)
@@ -128,8 +149,8 @@ func stylePosition(style string) int {
 	return 1
 }
 
-// outputs describes the files that esbuild has written, by name.
-type outputs map[string]struct {
+// metaFiles describes the files that esbuild has read or written, by name.
+type metaFiles map[string]struct {
 	EntryPoint string // name of the source file; empty: the file is no entry point
 	CSSBundle  string // name of the file with the styles
 	Imports    []struct{ Path, Kind string }
@@ -142,7 +163,7 @@ type outputs map[string]struct {
 //   - "main.css": the URL path of the styles of main.tsx.
 //   - "preload": HTML links that make browsers fetch the imports of main.tsx in parallel with main.tsx itself.
 func findPlaceholders(metafile string) (map[string]string, error) {
-	var meta struct{ Outputs outputs }
+	var meta struct{ Outputs metaFiles }
 	if err := json.Unmarshal([]byte(metafile), &meta); err != nil {
 		return nil, err
 	}
@@ -167,10 +188,10 @@ func findPlaceholders(metafile string) (map[string]string, error) {
 }
 
 // appendImports appends the names of all scripts that a script imports statically, directly or through others.
-func (o outputs) appendImports(list []string, name string) []string {
-	for _, i := range o[name].Imports {
+func (f metaFiles) appendImports(list []string, name string) []string {
+	for _, i := range f[name].Imports {
 		if i.Kind == "import-statement" && !slices.Contains(list, i.Path) {
-			list = o.appendImports(append(list, i.Path), i.Path)
+			list = f.appendImports(append(list, i.Path), i.Path)
 		}
 	}
 	return list

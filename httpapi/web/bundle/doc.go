@@ -5,7 +5,7 @@
 // package builds the client again and compares the result.
 //
 // esbuild turns TypeScript modules and styles into few files, but checks no types. `make check` runs the TypeScript
-// compiler and a linter.
+// compiler and a linter, and compares the APIs and styles that the client uses with client/browsers.json.
 //
 // # Decisions
 //
@@ -13,5 +13,5 @@
 //     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
 //   - All scripts that the first page needs are one file, and all styles are one file, because many small
 //     files are larger in total and load more slowly.
-//   - Some styles that the first page does not need are "late": they load with the scripts that use them.
+//   - Styles and icons that the first page does not import are "late": they load with the scripts that use them.
 package main

@@ -12,33 +12,31 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// isLate reports whether a style file is late: it loads together with the script that imports it, not with the first
-// page. The lists name what the first page seldom or never needs, such as embeds (cards in messages).
-func isLate(style string) bool {
-	lateFolders := []string{"account", "console", "import", "instance", "manage", "settings"}
-	lateFiles := []string{"embed.module.css", "cut.module.css", "clips.module.css"}
-	return slices.Contains(lateFolders, filepath.Base(filepath.Dir(style))) || slices.Contains(lateFiles, filepath.Base(style))
-}
+// isLateStyle reports whether a style file loads together with the script that imports it, not with the first page.
+// Late styles come after main.css, so a rule in main.css overrides a late component only with a more specific selector.
+func (first firstPage) isLateStyle(style string) bool { return !first[style] }
 
-// lateStyles turns late styles into scripts that add them to the page.
-var lateStyles = api.Plugin{Name: "late styles", Setup: func(b api.PluginBuild) {
-	b.OnLoad(api.OnLoadOptions{Filter: `\.module\.css$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
-		if !isLate(args.Path) {
-			return api.OnLoadResult{}, nil // an empty result lets esbuild load the file itself
-		}
-		script, err := styleScript(args.Path)
-		return api.OnLoadResult{Contents: &script, Loader: api.LoaderJS}, err
-	})
-}}
+// lateStyles returns a plugin that turns late styles into scripts that add them to the page.
+func lateStyles(first firstPage, browsers []api.Engine) api.Plugin {
+	return api.Plugin{Name: "late styles", Setup: func(b api.PluginBuild) {
+		b.OnLoad(api.OnLoadOptions{Filter: `\.module\.css$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+			if !first.isLateStyle(args.Path) {
+				return api.OnLoadResult{}, nil // an empty result lets esbuild load the file itself
+			}
+			script, err := styleScript(args.Path, browsers)
+			return api.OnLoadResult{Contents: &script, Loader: api.LoaderJS}, err
+		})
+	}}
+}
 
 // localClass matches a class selector in the output of esbuild, which prefixes each class with its file name: .title in
 // embed.module.css becomes .embed_title. Group 1 is the whole name (embed_title), and group 2 the name in the source
 // (title). A hyphen in the file name becomes an underscore.
-var localClass = regexp.MustCompile(`\.([a-z_]+_([A-Za-z]+))`)
+var localClass = regexp.MustCompile(`\.([a-z_]+_([A-Za-z][A-Za-z0-9]*))`)
 
 // styleScript returns a script that exports the class names of a CSS module and adds its rules to the page. It prefixes
 // each class with the name of the folder, because a module in another folder may have the same file name and classes.
-func styleScript(path string) (string, error) {
+func styleScript(path string, browsers []api.Engine) (string, error) {
 	folder := filepath.Dir(path)
 	result, err := runEsbuild(api.BuildOptions{
 		EntryPoints: []string{path}, Bundle: true, Outdir: folder, Engines: browsers,
@@ -57,13 +55,17 @@ func styleScript(path string) (string, error) {
 	}
 	var script strings.Builder
 	for _, name := range slices.Sorted(maps.Keys(classes)) {
-		fmt.Fprintf(&script, "export const %s = %q;\n", name, classes[name])
+		fmt.Fprintf(&script, "const _%s = %q;\nexport { _%[1]s as %[1]s };\n", name, classes[name]) // a name may be a keyword
 	}
 	rulesLiteral, err := json.Marshal(rules) // a JSON string is also a string literal of JavaScript
 	if err != nil {
 		return "", err
 	}
 	fmt.Fprintf(&script, "const sheet = new CSSStyleSheet();\nsheet.replaceSync(%s);\n", rulesLiteral)
-	script.WriteString("document.adoptedStyleSheets.push(sheet);\n")
+	if stylePosition(path) == 0 {
+		script.WriteString("document.adoptedStyleSheets.unshift(sheet);\n")
+	} else {
+		script.WriteString("document.adoptedStyleSheets.push(sheet);\n")
+	}
 	return script.String(), nil
 }

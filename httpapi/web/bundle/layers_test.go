@@ -13,6 +13,7 @@ import (
 // layers lists the folders of the client. A folder may import only those before it, also dynamically or for a type.
 var layers = []string{
 	"wire",       // the protocol: socket, REST, generated types
+	"grammar",    // the parser of message text
 	"text",       // the catalogs, formats, and the explanations of failures
 	"state",      // what the client knows, kept up to date by events
 	"parts",      // buttons, fields, dialogs and other components without a feature
@@ -22,6 +23,7 @@ var layers = []string{
 	"composer",   // writing a message
 	"settings",   // what all settings pages share: frame, navigation, tables
 	"manage",     // the settings of a community, and moderation
+	"command",    // the commands, components and modals of bots
 	"call",       // calls, replays and clips
 	"people",     // members, profiles, friends and groups
 	"notice",     // notifications

@@ -6,8 +6,10 @@ import { listenForCalls } from "./call/listen";
 import { listenForNotifications } from "./notice/listen";
 import { App } from "./shell/app";
 import { makeRoomForKeyboard } from "./shell/keyboard";
+import { Groups } from "./shell/sidebar";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
+import { route } from "./state/route";
 import { serviceWorker } from "./state/secure";
 import { loadTexts } from "./text";
 import { loadReasonTexts } from "./text/reasons";
@@ -20,10 +22,14 @@ keepAccessTokenFresh();
 listenForCalls();
 listenForNotifications();
 const started = start(); // runs while the texts load
-await loadTexts().catch(() => {
+const texts = loadTexts();
+// These pages may have the list of direct messages beside them. If it fails to load, the sidebar tries again.
+const sidebar = ["group", "page"].includes(route.value.at) && Groups.preload().catch(() => undefined);
+await texts.catch(() => {
   setTimeout(() => location.reload(), 3000); // the network has failed, and nothing can be shown without texts
   return new Promise(() => undefined);
 });
+await sidebar;
 const root = document.getElementById("app");
 if (root) render(<App />, root);
 makeRoomForKeyboard();

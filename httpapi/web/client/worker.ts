@@ -95,7 +95,7 @@ function pathOf({ communityId, channelId, directMessageGroupId, messageId }: Pus
 
 worker.addEventListener("notificationclick", (event) => {
   event.notification.close();
-  const { path } = event.notification.data as { path: string };
+  const { path = "/inbox" } = (event.notification.data ?? {}) as { path?: string };
   event.waitUntil(open(path));
 });
 

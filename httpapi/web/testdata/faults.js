@@ -1,7 +1,7 @@
 // Puts faults between the client and its websocket.
 
 // Requests for these operations are answered with status 503. The test changes the set.
-globalThis.unavailable = new Set(["start.get", "role.mine"]);
+globalThis.unavailable = new Set(["start.get", "permission.mine"]);
 const send = WebSocket.prototype.send;
 WebSocket.prototype.send = function (frame) {
   const { id, op } = JSON.parse(frame);

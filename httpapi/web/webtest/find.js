@@ -14,6 +14,7 @@
   globalThis.find = (kind, name) => {
     const root = [...document.querySelectorAll("dialog:modal")].at(-1) ?? document;
     const all = [...root.querySelectorAll(kinds[kind])].filter((e) => kind === "file" || visible(e));
+    all.sort((a, b) => !!b.closest("[role=menu]") - !!a.closest("[role=menu]")); // a menu may cover a button of the same name
     return all.find((e) => nameOf(e) === name) ?? all.find((e) => nameOf(e).startsWith(name)) ?? all.find((e) => nameOf(e).includes(name));
   };
   /** Scrolls an element into view and returns its center, unless it is moving: a click would miss it. */
@@ -34,6 +35,33 @@
     const now = measure();
     return before?.x === now?.x && before?.y === now?.y ? now : undefined;
   };
+  /** The click that is under way: its element, and whether the element has moved away from under the pointer. */
+  let aim;
+  /** Announces a click on an element, and returns the point unless the element is disabled. */
+  globalThis.aimAt = (element, point) => {
+    aim = element && point && !element.disabled ? { element, hasMissed: false } : undefined;
+    return aim && point;
+  };
+  globalThis.hasMissed = () => {
+    const result = aim?.hasMissed ?? false;
+    aim = undefined;
+    return result;
+  };
+  // The page can change between the measurement and the click. A click that would hit something else never reaches the page.
+  for (const type of ["pointerdown", "mousedown", "pointerup", "mouseup", "click"]) {
+    const guard = (event) => {
+      if (!aim || !event.isTrusted) return;
+      if (type.startsWith("pointer")) {
+        const boxes = [...aim.element.getClientRects()];
+        const covers = (box) => event.x >= box.left && event.x <= box.right && event.y >= box.top && event.y <= box.bottom;
+        aim.hasMissed ||= boxes.length > 0 && !boxes.some(covers);
+      }
+      if (!aim.hasMissed) return;
+      event.preventDefault();
+      event.stopImmediatePropagation();
+    };
+    addEventListener(type, guard, { capture: true });
+  }
   /** Focuses a field and selects its text. */
   globalThis.select = (e) => {
     e?.focus();

@@ -274,13 +274,6 @@ func element(kind, name string) string {
 	return fmt.Sprintf("find(%s, %s)", quoted(kind), quoted(name))
 }
 
-// Click clicks on the button, link, tab or menu item with this name.
-func (p *Person) Click(name string) {
-	p.t.Helper()
-	center := waitFor[struct{ X, Y float64 }](p, fmt.Sprintf(`centerOf("control", %s)`, quoted(name)))
-	p.do(chromedp.MouseClickXY(center.X, center.Y))
-}
-
 // Fill replaces the content of the field with this label.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()

@@ -117,7 +117,7 @@ func start(t testing.TB, database string, args []string) *Server {
 	databaseURL := pgtest.FewConnections(database) // limits the server's pool of database connections
 	s.args = append([]string{
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
-		"--rate-limits", "off", "--voice", "off",
+		"--rate-limits", "off", "--voice", "off", "--link-previews", "off", // tests send links to real websites
 	}, args...)
 	s.Launch(t)
 	t.Cleanup(s.Kill)

@@ -1,10 +1,12 @@
 import type { ComponentType } from "preact";
 import { NotificationSettings } from "../notice/settings";
+import { lazily } from "../parts/lazily";
 import { Frame } from "../settings/frame";
 import { accountGroup } from "../settings/sections";
 import { route } from "../state/route";
 import { Appearance } from "./appearance";
 import { Data } from "./data";
+import { Privacy } from "./privacy";
 import { Profile } from "./profile";
 import { Security } from "./security";
 
@@ -12,7 +14,9 @@ const pages: Record<string, ComponentType> = {
   profile: Profile,
   appearance: Appearance,
   notifications: NotificationSettings,
+  privacy: Privacy,
   security: Security,
+  bots: lazily(() => import("./bots").then((part) => part.Bots)),
   data: Data,
 };
 

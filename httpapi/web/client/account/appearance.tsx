@@ -6,10 +6,18 @@ import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
+import { recall, remember } from "../state/memory";
+import { languageKey } from "../text";
 import { texts } from "../text/settings";
 import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);
+
+/** The page loads again, because modules read their texts only once. */
+function changeLanguage(name: string) {
+  remember(languageKey, name || undefined);
+  location.reload();
+}
 
 /** The font size of messages if the user has not chosen one. It depends on the device and the density. */
 const defaultTextSize = () =>
@@ -71,6 +79,22 @@ export function Appearance() {
               />
             ))}
           </span>
+        </Row>
+      </Rows>
+
+      <Heading>{texts.account.languageTitle}</Heading>
+      <Rows>
+        <Row title={texts.account.language} hint={texts.account.languageHint}>
+          <Choice
+            label={texts.account.language}
+            value={recall(languageKey) ?? ""}
+            options={[
+              { value: "", name: texts.account.automatic },
+              { value: "en", name: "English" },
+              { value: "de", name: "Deutsch" },
+            ]}
+            onChange={changeLanguage}
+          />
         </Row>
       </Rows>
 

@@ -1,5 +1,6 @@
 import { wasLoggedInKey } from "../state/me";
 import { remember } from "../state/memory";
+import { deleteStoredData } from "../state/stored-data";
 import { setAccessToken } from "../wire/access";
 import { connect, disconnect } from "../wire/connection";
 import { rest } from "../wire/rest";
@@ -27,5 +28,6 @@ export async function deleteAccount(currentPassword: string, erase: boolean) {
     throw reason;
   }
   remember(wasLoggedInKey, undefined);
+  await deleteStoredData();
   location.assign("/");
 }

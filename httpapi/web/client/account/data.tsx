@@ -10,6 +10,7 @@ import { EraseMessages } from "../settings/erase";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { texts } from "../text/settings";
+import { start } from "../text/start";
 import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
 import { deleteAccount } from "./credentials";
@@ -51,7 +52,7 @@ function DeleteDialog({ onClose }: { onClose: () => void }) {
         {({ errors, busy }) => (
           <>
             <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
-            <PasswordField name="password" label={text.start.password} error={errors.password} />
+            <PasswordField name="password" label={start.password} error={errors.password} />
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="danger" disabled={busy}>

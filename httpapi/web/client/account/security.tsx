@@ -9,10 +9,10 @@ import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
 import { logout, me } from "../state/me";
-import { text } from "../text";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
 import { texts } from "../text/settings";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
@@ -61,7 +61,7 @@ function PasswordForm({ onChanged }: { onChanged: () => void }) {
               <PasswordField
                 name="newPassword"
                 label={texts.account.newPassword}
-                hint={text.start.passwordHint}
+                hint={start.passwordHint}
                 error={errors.newPassword}
                 isNew
               />

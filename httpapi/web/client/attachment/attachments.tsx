@@ -2,6 +2,7 @@ import { Download } from "lucide";
 import { useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { loadCode } from "../parts/code";
+import { freezeForLessMotion } from "../parts/freeze";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
@@ -24,7 +25,8 @@ export function Attachments({ files }: { files: ShownFile[] }) {
       {files.map((file) => {
         if (isPicture(file)) return null;
         if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
-        if (file.fileType === "AUDIO") return <Sound key={file.id} file={file} />;
+        if (file.fileType === "AUDIO")
+          return <Sound key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} />;
         return <FileCard key={file.id} file={file} />;
       })}
     </>
@@ -52,7 +54,13 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: stri
             loadCode(() => import("./viewer")).then((part) => part.viewPictures(files, i), toastFailure);
           }}
         >
-          <img src={scaled(file)} alt={file.filename} loading="lazy" onError={() => onBroken(file.id)} />
+          <img
+            src={scaled(file)}
+            alt={file.filename}
+            loading="lazy"
+            onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
+            onError={() => onBroken(file.id)}
+          />
         </a>
       ))}
     </div>

@@ -7,17 +7,21 @@ import { bytes } from "../text/format";
 import { type ShownFile, sizeStyles } from "./size";
 import * as css from "./video.module.css";
 
+/** The smallest side of a video, in pixels. */
+const roomForControls = 140;
+
 /** A video of a message. Only its thumbnail loads until the user plays it. */
 export function Video({ file }: { file: ShownFile }) {
   const { id, filename, size, hasThumbnail } = file;
   const [playing, setPlaying] = useState(false);
   const [broken, setBroken] = useState(false);
+  const style = sizeStyles(file, 16 / 9, roomForControls);
   if (playing && !broken)
     return (
       // biome-ignore lint/a11y/useMediaCaption: what people send has none
       <video
         class={css.video}
-        style={sizeStyles(file, 16 / 9)}
+        style={style}
         src={fileUrl(id)}
         controls
         autoplay
@@ -30,7 +34,7 @@ export function Video({ file }: { file: ShownFile }) {
     <button
       type="button"
       class={css.video}
-      style={sizeStyles(file, 16 / 9)}
+      style={style}
       aria-label={text.message.play(filename)}
       onClick={() => (broken ? location.assign(fileUrl(id)) : setPlaying(true))}
     >

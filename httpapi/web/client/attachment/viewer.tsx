@@ -6,9 +6,11 @@ import { fileUrl } from "../parts/avatar";
 import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { onKeys } from "../state/key";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import type { Attachment } from "../wire/types";
+import { useSwipe } from "./swipe";
 import * as css from "./viewer.module.css";
 
 const shownPictures = signal<{ files: Attachment[]; first: number } | undefined>(undefined);
@@ -48,11 +50,13 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
     setIndex((index + by + files.length) % files.length);
     setIsZoomed(false);
   };
-  const handleKey = ({ key }: KeyboardEvent) => {
-    if (key === "ArrowLeft") showNext(-1);
-    if (key === "ArrowRight") showNext(1);
-    if (key === "+" || key === "-") setIsZoomed(key === "+");
-  };
+  const swipe = useSwipe(showNext);
+  const handleKey = onKeys({
+    ArrowLeft: () => showNext(-1),
+    ArrowRight: () => showNext(1),
+    "+": () => setIsZoomed(true),
+    "-": () => setIsZoomed(false),
+  });
   const close = () => {
     shownPictures.value = undefined;
   };
@@ -64,7 +68,7 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
           <b>{file.filename}</b>
           <small>
             {files.length > 1 && `${text.message.pictureOf(index + 1, files.length)}, `}
-            {bytes(file.size)}
+            {file.size > 0 && bytes(file.size)}
           </small>
         </span>
         <IconButton
@@ -79,7 +83,11 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
       </header>
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape */}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: as above */}
-      <div class={isZoomed ? css.large : css.fit} onClick={(event) => event.target === event.currentTarget && close()}>
+      <div
+        class={isZoomed ? css.large : css.fit}
+        onClick={(event) => event.target === event.currentTarget && close()}
+        {...(files.length > 1 && !isZoomed && swipe)}
+      >
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it */}
         <img key={file.id} src={fileUrl(file.id)} alt={file.filename} onClick={() => setIsZoomed(!isZoomed)} />
       </div>

@@ -1,7 +1,7 @@
 import { computed } from "@preact/signals";
 import { call, callers, unansweredReason } from "../state/call";
 import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { callText } from "../text/calling";
 import { on } from "../wire/connection";
 import { ringsForMs } from "./tone";
 
@@ -15,10 +15,10 @@ callId.subscribe((id) => {
   unansweredReason.value = "";
   if (!id) return;
   timer = setTimeout(() => {
-    if (callers.peek().length < 2) unansweredReason.value ||= text.call.noAnswer;
+    if (callers.peek().length < 2) unansweredReason.value ||= callText.noAnswer;
   }, ringsForMs);
 });
 
 on("dmVoiceCallDeclined", ({ dmGroupId, userId }) => {
-  if (call.peek()?.where.id === dmGroupId) unansweredReason.value = text.call.declined(nameOf(userOf(userId)));
+  if (call.peek()?.where.id === dmGroupId) unansweredReason.value = callText.declined(nameOf(userOf(userId)));
 });

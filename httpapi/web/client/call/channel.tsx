@@ -1,10 +1,13 @@
-import { HeadphoneOff, MicOff, ScreenShare, Volume2 } from "lucide";
+import { HeadphoneOff, Lock, MicOff, ScreenShare, Volume2 } from "lucide";
 import { Avatar } from "../parts/avatar";
 import { Icon } from "../parts/icon";
-import { toastFailure } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import { call, callers, speaking } from "../state/call";
+import { communityHere } from "../state/community";
+import { nameIn } from "../state/nickname";
+import { lacks } from "../state/permission";
 import { go, route } from "../state/route";
-import { nameOf, userOf } from "../state/user";
+import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import type { Channel, VoiceUser } from "../wire/types";
@@ -17,8 +20,10 @@ export function VoiceChannel({ channel }: { channel: Channel }) {
   const users = peopleInCall(where);
   const isOwnCall = call.value?.where.id === channel.id;
   const currentRoute = route.value;
+  const isLocked = !isOwnCall && lacks("JOIN_CHANNEL", channel);
   const enter = () => {
     if (isOwnCall) go("/call");
+    else if (isLocked) toast(text.trouble.noPermissionToJoin);
     else join(where, { communityId: channel.communityId }).catch(toastFailure);
   };
   return (
@@ -27,10 +32,11 @@ export function VoiceChannel({ channel }: { channel: Channel }) {
         type="button"
         class={`${css.channel} ${users.length > 0 ? css.live : ""}`}
         aria-current={isOwnCall && currentRoute.at === "page" && currentRoute.page === "call" ? "page" : undefined}
-        title={isOwnCall ? text.call.open : text.call.join(channel.name)}
+        aria-disabled={isLocked}
+        title={isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.join(channel.name)}
         onClick={enter}
       >
-        <Icon of={Volume2} />
+        <Icon of={isLocked ? Lock : Volume2} />
         <span>{channel.name}</span>
       </button>
       {users.length > 0 && (
@@ -50,20 +56,22 @@ function CallMember({ user, isOwnCall }: { user: VoiceUser; isOwnCall: boolean }
   const caller = isOwnCall ? callers.value.find(({ id }) => id === user.id) : undefined;
   const speaks = isOwnCall && speaking.value.has(user.id);
   return (
-    <li class={speaks ? css.speaks : css.person}>
+    <li class={speaks ? css.speaks : css.person} data-user={user.id}>
       <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size="tiny" />
-      <span>{nameOf(profile) || user.displayName || user.username}</span>
+      <span>{nameIn(communityHere.value, profile) || user.displayName || user.username}</span>
       {caller?.screen && <StatusIcon of={ScreenShare} label={text.call.sharesScreen} />}
       {user.isDeafened && <StatusIcon of={HeadphoneOff} label={text.call.isDeafened} />}
-      {!user.isDeafened && (user.isServerMuted || caller?.muted) && (
-        <StatusIcon of={MicOff} label={text.call.isMuted} />
+      {user.isServerMuted ? (
+        <StatusIcon of={MicOff} label={text.call.isSilenced} danger />
+      ) : (
+        !user.isDeafened && caller?.muted && <StatusIcon of={MicOff} label={text.call.isMuted} />
       )}
     </li>
   );
 }
 
-const StatusIcon = ({ of, label }: { of: typeof MicOff; label: string }) => (
-  <span class={css.mark} role="img" aria-label={label} title={label}>
+const StatusIcon = ({ of, label, danger }: { of: typeof MicOff; label: string; danger?: boolean }) => (
+  <span class={danger ? css.silenced : css.mark} role="img" aria-label={label} title={label}>
     <Icon of={of} />
   </span>
 );

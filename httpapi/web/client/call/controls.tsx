@@ -15,8 +15,9 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
-import { cameraOn, canShareScreen, muted, ownCaller, silenced, toggleMuted } from "../state/call";
+import { cameraOn, canShareScreen, lacksInCall, muted, ownCaller, silenced, toggleMuted } from "../state/call";
 import { text } from "../text";
+import { callText } from "../text/calling";
 import * as css from "./controls.module.css";
 import { Devices } from "./devices";
 import { leave, toggleScreen } from "./join";
@@ -29,18 +30,19 @@ export function Controls() {
   const isMuted = muted.value || silenced.value;
   return (
     <div class={css.controls}>
-      <div class={css.start}>{sharing && <ReplayButtons />}</div>
+      <div class={css.start}>{sharing && !lacksInCall("CAPTURE_REPLAY") && <ReplayButtons />}</div>
       <div class={css.group}>
         <LabelledButton
           icon={isMuted ? MicOff : Mic}
-          name={isMuted ? text.call.unmuteShort : text.call.mute}
+          name={isMuted ? callText.unmuteShort : text.call.mute}
           disabled={silenced.value}
           onClick={toggleMuted}
         />
         <LabelledButton
-          icon={cameraOn.value ? VideoOff : Video}
-          name={text.call.camera}
-          label={cameraOn.value ? text.call.cameraOff : text.call.cameraOn}
+          icon={cameraOn.value ? Video : VideoOff}
+          name={callText.camera}
+          label={cameraOn.value ? callText.cameraOff : callText.cameraOn}
+          disabled={!cameraOn.value && lacksInCall("VIDEO")}
           onClick={() => {
             cameraOn.value = !cameraOn.value;
           }}
@@ -48,15 +50,16 @@ export function Controls() {
         {canShareScreen && (
           <LabelledButton
             icon={sharing ? ScreenShareOff : ScreenShare}
-            name={sharing ? text.call.stopShort : text.call.shareShort}
-            label={sharing ? text.call.stopSharing : text.call.share}
+            name={sharing ? callText.stopShort : callText.shareShort}
+            label={sharing ? callText.stopSharing : callText.share}
+            disabled={!sharing && lacksInCall("SCREEN_SHARE")}
             onClick={() => toggleScreen().catch(toastFailure)}
           />
         )}
-        <LabelledButton icon={Settings2} name={text.call.devices} onClick={() => setDevices(true)} />
+        <LabelledButton icon={Settings2} name={callText.devices} onClick={() => setDevices(true)} />
       </div>
       <div class={css.end}>
-        <LabelledButton icon={PhoneOff} name={text.call.leave} danger onClick={leave} />
+        <LabelledButton icon={PhoneOff} name={callText.leave} danger onClick={leave} />
       </div>
       {devices && <Devices onClose={() => setDevices(false)} />}
     </div>
@@ -82,29 +85,29 @@ const LabelledButton = ({ icon, name, label = name, danger, ...rest }: KeyProps)
 
 /** The buttons that record the user's shared screen and make clips of it. */
 function ReplayButtons() {
-  if (!isRecordable()) return <small class={css.note}>{text.call.notRecordable}</small>;
+  if (!isRecordable()) return <small class={css.note}>{callText.notRecordable}</small>;
   const startOrShow = () => startOrShowReplay().catch(toastFailure);
   switch (replay.value) {
     case "off":
       return (
-        <Button icon={History} title={text.call.keepReplayText} onClick={startOrShow}>
-          {text.call.keepReplay}
+        <Button icon={History} title={callText.keepReplayText} onClick={startOrShow}>
+          {callText.keepReplay}
         </Button>
       );
     case "filling":
       return (
         <Button icon={History} disabled>
-          {text.call.replayStarts}
+          {callText.replayStarts}
         </Button>
       );
     case "ready":
       return (
         <>
           <Button icon={Scissors} onClick={startOrShow}>
-            {text.call.makeClip}
+            {callText.makeClip}
           </Button>
           <Button kind="quiet" onClick={() => stopReplay().catch(toastFailure)}>
-            {text.call.stopReplay}
+            {callText.stopReplay}
           </Button>
         </>
       );

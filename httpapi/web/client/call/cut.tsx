@@ -3,7 +3,9 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { call } from "../state/call";
+import { onPageKeys, textFields } from "../state/key";
 import { text } from "../text";
+import { callText } from "../text/calling";
 import * as css from "./cut.module.css";
 import { formatDuration } from "./duration";
 import { placeName } from "./place";
@@ -48,9 +50,9 @@ export default function Cut() {
     seek(next.start !== part.start ? next.start : next.end);
   };
   useShortcuts({
-    " ": toggle,
-    i: () => position < part.end - 1 && setPart({ ...part, start: position }),
-    o: () => position > part.start + 1 && setPart({ ...part, end: position }),
+    Space: toggle,
+    I: () => position < part.end - 1 && setPart({ ...part, start: position }),
+    O: () => position > part.start + 1 && setPart({ ...part, end: position }),
   });
   const current = call.value;
   return (
@@ -58,13 +60,13 @@ export default function Cut() {
       <header class={css.head}>
         <h1>
           <Icon of={Scissors} />
-          {text.call.newClip}
+          {callText.newClip}
         </h1>
-        {current && <p>{text.call.clipFrom(placeName(current), formatDuration(length))}</p>}
+        {current && <p>{callText.clipFrom(placeName(current), formatDuration(length))}</p>}
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
       <div class={css.columns}>
-        <section class={css.cut} aria-label={text.call.recording}>
+        <section class={css.cut} aria-label={callText.recording}>
           <div class={css.screen}>
             {/* biome-ignore lint/a11y/useMediaCaption: it is the user's own screen, a moment ago */}
             <video
@@ -76,20 +78,20 @@ export default function Cut() {
               onClick={toggle}
             />
           </div>
-          {failed && <p class={css.note}>{text.call.recordingFailed}</p>}
+          {failed && <p class={css.note}>{callText.recordingFailed}</p>}
           <div class={css.transport}>
             <button
               type="button"
               class={css.play}
-              aria-label={playing ? text.call.pause : text.call.play}
+              aria-label={playing ? callText.pause : callText.play}
               onClick={toggle}
             >
               <Icon of={playing ? Pause : Play} />
             </button>
             <b>{formatDuration(position - part.start)}</b>
-            <span>{text.call.ofLength(formatDuration(part.end - part.start))}</span>
+            <span>{callText.ofLength(formatDuration(part.end - part.start))}</span>
             <small>
-              <kbd>I</kbd> <kbd>O</kbd> {text.call.setEnds}
+              <kbd>I</kbd> <kbd>O</kbd> {callText.setEnds}
             </small>
           </div>
           {length > 0 && <Trim length={length} part={part} playerTime={position} onChange={change} onSeek={seek} />}
@@ -104,15 +106,11 @@ export default function Cut() {
 function useShortcuts(keys: Record<string, () => unknown>) {
   // A layout effect, so that no key calls a function of an earlier selection.
   useLayoutEffect(() => {
-    const handleKey = (event: KeyboardEvent) => {
-      const run = keys[event.key.toLowerCase()];
-      const focused = event.target as Element;
-      if (!run || event.ctrlKey || event.metaKey || focused.matches("input, textarea, select")) return;
-      if (event.key === " " && focused.matches("button, a")) return;
-      event.preventDefault();
+    const unlessTaken = (key: string, run: () => unknown) => (event: KeyboardEvent) => {
+      if ((event.target as Element).matches(key === "Space" ? `${textFields}, button, a` : textFields)) return false;
       run();
+      return true;
     };
-    addEventListener("keydown", handleKey);
-    return () => removeEventListener("keydown", handleKey);
+    return onPageKeys(Object.fromEntries(Object.entries(keys).map(([key, run]) => [key, unlessTaken(key, run)])));
   });
 }

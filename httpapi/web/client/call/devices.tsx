@@ -9,16 +9,16 @@ import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { mediaDevices } from "../state/secure";
-import { text } from "../text";
+import { callText } from "../text/calling";
 import * as css from "./devices.module.css";
-import { measure } from "./gate";
+import { measure, ownMicrophone } from "./gate";
 import { changePreference, preference } from "./preference";
 
 /**
  * The dialog for microphone, speaker, camera and related settings. They apply to the current call and the next ones.
  */
 export const Devices = ({ onClose }: { onClose: () => void }) => (
-  <Dialog title={text.call.devicesTitle} onClose={onClose}>
+  <Dialog title={callText.devicesTitle} onClose={onClose}>
     <VoiceSettings />
   </Dialog>
 );
@@ -30,33 +30,33 @@ function VoiceSettings() {
   return (
     <div class={css.settings}>
       <Rows>
-        <Device kind="audioinput" title={text.call.microphone} devices={devices} />
+        <Device kind="audioinput" title={callText.microphone} devices={devices} />
         {"setSinkId" in HTMLMediaElement.prototype && (
-          <Device kind="audiooutput" title={text.call.speaker} devices={devices} />
+          <Device kind="audiooutput" title={callText.speaker} devices={devices} />
         )}
-        <Device kind="videoinput" title={text.call.camera} devices={devices} />
+        <Device kind="videoinput" title={callText.camera} devices={devices} />
       </Rows>
       <Rows>
-        <Row title={text.call.sendWhen}>
+        <Row title={callText.sendWhen}>
           <Choice
-            label={text.call.sendWhen}
+            label={callText.sendWhen}
             value={mode}
             options={[
-              { value: "voice", name: text.call.whenSpeaking },
-              { value: "key", name: text.call.whileKey },
+              { value: "voice", name: callText.whenSpeaking },
+              { value: "key", name: callText.whileKey },
             ]}
             onChange={(next) => changePreference({ mode: next })}
           />
         </Row>
         {mode === "key" ? (
-          <Row title={text.call.key} hint={text.call.keyText}>
+          <Row title={callText.key} hint={callText.keyText}>
             <KeyButton value={key} />
           </Row>
         ) : (
-          <Row title={text.call.threshold} hint={threshold ? text.call.thresholdText : text.call.everything}>
+          <Row title={callText.threshold} hint={threshold ? callText.thresholdText : callText.everything}>
             <span class={css.level}>
               <Range
-                label={text.call.threshold}
+                label={callText.threshold}
                 min={0}
                 max={80}
                 step={5}
@@ -68,8 +68,8 @@ function VoiceSettings() {
           </Row>
         )}
         <SwitchRow
-          label={text.call.noise}
-          hint={text.call.noiseText}
+          label={callText.noise}
+          hint={callText.noiseText}
           checked={noiseSuppression}
           onChange={(next) => changePreference({ noiseSuppression: next })}
         />
@@ -99,14 +99,14 @@ function Device({ kind, title, devices }: { kind: MediaDeviceKind; title: string
   const ofKind = devices.filter((device) => device.kind === kind && device.deviceId && device.deviceId !== "default");
   const options = ofKind.map(({ deviceId, label }) => ({ value: deviceId, name: label || title }));
   const choose = async (id: string) => {
-    changePreference({ [kind]: id || undefined });
-    if (call.value) await (await import("./room")).useDevice(kind, id || "default");
+    if (call.value) await (await import("./room")).useDevice(kind, id || undefined);
+    else changePreference({ [kind]: id || undefined });
   };
   return (
     <Row title={title}>
       <Select
         label={title}
-        options={[{ value: "", name: text.call.standardDevice }, ...options]}
+        options={[{ value: "", name: callText.standardDevice }, ...options]}
         value={preference.value[kind] ?? ""}
         onChange={(id) => choose(id).catch(toastFailure)}
       />
@@ -125,7 +125,7 @@ function KeyButton({ value }: { value: string }) {
   };
   return (
     <Button onClick={() => setWaiting(true)} onKeyDown={handleKey} onBlur={() => setWaiting(false)}>
-      {waiting ? text.call.pressKey : keyName(value)}
+      {waiting ? callText.pressKey : keyName(value)}
     </Button>
   );
 }
@@ -136,19 +136,7 @@ const keyName = (code: string) => code.replace(/^(Key|Digit)/, "").replace(/(?<=
 /** Shows how loud the microphone is now, during a call. */
 function Level() {
   const [level, setLevel] = useState(0);
-  const inCall = !!call.value;
-  useEffect(() => {
-    if (!inCall) return;
-    let stop: (() => void) | undefined;
-    let isUnmounted = false;
-    void import("./room").then(({ ownMicrophone }) => {
-      const microphone = ownMicrophone();
-      if (microphone && !isUnmounted) stop = measure(microphone, setLevel);
-    });
-    return () => {
-      isUnmounted = true;
-      stop?.();
-    };
-  }, [inCall]);
-  return inCall ? <meter min={0} max={80} value={level} aria-label={text.call.level} /> : null;
+  const microphone = ownMicrophone.value;
+  useEffect(() => microphone && measure(microphone, setLevel), [microphone]);
+  return microphone ? <meter min={0} max={80} value={level} aria-label={callText.level} /> : null;
 }

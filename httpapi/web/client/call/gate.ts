@@ -1,5 +1,8 @@
-import { effect } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import { preference } from "./preference";
+
+/** The user's microphone during a call. */
+export const ownMicrophone = signal<MediaStreamTrack>();
 
 /**
  * Turns the microphone on and off while the user is not muted: by a key, or by how loud it is. The others do not see
@@ -18,7 +21,7 @@ export function openGate(microphone: MediaStreamTrack): () => void {
 /** Turns the microphone on while a key is down. */
 function gateByKey(microphone: MediaStreamTrack, key: string) {
   const controller = new AbortController();
-  const { signal } = controller;
+  const untilClosed = { signal: controller.signal };
   const turnOff = () => {
     microphone.enabled = false;
   };
@@ -30,10 +33,10 @@ function gateByKey(microphone: MediaStreamTrack, key: string) {
       event.preventDefault();
       microphone.enabled = true;
     },
-    { signal },
+    untilClosed,
   );
-  addEventListener("keyup", (event) => event.code === key && turnOff(), { signal });
-  addEventListener("blur", turnOff, { signal }); // the user may release the key in another window
+  addEventListener("keyup", (event) => event.code === key && turnOff(), untilClosed);
+  addEventListener("blur", turnOff, untilClosed); // the user may release the key in another window
   return () => controller.abort();
 }
 
@@ -50,6 +53,7 @@ const holdMs = 350;
 /** Turns the microphone on while it is louder than the threshold. */
 function gateByLevel(microphone: MediaStreamTrack, threshold: number) {
   let loudAt = 0;
+  microphone.enabled = false; // until the first measurement
   return measure(microphone, (level) => {
     if (level >= threshold) loudAt = Date.now();
     microphone.enabled = Date.now() - loudAt < holdMs;

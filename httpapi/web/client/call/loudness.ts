@@ -4,7 +4,10 @@ import { preference } from "./preference";
 
 const { Microphone, ScreenShareAudio } = Track.Source;
 
-/** Media elements can't make a sound louder than it is. Voices with a volume above 1 go through this audio context. */
+/** On iOS, only the buttons of the device change the volume of a media element. */
+const elementsIgnoreVolume = CSS.supports("selector(:volume-locked)") && new Audio().matches(":volume-locked");
+
+/** Sounds go through this audio context if a media element can't play them at their volume. */
 let amplifier: (AudioContext & { setSinkId?: (id: string) => Promise<void> }) | undefined;
 /** Whether the amplifier runs. Browsers start it only after the user has clicked or pressed a key. */
 const isAmplifierRunning = signal(false);
@@ -16,7 +19,7 @@ function startAmplifier() {
   context.onstatechange = () => {
     isAmplifierRunning.value = context.state === "running";
   };
-  for (const gesture of ["click", "keydown"]) addEventListener(gesture, () => context.resume(), { once: true });
+  for (const gesture of ["click", "keydown", "touchend"]) addEventListener(gesture, () => context.resume()); // phones suspend it again
   setAmplifierOutput(preference.peek().audiooutput);
 }
 
@@ -25,15 +28,29 @@ function startAmplifier() {
  * amplifier starts.
  */
 export function setVolumeOf(participant: RemoteParticipant, volume: number) {
-  if (volume > 1 && !amplifier) startAmplifier();
-  const voice = participant.getTrackPublication(Microphone)?.audioTrack as RemoteAudioTrack | undefined;
-  const amplified = volume > 1 && isAmplifierRunning.value && voice !== undefined;
+  const soundOf = (source: Track.Source) =>
+    participant.getTrackPublication(source)?.audioTrack as RemoteAudioTrack | undefined;
+  setVolume(soundOf(Microphone), volume);
+  setVolume(soundOf(ScreenShareAudio), Math.min(1, volume));
+}
+
+function setVolume(sound: RemoteAudioTrack | undefined, volume: number) {
+  if (!sound) return;
+  sound.mediaStreamTrack.enabled = volume > 0; // works everywhere, and at once
+  const needsAmplifier = volume > 1 || (elementsIgnoreVolume && volume > 0 && volume < 1);
+  if (needsAmplifier && !amplifier) startAmplifier();
+  const amplified = needsAmplifier && isAmplifierRunning.value;
+  for (const element of sound.attachedElements) element.onvolumechange = amplified ? () => keepMuted(element) : null;
   // A media element fails with a volume above 1. So the amplifier is connected before the volume rises, and removed
   // after it falls.
-  if (amplified) voice.setAudioContext(amplifier);
-  participant.setVolume(amplified ? volume : Math.min(1, volume));
-  if (!amplified) voice?.setAudioContext(undefined);
-  participant.setVolume(Math.min(1, volume), ScreenShareAudio);
+  if (amplified) sound.setAudioContext(amplifier);
+  sound.setVolume(amplified ? volume : Math.min(1, volume));
+  if (!amplified) sound.setAudioContext(undefined);
+}
+
+/** The library unmutes all elements when the microphone starts. On iOS, an amplified sound would then play twice. */
+function keepMuted(element: HTMLMediaElement) {
+  element.muted = true;
 }
 
 /** Plays amplified voices on the chosen speaker, if the browser supports it. */

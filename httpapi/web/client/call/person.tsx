@@ -4,11 +4,13 @@ import { Menu, MenuItem } from "../parts/menu";
 import { Range } from "../parts/range";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
+import { nameIn } from "../state/nickname";
 import { may } from "../state/permission";
 import { showProfile } from "../state/profile";
-import { nameOf, type User } from "../state/user";
+import { outranks } from "../state/rank";
+import type { User } from "../state/user";
 import { peopleInCall } from "../state/voice";
-import { text } from "../text";
+import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import * as css from "./person.module.css";
 import { setVolume, volumeOf } from "./preference";
@@ -22,9 +24,11 @@ interface Props {
 /** The menu for a person in the call: his volume, his profile, and muting him for everybody. */
 export function PersonMenu({ user, anchor, onClose }: Props) {
   const current = call.value;
-  const name = nameOf(user);
+  const name = nameIn(current?.community, user);
   const mayMute =
-    current?.community && may("MUTE_PARTICIPANT", { id: current.where.id, communityId: current.community });
+    current?.community &&
+    may("MUTE_PARTICIPANT", { id: current.where.id, communityId: current.community }) &&
+    outranks(current.community, user.id);
   const isMuted = current && peopleInCall(current.where).find(({ id }) => id === user.id)?.isServerMuted;
   const toggleMuted = () => {
     if (!current) return;
@@ -37,7 +41,7 @@ export function PersonMenu({ user, anchor, onClose }: Props) {
       <div class={css.volume}>
         <Icon of={Volume2} />
         <Range
-          label={text.call.volumeOf(name)}
+          label={callText.volumeOf(name)}
           min={0}
           max={200}
           step={5}
@@ -53,11 +57,11 @@ export function PersonMenu({ user, anchor, onClose }: Props) {
           showProfile(user.id, anchor, current?.community);
         }}
       >
-        {text.call.profile}
+        {callText.profile}
       </MenuItem>
       {mayMute && (
         <MenuItem icon={MicOff} danger={!isMuted} onClick={toggleMuted}>
-          {isMuted ? text.call.letSpeak : text.call.silence}
+          {isMuted ? callText.letSpeak : callText.silence}
         </MenuItem>
       )}
     </Menu>

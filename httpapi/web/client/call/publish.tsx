@@ -5,10 +5,11 @@ import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { call } from "../state/call";
-import { text } from "../text";
+import { onKeys } from "../state/key";
+import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import * as css from "./publish.module.css";
-import { destinationOf, sendComment, useTargets } from "./target";
+import { destinationOf, useTargets } from "./target";
 import type { Part } from "./trim";
 
 /**
@@ -17,12 +18,12 @@ import type { Part } from "./trim";
 export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
   const targets = useTargets(call.value?.community);
   const [chosen, setChosen] = useState("");
-  const [commentText, setCommentText] = useState("");
+  const [caption, setCaption] = useState("");
   const [busy, setBusy] = useState(false);
   const target = chosen || targets[0]?.value || "";
 
-  const createClip = (destination: ReturnType<typeof destinationOf> | { destination: "library" }) =>
-    command("replay.capture", { startSeconds: part.start, endSeconds: part.end, ...destination });
+  const createClip = (destination: ReturnType<typeof destinationOf> | { destination: "library" }, caption?: string) =>
+    command("replay.capture", { startSeconds: part.start, endSeconds: part.end, caption, ...destination });
   const runAndClose = async (action: () => Promise<string>) => {
     setBusy(true);
     try {
@@ -35,20 +36,19 @@ export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
   };
   const post = () =>
     runAndClose(async () => {
-      await createClip(destinationOf(target));
-      sendComment(target, commentText);
-      return text.call.posted;
+      await createClip(destinationOf(target), caption.trim());
+      return callText.posted;
     });
   const keep = () =>
     runAndClose(async () => {
       await createClip({ destination: "library" });
-      return text.call.kept;
+      return callText.kept;
     });
   const download = () =>
     runAndClose(async () => {
       const { fileId } = await createClip({ destination: "library" });
       downloadClip(fileId);
-      return text.call.kept;
+      return callText.kept;
     });
   return (
     <form
@@ -57,27 +57,27 @@ export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
         event.preventDefault();
         void post();
       }}
-      onKeyDown={(event) => event.key === "Enter" && event.ctrlKey && post()}
+      onKeyDown={onKeys({ "Ctrl+Enter": () => busy || post() })}
     >
-      <SelectField label={text.call.postTo} options={targets} value={target} onChange={setChosen} />
+      <SelectField label={callText.postTo} options={targets} value={target} onChange={setChosen} />
       <TextArea
-        label={text.call.saySomething}
+        label={callText.saySomething}
         name="words"
-        placeholder={text.call.optional}
-        value={commentText}
+        placeholder={callText.optional}
+        value={caption}
         maxLength={2000}
-        onInput={(event) => setCommentText((event.currentTarget as HTMLTextAreaElement).value)}
+        onInput={(event) => setCaption((event.currentTarget as HTMLTextAreaElement).value)}
       />
-      <p>{text.call.onlyScreen}</p>
+      <p>{callText.onlyScreen}</p>
       <footer>
         <Button kind="primary" type="submit" wide disabled={busy || !target}>
-          {text.call.postClip}
+          {callText.postClip}
         </Button>
         <Button kind="quiet" disabled={busy} onClick={keep}>
-          {text.call.keep}
+          {callText.keep}
         </Button>
         <Button kind="quiet" disabled={busy} onClick={download}>
-          {text.call.download}
+          {callText.download}
         </Button>
       </footer>
     </form>

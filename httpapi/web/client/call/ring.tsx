@@ -9,8 +9,10 @@ import { call } from "../state/call";
 import { me } from "../state/me";
 import { sendMessage } from "../state/outbox";
 import { go, pathOf } from "../state/route";
+import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
 import { text } from "../text";
+import { callText } from "../text/calling";
 import { clock } from "../text/format";
 import { command, on } from "../wire/connection";
 import type { CallStarted } from "../wire/types";
@@ -36,7 +38,7 @@ export function ring(started: CallStarted) {
   if (call.peek()?.where.id === dmGroupId) return;
   removeRing(dmGroupId);
   rings.value = [...rings.value, { ...started, since: Date.now(), missed: false }];
-  stopSound.set(dmGroupId, playRing());
+  if (!isSilenced(dmGroupId)) stopSound.set(dmGroupId, playRing());
   setTimeout(markMissed, ringsForMs, dmGroupId);
 }
 
@@ -92,42 +94,42 @@ function IncomingCall({ ring }: { ring: Ring }) {
     decline(groupId);
   };
   return (
-    <section class={css.ring} role="alertdialog" aria-label={`${nameOf(starter)} ${text.call.callsYou}`}>
+    <section class={css.ring} role="alertdialog" aria-label={`${nameOf(starter)} ${callText.callsYou}`}>
       <header class={css.who}>
         <span class={css.waves}>
           <Avatar user={starter} size="message" />
         </span>
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
-          <small>{text.call.callsYou}</small>
+          <small>{callText.callsYou}</small>
         </span>
         <Clock since={ring.since} />
       </header>
       <div class={css.actions}>
         <Button icon={PhoneOff} onClick={() => decline(groupId)}>
-          {text.call.decline}
+          {callText.decline}
         </Button>
         <Button
-          aria-label={text.call.answerWithCamera}
-          title={text.call.answerWithCamera}
+          aria-label={callText.answerWithCamera}
+          title={callText.answerWithCamera}
           onClick={() => joinAndOpen(groupId, { camera: true })}
         >
           <Icon of={Video} />
         </Button>
         <Button kind="primary" icon={Phone} onClick={() => joinAndOpen(groupId)}>
-          {text.call.answer}
+          {callText.answer}
         </Button>
       </div>
       <div class={css.replies}>
-        {[text.call.soon, text.call.later].map((message) => (
+        {[callText.soon, callText.later].map((message) => (
           <button key={message} type="button" onClick={() => reply(message)}>
             {message}
           </button>
         ))}
         <button
           type="button"
-          aria-label={text.call.writeElse}
-          title={text.call.writeElse}
+          aria-label={callText.writeElse}
+          title={callText.writeElse}
           onClick={() => {
             removeRing(groupId);
             go(pathOf.group(groupId));
@@ -149,11 +151,11 @@ function MissedCall({ ring }: { ring: Ring }) {
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
           <small>
-            {text.call.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
+            {callText.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
           </small>
         </span>
         <Button size="small" icon={Phone} onClick={() => joinAndOpen(groupId)}>
-          {text.call.callBack}
+          {callText.callBack}
         </Button>
         <IconButton icon={X} label={text.common.close} onClick={() => removeRing(groupId)} />
       </header>

@@ -9,19 +9,17 @@ import {
   Track,
 } from "livekit-client";
 import { toast, toastFailure } from "../parts/toast";
-import { call, callers, cameraOn, deafened, muted, silenced, soundBlocked, speaking } from "../state/call";
+import { call, callers, cameraOn, deafened, lacksInCall, muted, silenced, soundBlocked, speaking } from "../state/call";
 import type { Conversation } from "../state/conversation";
-import { text } from "../text";
+import { callText } from "../text/calling";
 import { notify, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import "./answer";
 import { updateCallers } from "./callers";
-import { openGate } from "./gate";
 import { setAmplifierOutput, setVolumeOf } from "./loudness";
-import { preference, volumeOf } from "./preference";
+import { keepMicrophoneGated } from "./microphone";
+import { changePreference, preference, volumeOf } from "./preference";
 import { screenOf, toggleScreenOf } from "./screen";
-
-const { Microphone } = Track.Source;
 
 setLogLevel("silent"); // the client shows errors itself, and the library would log URLs that contain tokens
 
@@ -105,25 +103,21 @@ function refreshMembers({ kind, id }: Conversation) {
 function applyChoices(room: Room, where: Conversation) {
   const me = room.localParticipant;
   const refreshTimer = setInterval(refreshMembers, 30_000, where);
-  let closeGate: (() => void) | undefined;
-  const restartGate = () => {
-    closeGate?.();
-    const microphone = ownMicrophone();
-    closeGate = microphone && !muted.value && !silenced.value ? openGate(microphone) : undefined;
-  };
-  room.on(RoomEvent.ActiveDeviceChanged, restartGate); // the user may have chosen another microphone
-  room.on(RoomEvent.Reconnected, restartGate);
   const stopEffects = [
+    keepMicrophoneGated(me),
     effect(() => {
       const on = !muted.value && !silenced.value;
       updateCallers(room);
-      me.setMicrophoneEnabled(on).then(restartGate).catch(handleNoMicrophone);
+      me.setMicrophoneEnabled(on).catch(handleNoMicrophone);
+    }),
+    effect(() => {
+      if (lacksInCall("VIDEO")) cameraOn.value = false;
     }),
     effect(() => {
       const on = cameraOn.value;
       me.setCameraEnabled(on).catch((reason) => {
         cameraOn.value = false;
-        toastDeviceError(reason, text.call.noCamera);
+        toastDeviceError(reason, callText.noCamera);
       });
     }),
     effect(() => {
@@ -138,9 +132,6 @@ function applyChoices(room: Room, where: Conversation) {
   ];
   return () => {
     clearInterval(refreshTimer);
-    room.off(RoomEvent.ActiveDeviceChanged, restartGate);
-    room.off(RoomEvent.Reconnected, restartGate);
-    closeGate?.();
     for (const end of stopEffects) end();
   };
 }
@@ -148,11 +139,11 @@ function applyChoices(room: Room, where: Conversation) {
 /** Without a microphone, the user counts as muted. */
 function handleNoMicrophone(reason: Error) {
   muted.value = true;
-  toastDeviceError(reason, text.call.noMicrophone);
+  toastDeviceError(reason, callText.noMicrophone);
 }
 
 const toastDeviceError = (reason: Error, message: string) =>
-  toast(reason.name === "NotAllowedError" ? text.call.notAllowed : message, "error");
+  toast(reason.name === "NotAllowedError" ? callText.notAllowed : message, "error");
 
 const volumeFor = ({ identity }: Participant) => (deafened.value ? 0 : volumeOf(identity));
 
@@ -210,19 +201,20 @@ function watchRoom(room: Room, where: Conversation) {
 function checkPermission(me: LocalParticipant) {
   const allowedSources = me.permissions?.canPublishSources ?? []; // empty: all sources are allowed
   const wasSilenced = silenced.value;
-  silenced.value = allowedSources.length > 0 && !allowedSources.includes(microphoneSource);
+  silenced.value =
+    me.permissions?.canPublish === false || (allowedSources.length > 0 && !allowedSources.includes(microphoneSource));
   if (wasSilenced && !silenced.value) {
     muted.value = true; // the others must not hear the user before he knows it
-    toast(text.call.mayspeak);
+    toast(callText.mayspeak);
   }
 }
 const microphoneSource = 2; // TrackSource.MICROPHONE in LiveKit's protocol; the library does not export it
 
 /** The reasons after which the client does not join again, with what it informs the user. */
 const finalReasons: Partial<Record<DisconnectReason, () => string>> = {
-  [DisconnectReason.DUPLICATE_IDENTITY]: () => text.call.elsewhere,
-  [DisconnectReason.PARTICIPANT_REMOVED]: () => text.call.removed,
-  [DisconnectReason.ROOM_DELETED]: () => text.call.removed,
+  [DisconnectReason.DUPLICATE_IDENTITY]: () => callText.elsewhere,
+  [DisconnectReason.PARTICIPANT_REMOVED]: () => callText.removed,
+  [DisconnectReason.ROOM_DELETED]: () => callText.removed,
 };
 
 /** Joins the call again with a new token after the connection has ended, unless the user must not return. */
@@ -251,7 +243,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
   }
 }
 
-on("replayBufferFailed", () => toast(text.call.replayFailed, "error"));
+on("replayBufferFailed", () => toast(callText.replayFailed, "error"));
 
 export const toggleScreen = async () => currentRoom && toggleScreenOf(currentRoom.localParticipant);
 
@@ -259,12 +251,25 @@ export const ownScreen = () => currentRoom && screenOf(currentRoom.localParticip
 
 export const allowSound = async () => currentRoom?.startAudio();
 
-/** Changes the microphone, speaker or camera during a call. */
-export async function useDevice(kind: MediaDeviceKind, id: string) {
-  await currentRoom?.switchActiveDevice(kind, id);
-  if (kind === "audiooutput") setAmplifierOutput(id);
+/**
+ * Changes the microphone, speaker or camera during a call. Without an id it is the system's default. If the device does
+ * not start, the call returns to the previous one, which the library has already stopped.
+ */
+export async function useDevice(kind: MediaDeviceKind, id: string | undefined) {
+  const previous = preference.value[kind];
+  changePreference({ [kind]: id });
+  try {
+    await switchDevice(kind, id);
+  } catch (reason) {
+    toastDeviceError(reason as Error, callText.noDevice);
+    changePreference({ [kind]: previous });
+    await switchDevice(kind, previous);
+  }
 }
 
-/** The user's microphone, to measure its volume. */
-export const ownMicrophone = () =>
-  currentRoom?.localParticipant.getTrackPublication(Microphone)?.track?.mediaStreamTrack;
+async function switchDevice(kind: MediaDeviceKind, id: string | undefined) {
+  // Only Chrome has devices with the id "default", and no such camera. So that id is a wish and not a demand.
+  if (kind !== "audiooutput") return void (await currentRoom?.switchActiveDevice(kind, id ?? "default", !!id));
+  await currentRoom?.switchActiveDevice(kind, id ?? "");
+  await setAmplifierOutput(id);
+}

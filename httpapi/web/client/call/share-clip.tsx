@@ -5,37 +5,37 @@ import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
+import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import type { Clip } from "../wire/types";
-import { destinationOf, sendComment, useTargets } from "./target";
+import { destinationOf, useTargets } from "./target";
 
 /** The dialog that posts a clip from the library in a channel or in direct messages. */
 export function ShareClip({ clip, onClose }: { clip: Clip; onClose: () => void }) {
   const targets = useTargets();
   const [chosen, setChosen] = useState("");
-  const [commentText, setCommentText] = useState("");
+  const [caption, setCaption] = useState("");
   const target = chosen || targets[0]?.value || "";
   const share = async () => {
-    await command("clip.share", { clipId: clip.id, ...destinationOf(target) });
-    sendComment(target, commentText);
-    toast(text.call.posted);
+    await command("clip.share", { clipId: clip.id, caption: caption.trim(), ...destinationOf(target) });
+    toast(callText.posted);
     onClose();
   };
   return (
-    <Dialog title={text.call.shareClip} onClose={onClose}>
-      <SelectField label={text.call.postTo} options={targets} value={target} onChange={setChosen} />
+    <Dialog title={callText.shareClip} onClose={onClose}>
+      <SelectField label={callText.postTo} options={targets} value={target} onChange={setChosen} />
       <TextArea
-        label={text.call.saySomething}
+        label={callText.saySomething}
         name="words"
-        placeholder={text.call.optional}
-        value={commentText}
+        placeholder={callText.optional}
+        value={caption}
         maxLength={2000}
-        onInput={(event) => setCommentText(event.currentTarget.value)}
+        onInput={(event) => setCaption(event.currentTarget.value)}
       />
       <DialogActions>
         <Button onClick={onClose}>{text.common.cancel}</Button>
         <Button kind="primary" disabled={!target} onClick={() => share().catch(toastFailure)}>
-          {text.call.postClip}
+          {callText.postClip}
         </Button>
       </DialogActions>
     </Dialog>

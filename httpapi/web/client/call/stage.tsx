@@ -6,9 +6,11 @@ import { Icon } from "../parts/icon";
 import { Later } from "../parts/later";
 import { type Call, type Caller, call, callers, silenced, soundBlocked } from "../state/call";
 import { me } from "../state/me";
+import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
-import { nameOf, userOf } from "../state/user";
+import { userOf } from "../state/user";
 import { text } from "../text";
+import { callText } from "../text/calling";
 import { CallState } from "./bar";
 import { Controls } from "./controls";
 import { allowSound } from "./join";
@@ -36,16 +38,16 @@ export default function Stage() {
         </p>
         <div class={css.tools}>
           {replay.value !== "off" && (
-            <span class={css.replay} title={text.call.replayOn}>
+            <span class={css.replay} title={callText.replayOn}>
               <Icon of={History} />
-              <span>{text.call.replayOn}</span>
+              <span>{callText.replayOn}</span>
             </span>
           )}
-          <IconButton icon={Clapperboard} label={text.call.toClips} onClick={() => go("/clips")} />
+          <IconButton icon={Clapperboard} label={callText.toClips} onClick={() => go("/clips")} />
           {group && (
             <IconButton
               icon={MessageSquare}
-              label={text.call.toMessages}
+              label={callText.toMessages}
               onClick={() => go(pathOf.group(current.where.id))}
             />
           )}
@@ -61,9 +63,9 @@ export default function Stage() {
         {silenced.value && <p class={css.note}>{text.call.silenced}</p>}
         {soundBlocked.value && (
           <p class={css.note}>
-            {text.call.allowSound}
+            {callText.allowSound}
             <Button kind="primary" size="small" onClick={allowSound}>
-              {text.call.hear}
+              {callText.hear}
             </Button>
           </p>
         )}
@@ -87,8 +89,8 @@ function useLeavePage(current: Call | undefined) {
 const NoCall = () => (
   <div class={css.none}>
     <Nest />
-    <h1>{text.call.noCall}</h1>
-    <p>{text.call.noCallText}</p>
+    <h1>{callText.noCall}</h1>
+    <p>{callText.noCallText}</p>
   </div>
 );
 
@@ -96,7 +98,7 @@ const NoCall = () => (
 function Topic({ of }: { of: Call }) {
   const presenter = callers.value.find(({ id, screen }) => screen && id !== me.value?.id);
   if (!presenter || of.state !== "connected") return <CallState of={of} />;
-  return <span>{text.call.shares(nameOf(userOf(presenter.id)))}</span>;
+  return <span>{callText.shares(nameIn(of.community, userOf(presenter.id)))}</span>;
 }
 
 /** A tile on the page: a person, or the screen that the person shares. */

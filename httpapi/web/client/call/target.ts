@@ -3,7 +3,6 @@ import { channelsIn } from "../state/channel";
 import { communities } from "../state/community";
 import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
-import { sendMessage } from "../state/outbox";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
@@ -24,7 +23,7 @@ export function useTargets(communityId?: string): readonly Target[] {
   const searched = communities.value?.filter(({ id }) => !communityId || id === communityId) ?? [];
   const channels = searched.flatMap(({ id, name }) =>
     (channelsIn(id).value ?? [])
-      .filter(({ type }) => type === "TEXT")
+      .filter(({ type, archivedAt }) => type === "TEXT" && !archivedAt)
       .map((channel) => ({
         value: `channel:${channel.id}`,
         name: communityId ? `#${channel.name}` : `#${channel.name}, ${name}`,
@@ -49,9 +48,4 @@ export function destinationOf(target: string) {
   return kind === "channel"
     ? ({ destination: "channel", targetChannelId: id } as const)
     : ({ destination: "dm", targetDirectMessageGroupId: id } as const);
-}
-
-/** Sends the user's comment on a clip as a message of its own. The server posts the clip. */
-export function sendComment(target: string, words: string) {
-  if (words.trim()) sendMessage(conversationOf(target), [{ type: "PLAINTEXT", text: words.trim() }]);
 }

@@ -5,10 +5,14 @@ import { Bird, hueOf } from "../parts/bird";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
-import { type Caller, speaking } from "../state/call";
+import { type Caller, call, speaking } from "../state/call";
 import { me } from "../state/me";
-import { nameOf, type User, userOf } from "../state/user";
+import { nameIn } from "../state/nickname";
+import { type User, userOf } from "../state/user";
+import { peopleInCall } from "../state/voice";
 import { text } from "../text";
+import { callText } from "../text/calling";
+import { canShowFullScreen, toggleFullScreen } from "./full-screen";
 import { PersonMenu } from "./person";
 import * as css from "./tile.module.css";
 import { LiveVideo } from "./video";
@@ -30,7 +34,10 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
   const user = userOf(caller.id) ?? { id: caller.id, avatarUrl: null, username: "", displayName: null };
   const isOwn = me.value?.id === caller.id;
   const video = screen ? caller.screen : caller.camera;
-  const name = screen ? text.call.screenOf(nameOf(user), isOwn) : isOwn ? text.call.you(nameOf(user)) : nameOf(user);
+  const userName = nameIn(call.value?.community, user);
+  const name = screen ? callText.screenOf(userName, isOwn) : isOwn ? callText.you(userName) : userName;
+  const isSilenced = !!call.value && peopleInCall(call.value.where).some((p) => p.id === caller.id && p.isServerMuted);
+  const mutedText = !screen && (isSilenced ? text.call.isSilenced : caller.muted && text.call.isMuted);
   const openMenu = (event: MouseEvent) => {
     if (isOwn) return;
     event.preventDefault();
@@ -53,31 +60,29 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
       <button
         type="button"
         class={css.choose}
-        aria-label={text.call.enlarge(name)}
+        aria-label={callText.enlarge(name)}
         aria-pressed={!!large}
         onClick={onChoose}
       />
-      <figcaption>
+      <figcaption class={isSilenced ? css.silenced : undefined} title={mutedText || undefined}>
         {screen && <Avatar user={user} size="tiny" />}
-        {!screen && caller.muted && <Icon of={MicOff} />}
+        {mutedText && <Icon of={MicOff} />}
         <span>{name}</span>
-        {!screen && caller.muted && <span class="hidden">{text.call.isMuted}</span>}
+        {mutedText && <span class="hidden">{mutedText}</span>}
       </figcaption>
       <div class={css.tools}>
         {video && <PictureInPictureButton frame={frame} />}
-        {video && large && (
+        {video && large && canShowFullScreen && (
           <IconButton
             icon={Maximize}
-            label={text.call.fullScreen}
-            onClick={() =>
-              document.fullscreenElement ? document.exitFullscreen() : frame.current?.requestFullscreen()
-            }
+            label={callText.fullScreen}
+            onClick={() => frame.current && toggleFullScreen(frame.current).catch(toastFailure)}
           />
         )}
         {!isOwn && (
           <IconButton
             icon={Ellipsis}
-            label={text.call.about(nameOf(user))}
+            label={callText.about(userName)}
             aria-haspopup="menu"
             onClick={(event) => setMenu(event.currentTarget)}
           />
@@ -93,7 +98,7 @@ const PictureInPictureButton = ({ frame }: { frame: { current: HTMLElement | nul
   document.pictureInPictureEnabled ? (
     <IconButton
       icon={PictureInPicture2}
-      label={text.call.ownWindow}
+      label={callText.ownWindow}
       onClick={() => frame.current?.querySelector("video")?.requestPictureInPicture().catch(toastFailure)}
     />
   ) : null;

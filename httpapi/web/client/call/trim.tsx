@@ -1,5 +1,6 @@
 import { useEffect, useRef } from "preact/hooks";
-import { text } from "../text";
+import { onKeys } from "../state/key";
+import { callText } from "../text/calling";
 import { formatDuration } from "./duration";
 import { drawStills } from "./player";
 import * as css from "./trim.module.css";
@@ -37,6 +38,7 @@ export function Trim({ length, part, playerTime, onChange, onSeek }: Props) {
     start: (to: number) => onChange({ ...part, start: Math.max(0, Math.min(to, part.end - minLength)) }),
     end: (to: number) => onChange({ ...part, end: Math.min(length, Math.max(to, part.start + minLength)) }),
   };
+  const step = (side: "start" | "end", seconds: number) => () => moveHandle[side](part[side] + seconds);
   const handle = (side: "start" | "end", label: string) => (
     <button
       type="button"
@@ -54,12 +56,14 @@ export function Trim({ length, part, playerTime, onChange, onSeek }: Props) {
       onPointerMove={(event) =>
         event.currentTarget.hasPointerCapture(event.pointerId) && moveHandle[side](timeOf(event))
       }
-      onKeyDown={(event) => {
-        const step = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1, PageDown: -10, PageUp: 10 }[event.key];
-        if (!step) return;
-        event.preventDefault();
-        moveHandle[side](part[side] + step);
-      }}
+      onKeyDown={onKeys({
+        ArrowLeft: step(side, -1),
+        ArrowDown: step(side, -1),
+        ArrowRight: step(side, 1),
+        ArrowUp: step(side, 1),
+        PageDown: step(side, -10),
+        PageUp: step(side, 10),
+      })}
     />
   );
   return (
@@ -67,8 +71,8 @@ export function Trim({ length, part, playerTime, onChange, onSeek }: Props) {
       <div ref={timeline} class={css.band} onPointerDown={(event) => onSeek(timeOf(event))}>
         <canvas ref={stills} />
         <div class={css.window} style={{ left: positionOf(part.start), right: positionOf(length - part.end) }}>
-          {handle("start", text.call.clipStart)}
-          {handle("end", text.call.clipEnd)}
+          {handle("start", callText.clipStart)}
+          {handle("end", callText.clipEnd)}
         </div>
         <i class={css.head} style={{ left: positionOf(playerTime) }} />
       </div>

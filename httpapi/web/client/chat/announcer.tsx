@@ -2,8 +2,10 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { excerpt } from "../markdown/excerpt";
 import { ExcerptBoundary } from "../parts/boundary";
 import { isFolded } from "../state/block";
+import { shownSpans } from "../state/extra";
 import { me } from "../state/me";
-import { nameOf, userOf } from "../state/user";
+import { nameHere } from "../state/nickname";
+import { userOf } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import type { Message } from "../wire/types";
@@ -39,7 +41,7 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
 }
 
 function Announcement({ last, count }: { last: Message; count: number }) {
-  const author = nameOf(userOf(last.authorId ?? ""));
+  const author = last.extra?.name || nameHere(userOf(last.authorId ?? ""));
   if (count > 1) return text.chat.newBelow(count);
-  return text.chat.arrived(author, excerpt(last.spans));
+  return text.chat.arrived(author, excerpt(shownSpans(last)));
 }

@@ -1,12 +1,12 @@
-import { Hash, Pin, Search as SearchIcon, Users } from "lucide";
+import { MessagesSquare, Pin, Search as SearchIcon, Users } from "lucide";
 import { useEffect, useMemo } from "preact/hooks";
 import { CallButton } from "../call/start";
-import { Composer } from "../composer/composer";
-import { writeFromAnywhere } from "../composer/write-from-anywhere";
-import { TimeoutNotice } from "../manage/notice";
+import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
 import { NotificationLevel } from "../notice/level";
+import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
 import { toast } from "../parts/toast";
@@ -14,24 +14,32 @@ import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
-import { groupOf, nameOfGroup } from "../state/group";
+import { botIn, nameOfGroup } from "../state/group";
+import { onKeys } from "../state/key";
 import { phase } from "../state/me";
+import { threadWithUnseenMention } from "../state/notification";
 import { panel, togglePanel } from "../state/panel";
+import { lacks } from "../state/permission";
 import { route } from "../state/route";
 import { openMessage, openTimeline, timelineOf } from "../state/timeline";
-import { timeoutIn } from "../state/timeout";
 import { endMarkedUnread, markRead } from "../state/unread";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
+import { Dock } from "./dock";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
+import { Topic } from "./topic";
 import { Typing } from "./typing";
+import { Unavailable, whyUnavailable } from "./unavailable";
 
 const Search = lazily(() => import("../find/search-panel").then((part) => part.SearchPanel));
+const Forum = lazily(() => import("./forum").then((part) => part.Forum));
 const Pins = lazily(() => import("./pins").then((part) => part.Pins));
+const ThreadList = lazily(() => import("./thread-list").then((part) => part.ThreadList));
+const ThreadMention = lazily(() => import("./thread-mention").then((part) => part.ThreadMention));
 const Thread = lazily(() => import("./thread").then((part) => part.Thread));
 
 interface Props {
@@ -56,12 +64,21 @@ export function Chat({ where, communityId, messageId }: Props) {
   useEffect(writeFromAnywhere, []);
   useEffect(() => () => endMarkedUnread(where.id), [where.id]);
   const openPanel = panel.value;
-  const name = communityId ? (channelOf(where.id)?.name ?? "") : nameOfGroup(where.id);
+  // A panel that closes takes the focus with it.
+  useEffect(() => {
+    if (document.activeElement === document.body) focusTextBoxNow();
+  }, [openPanel]);
+  const channel = communityId ? channelOf(where.id) : undefined;
+  const name = communityId ? (channel?.name ?? "") : nameOfGroup(where.id);
+  const bot = communityId ? undefined : botIn(where.id);
+
+  const showsMembers = !communityId || !lacks("READ_MEMBER", { id: where.id, communityId });
+  const threadMention = threadWithUnseenMention(where.id);
+  const unavailable = whyUnavailable(messages, communityId);
+  if (unavailable) return <Unavailable {...unavailable} communityId={communityId} />;
 
   // Escape marks the conversation as read and scrolls to its end.
-  const handleEscape = (event: KeyboardEvent) => {
-    if (event.key !== "Escape" || event.defaultPrevented || document.querySelector("dialog[open], :popover-open"))
-      return;
+  const handleEscape = () => {
     void messages.toEnd().then(() => {
       const last = messages.rows.peek().at(-1);
       if (last) markRead(where, last.id);
@@ -73,12 +90,26 @@ export function Chat({ where, communityId, messageId }: Props) {
     <>
       <header class={css.head}>
         <h1>
-          {communityId ? <Icon of={Hash} /> : <GroupPicture groupId={where.id} size="row" />}
+          {communityId ? <Icon of={channelIcon(channel)} /> : <GroupPicture groupId={where.id} size="row" />}
           <span>{name}</span>
+          <BotTag of={bot} />
         </h1>
+        {channel?.topic && <Topic name={name} topic={channel.topic} />}
         <div class={css.tools}>
-          {where.kind === "channel" ? <NotificationLevel channelId={where.id} /> : <CallButton groupId={where.id} />}
-          {communityId && (
+          {where.kind === "channel" ? (
+            <NotificationLevel channelId={where.id} />
+          ) : (
+            !bot && <CallButton groupId={where.id} />
+          )}
+          {communityId && !channel?.forum && (
+            <IconButton
+              icon={MessagesSquare}
+              label={text.chat.threads}
+              pressed={openPanel?.show === "threads"}
+              onClick={() => togglePanel({ show: "threads" })}
+            />
+          )}
+          {communityId && !channel?.forum && (
             <IconButton
               icon={Pin}
               label={text.chat.pins}
@@ -86,12 +117,14 @@ export function Chat({ where, communityId, messageId }: Props) {
               onClick={() => togglePanel({ show: "pins" })}
             />
           )}
-          <IconButton
-            icon={Users}
-            label={text.chat.members}
-            pressed={openPanel?.show === "members"}
-            onClick={() => togglePanel({ show: "members" })}
-          />
+          {showsMembers && (
+            <IconButton
+              icon={Users}
+              label={text.chat.members}
+              pressed={openPanel?.show === "members"}
+              onClick={() => togglePanel({ show: "members" })}
+            />
+          )}
           <IconButton
             icon={SearchIcon}
             label={text.chat.search}
@@ -102,31 +135,30 @@ export function Chat({ where, communityId, messageId }: Props) {
       </header>
       <div class={css.columns}>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: only a shortcut for what scrolling does as well */}
-        <div class={css.talk} onKeyDown={handleEscape}>
+        <div class={css.talk} onKeyDown={onKeys({ Escape: handleEscape })}>
           <Boundary key={where.id}>
-            <MessageList messages={messages} communityId={communityId} />
-          </Boundary>
-          <div class={css.dock}>
-            {groupOf(where.id)?.otherUserDeleted && (
-              <p class={css.hint} role="status">
-                {text.people.otherUserDeleted}
-              </p>
-            )}
-            {communityId && timeoutIn(communityId) ? (
-              <TimeoutNotice communityId={communityId} />
+            {channel?.forum ? (
+              <Forum channel={channel} forum={channel.forum} messages={messages} />
             ) : (
-              <Boundary key={where.id}>
-                <Composer where={where} name={communityId ? `#${name}` : name} />
-              </Boundary>
+              <MessageList messages={messages} communityId={communityId} />
             )}
-            <Typing where={where} />
-          </div>
+          </Boundary>
+          {!channel?.forum && (
+            <div class={css.dock}>
+              {threadMention && <ThreadMention parentId={threadMention} />}
+              <Dock messages={messages} communityId={communityId} name={communityId ? `#${name}` : name} />
+              <Typing where={where} />
+            </div>
+          )}
         </div>
         <Boundary resetOn={openPanel}>
-          {openPanel?.show === "members" && <Members communityId={communityId} conversationId={where.id} />}
+          {openPanel?.show === "members" && showsMembers && (
+            <Members communityId={communityId} conversationId={where.id} />
+          )}
           {openPanel?.show === "search" && <Search where={where} communityId={communityId} />}
           {openPanel?.show === "pins" && communityId && <Pins channelId={where.id} communityId={communityId} />}
-          {openPanel?.show === "thread" && <Thread parentId={openPanel.parentId} communityId={communityId} />}
+          {openPanel?.show === "threads" && communityId && <ThreadList channelId={where.id} />}
+          {openPanel?.show === "thread" && <Thread {...openPanel} communityId={communityId} />}
         </Boundary>
       </div>
       <OverlayBoundary resetOn={where.id}>

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { toast, toastFailure } from "../parts/toast";
 import { firstSince } from "../state/history";
+import { onKeys } from "../state/key";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { day } from "../text/format";
@@ -31,10 +32,7 @@ export function DayLine({ at, messages }: Props) {
             const { value } = event.currentTarget.elements.namedItem("date") as HTMLInputElement;
             go(value).catch(toastFailure);
           }}
-          onKeyDown={(event) => {
-            event.stopPropagation();
-            if (event.key === "Escape") setChoosing(false);
-          }}
+          onKeyDown={onKeys({ Escape: () => setChoosing(false) })}
           onFocusOut={(event) => {
             if (!event.currentTarget.contains(event.relatedTarget as Node | null)) setChoosing(false);
           }}

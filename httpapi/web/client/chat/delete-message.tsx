@@ -3,6 +3,7 @@ import { Markdown } from "../markdown/markdown";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
+import { channelOf } from "../state/channel";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
@@ -16,6 +17,11 @@ export function confirmDelete(message: Message) {
   candidate.value = message;
 }
 
+function consequenceOf({ replyCount, extra }: Message) {
+  if (replyCount === 0) return text.chat.deleteText;
+  return extra?.thread ? text.chat.deleteKeepsThread : text.chat.deleteWithReplies(replyCount);
+}
+
 /** The dialog that `confirmDelete` opens: the message is deleted only if the user confirms. */
 export function DeleteMessage() {
   const message = candidate.value;
@@ -27,12 +33,13 @@ export function DeleteMessage() {
     close();
     command("message.delete", { id: message.id }).catch(toastFailure);
   };
+  const isPost = message.extra?.thread && channelOf(message.channelId ?? "")?.forum;
   return (
-    <Dialog title={text.chat.deleteTitle} onClose={close}>
+    <Dialog title={isPost ? text.chat.deletePostTitle : text.chat.deleteTitle} onClose={close}>
       <div class={css.quote}>
         <Markdown spans={message.spans} />
       </div>
-      <p>{message.replyCount > 0 ? text.chat.deleteWithReplies(message.replyCount) : text.chat.deleteText}</p>
+      <p>{consequenceOf(message)}</p>
       <DialogActions>
         <Button onClick={close}>{text.common.cancel}</Button>
         <Button kind="danger" onClick={remove}>

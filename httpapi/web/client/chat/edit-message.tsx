@@ -1,28 +1,42 @@
-import { useRef } from "preact/hooks";
+import { useRef, useState } from "preact/hooks";
 import { Editor, type EditorControl } from "../composer/editor";
+import { explainOversize } from "../composer/message-limit";
+import { asMarkdown } from "../grammar/as-markdown";
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
 import { plainText } from "../state/draft";
-import { stopEdit } from "../state/editing";
+import { type DraftSpan, draftFrom } from "../state/draft-span";
+import { stopEdit, takesFocus, unsavedEdits } from "../state/editing";
 import { ownSpans } from "../state/extra";
+import { mentionText } from "../state/mention";
+import { resolveMentions } from "../state/mention-lookup";
 import { text } from "../text";
 import { command } from "../wire/connection";
-import type { Message, SpanInput } from "../wire/types";
+import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 import * as css from "./message.module.css";
 
 /** A message that its author changes where it stands. Without any text left it is deleted, after a question. */
 export function EditMessage({ message }: { message: Message }) {
   const editor = useRef<EditorControl>(null);
-  const own = ownSpans(message); // the server keeps the rest
-  const save = (spans: SpanInput[]) => {
+  const own = draftFrom(asMarkdown(ownSpans(message)), mentionText); // the server keeps the rest
+  const save = (draft: DraftSpan[]) => {
     const attachments = message.attachments.map(({ id }) => id);
-    const written = plainText(spans);
+    const written = plainText(draft);
     if (written === plainText(own)) return stopEdit();
     if (!written && attachments.length === 0) return confirmDelete(message);
-    command("message.edit", { id: message.id, spans, attachments }).then(stopEdit, toastFailure);
+    resolveMentions(conversationOf(message), draft)
+      .then((spans) => command("message.edit", { id: message.id, spans, attachments }))
+      .then(stopEdit, toastFailure);
   };
+  const [draft, setDraft] = useState(() => unsavedEdits.get(message.id) ?? own);
+  const [focus] = useState(takesFocus);
+  const keep = (spans: DraftSpan[]) => {
+    unsavedEdits.set(message.id, spans);
+    setDraft(spans);
+  };
+  const oversize = explainOversize(draft);
   return (
     <div class={css.editor}>
       <div class={css.box}>
@@ -30,13 +44,19 @@ export function EditMessage({ message }: { message: Message }) {
           control={editor}
           where={conversationOf(message)}
           name={text.chat.edit}
-          initial={own}
+          initial={draft}
+          onInput={keep}
           onSend={save}
           onCancel={stopEdit}
           mayBeEmpty
-          focus
+          focus={focus}
         />
       </div>
+      {oversize && (
+        <p class={css.note} role="status">
+          {oversize}
+        </p>
+      )}
       <p class={css.note}>
         <kbd>Enter</kbd>
         <Button kind="quiet" size="small" onClick={() => editor.current?.send()}>

@@ -1,10 +1,14 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
 import { Attachments } from "../attachment/attachments";
+import { BotText, BotTitle } from "../markdown/bot-text";
 import { Link } from "../markdown/link";
-import { Markdown } from "../markdown/markdown";
 import { fileUrl } from "../parts/avatar";
 import { moment } from "../text/format";
 import type { Attachment, EmbedField, EmbedPicture, Embed as EmbedType } from "../wire/types";
 import * as css from "./embed.module.css";
+import { fieldsPerRow } from "./embed-fields";
+import { hostOf, LargeImage } from "./preview";
 
 interface Props {
   embed: EmbedType;
@@ -17,37 +21,50 @@ const thumbnailWidth = 72;
 /** A card in a message, such as the report of a program. Its pictures come from this server only. */
 export function Embed({ embed, fileOf }: Props) {
   const { author, title, description, color, fields, image, thumbnail, footer, time } = embed;
-  const corner = fileOf(thumbnail?.fileId);
+  // A picture that the server has fetched is no attachment. A retention period deletes it before its message.
+  const [hasExpired, setHasExpired] = useState(false);
+  const onError = () => setHasExpired(true);
+  const isFetched = (one: EmbedPicture | null | undefined) => one?.fileId && one.mimeType && !hasExpired;
+  const corner = isFetched(thumbnail) ? thumbnail?.fileId : fileOf(thumbnail?.fileId)?.id;
   const picture = fileOf(image?.fileId);
   return (
     <article class={css.card} style={color ? { borderColor: `#${color.toString(16).padStart(6, "0")}` } : undefined}>
       <div class={css.main}>
         {author && (
           <p class={css.small} dir="auto">
-            <MaybeLink to={embed.authorUrl}>{author}</MaybeLink>
+            <MaybeLink to={embed.authorUrl} text={author}>
+              {author}
+            </MaybeLink>
           </p>
         )}
         {(title || embed.url) && (
-          <h3 class={css.title} dir="auto">
-            <MaybeLink to={embed.url}>{title || embed.url || ""}</MaybeLink>
-          </h3>
+          <p class={css.title} dir="auto">
+            <MaybeLink to={embed.url} text={title || embed.url}>
+              {title ? <BotTitle source={title} /> : embed.url}
+            </MaybeLink>
+          </p>
         )}
-        {description && <Formatted source={description} />}
-        {fields && <Fields fields={fields} />}
+        {description && <BotText source={description} />}
+        {fields && <Fields fields={fields} columns={corner ? 2 : 3} />}
       </div>
       {corner && (
         <img
           class={css.corner}
-          src={fileUrl(corner.id, thumbnailWidth)}
+          src={fileUrl(corner, thumbnailWidth)}
           width={thumbnailWidth}
           height={thumbnailWidth}
           alt=""
+          onError={onError}
         />
       )}
       {!corner && <Elsewhere picture={thumbnail} />}
       {picture ? (
         <div class={css.row}>
           <Attachments files={[picture]} />
+        </div>
+      ) : image && isFetched(image) ? (
+        <div class={css.row}>
+          <LargeImage image={image} host={hostOf(image.url)} onError={onError} />
         </div>
       ) : (
         <Elsewhere picture={image} />
@@ -61,11 +78,9 @@ export function Embed({ embed, fileOf }: Props) {
   );
 }
 
-const Formatted = ({ source }: { source: string }) => <Markdown spans={[{ type: "PLAINTEXT", text: source }]} />;
-
-const MaybeLink = ({ to, children }: { to: string | undefined; children: string }) =>
+const MaybeLink = ({ to, text, children }: { to?: string; text?: string; children: ComponentChildren }) =>
   to ? (
-    <Link to={to} text={children}>
+    <Link to={to} text={text}>
       {children}
     </Link>
   ) : (
@@ -80,13 +95,16 @@ const Elsewhere = ({ picture }: { picture: EmbedPicture | null | undefined }) =>
     </p>
   ) : null;
 
-const Fields = ({ fields }: { fields: EmbedField[] }) => (
-  <dl class={css.fields}>
-    {fields.map(({ name, value, inline }, i) => (
-      <div key={i} class={inline ? undefined : css.row}>
-        <dt dir="auto">{name}</dt>
-        <dd>{value && <Formatted source={value} />}</dd>
-      </div>
-    ))}
-  </dl>
-);
+function Fields({ fields, columns }: { fields: EmbedField[]; columns: number }) {
+  const counts = fieldsPerRow(fields, columns);
+  return (
+    <dl class={css.fields}>
+      {fields.map(({ name, value }, i) => (
+        <div key={i} data-share={counts[i]}>
+          <dt dir="auto">{name && <BotTitle source={name} />}</dt>
+          <dd>{value && <BotText source={value} />}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

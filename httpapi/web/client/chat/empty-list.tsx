@@ -1,16 +1,23 @@
 import { useEffect, useState } from "preact/hooks";
 import { Nest } from "../parts/bird";
+import { lacks } from "../state/permission";
+import { route } from "../state/route";
 import { text } from "../text";
 import * as css from "./message-list.module.css";
 
 /** Shown in a conversation without messages. */
-export const Empty = () => (
-  <li class={css.empty}>
-    <Nest />
-    <h2>{text.chat.emptyTitle}</h2>
-    <p>{text.chat.emptyText}</p>
-  </li>
-);
+export function Empty() {
+  const place = route.value;
+  const isReadOnly =
+    place.at === "community" && lacks("CREATE_MESSAGE", { id: place.channelId ?? "", communityId: place.communityId });
+  return (
+    <li class={css.empty}>
+      <Nest />
+      <h2>{text.chat.emptyTitle}</h2>
+      {!isReadOnly && <p>{text.chat.emptyText}</p>}
+    </li>
+  );
+}
 
 /** The outlines appear only if loading takes longer than this, in ms. */
 const skeletonDelay = 300;

@@ -1,19 +1,22 @@
 import { Forward } from "lucide";
-import { Attachments } from "../attachment/attachments";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { channelOf } from "../state/channel";
 import { pathOf } from "../state/route";
 import { date } from "../text/format";
+import { replying } from "../text/replying";
 import { texts } from "../text/settings";
 import type { Attachment, Forwarded, Message, Sticker } from "../wire/types";
 import { Embed } from "./embed";
 import * as css from "./extra.module.css";
+import { Preview } from "./preview";
 
 /** Where a forwarded message was written first. */
 function ForwardedFrom({ from }: { from: Forwarded }) {
   const channel = channelOf(from.channelId ?? "");
-  const where = [texts.account.forwarded(from.from ?? ""), from.sentAt && date(from.sentAt)].filter(Boolean).join(", ");
+  const source = texts.account.forwarded(from.from ?? (channel ? `#${channel.name}` : ""));
+  const detail = from.deleted ? replying.originalDeleted : from.sentAt && date(from.sentAt);
+  const where = [source, detail].filter(Boolean).join(" · ");
   return (
     <p class={css.forwarded}>
       <Icon of={Forward} />
@@ -26,33 +29,40 @@ function ForwardedFrom({ from }: { from: Forwarded }) {
   );
 }
 
-/** The attachments that embeds and stickers do not show. */
-function ownAttachments({ attachments, extra }: Message): Attachment[] {
-  const shown = new Set<string | null | undefined>(extra?.stickers?.map(({ fileId }) => fileId));
-  for (const { image, thumbnail } of extra?.embeds ?? []) shown.add(image?.fileId).add(thumbnail?.fileId);
-  return attachments.filter(({ id }) => !shown.has(id));
-}
-
 interface Props {
   message: Message;
   /** Shows what stands above the text instead of what stands below. */
   above?: boolean;
 }
 
-/** What a message has besides its text: where it comes from above, cards, stickers and files below. */
+/** What a message has besides its text: where it comes from above, cards and stickers below. */
 export function Extra({ message, above }: Props) {
   const { extra, attachments } = message;
-  if (above) return extra?.forwarded ? <ForwardedFrom from={extra.forwarded} /> : null;
+  if (above) {
+    return extra?.forwarded ? (
+      <>
+        <ForwardedFrom from={extra.forwarded} />
+        {extra.forwarded.title && (
+          <p dir="auto" class={css.title}>
+            {extra.forwarded.title}
+          </p>
+        )}
+      </>
+    ) : null;
+  }
   const fileOf = (id: string | null | undefined) => attachments.find((file) => file.id === id);
   return (
     <>
-      {extra?.embeds?.map((embed, i) => (
-        <Embed key={i} embed={embed} fileOf={fileOf} />
-      ))}
+      {extra?.embeds?.map((embed, i) =>
+        embed.link ? (
+          <Preview key={embed.link} embed={embed} message={message} />
+        ) : (
+          <Embed key={i} embed={embed} fileOf={fileOf} />
+        ),
+      )}
       {extra?.stickers?.map((sticker, i) => (
         <StickerPicture key={i} sticker={sticker} file={fileOf(sticker.fileId)} />
       ))}
-      <Attachments files={ownAttachments(message)} />
     </>
   );
 }

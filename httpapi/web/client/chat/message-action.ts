@@ -1,5 +1,23 @@
-import { Copy, type IconNode, Link, MailOpen, MessagesSquare, Pencil, Pin, PinOff, SmilePlus, Trash2 } from "lucide";
+import {
+  Copy,
+  Eraser,
+  Forward,
+  type IconNode,
+  Link,
+  ListChecks,
+  MailOpen,
+  MessagesSquare,
+  Pencil,
+  Pin,
+  PinOff,
+  Reply,
+  SmilePlus,
+  Trash2,
+} from "lucide";
+import { textBoxFor } from "../composer/focus";
 import { pickEmoji } from "../emoji/pick";
+import { openDialog } from "../manage/open";
+import { sourceText } from "../markdown/excerpt";
 import { copyAndConfirm } from "../parts/clipboard";
 import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
@@ -9,7 +27,10 @@ import { panel } from "../state/panel";
 import { may } from "../state/permission";
 import { pin, unpin } from "../state/pin";
 import { addReaction } from "../state/reaction";
+import { setReplyTarget } from "../state/reply";
 import { pathOf } from "../state/route";
+import { listOf, toggleSelected } from "../state/selection";
+import { thread } from "../state/thread";
 import { markUnreadFrom } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
@@ -23,6 +44,8 @@ export interface MessageAction {
   /** The key for the action while the message has the focus. */
   key?: string;
   danger?: boolean;
+  /** Whether the toolbar of a message has a button for the action. */
+  inToolbar?: boolean;
   /** `anchor` is the element beside which a menu or picker opens. */
   run: (anchor: Element) => void;
 }
@@ -33,27 +56,55 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
   const channel = communityId === undefined ? undefined : { id: messages.conversation.id, communityId };
   // In direct messages every member may write, and nobody may moderate.
   const allowed = (permission: Action) => !channel || may(permission, channel);
+  const mayModerate = channel && may("DELETE_ANY_MESSAGE", channel);
   // Users who may delete any message have another entry in the menu, which asks for a reason (manage/moderate.tsx).
-  const mayDelete = channel && may("DELETE_MESSAGE", channel) && !may("DELETE_ANY_MESSAGE", channel);
+  const mayDelete = channel && may("DELETE_MESSAGE", channel) && !mayModerate;
   const isInThread = messages.parent !== undefined;
+  const isLockedOut = isInThread && thread.value?.parent.extra?.thread?.locked && !allowed("MANAGE_THREADS");
   const all: (MessageAction | false | undefined)[] = [
     allowed("CREATE_REACTION") && {
       icon: SmilePlus,
       label: text.chat.react,
       key: "E",
+      inToolbar: true,
       run: (anchor) => react(message, anchor),
     },
+    !isLockedOut &&
+      allowed("CREATE_MESSAGE") && {
+        icon: Reply,
+        label: text.chat.reply,
+        key: "R",
+        inToolbar: true,
+        run: (anchor) => startReply(message, messages, anchor),
+      },
     !isInThread &&
       allowed("CREATE_MESSAGE") && {
         icon: MessagesSquare,
-        label: text.chat.reply,
+        label: text.chat.replyInThread,
         key: "T",
+        inToolbar: true,
         run: () => {
           panel.value = { show: "thread", parentId: message.id };
         },
       },
-    own && { icon: Pencil, label: text.chat.edit, run: () => startEdit(message.id) },
-    { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(plainText(message)) },
+    canForward(message) && {
+      icon: Forward,
+      label: text.chat.forward,
+      key: "F",
+      run: () => openDialog(() => import("./forward"), { message }),
+    },
+    own &&
+      !message.extra?.forwarded &&
+      !message.extra?.announces &&
+      !message.extra?.poll &&
+      !message.extra?.thread?.emptied &&
+      allowed("CREATE_MESSAGE") && {
+        icon: Pencil,
+        label: text.chat.edit,
+        inToolbar: true,
+        run: () => startEdit(message.id),
+      },
+    { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(sourceText(message.spans)) },
     { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyAndConfirm(linkTo(message, communityId)) },
     message.parentMessageId === null &&
       channel &&
@@ -72,6 +123,19 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         messages.firstUnread.value = message.id;
       },
     },
+    mayModerate &&
+      message.reactions.length > 0 && {
+        icon: Eraser,
+        label: text.chat.removeReactions,
+        run: () => openDialog(() => import("../manage/remove-reactions"), { messageId: message.id }),
+      },
+    mayModerate &&
+      (!isInThread || message.parentMessageId !== null) && {
+        icon: ListChecks,
+        label: text.chat.selectMessages,
+        key: "X",
+        run: () => toggleSelected(listOf(message), message.id),
+      },
     (own || mayDelete) && {
       icon: Trash2,
       label: text.chat.deleteMessage,
@@ -83,13 +147,20 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
   return all.filter((action) => typeof action === "object");
 }
 
-/** Lets the user choose an emoji, and adds it to a message. */
-export async function react(message: Message, anchor: Element) {
-  const emoji = await pickEmoji(anchor);
-  if (emoji) await addReaction(message, emoji).catch(toastFailure);
+const canForward = ({ extra }: Message) =>
+  !(extra?.poll || extra?.announces || extra?.forwarded?.deleted || extra?.thread?.emptied);
+
+/** Makes the draft below a list a reply to a message. Its text box gets the focus, also on touch screens. */
+function startReply({ id, authorId, extra }: Message, { parent, conversation }: MessageWindow, anchor: Element) {
+  setReplyTarget(parent ?? conversation.id, { id, authorId, name: extra?.name });
+  textBoxFor(anchor)?.focus();
 }
 
-const plainText = (message: Message) => message.spans.map((span) => span.text ?? "").join("");
+/** Lets the user choose an emoji, and adds it to a message. */
+export async function react(message: Message, anchor: Element) {
+  const emoji = await pickEmoji(anchor, { withCustom: true });
+  if (emoji) await addReaction(message, emoji).catch(toastFailure);
+}
 
 function linkTo(message: Message, communityId?: string): string {
   const { id } = conversationOf(message);

@@ -1,22 +1,23 @@
 import type { RefObject } from "preact";
 import { useRef } from "preact/hooks";
+import { focusTextBoxNow } from "../composer/focus";
+import { anchorAt, contextMenu } from "../parts/context-menu";
+import { openMemberMenu, userAround } from "../people/context-menu";
+import { type Keys, onKeys, overlays, textFields } from "../state/key";
 import { shownMessage } from "../state/thread";
 import type { MessageWindow } from "../state/window";
+import { listEntry } from "./list-entry";
 import { actionsFor } from "./message-action";
 import { messageAround, openMenu, showToolbar } from "./message-tools";
 
-/** In these elements the keys type text. They do not move between messages. */
-const textFields = "input, textarea, select";
-
-/** A finger that stays this long on a message opens its menu, in ms. */
-const longPress = 500;
-
-const isTouch = (event: PointerEvent) => event.pointerType === "touch";
+/** Links, images, private answers and selected text keep the menu of the browser, but avatars don't. */
+const keepsBrowserMenu = (target: Element) =>
+  !userAround(target) && (!!target.closest("a, img, video, [data-private]") || !getSelection()?.isCollapsed);
 
 /**
  * Returns the event handlers for keys, right clicks and long presses in a list of messages. The tab key reaches the
  * list only once. The arrow keys then move between messages, and letters start an action with the message that has the
- * focus.
+ * focus. After a click, the focus returns to the text box.
  */
 export function useListInput(
   messages: MessageWindow,
@@ -24,8 +25,6 @@ export function useListInput(
   list: RefObject<HTMLElement | null>,
 ) {
   const lastFocused = useRef<HTMLElement | undefined>(undefined);
-  const focusedByKeys = useRef(false); // after a click on a message, keys go to the text box
-  const longPressTimer = useRef(0);
 
   const rows = () => [...(list.current?.querySelectorAll<HTMLElement>("[data-message]") ?? [])];
   const go = (row: HTMLElement | undefined) => {
@@ -35,30 +34,38 @@ export function useListInput(
   const handleKey = (event: KeyboardEvent) => {
     const target = event.target as HTMLElement;
     const row = target.closest<HTMLElement>("[data-message]");
-    if (event.key === "Tab") return leaveByTab(event);
-    if (!row || !focusedByKeys.current || event.ctrlKey || event.metaKey || event.altKey) return;
-    if (target.matches(textFields)) return;
-    const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    if (step) {
+    if (!row) return;
+    const move = (step: number) => () => {
       const all = rows();
+      listEntry.by = "keys";
       go(all[all.indexOf(row) + step]);
-    } else if (target !== row) {
-      if (event.key !== "Escape") return;
-      go(row);
-    } else if (event.key === "Enter" || event.key === "ContextMenu") {
-      const { left, bottom } = row.getBoundingClientRect();
-      openMenu(row, left + 60, Math.min(bottom, innerHeight / 2), messages, communityId);
-    } else if (!act(row, event.key === "r" ? "T" : event.key)) return; // "r" as in "reply" does the same as "t"
-    event.preventDefault();
-    event.stopPropagation();
+    };
+    const stepOut = () => {
+      if (target !== row) return go(row);
+      focusTextBoxNow(row);
+      return false; // the conversation or thread handles Escape as well
+    };
+    const takesKeys = listEntry.by !== "mouse" && !target.matches(textFields);
+    const isEntered = takesKeys && listEntry.by === "keys";
+    onKeys({
+      Tab: leaveByTab,
+      "Shift+Tab": leaveByTab,
+      ArrowUp: takesKeys && move(-1),
+      ArrowDown: takesKeys && move(1),
+      Escape: isEntered && stepOut,
+      ...(isEntered && target === row && commandsFor(row)),
+    })(event);
   };
-  /** Runs the action with this key. Returns false if there is none. */
-  const act = (row: HTMLElement, key: string): boolean => {
+  const commandsFor = (row: HTMLElement): Keys => {
+    const showMenu = () => {
+      const { left, bottom } = row.getBoundingClientRect();
+      openMenu(row, anchorAt(left + 60, Math.min(bottom, innerHeight / 2)), messages, communityId);
+    };
+    const keys: Keys = { Enter: showMenu, ContextMenu: showMenu };
     const message = shownMessage(messages, row.dataset.message ?? "");
-    const action =
-      message && actionsFor(message, messages, communityId).find((a) => a.key?.toLowerCase() === key.toLowerCase());
-    action?.run(row);
-    return action !== undefined;
+    for (const { key, run } of message ? actionsFor(message, messages, communityId) : [])
+      if (key) keys[key] = () => run(row);
+    return keys;
   };
   /** After the last control of a message, the tab key leaves the list. */
   const leaveByTab = (event: KeyboardEvent) => {
@@ -67,26 +74,34 @@ export function useListInput(
     const row = target.closest<HTMLElement>("[data-message]");
     const controls = row ? tabStops(row) : [];
     const leaves = event.shiftKey ? target === row : controls.length === 0 || controls.at(-1) === target;
-    if (!row || !leaves) return;
+    if (!leaves) return false;
     const outside = tabStops(document).filter((element) => !view.contains(element));
     const isBehind = (element: Element) => view.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING;
     const next = event.shiftKey ? outside.findLast((element) => !isBehind(element)) : outside.find(isBehind);
-    if (!next) return;
-    event.preventDefault();
-    next.focus();
+    next?.focus();
+    return next !== undefined;
   };
-  const cancelLongPress = () => clearTimeout(longPressTimer.current);
+  /** Returns the focus to the text box, unless the user types in a message, or has selected text or opened a dialog. */
+  const leaveAfterClick = () => {
+    const focused = document.activeElement;
+    const staysInList =
+      focused?.closest(`${textFields}, video, [role=slider], ${overlays}`) || !getSelection()?.isCollapsed;
+    if (listEntry.by === "mouse" && focused?.closest("[data-messages]") && !staysInList) focusTextBoxNow(focused);
+  };
 
   return {
+    "data-messages": true,
     onKeyDown: handleKey,
+    onClick: (event: MouseEvent) => (event.target as Element).closest("a, button") && leaveAfterClick(),
     onFocusIn: (event: FocusEvent) => {
       const view = event.currentTarget as Element;
       const target = event.target as Element;
-      focusedByKeys.current = target.matches(":focus-visible") && !target.matches(textFields);
-      if (!focusedByKeys.current) return;
+      if (target.closest(`${textFields}, ${overlays}`)) return;
+      if (listEntry.isTabbing) listEntry.by = "keys";
+      if (listEntry.by !== "keys") return listEntry.isPressing || leaveAfterClick();
       const chosen = messageAround(target, messages, communityId);
-      const isField = target.matches("textarea"); // the user edits a message
-      const enters = !isField && !view.contains(event.relatedTarget as Node | null) && target !== chosen?.row;
+      const isBackFromModal = !listEntry.isTabbing && target.closest("[data-component]");
+      const enters = !view.contains(event.relatedTarget as Node | null) && target !== chosen?.row && !isBackFromModal;
       if (enters) {
         // The message that had the focus before gets it, or the newest one in view.
         const { bottom } = view.getBoundingClientRect();
@@ -96,31 +111,11 @@ export function useListInput(
       lastFocused.current = chosen?.row;
       if (chosen) showToolbar(target, messages, communityId);
     },
-    onContextMenu: (event: MouseEvent) => {
-      const target = event.target as Element;
-      // Links, pictures and selected text keep the menu of the browser.
-      if (target.closest("a, img, video, textarea, input") || !getSelection()?.isCollapsed) return;
-      event.preventDefault();
-      cancelLongPress();
-      openMenu(target, event.clientX, event.clientY, messages, communityId);
-    },
-    onPointerDown: (event: PointerEvent) => {
-      focusedByKeys.current = false;
-      if (!isTouch(event)) return;
-      const { target, clientX, clientY } = event;
-      cancelLongPress();
-      longPressTimer.current = setTimeout(() => {
-        const row = messageAround(target, messages, communityId)?.row;
-        row?.animate({ backgroundColor: ["var(--bg-active)", "var(--bg-active)"] }, longPress);
-        // The browser closes menus when the user lifts the finger, so the menu opens just after that.
-        const open = () => setTimeout(() => openMenu(target, clientX, clientY, messages, communityId));
-        row?.addEventListener("pointerup", open, { once: true });
-        setTimeout(() => row?.removeEventListener("pointerup", open), 5 * longPress);
-      }, longPress);
-    },
-    onPointerMove: (event: PointerEvent) => isTouch(event) && cancelLongPress(),
-    onPointerUp: cancelLongPress,
-    onPointerCancel: cancelLongPress,
+    ...contextMenu((anchor, target) => {
+      const userId = userAround(target);
+      if (userId) void openMemberMenu(anchor, userId, communityId);
+      else openMenu(target, anchor, messages, communityId);
+    }, keepsBrowserMenu),
   };
 }
 

@@ -4,11 +4,15 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { MessageBoundary } from "../parts/boundary";
 import { Button } from "../parts/button";
+import { lazily } from "../parts/lazily";
 import { LoadError } from "../parts/load-error";
 import { BlockedMessages } from "../people/blocked";
 import { isFolded } from "../state/block";
+import { commandRuns, hasBots, newestAnswer, privateAnswersIn, withAnswers } from "../state/bot-answer";
 import { me } from "../state/me";
 import { outbox } from "../state/outbox";
+import { keepReadingPosition } from "../state/reading-position";
+import { selectingIn } from "../state/selection";
 import { endInView, isWatched, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
@@ -20,6 +24,13 @@ import * as css from "./message-list.module.css";
 import { hideToolbar, showToolbar } from "./message-tools";
 import { OutgoingRow } from "./outgoing";
 import { ScrollAnchor } from "./scroll-anchor";
+
+const SelectionBar = lazily(() => import("./selection").then((part) => part.SelectionBar));
+const ReplySwipe = lazily(() => import("./reply-swipe").then((part) => part.ReplySwipe));
+
+const RunRow = lazily(() => import("./bot-parts").then((part) => part.RunRow));
+
+const hasTouchScreen = matchMedia("(any-pointer: coarse)").matches;
 
 /** When the user scrolls this close to the first or last loaded message, in pixels, the next page is loaded. */
 const loadDistance = 1500;
@@ -37,7 +48,7 @@ export function MessageList({ messages, communityId, head }: Props) {
   const content = useRef<HTMLOListElement>(null);
   const anchor = useRef<ScrollAnchor>(null);
   const atBottom = useSignal(false);
-  const rows = messages.rows.value;
+  const rows = rowsOf(messages);
   const target = messages.target.value; // must be read during rendering, so that a new target renders the list again
   anchor.current?.noteScroll();
   const keys = useListInput(messages, communityId, content);
@@ -57,7 +68,9 @@ export function MessageList({ messages, communityId, head }: Props) {
     const view = scroller.current;
     if (!scrollAnchor?.hasPosition || !view || !messages.loaded.peek()) return;
     atBottom.value = scrollAnchor.atBottom && messages.atEnd.peek();
-    messages.firstInView = atBottom.peek() ? undefined : scrollAnchor.firstInView;
+    const position = atBottom.peek() ? undefined : scrollAnchor.position;
+    messages.firstInView = position?.messageId;
+    if (!messages.parent) keepReadingPosition(messages.conversation.id, position);
     if (view.scrollTop < loadDistance && !messages.atStart.peek()) void messages.older();
     if (view.scrollHeight - view.scrollTop - view.clientHeight < loadDistance && !messages.atEnd.peek())
       void messages.newer();
@@ -68,7 +81,7 @@ export function MessageList({ messages, communityId, head }: Props) {
     const scrollAnchor = anchor.current;
     if (!scrollAnchor || !messages.loaded.value) return;
     scrollAnchor.rowsChanged(messages.atEnd.value);
-    const row = target && scrollAnchor.scrollTo(target.messageId);
+    const row = target && scrollAnchor.scrollTo(target.messageId, target.offset);
     if (row) {
       messages.target.value = undefined;
       if (target.highlight) highlight(row);
@@ -77,9 +90,12 @@ export function MessageList({ messages, communityId, head }: Props) {
   });
 
   const scrollToEnd = () => messages.toEnd().then(() => anchor.current?.scrollToBottom());
-  useScrollToOwn(messages, scrollToEnd);
+  useScrollToOwn(useComputed(() => outgoingIn(messages).at(-1)?.nonce).value, scrollToEnd);
+  useScrollToOwn(runsIn(messages).at(-1)?.id, scrollToEnd);
   useMarkRead(messages, atBottom.value);
 
+  const list = messages.parent ?? messages.conversation.id;
+  const isSelecting = selectingIn.value === list;
   return (
     <div class={css.frame}>
       <div
@@ -97,7 +113,9 @@ export function MessageList({ messages, communityId, head }: Props) {
         <ol
           ref={content}
           class={messages.parent ? css.replies : css.content}
-          onPointerMove={(event) => event.pointerType === "mouse" && showToolbar(event.target, messages, communityId)}
+          onPointerMove={(event) =>
+            event.pointerType === "mouse" && !isSelecting && showToolbar(event.target, messages, communityId)
+          }
           onMouseLeave={hideToolbar}
         >
           {!messages.loaded.value && !messages.failure.value && <Skeleton />}
@@ -118,14 +136,31 @@ export function MessageList({ messages, communityId, head }: Props) {
             ),
           )}
           {messages.atEnd.value && <OutgoingRows messages={messages} />}
+          {messages.atEnd.value && runsIn(messages).map((run) => <RunRow key={run.id} run={run} />)}
         </ol>
       </div>
       <LoadError of={{ subject: "messages", failure: messages.failure.value, retry: () => messages.refresh() }} />
-      {!atBottom.value && messages.loaded.value && <ToEndButton messages={messages} onClick={scrollToEnd} />}
+      {isSelecting && <SelectionBar list={list} channelId={messages.conversation.id} />}
+      {!isSelecting && !atBottom.value && messages.loaded.value && (
+        <ToEndButton messages={messages} onClick={scrollToEnd} />
+      )}
+      {hasTouchScreen && <ReplySwipe list={content} messages={messages} communityId={communityId} />}
       <Announcer messages={messages} />
     </div>
   );
 }
+
+function answersIn({ conversation, parent, loaded }: MessageWindow) {
+  const answers = (loaded.value && hasBots(conversation) && privateAnswersIn(conversation).value) || [];
+  return answers.filter(({ parentMessageId }) => parentMessageId === (parent ?? null));
+}
+
+/** The loaded messages, and the private answers of bots between them. */
+const rowsOf = (messages: MessageWindow) =>
+  withAnswers(messages.rows.value, answersIn(messages), messages.atStart.value, messages.atEnd.value);
+
+const runsIn = ({ conversation, parent }: MessageWindow) =>
+  commandRuns.value.filter(({ list }) => list === (parent ?? conversation.id));
 
 /** Highlights a message for a moment. */
 function highlight(row: HTMLElement) {
@@ -144,7 +179,7 @@ function OutgoingRows({ messages }: { messages: MessageWindow }) {
   let before: { authorId: string | null; sentAt: string } | undefined = messages.rows.value.at(-1);
   return waiting.map((message) => {
     const current = { authorId: me.value?.id ?? "", sentAt: message.at };
-    const follows = followsOn(current, before);
+    const follows = !message.reply && followsOn(current, before);
     before = current;
     return (
       <MessageBoundary key={message.nonce} resetOn={message}>
@@ -154,9 +189,8 @@ function OutgoingRows({ messages }: { messages: MessageWindow }) {
   });
 }
 
-/** Scrolls to the end when the user has sent a message. */
-function useScrollToOwn(messages: MessageWindow, toEnd: () => void) {
-  const last = useComputed(() => outgoingIn(messages).at(-1)?.nonce).value;
+/** Scrolls to the end when the user has sent a message or a command. `last` identifies the newest one. */
+function useScrollToOwn(last: string | undefined, toEnd: () => void) {
   const seen = useRef(last);
   useEffect(() => {
     if (last && last !== seen.current) toEnd();
@@ -167,10 +201,13 @@ function useScrollToOwn(messages: MessageWindow, toEnd: () => void) {
 /** The button that scrolls to the newest message. */
 function ToEndButton({ messages, onClick }: { messages: MessageWindow; onClick: () => void }) {
   const unread = messages.parent ? 0 : unreadOf(messages.conversation.id).messages;
+  const answer = newestAnswer.value;
+  const seenAnswer = useRef(answer); // the button exists only while the end is out of view
+  const hasAnswer = answer !== seenAnswer.current && answersIn(messages).some(({ id }) => id === answer?.id);
   return (
     <div class={css.toEnd}>
-      <Button icon={ArrowDown} onClick={onClick}>
-        {unread > 0 ? text.chat.newBelow(unread) : text.chat.toNewest}
+      <Button icon={ArrowDown} kind={hasAnswer ? "primary" : "plain"} onClick={onClick}>
+        {hasAnswer ? text.chat.answerBelow : unread > 0 ? text.chat.newBelow(unread) : text.chat.toNewest}
       </Button>
     </div>
   );

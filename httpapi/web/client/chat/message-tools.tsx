@@ -1,6 +1,8 @@
 import { signal, useComputed } from "@preact/signals";
 import { Ellipsis } from "lucide";
-import { createPortal } from "preact/compat";
+import { createPortal } from "preact";
+import { CommandItems } from "../command/menu-items";
+import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { quickEmoji } from "../emoji/recent";
 import { ModerationItems } from "../manage/moderate";
 import { IconButton } from "../parts/button";
@@ -40,18 +42,10 @@ export function hideToolbar() {
   if (!withMenu.peek()) withToolbar.value = undefined;
 }
 
-/** Opens the menu of a message at a position on the screen. */
-export function openMenu(
-  target: EventTarget | null,
-  x: number,
-  y: number,
-  messages: MessageWindow,
-  communityId?: string,
-) {
+/** Opens the menu of a message to which an element belongs. */
+export function openMenu(target: Element, anchor: Element, messages: MessageWindow, communityId?: string) {
   const chosen = messageAround(target, messages, communityId);
-  if (!chosen) return;
-  const anchor = { getBoundingClientRect: () => new DOMRect(x, y) } as Element;
-  withMenu.value = { ...chosen, anchor };
+  if (chosen && messageOf(chosen)) withMenu.value = { ...chosen, anchor };
 }
 
 /** Finds the message to which an element belongs. */
@@ -91,7 +85,7 @@ function Toolbar({ target }: { target: MessageInList }) {
           </>
         )}
         {actions
-          .filter(({ key }) => key === "E" || key === "T")
+          .filter(({ inToolbar }) => inToolbar)
           .map(({ icon, label, key, run }) => (
             <IconButton key={label} icon={icon} label={label} shortcut={key} onClick={(e) => run(e.currentTarget)} />
           ))}
@@ -116,13 +110,13 @@ const QuickReactions = ({ message, onDone }: { message: Message; onDone?: () => 
       type="button"
       role={onDone && "menuitem"}
       class={css.quick}
-      aria-label={text.chat.reactWith(emoji)}
+      aria-label={text.chat.reactWith(emojiLabel(emoji))}
       onClick={() => {
         toggleReaction(message, emoji).catch(toastFailure);
         onDone?.();
       }}
     >
-      {emoji}
+      <AnyEmoji emoji={emoji} />
     </button>
   ));
 
@@ -161,6 +155,13 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
           message={{ id: message.id, channel: { id: message.channelId ?? "", communityId: target.communityId } }}
         />
       )}
+      <CommandItems
+        type="MESSAGE"
+        targetId={message.id}
+        where={target.messages.conversation}
+        parentId={target.messages.parent}
+        onDone={close}
+      />
     </Menu>
   );
 }

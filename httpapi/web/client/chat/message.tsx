@@ -1,6 +1,5 @@
 import { useComputed } from "@preact/signals";
 import { Pin } from "lucide";
-import { memo } from "preact/compat";
 import { Attachments } from "../attachment/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
@@ -8,11 +7,18 @@ import { hueOf } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
+import { memo } from "../parts/memo";
+import { isPrivate } from "../state/bot-answer";
+import { channelOf } from "../state/channel";
 import { editing } from "../state/editing";
-import { authorKey, faceOf, ownSpans } from "../state/extra";
+import { announcement, authorKey, faceOf, ownAttachments, ownSpans, pollIn } from "../state/extra";
 import { me } from "../state/me";
+import { hasRole, nameStyle } from "../state/member-role";
+import { nameHere } from "../state/nickname";
 import { showProfile } from "../state/profile";
-import { authorOf, isDeleted, nameOf } from "../state/user";
+import { isReply } from "../state/reply";
+import { listOf, selectingIn } from "../state/selection";
+import { authorOf, isDeleted } from "../state/user";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { clock, day, moment } from "../text/format";
@@ -23,8 +29,15 @@ import * as css from "./message.module.css";
 import { Reactions } from "./reactions";
 import { ThreadLink } from "./thread-link";
 
-// Few conversations have messages of programs or imported ones.
+// Most messages have no cards.
 const Extra = lazily(() => import("./extra").then((part) => part.Extra));
+const PollCard = lazily(() => import("./poll").then((part) => part.PollCard));
+const Quote = lazily(() => import("./reply").then((part) => part.Quote));
+const SelectBox = lazily(() => import("./selection").then((part) => part.SelectBox));
+const botParts = () => import("./bot-parts");
+const UsedCommand = lazily(() => botParts().then((part) => part.UsedCommand));
+const Thinking = lazily(() => botParts().then((part) => part.Thinking));
+const Controls = lazily(() => botParts().then((part) => part.Controls));
 
 interface DatedProps {
   message: Message;
@@ -56,10 +69,13 @@ function Dated({ message, before, isFirst, isNew, messages }: DatedProps) {
           <span>{text.chat.new}</span>
         </li>
       )}
-      <MessageRow message={message} follows={!newDay && !isNew && followsOn(message, before)} />
+      <MessageRow message={message} follows={!newDay && !isNew && !hasTopLine(message) && followsOn(message, before)} />
     </>
   );
 }
+
+const answersCommand = ({ extra }: Message) => extra?.interaction?.command && !extra.interaction.followUp;
+const hasTopLine = (message: Message) => isReply(message) || answersCommand(message);
 
 const dayOf = (message: Said) => day(message.sentAt);
 
@@ -71,6 +87,7 @@ type Said = Pick<Message, "authorId" | "sentAt" | "extra">;
 export const followsOn = (message: Said, before: Said | undefined) =>
   before !== undefined &&
   authorKey(message) === authorKey(before) &&
+  isPrivate(message) === isPrivate(before) &&
   Math.abs(Date.parse(message.sentAt) - Date.parse(before.sentAt)) < together; // an import can append older messages
 
 interface Props {
@@ -84,11 +101,21 @@ interface Props {
 /** A message. It is rendered again only when the store replaces it by a changed one. */
 export const MessageRow = memo(({ message, follows = false, open = false }: Props) => {
   const mentioned = message.spans.some(
-    ({ type, userId }) => type === "SPECIAL_MENTION" || (type === "USER_MENTION" && userId === me.value?.id),
+    ({ type, userId, roleId }) =>
+      type === "SPECIAL_MENTION" ||
+      hasRole(communityIdOf(message), roleId) ||
+      (type === "USER_MENTION" && userId === me.value?.id),
   );
-  const names = [css.message, follows && css.follows, mentioned && css.forMe].filter(Boolean).join(" ");
+  const isForMe = (mentioned && !message.extra?.forwarded) || (message.replyNotifies && repliesToMe(message));
+  const componentRows = message.extra?.components?.length ?? 0;
+  const names = [css.message, follows && css.follows, isForMe && css.forMe].filter(Boolean).join(" ");
   return (
-    <li data-message={message.id} tabIndex={-1} class={names}>
+    <li data-message={message.id} data-private={isPrivate(message)} tabIndex={-1} class={names}>
+      {hasTopLine(message) && (
+        <div class={css.quoteLine}>
+          {isReply(message) ? <Quote message={message} /> : <UsedCommand message={message} />}
+        </div>
+      )}
       {follows ? (
         <time class={css.side} dateTime={message.sentAt} title={moment(message.sentAt)}>
           {clock(message.sentAt)}
@@ -100,7 +127,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
         {!follows && <Head message={message} />}
         {message.extra?.forwarded && <Extra message={message} above />}
         <div class={css.content} data-anchor>
-          <Text message={message} mayEdit={!open} />
+          <Text message={message} mayEdit={!open || !!channelOf(message.channelId ?? "")?.forum} />
           {message.editedAt && (
             <small class={css.edited} title={moment(message.editedAt)}>
               {text.chat.edited}
@@ -108,17 +135,40 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
           )}
           {follows && message.pinned && <Pinned />}
         </div>
-        {message.extra ? <Extra message={message} /> : <Attachments files={message.attachments} />}
+        {message.extra && !message.extra.announces && <Extra message={message} />}
+        <Attachments files={ownAttachments(message)} />
+        {(componentRows > 0 || isPrivate(message)) && (
+          <div class={css.components} style={{ "--rows": componentRows }}>
+            <Controls message={message} />
+          </div>
+        )}
         {message.reactions.length > 0 && <Reactions message={message} />}
-        {message.replyCount > 0 && !open && <ThreadLink message={message} />}
+        {(message.replyCount > 0 || message.extra?.thread) && !open && <ThreadLink message={message} />}
       </div>
+      {!open && !isPrivate(message) && selectingIn.value === listOf(message) && <SelectBox message={message} />}
     </li>
   );
 });
 
-/** The list of messages beside an open thread has the first message, too. Only there it becomes an editor. */
+const repliesToMe = ({ authorId, replyTo }: Message) => replyTo?.authorId === me.value?.id && authorId !== me.value?.id;
+
+/** The list of messages beside an open thread has the first message, too. Only there it becomes an editor, except in a forum. */
 function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
   const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
+  if (announcement(message)) return <p class={css.announcement}>{announcement(message)}</p>;
+  if (pollIn(message))
+    return (
+      <div class={css.poll} style={{ "--answers": message.extra?.poll?.answers.length ?? 0 }}>
+        <PollCard message={message} />
+      </div>
+    );
+  if (message.extra?.interaction?.thinking)
+    return (
+      <div class={css.thinking}>
+        <Thinking message={message} />
+      </div>
+    );
+  if (message.extra?.thread?.emptied) return <p class={css.announcement}>{text.chat.firstMessageDeleted}</p>;
   return isEdited ? <EditMessage message={message} /> : <Markdown spans={ownSpans(message)} />;
 }
 
@@ -127,6 +177,8 @@ const openCard = (event: MouseEvent) => {
   const button = event.currentTarget as HTMLElement;
   showProfile(button.dataset.user ?? "", button, /^\/c\/([^/]+)/.exec(location.pathname)?.[1]);
 };
+
+const communityIdOf = ({ channelId }: Message) => channelOf(channelId ?? "")?.communityId;
 
 function Face({ message }: { message: Message }) {
   const user = isDeleted(message.authorId) ? "" : message.authorId;
@@ -139,11 +191,20 @@ function Face({ message }: { message: Message }) {
 
 function Head({ message }: { message: Message }) {
   const { authorId, extra } = message;
+  const name = extra?.name || nameHere(authorOf(message)); // empty while the author loads
   return (
     <header class={css.head}>
       {authorId && !isDeleted(authorId) ? (
-        <button type="button" class={css.name} data-hue={hueOf(authorId)} data-user={authorId} onClick={openCard}>
-          {extra?.name || nameOf(authorOf(message)) || "\u00a0"}
+        <button
+          type="button"
+          class={css.name}
+          data-hue={hueOf(authorId)}
+          style={nameStyle(communityIdOf(message), authorId)}
+          data-user={authorId}
+          aria-label={name ? undefined : text.common.somebody}
+          onClick={openCard}
+        >
+          {name || "\u00a0"}
         </button>
       ) : (
         <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>

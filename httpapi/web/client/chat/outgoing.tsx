@@ -6,16 +6,19 @@ import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { me } from "../state/me";
+import { nameHere } from "../state/nickname";
 import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
-import { nameOf } from "../state/user";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
 import { bytes, clock } from "../text/format";
 import type { FailureFacts } from "../wire/failure";
 import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
+
+const OutgoingQuote = lazily(() => import("./reply").then((part) => part.OutgoingQuote));
 
 /** Why the server has refused a message. */
 const explainRefusal = (reason: FailureFacts) =>
@@ -28,6 +31,11 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
   const failedFile = files.find((file) => file.state === "refused" || file.state === "lost");
   return (
     <li class={follows ? `${css.message} ${css.follows}` : css.message}>
+      {message.reply && (
+        <div class={css.quoteLine}>
+          <OutgoingQuote message={message} />
+        </div>
+      )}
       {follows ? <span class={css.mark}>{state === "waiting" && <Icon of={Clock} />}</span> : <Author />}
       <div class={css.body}>
         {!follows && <Head message={message} />}
@@ -79,7 +87,7 @@ const Author = () => (
 const Head = ({ message: { at, state } }: { message: Outgoing }) => (
   <header class={css.head}>
     <b class={css.name} data-hue={hueOf(me.value?.id ?? "")}>
-      {nameOf(me.value)}
+      {nameHere(me.value)}
     </b>
     <time dateTime={at}>{clock(at)}</time>
     {state === "waiting" && (

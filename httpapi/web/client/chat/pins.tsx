@@ -6,12 +6,14 @@ import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
+import { onKeys } from "../state/key";
+import { nameHere } from "../state/nickname";
 import { panel } from "../state/panel";
 import type { ChannelRef } from "../state/permission";
 import { may } from "../state/permission";
 import { pinsIn, unpin } from "../state/pin";
 import { go, pathOf } from "../state/route";
-import { deletedUser, isDeleted, nameOf } from "../state/user";
+import { deletedUser, isDeleted } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import type { PinnedMessage } from "../wire/types";
@@ -26,7 +28,7 @@ export function Pins({ channelId, communityId }: { channelId: string; communityI
   const pins = pinsIn(channelId);
   useLayoutEffect(() => () => pins.clear(), [pins]);
   return (
-    <aside class={css.pins} aria-label={text.chat.pins} onKeyDown={(event) => event.key === "Escape" && close()}>
+    <aside class={css.pins} aria-label={text.chat.pins} onKeyDown={onKeys({ Escape: close })}>
       <header class={css.head}>
         <h2>{text.chat.pins}</h2>
         <IconButton icon={X} label={text.common.close} onClick={close} />
@@ -54,7 +56,7 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel: Chan
     <li class={css.pin}>
       <header>
         <Avatar user={author} size="tiny" />
-        <b>{nameOf(author)}</b>
+        <b>{nameHere(author)}</b>
         <time dateTime={message.sentAt}>{moment(message.sentAt)}</time>
       </header>
       <div class={css.text}>

@@ -1,14 +1,25 @@
 import { SmilePlus } from "lucide";
 import { useState } from "preact/hooks";
+import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
+import { channelOf } from "../state/channel";
+import { nameHere } from "../state/nickname";
+import { lacks } from "../state/permission";
 import { countOf, isMine, toggleReaction } from "../state/reaction";
-import { nameOf, userOf } from "../state/user";
+import { timeoutIn } from "../state/timeout";
+import { userOf } from "../state/user";
 import { text } from "../text";
 import { list, number } from "../text/format";
-import type { Message, Reaction } from "../wire/types";
+import type { Action, Message, Reaction } from "../wire/types";
 import { react } from "./message-action";
 import * as css from "./reactions.module.css";
+
+/** In direct messages every member may react. */
+function mayReact(permission: Action, { channelId }: Message): boolean {
+  const channel = channelId && channelOf(channelId);
+  return !channel || !(lacks(permission, channel) || channel.archivedAt || timeoutIn(channel.communityId));
+}
 
 /** The reactions to a message, and a button that adds one. */
 export const Reactions = ({ message }: { message: Message }) => (
@@ -16,21 +27,24 @@ export const Reactions = ({ message }: { message: Message }) => (
     {message.reactions.map((reaction) => (
       <ReactionButton key={reaction.emoji} message={message} reaction={reaction} />
     ))}
-    <button
-      type="button"
-      class={css.add}
-      aria-label={text.chat.react}
-      title={text.chat.react}
-      onClick={(event) => react(message, event.currentTarget)}
-    >
-      <Icon of={SmilePlus} />
-    </button>
+    {mayReact("CREATE_REACTION", message) && (
+      <button
+        type="button"
+        class={css.add}
+        aria-label={text.chat.react}
+        title={text.chat.react}
+        onClick={(event) => react(message, event.currentTarget)}
+      >
+        <Icon of={SmilePlus} />
+      </button>
+    )}
   </div>
 );
 
 /** An emoji with the number of people who chose it. A click adds or removes the user's reaction. */
 function ReactionButton({ message, reaction }: { message: Message; reaction: Reaction }) {
   const [isPointedAt, setIsPointedAt] = useState(false);
+  const mayToggle = mayReact(isMine(reaction) ? "DELETE_REACTION" : "CREATE_REACTION", message);
   const show = () => setIsPointedAt(true);
   const hide = () => setIsPointedAt(false);
   return (
@@ -39,14 +53,17 @@ function ReactionButton({ message, reaction }: { message: Message; reaction: Rea
         type="button"
         class={isMine(reaction) ? css.mine : css.chip}
         aria-pressed={isMine(reaction)}
-        aria-label={`${reaction.emoji} ${countOf(reaction)}`}
-        onClick={() => toggleReaction(message, reaction.emoji).catch(toastFailure)}
+        aria-label={`${emojiLabel(reaction.emoji)} ${countOf(reaction)}`}
+        aria-disabled={!mayToggle} // not `disabled`, because the names still show on focus
+        onClick={() => mayToggle && toggleReaction(message, reaction.emoji).catch(toastFailure)}
         onMouseEnter={show}
         onMouseLeave={hide}
         onFocus={show}
         onBlur={hide}
       >
-        <span class={css.emoji}>{reaction.emoji}</span>
+        <span class={css.emoji}>
+          <AnyEmoji emoji={reaction.emoji} />
+        </span>
         {number(countOf(reaction))}
       </button>
       {isPointedAt && <NamesTooltip reaction={reaction} />}
@@ -58,7 +75,7 @@ const maxNames = 8;
 
 /** A tooltip with the first people who chose an emoji. Their names load when the tooltip opens. */
 function NamesTooltip({ reaction }: { reaction: Reaction }) {
-  const names = reaction.userIds.slice(0, maxNames).map((id) => nameOf(userOf(id)) || text.common.somebody);
+  const names = reaction.userIds.slice(0, maxNames).map((id) => nameHere(userOf(id)) || text.common.somebody);
   const others = countOf(reaction) - names.length;
   return (
     <span

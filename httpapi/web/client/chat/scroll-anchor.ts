@@ -1,3 +1,5 @@
+import type { ReadingPosition } from "../state/reading-position";
+
 /** The user is at the end if he is closer to it than this, in pixels. */
 const endDistance = 40;
 /** The anchor remembers this many rows in view, because the first one may be deleted. */
@@ -40,9 +42,12 @@ export class ScrollAnchor {
     this.observer.disconnect();
   }
 
-  /** The first message in view. */
-  get firstInView(): string | undefined {
-    return this.anchors[0]?.row.dataset.message;
+  /** The first message in view, and where it stands. */
+  get position(): ReadingPosition | undefined {
+    const row = this.anchors[0]?.row;
+    const messageId = row?.dataset.message;
+    if (!row || !messageId) return undefined;
+    return { messageId, offset: row.getBoundingClientRect().top - this.view.getBoundingClientRect().top };
   }
 
   /** Call it when the user scrolls, and before rows change, because the browser may report the scrolling only later. */
@@ -88,7 +93,7 @@ export class ScrollAnchor {
     /** The first message, if its text begins above the view. */
     let cutOff: (typeof this.anchors)[number] | undefined;
     for (let row = all[from]; row && this.anchors.length < maxAnchors; row = all[++from]) {
-      if (!row.dataset.message) continue; // dates are not messages, and may disappear
+      if (!row.dataset.message || "private" in row.dataset) continue; // dates and private answers may disappear
       const fixedPart = fixedPartOf(row);
       const anchor = { row, fixedPart, offset: fixedPart.getBoundingClientRect().top };
       // A message that is cut off is no anchor if there are others: a picture in it may load and push them down.
@@ -129,13 +134,13 @@ export class ScrollAnchor {
     this.anchors = [];
   }
 
-  /** Scrolls to a message. Returns its row, or undefined if it has none. */
-  scrollTo(messageId: string): HTMLElement | undefined {
+  /** Scrolls a message to a distance from the top. Returns its row, or undefined if it has none. */
+  scrollTo(messageId: string, offset = this.view.clientHeight / 4): HTMLElement | undefined {
     const row = this.content.querySelector<HTMLElement>(`[data-message="${CSS.escape(messageId)}"]`);
     if (!row) return undefined;
     const top = this.view.getBoundingClientRect().top;
     this.hasPosition = true;
-    this.view.scrollTop += row.getBoundingClientRect().top - top - this.view.clientHeight / 4;
+    this.view.scrollTop += row.getBoundingClientRect().top - top - offset;
     this.rememberPosition();
     return row;
   }

@@ -1,55 +1,79 @@
-import { Bell, BellOff, Hash, X } from "lucide";
+import { Bell, BellOff, CircleCheck, Ellipsis, Lock, Pencil, X } from "lucide";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { Composer } from "../composer/composer";
-import { TimeoutNotice } from "../manage/notice";
+import { openDialog, openMenu } from "../manage/open";
 import { MessageBoundary } from "../parts/boundary";
-import { IconButton } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { channelOf } from "../state/channel";
+import { draftOf, plainText } from "../state/draft";
+import { onKeys } from "../state/key";
 import { panel } from "../state/panel";
-import { closeThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
-import { timeoutIn } from "../state/timeout";
+import { isRefusal } from "../state/resource";
+import { route } from "../state/route";
+import { closeThread, deletedThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
+import { changeThread, mayChangeThread, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
+import { forum as words } from "../text/forum";
+import type { Message } from "../wire/types";
+import { Dock } from "./dock";
+import { leaveEntry } from "./forum-history";
 import { MessageRow } from "./message";
 import { MessageList } from "./message-list";
+import { usePostReading } from "./post-reading";
+import { PostLabels } from "./tags";
 import * as css from "./thread.module.css";
 
 const close = () => {
   panel.value = undefined;
+  leaveEntry();
 };
 
+interface Props {
+  parentId: string;
+  /** The reply to scroll to. */
+  replyId?: string;
+  communityId?: string;
+}
+
 /** The panel with a thread: its first message and the replies. */
-export function Thread({ parentId, communityId }: { parentId: string; communityId?: string }) {
+export function Thread({ parentId, replyId, communityId }: Props) {
   const opening = useLoad("thread", parentId, () => openThread(parentId));
   useLayoutEffect(() => () => closeThread(parentId), [parentId]);
   const panelElement = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const previousFocus = document.activeElement as HTMLElement | null;
-    return () => previousFocus?.isConnected && previousFocus.focus({ preventScroll: true });
-  }, []);
   const isOpen = thread.value?.parent.id === parentId;
   useEffect(() => {
     // Not on touch screens, where the keyboard would cover the replies.
     if (isOpen && !matchMedia("(hover: none)").matches) panelElement.current?.querySelector("textarea")?.focus();
   }, [isOpen]);
+  useEffect(() => {
+    if (isOpen && replyId) thread.peek()?.replies.goTo(replyId, { highlight: true }).catch(toastFailure);
+  }, [isOpen, replyId]);
+  const isGone = deletedThread.value === parentId || (opening.failure !== undefined && isRefusal(opening.failure));
   const open = thread.value?.parent.id === parentId ? thread.value : undefined;
-  const channel = open && channelOf(open.replies.conversation.id);
+  const channel = route.value.at === "community" ? channelOf(route.value.channelId ?? "") : undefined;
+  const isPost = !!channel?.forum;
+  const named = open?.parent.extra?.thread;
+  const title = named?.name || (isPost ? (named ? words.untitled : words.post) : text.chat.thread);
+  usePostReading(isPost && named ? open : undefined, !!replyId);
   return (
     <aside
       ref={panelElement}
-      class={css.thread}
+      class={`${css.thread} ${isPost ? css.post : ""}`}
       aria-label={text.chat.thread}
-      onKeyDown={(event) => event.key === "Escape" && close()}
+      onKeyDown={onKeys({ Escape: close })}
     >
       <header class={css.head}>
         <div class={css.title}>
-          <h2>{text.chat.thread}</h2>
-          {channel && (
+          <h2 dir="auto" title={title}>
+            {title}
+          </h2>
+          {channel && !isPost && (
             <small>
-              <Icon of={Hash} />
+              <Icon of={channelIcon(channel)} />
               {channel.name}
             </small>
           )}
@@ -62,9 +86,11 @@ export function Thread({ parentId, communityId }: { parentId: string; communityI
             onClick={() => setSubscribed(!subscribed.peek()).catch(toastFailure)}
           />
         )}
+        {open && <ThreadButton first={open.parent} isPost={isPost} />}
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
-      <LoadError of={opening} />
+      {open && named && <ThreadState first={open.parent} isPost={isPost} />}
+      {isGone ? <Gone isPost={isPost} draft={plainText(draftOf(parentId))} /> : <LoadError of={opening} />}
       {open && (
         <>
           <MessageList
@@ -81,15 +107,13 @@ export function Thread({ parentId, communityId }: { parentId: string; communityI
             }
           />
           <div class={css.dock}>
-            {communityId && timeoutIn(communityId) ? (
-              <TimeoutNotice communityId={communityId} />
+            {named?.locked && !moderatesThread(open.parent) ? (
+              <p class={css.locked} role="status">
+                <Icon of={Lock} />
+                {words.lockedNote}
+              </p>
             ) : (
-              <Composer
-                key={parentId}
-                where={open.replies.conversation}
-                name={text.chat.inThread}
-                parentId={parentId}
-              />
+              <Dock messages={open.replies} communityId={communityId} name={text.chat.inThread} />
             )}
           </div>
         </>
@@ -97,3 +121,58 @@ export function Thread({ parentId, communityId }: { parentId: string; communityI
     </aside>
   );
 }
+
+interface PartProps {
+  first: Message;
+  isPost: boolean;
+}
+
+/** The button that names a thread, or opens the menu of a named one. */
+function ThreadButton({ first, isPost }: PartProps) {
+  const isNamed = !!first.extra?.thread;
+  if (!isNamed && !mayChangeThread(first)) return null;
+  return (
+    <IconButton
+      icon={isNamed ? Ellipsis : Pencil}
+      label={isNamed ? (isPost ? words.postOptions : words.threadOptions) : words.nameThread}
+      aria-haspopup={isNamed && "menu"}
+      onClick={({ currentTarget }) =>
+        isNamed
+          ? openMenu(() => import("./thread-menu"), currentTarget, { first })
+          : openDialog(() => import("./thread-edit"), { first })
+      }
+    />
+  );
+}
+
+/** The row with the tags and the state of a thread. */
+function ThreadState({ first, isPost }: PartProps) {
+  const isSolved = first.extra?.thread?.solved;
+  return (
+    <div class={css.state}>
+      <PostLabels message={first} />
+      {isPost && mayChangeThread(first) && (
+        <Button
+          size="small"
+          kind={isSolved ? "quiet" : "plain"}
+          icon={isSolved ? undefined : CircleCheck}
+          onClick={() => changeThread(first, { solved: !isSolved }).catch(toastFailure)}
+        >
+          {isSolved ? words.markUnsolved : words.markSolved}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const Gone = ({ isPost, draft }: { isPost: boolean; draft: string }) => (
+  <div class={css.gone}>
+    <p role="status">{isPost ? words.postGone : text.chat.threadGone}</p>
+    {draft && (
+      <>
+        <h3>{text.chat.unsentReply}</h3>
+        <blockquote dir="auto">{draft}</blockquote>
+      </>
+    )}
+  </div>
+);

@@ -1,7 +1,8 @@
 import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
+import { nameHere } from "../state/nickname";
 import { typingIn } from "../state/typing";
-import { nameOf, userOf } from "../state/user";
+import { userOf } from "../state/user";
 import { text } from "../text";
 import { list } from "../text/format";
 import * as css from "./typing.module.css";
@@ -11,7 +12,7 @@ const maxNames = 3;
 /** The line that says who is typing. */
 export function Typing({ where }: { where: Conversation }) {
   const users = typingIn(where).filter((id) => id !== me.value?.id);
-  const names = users.slice(0, maxNames).map((id) => nameOf(userOf(id)));
+  const names = users.slice(0, maxNames).map((id) => nameHere(userOf(id)));
   return (
     <p class={css.typing}>
       {users.length > 0 && (

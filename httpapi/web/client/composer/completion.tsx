@@ -1,10 +1,15 @@
 import { AtSign, Hash, type IconNode, Megaphone } from "lucide";
 import { useLayoutEffect, useRef } from "preact/hooks";
+import { findCustomEmoji } from "../emoji/custom";
 import { findEmoji } from "../emoji/data";
+import { AnyEmoji } from "../emoji/image";
 import { Avatar } from "../parts/avatar";
+import { BotTag } from "../parts/bot-tag";
 import { Icon } from "../parts/icon";
 import { useLoadEffect } from "../parts/use-load";
+import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
+import { isCustomReaction, reactionOf, typedAs } from "../state/emoji";
 import { findPeople, type Mentionable, mentionables } from "../state/suggestion";
 import { text } from "../text";
 import type { SpanInput } from "../wire/types";
@@ -41,16 +46,26 @@ export function findPrefix(before: string): TypedPrefix | undefined {
 /** The names that fit to the typed beginning, as far as they are loaded. */
 export function choicesFor(where: Conversation, prefix: TypedPrefix | undefined): Choice[] {
   if (!prefix) return [];
-  if (prefix.sign === ":")
-    return findEmoji(prefix.word.replaceAll("_", " "), 8).map(({ char, name }) => ({
-      insert: char,
-      emoji: char,
-      name,
-    }));
+  if (prefix.sign === ":") return emojiChoices(where, prefix.word);
   return mentionables(where, prefix.sign, prefix.word).map((mention) => {
     const { label, span } = mention;
     return { insert: label, span, mention, name: label.slice(1) };
   });
+}
+
+const maxEmoji = 8;
+
+/** Custom emoji come first, but leave some room for the others. */
+function emojiChoices(where: Conversation, word: string): Choice[] {
+  const standard = findEmoji(word.replaceAll("_", " "), maxEmoji).map(({ char, name }) => ({
+    insert: char,
+    emoji: char,
+    name,
+  }));
+  const custom = findCustomEmoji(channelOf(where.id)?.communityId, word)
+    .slice(0, maxEmoji - Math.min(3, standard.length))
+    .map((one) => ({ insert: typedAs(one), emoji: reactionOf(one.id), name: typedAs(one) }));
+  return [...custom, ...standard].slice(0, maxEmoji);
 }
 
 /** Loads the names that may fit to the typed beginning. */
@@ -110,7 +125,12 @@ export function Completion({ id, choices, active, anchor, onChoose }: Props) {
 
 /** The emoji, picture or icon before a choice. */
 function ChoiceIcon({ choice: { emoji: char, mention } }: { choice: Choice }) {
-  if (char) return <span class={css.emoji}>{char}</span>;
+  if (char)
+    return (
+      <span class={css.emoji} aria-hidden={isCustomReaction(char)}>
+        <AnyEmoji emoji={char} />
+      </span>
+    );
   if (mention?.user) return <Avatar user={mention.user} size="tiny" />;
   const icons: Record<string, IconNode> = { COMMUNITY_MENTION: Hash, SPECIAL_MENTION: Megaphone };
   return <Icon of={icons[mention?.span.type ?? ""] ?? AtSign} />;
@@ -119,7 +139,8 @@ function ChoiceIcon({ choice: { emoji: char, mention } }: { choice: Choice }) {
 /** A second name, or the people whom the choice mentions. */
 function ChoiceDetail({ choice: { mention } }: { choice: Choice }) {
   const { user, count, span } = mention ?? {};
-  if (user) return user.displayName && user.displayName !== user.username ? <small>{user.username}</small> : null;
+  if (user?.bot) return <BotTag of={user} />;
+  if (user) return mention?.label !== `@${user.username}` ? <small>{user.username}</small> : null;
   if (count !== undefined) return <small>{text.message.people(count)}</small>;
   if (span?.specialKind === "here") return <small>{text.message.here}</small>;
   if (span?.specialKind === "channel") return <small>{text.message.channel}</small>;

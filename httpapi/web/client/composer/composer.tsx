@@ -1,13 +1,21 @@
-import { ArrowUp, CornerDownLeft, Plus, Smile } from "lucide";
+import { type Signal, useSignal } from "@preact/signals";
+import { ArrowUp, ChartBar, CornerDownLeft, Plus, Smile } from "lucide";
+import type { ComponentType, RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { nameWithTime } from "../attachment/file-type";
+import { emojiLabel } from "../emoji/image";
 import { pickEmoji } from "../emoji/pick";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { toast } from "../parts/toast";
 import type { Conversation } from "../state/conversation";
 import { draftOf, keepDraft, onDraftChanged, plainText } from "../state/draft";
+import { type DraftSpan, trimmed } from "../state/draft-span";
 import { editLast } from "../state/editing";
+import { isCustomReaction } from "../state/emoji";
+import { onKeys } from "../state/key";
+import { instance } from "../state/me";
 import { sendMessage } from "../state/outbox";
 import { showTyping, stopTyping } from "../state/typing";
 import { addFiles, maxFiles, uploadsOf } from "../state/upload";
@@ -15,10 +23,13 @@ import { text } from "../text";
 import type { SpanInput } from "../wire/types";
 import * as css from "./composer.module.css";
 import { DropZone } from "./drop";
-import { Editor, type EditorControl } from "./editor";
+import { type Assistant, Editor, type EditorControl } from "./editor";
 import { ComposerFiles } from "./files";
 import { FormatButton } from "./format";
 import { MemoButton } from "./memo";
+import { explainOversize } from "./message-limit";
+
+const GifButton = lazily(() => import("./gif").then((part) => part.GifButton));
 
 interface Props {
   where: Conversation;
@@ -26,27 +37,50 @@ interface Props {
   name: string;
   /** In a thread, the id of its first message. */
   parentId?: string;
+  mayAttach: boolean;
+  /** Whether links get previews, without which a GIF would be only a link. */
+  mayEmbed: boolean;
+  /** Opens the dialog for a new poll; undefined if the user may not create one. */
+  onPoll?: () => void;
+  /** Takes over a draft that may be a command; undefined if there are no bots. */
+  CommandInput?: ComponentType<CommandInputProps>;
+}
+
+export interface CommandInputProps extends Pick<Props, "where" | "parentId"> {
+  draft: readonly DraftSpan[];
+  editor: RefObject<EditorControl | null>;
+  assistant: Signal<Assistant | undefined>;
+  /** Whether the user wants to send the draft, maybe since before the commands were loaded. Typing ends this. */
+  isSubmitted: boolean;
+  /** Call it if the submitted draft can't be sent. */
+  onRefused(): void;
+  sendAsText(): void;
 }
 
 /** The text box for new messages. Its text and files are stored as a draft until they are sent. */
-export function Composer({ where, name, parentId }: Props) {
+export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, CommandInput }: Props) {
   const editor = useRef<EditorControl>(null);
   const form = useRef<HTMLFormElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
   const draftId = parentId ?? where.id;
-  const [empty, setEmpty] = useState(() => isBlank(draftOf(draftId)));
+  const [draft, setDraft] = useState(() => draftOf(draftId));
+  const oversize = explainOversize(draft);
   const files = uploadsOf(draftId);
+  const assistant = useSignal<Assistant>();
+  const [isSubmitted, setSubmitted] = useState(false);
+  const isCommand = CommandInput && mayBeCommand(draft);
   const refill = (spans: SpanInput[]) => {
+    setSubmitted(false);
     editor.current?.fill(spans);
-    setEmpty(isBlank(spans));
+    setDraft(spans);
   };
   useEffect(() => onDraftChanged(draftId, refill), [draftId]);
 
   const handleInput = (spans: SpanInput[]) => {
-    const blank = isBlank(spans);
-    setEmpty(blank);
+    setDraft(spans);
+    setSubmitted(false);
     keepDraft(draftId, spans);
-    if (blank) stopTyping(where);
+    if (isBlank(spans) || (CommandInput && mayBeCommand(spans))) stopTyping(where);
     else showTyping(where);
   };
   const send = (spans: SpanInput[]) => {
@@ -55,20 +89,22 @@ export function Composer({ where, name, parentId }: Props) {
     else sendMessage(where, spans, parentId);
     return !hasFailedFile;
   };
+  const submitCommand = () => {
+    setSubmitted(true);
+    return false;
+  };
   const attach = (chosen: Iterable<File>) => {
-    if (addFiles(draftId, [...chosen]) > 0) toast(text.message.tooMany(maxFiles), "error");
+    if (!mayAttach) toast(text.trouble.noPermissionToAttach, "error");
+    else if (addFiles(draftId, [...chosen]) > 0) toast(text.message.tooMany(maxFiles), "error");
   };
   const insertEmoji = async (anchor: Element) => {
-    const emoji = await pickEmoji(anchor);
-    if (emoji) editor.current?.insert(emoji);
+    const emoji = await pickEmoji(anchor, { withCustom: true });
+    if (emoji) editor.current?.insert(isCustomReaction(emoji) ? `${emojiLabel(emoji)} ` : emoji);
   };
-  /** Ctrl+U chooses files, Ctrl+E an emoji. */
-  const handleKey = (event: KeyboardEvent) => {
-    if (!(event.ctrlKey || event.metaKey) || event.shiftKey || event.altKey || !/^[ue]$/.test(event.key)) return;
-    event.preventDefault();
-    if (event.key === "u") fileInput.current?.click();
-    else if (form.current) void insertEmoji(form.current);
-  };
+  const handleKey = onKeys({
+    "Ctrl+U": () => mayAttach && fileInput.current?.click(),
+    "Ctrl+E": () => form.current && insertEmoji(form.current),
+  });
   return (
     <form
       ref={form}
@@ -79,20 +115,38 @@ export function Composer({ where, name, parentId }: Props) {
         editor.current?.send();
       }}
     >
+      {isCommand && (
+        <CommandInput
+          where={where}
+          parentId={parentId}
+          draft={draft}
+          editor={editor}
+          assistant={assistant}
+          isSubmitted={isSubmitted}
+          onRefused={() => setSubmitted(false)}
+          sendAsText={() => (send(trimmed(draft)) ? editor.current?.clear() : setSubmitted(false))}
+        />
+      )}
       <ComposerFiles draftId={draftId} />
       <Editor
         control={editor}
+        assistant={assistant}
         where={where}
         name={text.chat.write(name)}
         placeholder={text.chat.write(name)}
-        initial={draftOf(draftId)}
+        initial={draft}
         focus={matchMedia("(pointer: fine)").matches}
         mayBeEmpty={files.length > 0}
         onInput={handleInput}
-        onSend={send}
+        onSend={isCommand ? submitCommand : send}
         onFiles={(pasted) => attach(pasted.map(withPastedName))}
         onUp={() => editLast(where, parentId !== undefined)}
       />
+      {oversize && (
+        <p class={css.oversize} role="status">
+          {oversize}
+        </p>
+      )}
       <div class={css.row}>
         <input
           ref={fileInput}
@@ -107,8 +161,9 @@ export function Composer({ where, name, parentId }: Props) {
         />
         <IconButton
           icon={Plus}
-          label={text.message.attach}
-          shortcut="Ctrl+U"
+          label={mayAttach ? text.message.attach : text.trouble.noPermissionToAttach}
+          shortcut={mayAttach ? "Ctrl+U" : undefined}
+          disabled={!mayAttach}
           onClick={() => fileInput.current?.click()}
         />
         <FormatButton editor={editor} />
@@ -118,29 +173,43 @@ export function Composer({ where, name, parentId }: Props) {
           shortcut="Ctrl+E"
           onClick={(event) => insertEmoji(event.currentTarget)}
         />
-        <MemoButton onMemo={(memo) => attach([memo])} />
+        {onPoll && <IconButton icon={ChartBar} label={text.chat.createPoll} onClick={onPoll} />}
+        {mayEmbed && instance.value?.gifSearchEnabled && (
+          <GifButton onPick={(url) => send([{ type: "PLAINTEXT", text: url }])} />
+        )}
+        {mayAttach && <MemoButton onMemo={(memo) => attach([memo])} />}
         <span class={css.hint}>
           {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>
         </span>
-        <Button type="submit" kind="primary" aria-label={text.chat.send} disabled={empty && !files.length}>
+        <Button
+          type="submit"
+          kind="primary"
+          aria-label={text.chat.send}
+          disabled={(isBlank(draft) && !files.length) || oversize !== undefined}
+        >
           <span>{text.chat.send}</span>
           <Icon of={CornerDownLeft} />
           <Icon of={ArrowUp} />
         </Button>
       </div>
-      <DropZone
-        form={form}
-        name={name}
-        onFiles={(dropped, sendNow) => {
-          attach(dropped);
-          if (sendNow) editor.current?.send();
-        }}
-      />
+      {mayAttach && (
+        <DropZone
+          form={form}
+          name={name}
+          onFiles={(dropped, sendNow) => {
+            attach(dropped);
+            if (sendNow) editor.current?.send();
+          }}
+        />
+      )}
     </form>
   );
 }
 
 const isBlank = (spans: SpanInput[]) => !plainText(spans).trim();
+
+/** A path has another slash in its first word. A space before the slash also makes it a message. */
+const mayBeCommand = (spans: SpanInput[]) => /^\/([^\s/]+(\s|$)|$)/.test(plainText(spans));
 
 /** Browsers call every pasted picture "image.png". This gives it a better name. */
 function withPastedName(file: File): File {

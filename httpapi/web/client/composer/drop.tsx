@@ -1,9 +1,8 @@
-import { FileText, Image } from "lucide";
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Icon } from "../parts/icon";
-import { text } from "../text";
-import * as css from "./drop.module.css";
+import { lazily } from "../parts/lazily";
+
+const DropCover = lazily(() => import("./drop-cover").then((part) => part.DropCover));
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files");
 
@@ -23,7 +22,6 @@ interface Props {
 /** Covers a conversation while the user drags files over it. */
 export function DropZone({ form, name, onFiles }: Props) {
   const [count, setCount] = useState(0);
-  const cover = useRef<HTMLDivElement>(null);
   const latestOnFiles = useRef(onFiles);
   latestOnFiles.current = onFiles;
 
@@ -51,36 +49,7 @@ export function DropZone({ form, name, onFiles }: Props) {
     return () => stop.abort();
   }, []);
 
-  useEffect(() => {
-    const place = form.current?.parentElement?.parentElement?.getBoundingClientRect();
-    if (!cover.current || !place) return;
-    const { style } = cover.current;
-    [style.left, style.top, style.width, style.height] = [place.left, place.top, place.width, place.height].map(
-      (n) => `${n}px`,
-    ) as [string, string, string, string];
-  }, [count]);
-
-  if (count === 0) return null;
-  const [hold, toSend] = text.message.dropSend;
-  return (
-    <div ref={cover} class={css.cover} role="status">
-      <div class={css.inside}>
-        <span class={css.cards} aria-hidden="true">
-          <i>
-            <Icon of={Image} />
-          </i>
-          <i>
-            <Icon of={FileText} />
-          </i>
-        </span>
-        <h2>{text.message.dropTitle(name)}</h2>
-        <p>{text.message.dropText(count)}</p>
-        <small>
-          {hold} <kbd>Shift</kbd> {toSend}
-        </small>
-      </div>
-    </div>
-  );
+  return count > 0 && <DropCover form={form} name={name} count={count} />;
 }
 
 /** Returns the dropped files without folders, which can't be sent. */

@@ -1,14 +1,19 @@
-import type { ComponentChildren, Ref } from "preact";
+import type { ReadonlySignal } from "@preact/signals";
+import type { AriaAttributes, ComponentChildren, Ref } from "preact";
 import { useEffect, useImperativeHandle, useRef, useState } from "preact/hooks";
+import { endsInOpenFence } from "../grammar/parse";
 import { toast } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import type { Conversation } from "../state/conversation";
-import { mentionsIn, plainText, spansOf } from "../state/draft";
-import { mentionedIn } from "../state/suggestion";
-import type { Span, SpanInput } from "../wire/types";
+import { plainText } from "../state/draft";
+import { type DraftSpan, mentionAt, plainSpan, replaceRange, trimmed, withText } from "../state/draft-span";
+import { type Keys, onKeys } from "../state/key";
+import { previewMentions } from "../state/mention-lookup";
+import { typedNames } from "../state/typed-mention";
 import { type Choice, Completion, choicesFor, findPrefix, type TypedPrefix, useLoadedChoices } from "./completion";
 import * as css from "./editor.module.css";
 import { explainOversize } from "./message-limit";
+import { Mirror } from "./mirror";
 
 interface Props {
   /** The conversation of the message. Its members and channels can be mentioned. */
@@ -18,32 +23,48 @@ interface Props {
   /** Shown while the box is empty. */
   placeholder?: string;
   /** The first content. */
-  initial?: readonly (Span | SpanInput)[];
+  initial?: readonly DraftSpan[];
   /**
    * Called when the user presses Enter. The editor then becomes empty, unless this returns false. With `onCancel` the
    * text stays as well, because the parent component closes the editor.
    */
-  onSend: (spans: SpanInput[]) => unknown;
+  onSend: (spans: DraftSpan[]) => unknown;
   /** Called when the user presses Escape. */
   onCancel?: () => void;
-  onInput?: (spans: SpanInput[]) => void;
+  onInput?: (spans: DraftSpan[]) => void;
   /** Called with pasted files. */
   onFiles?: (files: File[]) => void;
   /** Called when the user presses the arrow up key in an empty editor. */
   onUp?: () => void;
   /** Whether the user may send without text, because there are files. */
   mayBeEmpty?: boolean;
+  /** Whether Enter begins a new line, so that only Ctrl+Enter sends. */
+  isLong?: boolean;
   focus?: boolean;
   control?: Ref<EditorControl>;
+  assistant?: ReadonlySignal<Assistant | undefined>;
   /** Shown above the text. */
   children?: ComponentChildren;
 }
 
+/** Replaces an editor's own choices and highlights, while the text is a command. */
+export interface Assistant {
+  attributes: AriaAttributes;
+  /** Gets the keys before the editor does. */
+  onKeyDown(event: KeyboardEvent): void;
+  /** The content of the mirror. */
+  marks: ComponentChildren;
+}
+
 /** Lets other components, such as the buttons below an editor, change its text. */
 export interface EditorControl {
+  box: HTMLTextAreaElement | null;
   send(): void;
+  clear(): void;
+  /** Replaces a range by a text, which may contain a span at an offset. */
+  put(from: number, to: number, text: string, span?: DraftSpan, offset?: number): void;
   /** Replaces all text without calling `onInput`. */
-  fill(spans: readonly SpanInput[]): void;
+  fill(spans: readonly DraftSpan[]): void;
   /** Inserts text at the cursor. */
   insert(text: string): void;
   /** Puts marks around the selected text: "**" makes it bold. */
@@ -52,17 +73,20 @@ export interface EditorControl {
 
 /**
  * The text box in which the user writes and edits messages. A chosen mention stays a mention while its text is
- * unchanged.
+ * unchanged. Typed names are still text in what `onSend` gets: `resolveMentions` turns them into mentions.
  */
 export function Editor({ where, name, placeholder, initial = [], control, children, ...props }: Props) {
   const box = useRef<HTMLTextAreaElement>(null);
-  const mentions = useRef(new Map(mentionsIn(initial)));
-  const [text, setText] = useState(() => plainText(initial));
+  const mirror = useRef<HTMLDivElement>(null);
+  const draft = useRef(initial); // a handler may change it twice before the next render
+  const [, setShown] = useState(initial);
+  const text = plainText(draft.current);
   const [prefix, setPrefix] = useState<TypedPrefix>();
   const [active, setActive] = useState(0);
   const list = useId();
+  const assistant = props.assistant?.value;
   useLoadedChoices(where, prefix);
-  const choices = choicesFor(where, prefix);
+  const choices = assistant ? [] : choicesFor(where, prefix);
 
   useEffect(() => {
     const element = box.current;
@@ -72,32 +96,33 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
     element.setSelectionRange(text.length, text.length);
     return () => {
       const lost = document.activeElement === element || document.activeElement === document.body;
-      if (lost && before?.isConnected) before.focus();
+      if (lost && props.onCancel && before?.isConnected) before.focus();
     };
   }, []);
 
-  const toSpans = (message: string) => spansOf(message, new Map([...mentionedIn(where, message), ...mentions.current]));
-  const setContent = (next: string) => {
-    setText(next);
-    if (next) updatePrefix();
+  const setDraft = (next: DraftSpan[]) => {
+    draft.current = next;
+    setShown(next);
+    if (next.length > 0) updatePrefix();
     else setPrefix(undefined); // after sending, the text box still has the old text
-    props.onInput?.(toSpans(next));
+    props.onInput?.(next);
   };
+  const readText = ({ value, selectionEnd }: HTMLTextAreaElement) =>
+    setDraft(withText(draft.current, value, selectionEnd));
+  const isInCodeBlock = () => endsInOpenFence(box.current?.value.slice(0, box.current.selectionStart) ?? "");
   /** Finds out whether the user is typing a name, for which the list of choices opens. */
   const updatePrefix = () => {
     const { value = "", selectionStart = 0, selectionEnd } = box.current ?? {};
     const next = selectionStart === selectionEnd ? findPrefix(value.slice(0, selectionStart)) : undefined;
-    const isChosen = next && [...mentions.current.keys()].some((name) => value.startsWith(`${name} `, next.from));
-    setPrefix(isChosen ? undefined : next);
+    setPrefix(next && !mentionAt(draft.current, next.from) && !isInCodeBlock() ? next : undefined);
     if (next?.word !== prefix?.word) setActive(0);
   };
   const send = () => {
-    const message = (box.current?.value ?? "").trim();
-    if (!message && !props.mayBeEmpty) return;
-    const spans = toSpans(message);
-    const problem = explainOversize(spans);
+    const spans = trimmed(draft.current);
+    if (spans.length === 0 && !props.mayBeEmpty) return;
+    const problem = explainOversize(previewMentions(where, spans, typedNames(spans)));
     if (problem) toast(problem, "error");
-    else if (props.onSend(spans) !== false && !props.onCancel) setContent("");
+    else if (props.onSend(spans) !== false && !props.onCancel) setDraft([]);
     box.current?.focus();
   };
   /** Replaces a part of the text. The browser treats this as typing, so that the user can undo it. */
@@ -108,56 +133,56 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
     element.setSelectionRange(from, to);
     if (document.execCommand("insertText", false, by)) return; // the browser then reports an input event
     element.setRangeText(by, from, to, "end");
-    setContent(element.value);
+    readText(element);
   };
   const wrap = (mark: string) => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = box.current ?? {};
+    const wrapped = replaceRange(replaceRange(draft.current, to, to, plainSpan(mark)), from, from, plainSpan(mark));
     replace(from, to, mark + text.slice(from, to) + mark);
+    setDraft(wrapped); // with the mentions between the marks
     box.current?.setSelectionRange(from + mark.length, to + mark.length);
   };
   const insert = (added: string) => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = box.current ?? {};
     replace(from, to, added);
   };
-  const choose = ({ insert, span, mention }: Choice) => {
+  const put: EditorControl["put"] = (from, to, by, span, offset = 0) => {
+    replace(from, to, by);
+    const start = from + offset;
+    if (span) setDraft(replaceRange(draft.current, start, start + (span.text?.length ?? 0), span));
+  };
+  const choose = ({ insert, span }: Choice) => {
     if (!prefix) return;
-    const existing = mentions.current.get(insert);
-    const isTaken = existing && existing.userId !== span?.userId; // the text mentions another person with this name
-    const label = isTaken && mention?.user ? `@${mention.user.username}` : insert;
-    if (span) mentions.current.set(label, { ...span, text: label });
-    replace(prefix.from, box.current?.selectionStart ?? 0, `${label} `);
+    put(prefix.from, box.current?.selectionStart ?? 0, `${insert} `, span);
     setPrefix(undefined);
   };
-  const fill = (spans: readonly SpanInput[]) => {
-    mentions.current = new Map(mentionsIn(spans));
-    setText(plainText(spans));
+  const fill = (spans: readonly DraftSpan[]) => {
+    draft.current = spans;
+    setShown(spans);
     if (document.hasFocus()) box.current?.focus(); // otherwise the user has changed the draft in another tab
   };
-  useImperativeHandle(control ?? null, () => ({ send, fill, insert, wrap }));
+  const clear = () => setDraft([]);
+  useImperativeHandle(control ?? null, () => ({ box: box.current, send, clear, put, fill, insert, wrap }));
 
-  const handleKey = (event: KeyboardEvent) => {
-    // Safari marks the last key of a composition only by the key code 229.
-    if (event.isComposing || event.keyCode === 229) return; // typed into an input method
-    const move = choices.length > 0 && !event.shiftKey && !event.ctrlKey && moves[event.key];
-    if (move) {
-      event.preventDefault();
-      event.stopPropagation();
-      const choice = choices[active] ?? choices[0];
-      if (move === "close") setPrefix(undefined);
-      else if (move !== "choose") setActive((active + move + choices.length) % choices.length);
-      else if (choice) choose(choice);
-      return;
-    }
-    const action = actionOf(event, text === "");
-    if (!action) return;
-    if (action === "cancel" && !props.onCancel) return;
-    if (action === "up" && !props.onUp) return;
-    event.preventDefault();
-    event.stopPropagation();
-    if (action === "send") send();
-    else if (action === "cancel") props.onCancel?.();
-    else if (action === "up") props.onUp?.();
-    else wrap(action);
+  const editingKeys: Keys = {
+    Enter: !touchKeyboard.matches && !props.isLong && (() => !isInCodeBlock() && send()),
+    "Ctrl+Enter": send,
+    "Ctrl+B": () => wrap("**"),
+    "Ctrl+I": () => wrap("*"),
+    Escape: props.onCancel,
+    ArrowUp: text === "" && props.onUp,
+  };
+  const move = (step: number) => () => setActive((active + step + choices.length) % choices.length);
+  const chooseActive = () => {
+    const choice = choices[active] ?? choices[0];
+    if (choice) choose(choice);
+  };
+  const choosingKeys: Keys = {
+    ArrowDown: move(1),
+    ArrowUp: move(-1),
+    Enter: chooseActive,
+    Tab: chooseActive,
+    Escape: () => setPrefix(undefined),
   };
   const handlePaste = (event: ClipboardEvent) => {
     const files = [...(event.clipboardData?.files ?? [])];
@@ -169,22 +194,30 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   return (
     <div class={css.editor}>
       {children}
-      <textarea
-        ref={box}
-        rows={1}
-        value={text}
-        aria-label={name}
-        aria-autocomplete="list"
-        aria-controls={choices.length > 0 ? list : undefined}
-        aria-activedescendant={choices.length > 0 ? `${list}-${active}` : undefined}
-        placeholder={placeholder}
-        onInput={(event) => setContent(event.currentTarget.value)}
-        onKeyDown={handleKey}
-        onPaste={handlePaste}
-        onClick={updatePrefix}
-        onKeyUp={(event) => /^(Arrow|Home|End)/.test(event.key) && choices.length === 0 && updatePrefix()}
-        onBlur={() => setPrefix(undefined)}
-      />
+      <div class={css.box}>
+        <Mirror where={where} draft={draft.current} element={mirror} marks={assistant?.marks} />
+        <textarea
+          ref={box}
+          rows={1}
+          value={text}
+          aria-label={name}
+          aria-autocomplete="list"
+          aria-controls={choices.length > 0 ? list : undefined}
+          aria-activedescendant={choices.length > 0 ? `${list}-${active}` : undefined}
+          {...assistant?.attributes}
+          placeholder={placeholder}
+          onInput={(event) => readText(event.currentTarget)}
+          onScroll={({ currentTarget }) => mirror.current?.scrollTo(0, currentTarget.scrollTop)}
+          onKeyDown={(event) => {
+            assistant?.onKeyDown(event);
+            onKeys({ ...editingKeys, ...(choices.length > 0 && choosingKeys) })(event);
+          }}
+          onPaste={handlePaste}
+          onClick={updatePrefix}
+          onKeyUp={(event) => /^(Arrow|Home|End)/.test(event.key) && choices.length === 0 && updatePrefix()}
+          onBlur={() => setPrefix(undefined)}
+        />
+      </div>
       {choices.length > 0 && box.current && (
         <Completion id={list} choices={choices} active={active} anchor={box.current} onChoose={choose} />
       )}
@@ -192,24 +225,5 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   );
 }
 
-/** What keys do while the list of choices is open. */
-const moves: Record<string, "choose" | "close" | 1 | -1> = {
-  ArrowDown: 1,
-  ArrowUp: -1,
-  Enter: "choose",
-  Tab: "choose",
-  Escape: "close",
-};
-
 /** Devices with a keyboard on the screen. There Enter begins a new line, because Shift+Enter is not possible. */
 const touchKeyboard = matchMedia("(hover: none) and (pointer: coarse)");
-
-/** What a key does: "send", "cancel" or "up", or the marks that it puts around the selected text. */
-function actionOf({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent, empty: boolean): string | undefined {
-  if (altKey) return undefined;
-  if (ctrlKey || metaKey) return { b: "**", i: "*", Enter: "send" }[key];
-  if (shiftKey) return undefined;
-  if (key === "ArrowUp" && empty) return "up";
-  if (key === "Enter" && touchKeyboard.matches) return undefined;
-  return { Enter: "send", Escape: "cancel" }[key];
-}

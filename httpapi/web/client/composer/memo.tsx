@@ -1,11 +1,11 @@
 import { Check, Mic, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { nameWithTime } from "../attachment/file-type";
-import { formatSeconds } from "../attachment/sound";
 import { IconButton } from "../parts/button";
 import { toast } from "../parts/toast";
 import { mediaDevices } from "../state/secure";
 import { text } from "../text";
+import { formatSeconds } from "../text/format";
 import * as css from "./memo.module.css";
 
 /** The formats that browsers can record, with their file extensions. */

@@ -1,11 +1,11 @@
 import { plainText } from "../state/draft";
+import { maxSpans } from "../state/typed-emoji";
 import { text } from "../text";
 import { number } from "../text/format";
 import type { SpanInput } from "../wire/types";
 
-// The server's limits: MaxMessageText and MaxSpans in package protocol.
+/** MaxMessageText in package protocol. */
 const maxCharacters = 20_000;
-const maxSpans = 100;
 
 /** Says why the server would refuse a message for its size; undefined if the message fits. */
 export function explainOversize(spans: SpanInput[]): string | undefined {

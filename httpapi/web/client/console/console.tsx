@@ -4,6 +4,7 @@ import { Mark } from "../parts/bird";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { failure, paused, type Snapshot, snapshot, watch } from "../state/console";
+import { onPageKeys } from "../state/key";
 import { instance } from "../state/me";
 import { go } from "../state/route";
 import { text } from "../text";
@@ -30,13 +31,8 @@ export default function LiveConsole() {
   const node = shown?.now.nodes.find(({ id }) => id === selected);
   // A layout effect, so that no key reaches the handler of an earlier state.
   useLayoutEffect(() => {
-    const leave = (event: KeyboardEvent) => {
-      if (event.key !== "Escape" || event.defaultPrevented || document.fullscreenElement) return;
-      if (selected) select(undefined);
-      else go(overview);
-    };
-    addEventListener("keydown", leave);
-    return () => removeEventListener("keydown", leave);
+    const leave = () => (selected ? select(undefined) : go(overview));
+    return onPageKeys({ Escape: () => !document.fullscreenElement && leave() });
   }, [selected]);
   return (
     <div class={css.page}>

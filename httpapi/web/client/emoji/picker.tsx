@@ -1,13 +1,33 @@
-import { Apple, Bird, Clock, Flag, Hand, Heart, type IconNode, Lightbulb, Plane, Search, Smile, Trophy } from "lucide";
+import {
+  Apple,
+  Bird,
+  Clock,
+  Flag,
+  Hand,
+  Heart,
+  type IconNode,
+  Lightbulb,
+  Plane,
+  Search,
+  Smile,
+  Star,
+  Trophy,
+} from "lucide";
 import { render } from "preact";
-import { memo } from "preact/compat";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { memo } from "../parts/memo";
+import { communityOf } from "../state/community";
+import { customEmojiIn, isCustomReaction, reactionOf, typedAs } from "../state/emoji";
+import { onKeys } from "../state/key";
+import { openCommunity } from "../state/nickname";
 import { text } from "../text";
+import { findCustomEmoji } from "./custom";
 import { type Emoji, emoji, findEmoji } from "./data";
+import { AnyEmoji } from "./image";
 import * as css from "./picker.module.css";
 import { addRecent, habits, storeTone } from "./recent";
 
@@ -26,7 +46,7 @@ const groupIcons: Record<number, IconNode> = {
 const columns = 8;
 
 /** Opens the emoji picker beside an element. Returns the chosen emoji, or undefined if the user closes the picker. */
-export function openPicker(anchor: Element): Promise<string | undefined> {
+export function openPicker(anchor: Element, withCustom: boolean): Promise<string | undefined> {
   const previousFocus = document.activeElement as HTMLElement | null;
   // If a modal dialog is open, the picker must be inside it, because the user can't reach anything outside.
   const host = (anchor.closest("dialog") ?? document.body).appendChild(document.createElement("div"));
@@ -40,7 +60,7 @@ export function openPicker(anchor: Element): Promise<string | undefined> {
     };
     render(
       <OverlayBoundary onClose={close}>
-        <Picker anchor={anchor} onDone={close} />
+        <Picker anchor={anchor} communityId={withCustom ? openCommunity.peek() : undefined} onDone={close} />
       </OverlayBoundary>,
       host,
     );
@@ -61,13 +81,21 @@ interface Option {
   name: string;
 }
 
-function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) => void }) {
+interface Props {
+  anchor: Element;
+  /** The community whose custom emoji are offered. */
+  communityId?: string;
+  onDone: (char?: string) => void;
+}
+
+function Picker({ anchor, communityId, onDone }: Props) {
   const panel = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const [query, setQuery] = useState("");
   const [tone, setTone] = useState(habits().tone);
   const [active, setActive] = useState<Option>();
-  const sections = useMemo(() => sectionsFor(query), [query, emoji.value]);
+  const custom = communityId ? customEmojiIn(communityId) : undefined;
+  const sections = useMemo(() => sectionsFor(query, communityId), [query, emoji.value, custom?.value]);
 
   useLayoutEffect(() => {
     const element = panel.current;
@@ -83,29 +111,28 @@ function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) =
     active?.element.setAttribute("aria-selected", "false");
     next?.setAttribute("aria-selected", "true");
     if (scroll) next?.scrollIntoView({ block: "nearest" });
-    setActive(next && { element: next, char: next.textContent ?? "", name: next.title });
+    setActive(next && { element: next, char: next.dataset.emoji ?? "", name: next.title });
   };
   useEffect(() => setActiveElement(options()[0], { scroll: false }), [sections, tone]);
 
-  const handleKey = (event: KeyboardEvent) => {
-    if (event.isComposing) return;
-    const step = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: columns, ArrowUp: -columns }[event.key];
-    if (step) {
-      event.preventDefault();
-      const all = options();
-      const next = Math.min(all.length - 1, Math.max(0, (active ? all.indexOf(active.element) : -1) + step));
-      setActiveElement(all[next]);
-    } else if (event.key === "Enter") {
-      event.preventDefault();
-      if (active) onDone(active.char);
-    }
+  const move = (step: number) => () => {
+    const all = options();
+    const next = Math.min(all.length - 1, Math.max(0, (active ? all.indexOf(active.element) : -1) + step));
+    setActiveElement(all[next]);
   };
+  const handleKey = onKeys({
+    ArrowRight: move(1),
+    ArrowLeft: move(-1),
+    ArrowDown: move(columns),
+    ArrowUp: move(-columns),
+    Enter: () => active && onDone(active.char),
+  });
   const handleMouseOver = (event: Event) => {
     const option = (event.target as Element).closest<HTMLElement>("[role=option]");
     if (option && option !== active?.element) setActiveElement(option, { scroll: false });
   };
   const handleClick = (event: Event) => {
-    const char = (event.target as Element).closest("[role=option]")?.textContent;
+    const char = (event.target as Element).closest<HTMLElement>("[role=option]")?.dataset.emoji;
     if (char) onDone(char);
   };
   return (
@@ -154,6 +181,7 @@ function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) =
         onClick={handleClick}
         onMouseOver={handleMouseOver}
       >
+        {custom && <LoadError of={custom} />}
         {sections.map((section) => (
           <Group key={section.key} section={section} tone={tone} />
         ))}
@@ -161,7 +189,7 @@ function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) =
         {emoji.value && sections.length === 0 && <p class={css.none}>{text.message.noEmoji}</p>}
       </div>
       <footer class={css.foot}>
-        <span>{active?.char}</span>
+        <span>{active && <AnyEmoji emoji={active.char} />}</span>
         <b>{active?.name}</b>
         <select
           aria-label={text.message.skinTone}
@@ -184,24 +212,34 @@ function Picker({ anchor, onDone }: { anchor: Element; onDone: (char?: string) =
   );
 }
 
-function sectionsFor(query: string): Section[] {
+const maxFound = 160;
+
+function sectionsFor(query: string, communityId?: string): Section[] {
   const all = emoji.value ?? [];
+  const custom = findCustomEmoji(communityId, query).map((one) => ({
+    char: reactionOf(one.id),
+    name: typedAs(one),
+    tones: [],
+  }));
   if (query.trim()) {
-    const list = findEmoji(query, 160);
+    const list = [...custom.slice(0, maxFound), ...findEmoji(query, maxFound)];
     return list.length > 0 ? [{ key: "found", title: text.message.foundEmoji, list }] : [];
   }
-  const named = new Map(all.flatMap((one) => [one.char, ...one.tones].map((char) => [char, one.name])));
-  const recent = habits().recent.map((char) => ({ char, name: named.get(char) ?? "", tones: [] }));
+  const named = new Map([...all, ...custom].flatMap((one) => [one.char, ...one.tones].map((char) => [char, one.name])));
+  const recent = habits()
+    .recent.filter((char) => !isCustomReaction(char) || named.has(char))
+    .map((char) => ({ char, name: named.get(char) ?? "", tones: [] }));
   const groups = all.length === 0 ? [] : Object.entries(groupIcons);
   return [
     { key: "recent", title: text.message.recentEmoji, list: recent },
+    { key: "custom", icon: Star, title: communityOf(communityId ?? "")?.name ?? "", list: custom },
     ...groups.map(([key, icon]) => ({
       key,
       icon,
       title: text.message.emojiGroups[Number(key)] ?? "",
       list: all.filter(({ group }) => group === Number(key)),
     })),
-  ];
+  ].filter(({ list }) => list.length > 0);
 }
 
 /** A group of emoji. It is rendered only once, because there are thousands. `mark` sets the active emoji in the DOM. */
@@ -209,20 +247,24 @@ const Group = memo(({ section: { key, title, list }, tone }: { section: Section;
   <div data-group={key} class={css.group} role="group" aria-label={title}>
     <p aria-hidden="true">{title}</p>
     <div class={css.grid} role="presentation">
-      {list.map(({ char, name, tones }, i) => (
-        <button
-          key={char}
-          id={`emoji-${key}-${i}`}
-          type="button"
-          role="option"
-          tabIndex={-1}
-          aria-selected={false}
-          aria-label={name}
-          title={name}
-        >
-          {(tone > 0 && tones[tone - 1]) || char}
-        </button>
-      ))}
+      {list.map(({ char, name, tones }, i) => {
+        const shown = (tone > 0 && tones[tone - 1]) || char;
+        return (
+          <button
+            key={char}
+            id={`emoji-${key}-${i}`}
+            type="button"
+            role="option"
+            tabIndex={-1}
+            aria-selected={false}
+            aria-label={name}
+            title={name}
+            data-emoji={shown}
+          >
+            {isCustomReaction(char) ? <AnyEmoji emoji={char} /> : shown}
+          </button>
+        );
+      })}
     </div>
   </div>
 ));

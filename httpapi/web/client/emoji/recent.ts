@@ -1,3 +1,5 @@
+import { customEmoji, isCustomReaction } from "../state/emoji";
+
 // The emoji that the user has chosen in this browser are stored in localStorage, the latest first.
 const storageKey = "emoji";
 const maxRecent = 16;
@@ -27,4 +29,7 @@ export function addRecent(char: string) {
 }
 
 /** The emoji that the user has chosen last. The client offers them without opening the picker. */
-export const quickEmoji = () => habits().recent.slice(0, 3);
+export const quickEmoji = () =>
+  [...new Set([...habits().recent, ...defaults])]
+    .filter((emoji) => !isCustomReaction(emoji) || customEmoji(emoji))
+    .slice(0, 3);

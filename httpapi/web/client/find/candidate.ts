@@ -2,6 +2,7 @@ import { channelsIn } from "../state/channel";
 import { communities } from "../state/community";
 import { groups, nameOfGroup, othersIn, writeTo } from "../state/group";
 import { me } from "../state/me";
+import { isShown, lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { type Action, actions } from "../state/shortcut";
 import { peekUnread } from "../state/unread";
@@ -44,7 +45,7 @@ export const signs: Record<string, Section> = { "#": "goTo", "@": "people", ">":
 const channelsAndCommunities = (): Candidate[] =>
   (communities.value ?? []).flatMap((community) => [
     ...(channelsIn(community.id).value ?? [])
-      .filter(({ type }) => type === "TEXT")
+      .filter((channel) => channel.type === "TEXT" && isShown(channel))
       .map(
         (channel): Candidate => ({
           key: channel.id,
@@ -115,6 +116,25 @@ export function hitsFor(typed: string, found: User[]): Record<Section, Hit[]> {
     people: pick("people", () => conversationsAndPeople(found)),
     actions: wanted || onlySection ? pick("actions", actionCandidates) : [],
   };
+}
+
+/** Whether an entry is a person with whom the user has no conversation yet. */
+export const isNewContact = ({ key, target }: Candidate) => target.kind === "person" && target.user.id === key;
+
+/**
+ * Finds the channels, conversations and people to which the user can send a message. "#" and "@" choose one kind. Forums
+ * are left out, because a post needs a title and tags.
+ */
+export function destinationsFor(typed: string, found: User[]): Hit[] {
+  const wanted = fold(typed.replace(/^[#@]/, "")).trim();
+  const recentOrder = new Map(recent().map((id, i) => [id, i + 1])); // from 1, so that the open one is listed too
+  const best = (all: Candidate[]) => bestHits(all, wanted, recentOrder, 20, true);
+  const isWritable = ({ target }: Candidate) =>
+    target.kind === "channel" && !target.channel.forum && !lacks("CREATE_MESSAGE", target.channel);
+  const channels = typed.startsWith("@") ? [] : channelsAndCommunities().filter(isWritable);
+  const people = typed.startsWith("#") ? [] : conversationsAndPeople(found);
+  // New contacts arrive later. They come last, so that they don't change what Enter chooses.
+  return [channels, people.filter((one) => !isNewContact(one)), people.filter(isNewContact)].flatMap(best);
 }
 
 /**

@@ -3,10 +3,11 @@ import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
 import { channelsIn } from "../state/channel";
-import { nameOf } from "../state/user";
+import { nameHere } from "../state/nickname";
 import { text } from "../text";
+import type { Files } from "./conditions";
 import { PersonChooser } from "./person-chooser";
-import { type Age, ages, type Files, type Filters, filters } from "./query";
+import { type Age, ages, type Filters, filters } from "./query";
 import * as css from "./search.module.css";
 
 const setFilter = (change: Filters) => {
@@ -40,7 +41,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       <FilterButton
         icon={UserRound}
         name={finding.from}
-        value={author && nameOf(author)}
+        value={author && nameHere(author)}
         onClear={() => setFilter({ author: undefined })}
         onOpen={() => setIsChoosingPerson(true)}
       />
@@ -113,7 +114,7 @@ function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
         {name}
       </button>
       {anchor && (
-        <Menu anchor={anchor} label={name} onClose={() => setAnchor(undefined)}>
+        <Menu anchor={anchor} label={name} titled onClose={() => setAnchor(undefined)}>
           {children}
         </Menu>
       )}

@@ -32,7 +32,7 @@ export function FoundBar() {
         }}
       >
         <Icon of={Search} />
-        <b>{typed.value}</b>
+        <b>{typed.value || text.finding.searchHere}</b>
       </button>
       <span class={css.place}>{text.finding.place(index + 1, `${found.length}${complete.value ? "" : "+"}`)}</span>
       <IconButton

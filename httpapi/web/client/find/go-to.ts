@@ -2,9 +2,7 @@ import { narrow, panel } from "../state/panel";
 import { go, pathOf } from "../state/route";
 import { results, type SearchResult, scope, shown } from "./query";
 
-/** The path of a search result. For a reply, it is the path of the first message of the thread. */
-export function pathOfResult({ id, parentMessageId, channelId, directMessageGroupId }: SearchResult): string {
-  const messageId = parentMessageId ?? id;
+export function pathOfResult({ id: messageId, channelId, directMessageGroupId }: SearchResult): string {
   const communityId = scope.peek()?.communityId;
   return channelId && communityId
     ? pathOf.channel(communityId, channelId, messageId)
@@ -15,8 +13,7 @@ export function pathOfResult({ id, parentMessageId, channelId, directMessageGrou
 export function showResult(result: SearchResult) {
   shown.value = result.id;
   go(pathOfResult(result));
-  if (result.parentMessageId) panel.value = { show: "thread", parentId: result.parentMessageId };
-  else if (narrow.peek()) panel.value = undefined;
+  if (narrow.peek()) panel.value = undefined;
 }
 
 /** Shows the search result before (-1) or after (1) the one that is shown. */

@@ -1,7 +1,8 @@
-import { ArrowRight, Hash, Lock, Users } from "lucide";
+import { ArrowRight, Users } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Badge } from "../parts/badge";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { Tile } from "../parts/tile";
 import { keyNamesOf } from "../state/shortcut";
@@ -59,7 +60,7 @@ export function HitRow({ id, hit, isActive, onClick }: Props) {
 function HitIcon({ of: { target } }: { of: Hit }) {
   switch (target.kind) {
     case "channel":
-      return <Icon of={target.channel.isPrivate ? Lock : Hash} />;
+      return <Icon of={channelIcon(target.channel)} />;
     case "community":
       return <Tile community={target.community} size="small" />;
     case "person":

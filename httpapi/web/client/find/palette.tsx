@@ -1,12 +1,13 @@
 import { Search } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
+import { focusTextBox } from "../composer/focus";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { useLoad, useSettled } from "../parts/use-load";
+import { onKeys } from "../state/key";
 import { panel } from "../state/panel";
 import { route } from "../state/route";
-import { combinationOf } from "../state/shortcut";
 import type { User } from "../state/user";
 import { text } from "../text";
 import { read } from "../wire/connection";
@@ -15,7 +16,6 @@ import { HitRow } from "./hit-row";
 import * as css from "./palette.module.css";
 import { searchFor } from "./query";
 import type { FinderProps } from "./switcher";
-import { focusTextBox } from "./write";
 
 const sectionNames: Record<Section, () => string> = {
   goTo: () => text.finding.goTo,
@@ -53,15 +53,14 @@ export default function Palette({ onClose }: FinderProps) {
     onClose();
     Promise.resolve(hit.run()).then(() => hit.target.kind !== "action" && focusTextBox(), toastFailure);
   };
-  const handleKey = (event: KeyboardEvent) => {
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (step) setChosen((activeIndex + step + all.length) % Math.max(1, all.length));
-    else if (event.key === "Enter" && !event.isComposing) run(all[activeIndex]);
-    else if (event.key === "Tab" && canSearchMessages && !event.shiftKey) run(all.at(-1));
-    else if (combinationOf(event) === "Ctrl+K") onClose();
-    else return;
-    event.preventDefault();
-  };
+  const move = (step: number) => () => setChosen((activeIndex + step + all.length) % Math.max(1, all.length));
+  const handleKey = onKeys({
+    ArrowDown: move(1),
+    ArrowUp: move(-1),
+    Enter: () => run(all[activeIndex]),
+    Tab: canSearchMessages ? () => run(all.at(-1)) : undefined,
+    "Ctrl+K": onClose,
+  });
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape
     <dialog

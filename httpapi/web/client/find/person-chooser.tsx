@@ -5,13 +5,14 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { useLoad, useSettled } from "../parts/use-load";
 import { me } from "../state/me";
-import { nameOf, type User } from "../state/user";
+import { nameIn } from "../state/nickname";
+import type { User } from "../state/user";
 import { text } from "../text";
-import { read } from "../wire/connection";
+import { findAuthors } from "./author";
 import * as css from "./search.module.css";
 
 interface Props {
-  /** If set, only members of this community are offered. */
+  /** If set, the members of this community are offered. */
   communityId?: string;
   onChoose: (user: User) => void;
   onClose: () => void;
@@ -24,7 +25,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
   const [typed, setTyped] = useState("");
   const q = useSettled(typed.trim(), 120);
   const search = useLoad<User[]>("users", `${communityId} ${q}`, async () =>
-    q ? read("user.search", { q, communityId, limit: maxResults }) : me.value ? [me.value] : [],
+    q ? findAuthors(q, communityId, maxResults) : me.value ? [me.value] : [],
   );
   const found = search.value ?? [];
   const choose = (user: User | undefined) => {
@@ -54,7 +55,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
           <li key={user.id}>
             <button type="button" onClick={() => choose(user)}>
               <Avatar user={user} size="small" presence />
-              <b>{nameOf(user)}</b>
+              <b>{nameIn(communityId, user)}</b>
               <small>{user.username}</small>
             </button>
           </li>

@@ -1,18 +1,18 @@
 import { batch, computed, signal } from "@preact/signals";
 import type { Conversation } from "../state/conversation";
 import type { User } from "../state/user";
+import { startOfDay } from "../text/format";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import type { Channel, Message, SearchMessages, SearchPage } from "../wire/types";
-
-/** A filter for messages with files: any files, or those of one type. */
-export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
+import type { Channel, Message, SearchPage } from "../wire/types";
+import { type Conditions, type Files, filesCondition, resolveFilters, type UnknownValue } from "./conditions";
+import { parseSearch } from "./typed-filters";
 
 /** The options for the age of a message, in days. */
 export const ages = { day: 1, week: 7, month: 30, year: 365 };
 export type Age = keyof typeof ages;
 
-/** The filters of a search. */
+/** The filters that the user has chosen with the buttons. Typed filters replace those of the same kind. */
 export interface Filters {
   channel?: Channel;
   author?: User;
@@ -32,6 +32,12 @@ export type SearchResult = Message & { channelName?: string };
 // list.
 export const typed = signal("");
 export const filters = signal<Filters>({});
+const parsed = computed(() => parseSearch(typed.value));
+/** What the user has typed, without the filters. */
+export const words = computed(() => parsed.value.words);
+export const hasFilters = computed(() => Object.values({ ...filters.value, ...parsed.value.values }).some(Boolean));
+/** The typed filter that has prevented the search. */
+export const unknownValue = signal<UnknownValue | undefined>(undefined);
 /** The messages that were found; undefined before the first search. */
 export const results = signal<readonly SearchResult[] | undefined>(undefined);
 /** Whether the last page was full, so that another one may follow. */
@@ -96,19 +102,16 @@ async function load(position: Position) {
   const { offset, continuationToken } = position;
   const isFirstPage = !offset && !continuationToken;
   const request = ++lastRequest;
-  const query = typed.peek().trim();
+  const { words: query, values } = parsed.peek();
   const searched = scope.peek();
-  if (!query || !searched) {
-    batch(() => {
-      results.value = failure.value = stopped.value = undefined;
-      busy.value = false;
-    });
-    return;
-  }
+  if (!searched || (!query && !hasFilters.peek())) return clearResults();
   busy.value = true;
   if (isFirstPage) stopped.value = undefined; // it belongs to another search
   try {
-    const page = await requestPage(searched, query, position);
+    const typedConditions = await resolveFilters(values, searched.communityId);
+    if (request !== lastRequest) return;
+    if ("filter" in typedConditions) return clearResults(typedConditions);
+    const page = await requestPage(searched, query, typedConditions, position);
     if (request !== lastRequest) return;
     const found = page.messages;
     nextPage = { offset: offset + found.length, continuationToken };
@@ -120,7 +123,7 @@ async function load(position: Position) {
       hasNextPage.value = found.length === pageSize;
       // If a later page gets further, its offset can skip matches. So the first stop counts.
       if (!offset || !stopped.peek()) stopped.value = page.continuationToken ? page : undefined;
-      failure.value = undefined;
+      failure.value = unknownValue.value = undefined;
     });
   } catch (reason) {
     if (request === lastRequest) failure.value = reason as Failure;
@@ -129,7 +132,20 @@ async function load(position: Position) {
   }
 }
 
-function requestPage({ where, communityId }: Scope, query: string, position: Position): Promise<SearchPage> {
+function clearResults(because?: UnknownValue) {
+  batch(() => {
+    results.value = failure.value = stopped.value = undefined;
+    busy.value = hasNextPage.value = false;
+    unknownValue.value = because;
+  });
+}
+
+function requestPage(
+  { where, communityId }: Scope,
+  query: string,
+  typedConditions: Conditions,
+  position: Position,
+): Promise<SearchPage> {
   const { channel, author, files, age } = filters.peek();
   return read("search.messages", {
     ...(communityId ? { communityId, channelId: channel?.id } : { groupId: where.id }),
@@ -137,8 +153,8 @@ function requestPage({ where, communityId }: Scope, query: string, position: Pos
     q: query,
     limit: pageSize,
     authorId: author?.id,
-    hasAttachment: files ? ("true" as const) : undefined,
-    fileType: files === "any" ? undefined : files,
-    after: age && new Date(Date.now() - ages[age] * 86_400_000).toISOString(),
+    ...(files && filesCondition(files)),
+    after: age && startOfDay(ages[age]).toISOString(),
+    ...typedConditions,
   });
 }

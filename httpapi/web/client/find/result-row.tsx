@@ -3,7 +3,9 @@ import { excerpt } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Icon } from "../parts/icon";
-import { authorOf, nameOf } from "../state/user";
+import { shownSpans } from "../state/extra";
+import { nameHere } from "../state/nickname";
+import { authorOf } from "../state/user";
 import { moment } from "../text/format";
 import { when } from "../text/when";
 import { pathOfResult, showResult } from "./go-to";
@@ -17,7 +19,8 @@ const leadingCharacters = 60;
 /** A search result. A click shows the message in its conversation. */
 export function ResultRow({ result, words }: { result: SearchResult; words: string[] }) {
   const author = authorOf(result);
-  const [file, ...others] = result.attachments;
+  const { attachments } = result;
+  const file = attachments.find(({ filename }) => placesOf(filename, words).length > 0) ?? attachments[0];
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
     event.preventDefault();
@@ -33,20 +36,22 @@ export function ResultRow({ result, words }: { result: SearchResult; words: stri
       >
         <Avatar user={author ?? { id: result.authorId ?? "", avatarUrl: null }} size="tiny" />
         <span class={css.head}>
-          <b data-hue={hueOf(author?.id ?? "")}>{nameOf(author)}</b>
+          <b data-hue={hueOf(author?.id ?? "")}>{nameHere(author)}</b>
           <small>{result.channelName}</small>
           <time dateTime={result.sentAt} title={moment(result.sentAt)}>
             {when(result.sentAt)}
           </time>
         </span>
         <span class={css.text}>
-          <Marked text={excerpt(result.spans)} words={words} />
+          <Marked text={excerpt(shownSpans(result))} words={words} />
         </span>
         {file && (
           <span class={css.file}>
             <Icon of={Paperclip} />
-            <span>{file.filename}</span>
-            {others.length > 0 && ` +${others.length}`}
+            <span>
+              <Marked text={file.filename} words={words} />
+            </span>
+            {attachments.length > 1 && ` +${attachments.length - 1}`}
           </span>
         )}
       </a>

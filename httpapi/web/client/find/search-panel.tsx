@@ -1,10 +1,12 @@
 import { ArrowLeft, Search, X } from "lucide";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { focusTextBox } from "../composer/focus";
 import { Nest } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import type { Conversation } from "../state/conversation";
+import { onKeys } from "../state/key";
 import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -17,17 +19,20 @@ import {
   complete,
   failure,
   filters,
+  hasFilters,
   loadMore,
   results,
   search,
   searchedBackTo,
+  searchFor,
   searchIn,
   searchOlder,
   typed,
+  unknownValue,
+  words,
 } from "./query";
 import { ResultRow } from "./result-row";
 import * as css from "./search.module.css";
-import { focusTextBox } from "./write";
 
 /** The search starts when the user has not typed for this time, in ms. */
 const typingPause = 200;
@@ -38,7 +43,7 @@ const loadDistance = 400;
 export function SearchPanel({ where, communityId }: { where: Conversation; communityId?: string }) {
   const input = useRef<HTMLInputElement>(null);
   const list = useRef<HTMLUListElement>(null);
-  const words = fold(typed.value)
+  const markedWords = fold(words.value)
     .split(/[^\p{L}\p{N}]+/u)
     .filter(Boolean);
   useEffect(() => searchIn({ where, communityId }), [where.id, communityId]);
@@ -56,18 +61,13 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
     panel.value = undefined;
     focusTextBox();
   };
-  const handleKey = (event: KeyboardEvent) => {
+  const move = (step: number) => () => {
     const links = [...(list.current?.querySelectorAll("a") ?? [])];
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (event.key === "Escape") close();
-    else if (step && !(event.target as Element).closest("[role=menu]")) {
-      const next = links.indexOf(document.activeElement as HTMLAnchorElement) + step;
-      if (next < 0) input.current?.focus();
-      else links[next]?.focus();
-    } else return;
-    event.preventDefault();
-    event.stopPropagation();
+    const next = links.indexOf(document.activeElement as HTMLAnchorElement) + step;
+    if (next < 0) input.current?.focus();
+    else links[next]?.focus();
   };
+  const handleKey = onKeys({ Escape: close, ArrowDown: move(1), ArrowUp: move(-1) });
   const handleScroll = (event: Event) => {
     const { scrollTop, scrollHeight, clientHeight } = event.currentTarget as Element;
     if (scrollHeight - scrollTop - clientHeight < loadDistance) void loadMore();
@@ -106,7 +106,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
       <ul ref={list} class={css.list} onScroll={handleScroll} aria-busy={busy.value}>
         {results.value?.map((result) => (
           <MessageBoundary key={result.id}>
-            <ResultRow result={result} words={words} />
+            <ResultRow result={result} words={markedWords} />
           </MessageBoundary>
         ))}
       </ul>
@@ -123,13 +123,19 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
 /** The number of results, or why there are none. */
 function SearchStatus() {
   const found = results.value;
-  const hasFilters = Object.values(filters.value).some(Boolean);
+  const unknown = unknownValue.value;
   if (failure.value)
     return (
       <div class={css.none} role="alert">
         <p>{explain(failure.value)}</p>
         <Button onClick={searchedBackTo.value ? searchOlder : search}>{text.common.retry}</Button>
       </div>
+    );
+  if (unknown)
+    return (
+      <p class={css.hint} role="status">
+        {searching.unknown[unknown.filter](unknown.value)}
+      </p>
     );
   if (!found) return busy.value ? null : <p class={css.hint}>{searching.searchHint}</p>;
   if (found.length > 0)
@@ -143,16 +149,10 @@ function SearchStatus() {
   return (
     <div class={css.none} role="status">
       <Nest />
-      <h2>{searching.noneTitle(typed.value.trim())}</h2>
-      <p>{hasFilters ? searching.noneFiltered : searching.noneText}</p>
-      {hasFilters && (
-        <Button
-          onClick={() => {
-            filters.value = {};
-          }}
-        >
-          {searching.withoutFilters}
-        </Button>
+      <h2>{words.value ? searching.noneTitle(words.value) : searching.none}</h2>
+      <p>{hasFilters.value ? searching.noneFiltered : searching.noneText}</p>
+      {hasFilters.value && words.value && (
+        <Button onClick={() => searchFor(words.value)}>{searching.withoutFilters}</Button>
       )}
     </div>
   );

@@ -6,9 +6,9 @@ import { OverlayBoundary } from "../parts/boundary";
 import { loadCode } from "../parts/code";
 import { toastFailure } from "../parts/toast";
 import { logout } from "../state/me";
-import { togglePanel } from "../state/panel";
+import { panel, togglePanel } from "../state/panel";
 import { go, route } from "../state/route";
-import { addAction, addShortcut } from "../state/shortcut";
+import { actions, addAction, addShortcut } from "../state/shortcut";
 import { text } from "../text";
 import "./recent";
 import { openNext, openNextUnread } from "./walk";
@@ -54,12 +54,20 @@ export function openSwitcher() {
 const inConversation = () => route.peek().at === "group" || route.peek().at === "community";
 
 addShortcut("Ctrl+K", () => text.finding.jump, openSwitcher, Search);
-addShortcut(
-  "Ctrl+Shift+F",
-  () => text.finding.searchHere,
-  () => inConversation() && togglePanel({ show: "search" }),
-  Search,
-);
+const searchField = () => document.querySelector<HTMLInputElement>("aside search input");
+
+actions.push({
+  keys: "Ctrl+F",
+  otherKeys: "Ctrl+Shift+F",
+  name: () => text.finding.searchHere,
+  icon: Search,
+  takesKeys: () => inConversation() && document.activeElement !== searchField(), // pressed twice, they search the page
+  run: () => {
+    if (inConversation()) panel.value = { show: "search" };
+    searchField()?.focus(); // if the panel was already open
+    searchField()?.select();
+  },
+});
 addShortcut(
   "Ctrl+/",
   () => text.finding.shortcuts,

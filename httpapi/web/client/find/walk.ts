@@ -1,22 +1,36 @@
+import { focusTextBox } from "../composer/focus";
 import { channelsIn } from "../state/channel";
 import { communities, communityHere } from "../state/community";
-import { groups } from "../state/group";
+import { groups, isClosed } from "../state/group";
+import { badgeOfGroup, marksOfChannel } from "../state/marks";
+import { muteOf } from "../state/mute";
+import { isShown } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
-import { peekUnread } from "../state/unread";
-import { focusTextBox } from "./write";
 
 interface ConversationLink {
   id: string;
   path: string;
+  /** Whether the lists mark it as unread. */
+  isMarked: boolean;
 }
 
 const textChannelsIn = (communityId: string): ConversationLink[] =>
   (channelsIn(communityId).value ?? [])
-    .filter(({ type }) => type === "TEXT")
-    .map(({ id }) => ({ id, path: pathOf.channel(communityId, id) }));
+    .filter(isShown)
+    .filter(({ type, archivedAt }) => type === "TEXT" && !archivedAt)
+    .map((channel) => {
+      const { isUnread, mentions } = marksOfChannel(channel);
+      return {
+        id: channel.id,
+        path: pathOf.channel(communityId, channel.id),
+        isMarked: mentions > 0 || (isUnread && !muteOf(communityId)),
+      };
+    });
 
 const directMessages = (): ConversationLink[] =>
-  (groups.peek() ?? []).map(({ id }) => ({ id, path: pathOf.group(id) }));
+  (groups.peek() ?? [])
+    .filter(({ id }) => !isClosed(id))
+    .map(({ id }) => ({ id, path: pathOf.group(id), isMarked: badgeOfGroup({ id }) > 0 }));
 
 /** Opens the conversation above (-1) or below (1) the open one in the sidebar. */
 export function openNext(step: 1 | -1) {
@@ -27,7 +41,7 @@ export function openNext(step: 1 | -1) {
 /** Opens the next conversation with unread messages above (-1) or below (1) the open one, in all communities. */
 export function openNextUnread(step: 1 | -1) {
   const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => textChannelsIn(id))];
-  openNextWanted(all, step, ({ id }) => peekUnread(id).messages + peekUnread(id).mentions > 0);
+  openNextWanted(all, step, ({ isMarked }) => isMarked);
 }
 
 /** Opens the next wanted conversation of a list. After its end it goes on at the other end. */

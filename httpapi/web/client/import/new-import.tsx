@@ -3,6 +3,7 @@ import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
 import { CopyField } from "../parts/copy-field";
 import { TextField } from "../parts/field";
+import { FileDrop } from "../parts/file-drop";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { imports, maxUnfinished } from "../state/import";
@@ -17,7 +18,6 @@ import {
 import { explain } from "../text/failure";
 import { bytes } from "../text/format";
 import { texts } from "../text/settings";
-import { FileDrop } from "./file-drop";
 import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
 import { commands, type Platform, platformNames } from "./platform";
@@ -117,7 +117,13 @@ export function NewImport() {
           <p>{texts.imports.oldFiles}</p>
         </>
       )}
-      <FileDrop error={error} onFiles={upload} />
+      <FileDrop
+        choose={texts.imports.choose}
+        orDrop={texts.imports.orDrop}
+        hint={texts.imports.interruptions}
+        error={error}
+        onFiles={upload}
+      />
       {platform === "semaphore" && (
         <p>
           <Button disabled={isConnecting} onClick={() => connect()}>

@@ -4,7 +4,9 @@ import { TextArea, TextField } from "../parts/field";
 import { Form, FormActions, type Values } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { Period } from "../parts/period";
+import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { PageHead } from "../settings/table";
@@ -31,6 +33,7 @@ export function General() {
 
 function SettingsForm({ settings }: { settings: InstanceSettings }) {
   const [mode, setMode] = useState(settings.registrationMode);
+  const [memberInvites, setMemberInvites] = useState(settings.memberInvites);
   const [messageRetentionDays, setMessageRetentionDays] = useState(settings.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(settings.fileRetentionDays);
   const [logRetentionDays, setLogRetentionDays] = useState(settings.logRetentionDays);
@@ -43,6 +46,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
       name: values.name?.trim(),
       description: values.description,
       registrationMode: mode,
+      memberInvites,
       defaultStorageQuotaBytes: values.quota === quota ? undefined : Math.round(Number(values.quota) * gigabyte),
       maxFileSizeBytes: values.largest === largest ? undefined : Number(values.largest) * megabyte,
       messageRetentionDays,
@@ -52,6 +56,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
     instance.value = {
       name,
       registrationMode,
+      memberInvites,
       maxFileSizeBytes,
       messageRetentionDays: messageRetentionDays ?? undefined,
     };
@@ -87,6 +92,17 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             onChange={setMode}
             disabled={isReadOnly}
           />
+          {mode === "INVITE_ONLY" && (
+            <Rows>
+              <SwitchRow
+                label={texts.instance.memberInvites}
+                hint={texts.instance.memberInvitesHint}
+                checked={memberInvites}
+                onChange={setMemberInvites}
+                disabled={isReadOnly}
+              />
+            </Rows>
+          )}
           <TextField
             name="quota"
             type="number"

@@ -7,6 +7,7 @@ import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { Placeholder } from "../people/placeholder";
+import { Confirm } from "../settings/confirm";
 import { LinkEventsOf } from "../settings/link-events";
 import { UserRoles } from "../settings/user-roles";
 import { me } from "../state/me";
@@ -30,17 +31,20 @@ interface Props {
 /** The dialog in which administrators manage an account. */
 export function UserDialog({ user, onChange, onClose }: Props) {
   const [deleting, setDeleting] = useState(false);
+  const [changingOwner, setChangingOwner] = useState(false);
   const { id, banned } = user;
   const name = nameOf(user);
+  const hasLogin = !user.placeholder && !user.bot;
   const own = id === me.value?.id;
   const isOwner = isServerOwner(me.value);
   if (deleting) return <DeleteUser user={user} onDelete={onChange} onClose={() => setDeleting(false)} />;
+  if (changingOwner) return <ConfirmOwner user={user} onChange={onChange} onClose={() => setChangingOwner(false)} />;
   return (
     <Dialog title={name} onClose={onClose}>
       <header class={css.person}>
         <Avatar user={user} size="large" />
         <dl>
-          <dt>{user.placeholder ? texts.instance.name : texts.instance.logsInAs}</dt>
+          <dt>{hasLogin ? texts.instance.logsInAs : texts.instance.name}</dt>
           <dd>{user.username}</dd>
           {user.email && (
             <>
@@ -66,21 +70,18 @@ export function UserDialog({ user, onChange, onClose }: Props) {
       </header>
       {user.placeholder && <Placeholder user={user} />}
       <Rows>
-        {isOwner && !user.placeholder && (
+        {isOwner && hasLogin && (
           <SwitchRow
             label={texts.instance.isOwner}
             hint={texts.instance.ownerNote}
             checked={isServerOwner(user)}
-            onChange={(on) => command("user.role", { id, role: on ? "OWNER" : "USER" }).then(onChange, refused)}
+            onChange={() => setChangingOwner(true)}
           />
         )}
-        {!isServerOwner(user) &&
-          !user.placeholder &&
-          mayOnServer("UPDATE_USER") &&
-          mayOnServer("READ_INSTANCE_SETTINGS") && <UserRoles user={id} />}
-        {mayOnServer("UPDATE_USER") && !own && !user.placeholder && (isOwner || !isServerOwner(user)) && (
-          <Reset user={id} />
+        {!isServerOwner(user) && hasLogin && mayOnServer("UPDATE_USER") && mayOnServer("READ_INSTANCE_SETTINGS") && (
+          <UserRoles user={id} />
         )}
+        {mayOnServer("UPDATE_USER") && !own && hasLogin && (isOwner || !isServerOwner(user)) && <Reset user={id} />}
         {mayOnServer("BAN_USER") && !own && !user.placeholder && !isServerOwner(user) && !user.deletingSince && (
           <SwitchRow
             label={texts.instance.isBanned}
@@ -106,6 +107,18 @@ export function UserDialog({ user, onChange, onClose }: Props) {
     toastFailure(reason);
     onChange({ ...user });
   }
+}
+
+/** Asks before a user becomes an owner, or stops being one. */
+function ConfirmOwner({ user, onChange, onClose }: Props) {
+  const isOwner = isServerOwner(user);
+  const { title, note, button } = isOwner ? texts.instance.removeOwner : texts.instance.makeOwner;
+  const change = () => command("user.role", { id: user.id, role: isOwner ? "USER" : "OWNER" }).then(onChange);
+  return (
+    <Confirm title={title(nameOf(user))} button={button} action={change} onClose={onClose}>
+      {note}
+    </Confirm>
+  );
 }
 
 /** Creates a link with which a user who has forgotten his password can set a new one. */

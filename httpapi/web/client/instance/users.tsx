@@ -1,6 +1,7 @@
 import { ChevronRight } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
+import { BotTag } from "../parts/bot-tag";
 import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
 import { usePages, useSettled } from "../parts/use-load";
@@ -80,7 +81,9 @@ const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
   <button type="button" class={`${css.row} ${css.users}`} onClick={onOpen}>
     <Avatar user={user} presence />
     <span class={css.name}>
-      <b>{nameOf(user)}</b>
+      <b>
+        {nameOf(user)} <BotTag of={user} />
+      </b>
       <small>{user.email ?? (nameOf(user) !== user.username && user.username)}</small>
     </span>
     <span class={css.wide}>

@@ -2,9 +2,10 @@ import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
+import { hasJustJoined } from "../state/joining";
 import { go } from "../state/route";
-import { text } from "../text";
 import { explain, explainRule } from "../text/failure";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { register } from "./entry";
 
@@ -15,7 +16,7 @@ export function explainAccount(failure: Failure): Values {
   const messages: Values = {};
   for (const broken of failure.details.brokenRules ?? []) {
     const field = formFields[broken.field];
-    if (field) messages[field] ??= broken.rule === "matches" ? text.start.nameShape : explainRule(broken);
+    if (field) messages[field] ??= broken.rule === "matches" ? start.nameShape : explainRule(broken);
   }
   return messages;
 }
@@ -28,13 +29,13 @@ const formFields: Record<string, string> = {
   adminPassword: "password",
 };
 
-/** The fields for the name and the password of a new account. */
+/** The fields for the names and the password of a new account. */
 export const AccountFields = ({ errors }: { errors: Values }) => (
   <>
     <TextField
       name="username"
-      label={text.start.username}
-      hint={text.start.usernameHint}
+      label={start.username}
+      hint={start.usernameHint}
       error={errors.username}
       autocomplete="username"
       autocapitalize="none"
@@ -43,23 +44,26 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
       minLength={3}
       maxLength={32}
       pattern="[A-Za-z0-9_\-]+"
-      title={text.start.nameShape}
+      title={start.nameShape}
     />
-    <PasswordField
-      name="password"
-      label={text.start.password}
-      hint={text.start.passwordHint}
-      error={errors.password}
-      isNew
+    <TextField
+      name="displayName"
+      label={start.displayName}
+      hint={start.displayNameHint}
+      autocomplete="nickname"
+      maxLength={32}
     />
+    <PasswordField name="password" label={start.password} hint={start.passwordHint} error={errors.password} isNew />
   </>
 );
 
 /** The form for a new account. `code` is that of the invite; it is absent if everybody may create an account. */
 export const NewAccount = ({ code, button }: { code?: string; button: string }) => {
-  const submit = async ({ username = "", password = "" }: Values) => {
+  const submit = async ({ username = "", password = "", displayName }: Values) => {
+    const isNew = await register(username.trim(), password, code, displayName);
+    hasJustJoined.value = isNew;
     // If the account existed before, the user still has to accept the invite. The page at this URL lets him do that.
-    if ((await register(username.trim(), password, code)) || !code) go("/", { replace: true });
+    if (isNew || !code) go("/", { replace: true });
   };
   return (
     <Form submit={submit} explainFields={explainAccount}>

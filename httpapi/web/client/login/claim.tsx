@@ -6,10 +6,10 @@ import { Form } from "../parts/form";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
-import { text } from "../text";
 import { explain } from "../text/failure";
 import { list } from "../text/format";
 import { texts } from "../text/settings";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Claim } from "../wire/types";
@@ -30,17 +30,13 @@ export function ClaimByNewcomer() {
           <>
             <LoginForm />
             {allowsRegistration && (
-              <Alternative
-                question={text.start.toRegister}
-                answer={text.start.register}
-                onClick={() => setKnown(false)}
-              />
+              <Alternative question={start.toRegister} answer={start.register} onClick={() => setKnown(false)} />
             )}
           </>
         ) : (
           <>
-            <NewAccount code={tokenOf()} button={text.start.register} />
-            <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => setKnown(true)} />
+            <NewAccount code={tokenOf()} button={start.register} />
+            <Alternative question={start.toLogin} answer={start.login} onClick={() => setKnown(true)} />
           </>
         )
       }
@@ -65,11 +61,7 @@ export default function ClaimByUser() {
               </Button>
             )}
           </Form>
-          <Alternative
-            question={text.start.loggedInAs(nameOf(me.value))}
-            answer={text.start.notNow}
-            onClick={() => go("/")}
-          />
+          <Alternative question={start.loggedInAs(nameOf(me.value))} answer={start.notNow} onClick={() => go("/")} />
         </>
       )}
     </ClaimCard>
@@ -87,10 +79,10 @@ function ClaimCard({ children }: { children: (claim: Claim) => ComponentChildren
     return (
       <Card>
         <header class={css.head}>
-          <h1>{failure.temporary ? text.start.inviteUnread : texts.account.claimOver}</h1>
+          <h1>{failure.temporary ? start.inviteUnread : texts.account.claimOver}</h1>
           <p class={css.about}>{failure.temporary ? explain(failure) : texts.account.claimOverHint}</p>
         </header>
-        <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => go("/login")} />
+        <Alternative question={start.toLogin} answer={start.login} onClick={() => go("/login")} />
       </Card>
     );
   if (!claim) return null;

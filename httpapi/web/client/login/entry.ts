@@ -1,5 +1,6 @@
+import { toast } from "../parts/toast";
 import { login } from "../state/me";
-import { read } from "../wire/connection";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { OnboardingStatus, SetupInstance } from "../wire/types";
@@ -9,32 +10,32 @@ import type { OnboardingStatus, SetupInstance } from "../wire/types";
  * created the account. Then the server refuses the name as taken, but the login works. Returns whether the request
  * itself has created the account.
  */
-async function logInAfter(created: Promise<unknown>, username: string, password: string) {
+async function logInAfter(created: Promise<unknown>, username: string, password: string, displayName = "") {
   const refusal: Failure | undefined = await created.then(
     () => undefined,
     (reason) => reason,
   );
   if (refusal?.temporary || refusal?.status === 400) throw refusal;
-  await login(username, password).catch((reason) => {
+  await login(username, password, () => setDisplayName(displayName.trim() || username, username)).catch((reason) => {
     throw refusal ?? reason;
   });
-  keepSpelling(username);
   return !refusal;
 }
 
 /** Creates an account and logs in. Returns false if the account existed. */
-export const register = (username: string, password: string, code: string | undefined) =>
-  logInAfter(rest("POST", "/api/users", { username, password, code }), username, password);
+export const register = (username: string, password: string, code: string | undefined, displayName?: string) =>
+  logInAfter(rest("POST", "/api/users", { username, password, code }), username, password, displayName);
 
-/** The server turns usernames into lower case. This keeps the user's spelling as his display name. */
-function keepSpelling(username: string) {
-  if (username !== username.toLowerCase()) read("profile.update", { displayName: username }).catch(() => undefined);
+/** The server turns usernames into lower case, so a username with capitals is worth keeping as the display name. */
+async function setDisplayName(displayName: string, username: string) {
+  if (displayName === username.toLowerCase()) return;
+  await rest("PATCH", "/api/users/profile", { displayName }).catch(() => toast(start.displayNameNotSaved, "error"));
 }
 
 /** Sets up a new instance, with the user as its owner. */
-export async function setUp(settings: SetupInstance) {
+export async function setUp(settings: SetupInstance, displayName?: string) {
   // If the server gives out the token, it may have replaced it since the page was opened.
   const { setupToken = settings.setupToken } = await rest<OnboardingStatus>("GET", "/api/onboarding/status");
   const setupRequest = rest("POST", "/api/onboarding/setup", { ...settings, setupToken });
-  await logInAfter(setupRequest, settings.adminUsername, settings.adminPassword);
+  await logInAfter(setupRequest, settings.adminUsername, settings.adminPassword, displayName);
 }

@@ -5,8 +5,8 @@ import { Tile } from "../parts/tile";
 import { instance } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
-import { text } from "../text";
 import { explain } from "../text/failure";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Invite } from "../wire/types";
@@ -46,11 +46,11 @@ export function InviteCard({ code, children }: Props) {
         )}
         <p class={css.by}>
           {createdBy && <Avatar user={{ id: createdBy.id, avatarUrl: null }} size="tiny" />}
-          {createdBy ? text.start.invited(nameOf(createdBy)) : text.start.invitedNobody}
+          {createdBy ? start.invited(nameOf(createdBy)) : start.invitedNobody}
         </p>
         <h1>{name}</h1>
         {description && <p class={css.about}>{description}</p>}
-        {memberCount !== undefined && <p class={css.members}>{text.start.members(memberCount)}</p>}
+        {memberCount !== undefined && <p class={css.members}>{start.members(memberCount)}</p>}
       </header>
       {children(name, invite)}
     </Card>
@@ -63,10 +63,10 @@ function InvalidInvite({ failure }: { failure?: Failure }) {
   return (
     <Card>
       <header class={css.head}>
-        <h1>{isInvalid ? text.start.inviteInvalid : text.start.inviteUnread}</h1>
-        <p class={css.about}>{isInvalid ? text.start.inviteInvalidHint : explain(failure)}</p>
+        <h1>{isInvalid ? start.inviteInvalid : start.inviteUnread}</h1>
+        <p class={css.about}>{isInvalid ? start.inviteInvalidHint : explain(failure)}</p>
       </header>
-      <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => go("/login")} />
+      <Alternative question={start.toLogin} answer={start.login} onClick={() => go("/login")} />
     </Card>
   );
 }

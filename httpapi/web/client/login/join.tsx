@@ -2,10 +2,11 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { communities } from "../state/community";
+import { hasJustJoined } from "../state/joining";
 import { me } from "../state/me";
 import { go, pathOf, route } from "../state/route";
 import { nameOf } from "../state/user";
-import { text } from "../text";
+import { start } from "../text/start";
 import { command } from "../wire/connection";
 import { NewAccount } from "./account";
 import { Alternative } from "./card";
@@ -20,15 +21,15 @@ export function Join({ code }: { code: string }) {
       {(into, { allowsRegistration }) =>
         allowsRegistration === false ? (
           <>
-            <p>{text.start.accountNeeded}</p>
+            <p>{start.accountNeeded}</p>
             <LoginForm />
           </>
         ) : (
           <>
-            {hasAccount ? <LoginForm /> : <NewAccount code={code} button={text.start.join(into)} />}
+            {hasAccount ? <LoginForm /> : <NewAccount code={code} button={start.join(into)} />}
             <Alternative
-              question={hasAccount ? text.start.toRegister : text.start.toLogin}
-              answer={hasAccount ? text.start.register : text.start.login}
+              question={hasAccount ? start.toRegister : start.toLogin}
+              answer={hasAccount ? start.register : start.login}
               onClick={() => setHasAccount(!hasAccount)}
             />
           </>
@@ -60,6 +61,7 @@ export default function Accept() {
     const { communityIds } = await command("invite.accept", { code });
     const [first] = communityIds;
     await Promise.race([isInList(first), new Promise((resolve) => setTimeout(resolve, longestWait))]);
+    hasJustJoined.value = true;
     go(first ? pathOf.community(first) : "/", { replace: true });
   };
   return (
@@ -69,15 +71,11 @@ export default function Accept() {
           <Form submit={accept}>
             {({ busy }) => (
               <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-                {text.start.join(into)}
+                {start.join(into)}
               </Button>
             )}
           </Form>
-          <Alternative
-            question={text.start.loggedInAs(nameOf(me.value))}
-            answer={text.start.notNow}
-            onClick={() => go("/")}
-          />
+          <Alternative question={start.loggedInAs(nameOf(me.value))} answer={start.notNow} onClick={() => go("/")} />
         </>
       )}
     </InviteCard>

@@ -4,7 +4,7 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { instance, login, loginEnded } from "../state/me";
-import { text } from "../text";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
 import { Alternative, Card } from "./card";
@@ -17,32 +17,32 @@ export function Login() {
   if (creating)
     return (
       <Card>
-        <h1>{text.start.register}</h1>
-        <NewAccount button={text.start.register} />
-        <Alternative question={text.start.toLogin} answer={text.start.login} onClick={() => setCreating(false)} />
+        <h1>{start.register}</h1>
+        <NewAccount button={start.register} />
+        <Alternative question={start.toLogin} answer={start.login} onClick={() => setCreating(false)} />
       </Card>
     );
   return (
     <Card>
       <header>
         <p class={css.by}>{name}</p>
-        <h1>{loginEnded.value ? text.start.endedTitle : text.start.loginTitle}</h1>
-        {loginEnded.value && <p class={css.lead}>{text.start.ended}</p>}
+        <h1>{loginEnded.value ? start.endedTitle : start.loginTitle}</h1>
+        {loginEnded.value && <p class={css.lead}>{start.ended}</p>}
       </header>
       <LoginForm />
       {registrationMode === "OPEN" && (
-        <Alternative question={text.start.toRegister} answer={text.start.register} onClick={() => setCreating(true)} />
+        <Alternative question={start.toRegister} answer={start.register} onClick={() => setCreating(true)} />
       )}
       <small class={css.note}>
-        {registrationMode === "INVITE_ONLY" && <p>{text.start.registerClosed}</p>}
-        <p>{text.start.forgot}</p>
+        {registrationMode === "INVITE_ONLY" && <p>{start.registerClosed}</p>}
+        <p>{start.forgot}</p>
       </small>
     </Card>
   );
 }
 
 const explainLogin = ({ status, errorCode }: Failure): Values =>
-  status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: text.start.wrongLogin } : {};
+  status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: start.wrongLogin } : {};
 
 export const LoginForm = () => (
   <Form submit={({ username = "", password = "" }) => login(username.trim(), password)} explainFields={explainLogin}>
@@ -50,7 +50,7 @@ export const LoginForm = () => (
       <>
         <TextField
           name="username"
-          label={text.start.username}
+          label={start.username}
           error={errors.username}
           autocomplete="username"
           autocapitalize="none"
@@ -58,9 +58,9 @@ export const LoginForm = () => (
           required
           autofocus
         />
-        <PasswordField name="password" label={text.start.password} error={errors.password} />
+        <PasswordField name="password" label={start.password} error={errors.password} />
         <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-          {text.start.login}
+          {start.login}
         </Button>
       </>
     )}

@@ -1,42 +1,45 @@
-import { useState } from "preact/hooks";
+import { signal } from "@preact/signals";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { refusedFieldsOf } from "../parts/validity";
-import { text } from "../text";
 import { explain } from "../text/failure";
 import { texts } from "../text/settings";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import { Card } from "./card";
 import * as css from "./card.module.css";
 
+/** It outlasts the component: the reset ends the login of this browser, which then shows the page anew. */
+const isDone = signal(false);
+
 /** The page of a link that resets a forgotten password. */
 export default function Reset() {
-  const [done, setDone] = useState(false);
+  const done = isDone.value;
   const token = new URLSearchParams(location.search).get("token"); // the server removes it if it is used or expired
   const submit = async ({ newPassword = "" }: Values) => {
     await rest("POST", "/api/account/password-reset", { token, newPassword });
-    setDone(true);
+    isDone.value = true;
   };
   if (done || !token)
     return (
       <Card>
         <header>
-          <h1>{done ? text.start.resetDone : texts.account.claimOver}</h1>
-          <p class={css.lead}>{done ? text.start.resetDoneHint : texts.account.claimOverHint}</p>
+          <h1>{done ? start.resetDone : texts.account.claimOver}</h1>
+          <p class={css.lead}>{done ? start.resetDoneHint : texts.account.claimOverHint}</p>
         </header>
         {/* Loads the page again, because the reset has ended the login of this browser. */}
         <Button kind="primary" size="large" wide onClick={() => location.assign("/login")}>
-          {text.start.login}
+          {start.login}
         </Button>
       </Card>
     );
   return (
     <Card>
       <header>
-        <h1>{text.start.resetTitle}</h1>
-        <p class={css.lead}>{text.start.resetLead}</p>
+        <h1>{start.resetTitle}</h1>
+        <p class={css.lead}>{start.resetLead}</p>
       </header>
       <Form submit={submit} explainFields={explainReset}>
         {({ errors, busy }) => (
@@ -44,7 +47,7 @@ export default function Reset() {
             <PasswordField
               name="newPassword"
               label={texts.account.newPassword}
-              hint={text.start.passwordHint}
+              hint={start.passwordHint}
               error={errors.newPassword}
               isNew
             />
@@ -60,5 +63,5 @@ export default function Reset() {
 
 function explainReset(failure: Failure): Values {
   if (failure.errorCode === "PASSWORD_TOO_LONG") return { newPassword: explain(failure) };
-  return refusedFieldsOf(failure).token ? { form: text.start.resetOver } : {};
+  return refusedFieldsOf(failure).token ? { form: start.resetOver } : {};
 }

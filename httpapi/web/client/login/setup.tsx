@@ -9,7 +9,7 @@ import { Tile } from "../parts/tile";
 import { refusedFieldsOf } from "../parts/validity";
 import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
-import { text } from "../text";
+import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { AccountFields, explainAccount } from "./account";
 import { setUp } from "./entry";
@@ -18,16 +18,18 @@ import * as css from "./setup.module.css";
 /** The first page of a new instance. The user who submits it becomes the owner. */
 export function Setup() {
   const [community, setCommunity] = useState("");
-  const submit = async ({ username = "", password = "", community = "", link = "" }: Values) => {
-    await setUp({
+  const submit = async ({ username = "", password = "", community = "", link = "", displayName }: Values) => {
+    const settings = {
       adminUsername: username.trim(),
       adminPassword: password,
       instanceName: community,
       defaultCommunityName: community,
       createDefaultCommunity: true,
       createInvite: false,
+      membersMayInvite: true,
       setupToken: setupToken.value || setupTokenIn(link),
-    });
+    };
+    await setUp(settings, displayName);
     setupToken.value = "";
     go("/", { replace: true });
   };
@@ -39,19 +41,19 @@ export function Setup() {
           Rookery
         </p>
         <header>
-          <h1>{text.start.setupTitle}</h1>
-          <p>{text.start.setupLead}</p>
+          <h1>{start.setupTitle}</h1>
+          <p>{start.setupLead}</p>
         </header>
         <Form submit={submit} explainFields={explainSetup}>
           {({ errors, busy }) => (
             <>
               {!setupToken.value && (
                 <fieldset>
-                  <legend>{text.start.server}</legend>
+                  <legend>{start.server}</legend>
                   <TextField
                     name="link"
-                    label={text.start.setupLink}
-                    hint={text.start.setupLinkHint}
+                    label={start.setupLink}
+                    hint={start.setupLinkHint}
                     error={errors.link}
                     required
                     autocomplete="off"
@@ -61,14 +63,14 @@ export function Setup() {
                 </fieldset>
               )}
               <fieldset>
-                <legend>{text.start.you}</legend>
+                <legend>{start.you}</legend>
                 <AccountFields errors={errors} />
               </fieldset>
               <fieldset>
-                <legend>{text.start.community}</legend>
+                <legend>{start.community}</legend>
                 <TextField
                   name="community"
-                  label={text.start.communityName}
+                  label={start.communityName}
                   error={errors.community}
                   onInput={(event) => setCommunity(event.currentTarget.value.trim())}
                   required
@@ -78,16 +80,16 @@ export function Setup() {
               </fieldset>
               <footer>
                 <Button type="submit" kind="primary" size="large" disabled={busy}>
-                  <span class={css.open}>{text.start.open(community)}</span>
+                  <span class={css.open}>{start.open(community)}</span>
                   <Icon of={CornerDownLeft} />
                 </Button>
-                <small>{text.start.private}</small>
+                <small>{start.private}</small>
               </footer>
             </>
           )}
         </Form>
       </div>
-      <Preview community={community || text.start.community} />
+      <Preview community={community || start.community} />
     </main>
   );
 }
@@ -97,7 +99,7 @@ function explainSetup(failure: Failure): Values {
   const isTokenRefused = failure.errorCode === "SETUP_TOKEN_INVALID" || refusedFieldsOf(failure).setupToken;
   if (!isTokenRefused) return explainAccount(failure);
   setupToken.value = "";
-  return { link: text.start.setupLinkInvalid };
+  return { link: start.setupLinkInvalid };
 }
 
 /** A drawing of the new community. */
@@ -132,8 +134,8 @@ const Preview = ({ community }: { community: string }) => (
         </b>
         <div class={css.empty}>
           <Nest />
-          <b>{text.start.ready}</b>
-          <span>{text.start.readyText}</span>
+          <b>{start.ready}</b>
+          <span>{start.readyText}</span>
         </div>
       </div>
     </div>

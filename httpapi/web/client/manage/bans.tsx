@@ -8,26 +8,36 @@ import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
+import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
-import type { Ban, Timeout } from "../wire/types";
+import type { Ban, MemberMute, Timeout } from "../wire/types";
+import { useReloadWhenModerated } from "./moderated";
+import { openDialog } from "./open";
 import * as css from "./page.module.css";
 import { PersonRow } from "./person";
 
-/** The page with all current bans and timeouts. Moderators can end them here. */
+/** The page with all current bans, timeouts and voice mutes. Moderators can end them here. */
 export function Bans({ communityId }: { communityId: string }) {
   const sanctions = useLoad("bans", communityId, async () => {
-    const [bans, timeouts] = await Promise.all([
+    const [bans, timeouts, mutes] = await Promise.all([
       read("moderation.bans", { communityId }),
       read("moderation.timeouts", { communityId }),
+      read("moderation.mutes", { communityId }),
     ]);
-    keepUsers([...bans, ...timeouts].map(({ user }) => user));
-    return { bans, timeouts };
+    keepUsers([...bans, ...timeouts, ...mutes].map(({ user }) => user));
+    return { bans, timeouts, mutes };
   });
-  const { bans, timeouts } = sanctions.value ?? {};
-  const endSanction = (op: "moderation.unban" | "moderation.removeTimeout", userId: string) =>
+  useReloadWhenModerated(communityId, sanctions);
+  const { bans, timeouts, mutes } = sanctions.value ?? {};
+  const endSanction = (op: "moderation.unban" | "moderation.removeTimeout" | "moderation.unmute", userId: string) =>
     command(op, { communityId, userId }).then(() => sanctions.reload(), toastFailure);
   return (
     <>
+      {mayInCommunity("BAN_USER", communityId) && (
+        <Button onClick={() => openDialog(() => import("./ban-by-name"), { communityId })}>
+          {moderating.banByName}
+        </Button>
+      )}
       <LoadError of={sanctions} />
       <section class={css.section}>
         <h2>{manage.bans}</h2>
@@ -59,18 +69,30 @@ export function Bans({ communityId }: { communityId: string }) {
           ))}
         </Rows>
       </section>
+      <section class={css.section}>
+        <h2>{moderating.mutes}</h2>
+        {mutes?.length === 0 && <p class={css.note}>{moderating.noMutes}</p>}
+        <Rows>
+          {mutes?.map((mute) => (
+            <PersonRow key={mute.id} userId={mute.userId} about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}>
+              {mayInCommunity("MUTE_PARTICIPANT", communityId) && (
+                <Button size="small" onClick={() => endSanction("moderation.unmute", mute.userId)}>
+                  {moderating.unmute}
+                </Button>
+              )}
+            </PersonRow>
+          ))}
+        </Rows>
+      </section>
     </>
   );
 }
 
+const byModerator = ({ moderator }: Ban | Timeout | MemberMute) =>
+  manage.by(nameOf(moderator ?? undefined) || text.chat.deletedUser);
+
 /** When a ban or timeout ends, who has imposed it, and why. */
 function SanctionDetails({ of: sanction }: { of: Ban | Timeout }) {
   const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.permanent;
-  return (
-    <>
-      {[until, manage.by(nameOf(sanction.moderator ?? undefined) || text.chat.deletedUser), sanction.reason]
-        .filter(Boolean)
-        .join(" · ")}
-    </>
-  );
+  return <>{[until, byModerator(sanction), sanction.reason].filter(Boolean).join(" · ")}</>;
 }

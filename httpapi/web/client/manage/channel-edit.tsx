@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
+import { DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { channelOf } from "../state/channel";
 import { may } from "../state/permission";
@@ -9,22 +9,30 @@ import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
-import { PrivateSwitch, SlowMode } from "./channel-fields";
+import { CategoryField, PrivateSwitch, SlowMode, TopicField } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { KeepFiles, KeepMessages } from "./keep-messages";
+import { move } from "./move";
 import * as css from "./page.module.css";
+import { DialogWithPermissions } from "./permission-tabs";
 
 /** The dialog with the settings of a channel and, if it is private, its members. */
-export default function EditChannel({ channel, onClose }: { channel: Channel; onClose: () => void }) {
+export default function EditChannel(props: { channel: Channel; firstTab?: string; onClose: () => void }) {
+  const { channel, firstTab, onClose } = props;
   const current = channelOf(channel.id) ?? channel;
   const [name, setName] = useState(current.name);
+  const [topic, setTopic] = useState(current.topic ?? "");
+  const [categoryId, setCategoryId] = useState(current.categoryId ?? "");
   const [isPrivate, setPrivate] = useState(current.isPrivate);
   const [slowmodeSeconds, setSlowmodeSeconds] = useState(current.slowmodeSeconds);
   const [error, setError] = useState("");
   const [messageRetentionDays, setMessageRetentionDays] = useState(current.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(current.fileRetentionDays);
   const mayChange = may("UPDATE_CHANNEL", channel);
+  const isMoved = categoryId !== (current.categoryId ?? "");
   const hasChanges =
+    isMoved ||
+    topic.trim() !== (current.topic ?? "") ||
     name !== current.name ||
     isPrivate !== current.isPrivate ||
     slowmodeSeconds !== current.slowmodeSeconds ||
@@ -34,15 +42,17 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
     event.preventDefault();
     try {
       const settings = { name: name.trim(), isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
-      await command("channel.update", { id: channel.id, ...settings });
+      await command("channel.update", { id: channel.id, topic, ...settings });
+      if (isMoved) await move(current, { categoryId: categoryId || undefined });
       // If the channel has just become private, the dialog stays open, because it now shows the members.
       if (current.isPrivate || !isPrivate) onClose();
     } catch (reason) {
       setError(explain(reason));
     }
   };
-  return (
-    <Dialog title={manage.channelTitle(current.name)} onClose={onClose}>
+  const showsPeople = current.isPrivate && may("READ_MEMBER", channel);
+  const overview = (
+    <div class={css.form}>
       {mayChange && (
         <form class={css.form} onSubmit={submit}>
           <TextField
@@ -55,6 +65,8 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
             autocomplete="off"
             onInput={(event) => setName(event.currentTarget.value)}
           />
+          {channel.type === "TEXT" && <TopicField value={topic} onChange={setTopic} />}
+          <CategoryField communityId={channel.communityId} value={categoryId} onChange={setCategoryId} />
           <PrivateSwitch value={isPrivate} onChange={setPrivate} />
           {channel.type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
           {may("DELETE_CHANNEL", channel) && (
@@ -70,7 +82,12 @@ export default function EditChannel({ channel, onClose }: { channel: Channel; on
           </DialogActions>
         </form>
       )}
-      {current.isPrivate && <ChannelPeople channel={current} />}
-    </Dialog>
+      {showsPeople && <ChannelPeople channel={current} />}
+    </div>
+  );
+  return (
+    <DialogWithPermissions title={manage.channelTitle(current.name)} of={current} firstTab={firstTab} onClose={onClose}>
+      {(mayChange || showsPeople) && overview}
+    </DialogWithPermissions>
   );
 }

@@ -1,6 +1,9 @@
+import { TextArea } from "../parts/field";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
+import { categoriesIn } from "../state/category";
+import { layout } from "../text/layout";
 import { manage } from "../text/managing";
 import { formatDuration } from "./duration";
 
@@ -18,6 +21,32 @@ export function SlowMode({ value, onChange }: { value: number; onChange: (second
       options={choices.map((s) => ({ value: String(s), name: s ? formatDuration(s) : manage.off }))}
       onChange={(seconds) => onChange(Number(seconds))}
     />
+  );
+}
+
+interface TextProps {
+  value: string;
+  onChange: (value: string) => void;
+}
+
+export const TopicField = ({ value, onChange }: TextProps) => (
+  <TextArea
+    name="topic"
+    label={layout.topic}
+    hint={layout.topicHint}
+    rows={2}
+    maxLength={1024}
+    value={value}
+    onInput={(event) => onChange(event.currentTarget.value)}
+  />
+);
+
+/** The choice of a category, if the community has any. The value is empty for none. */
+export function CategoryField({ communityId, ...field }: TextProps & { communityId: string }) {
+  const options = (categoriesIn(communityId).value ?? []).map(({ id, name }) => ({ value: id, name }));
+  if (options.length === 0) return null;
+  return (
+    <SelectField label={layout.category} options={[{ value: "", name: layout.noCategory }, ...options]} {...field} />
   );
 }
 

@@ -1,13 +1,12 @@
-import { ArrowDown, ArrowUp, Ellipsis, Settings, Trash2, Users } from "lucide";
-import { useState } from "preact/hooks";
-import { IconButton } from "../parts/button";
-import { Menu, MenuItem } from "../parts/menu";
+import { Archive, ArchiveRestore, Settings, Trash2, Users } from "lucide";
+import { MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
-import { channelsIn, moveChannel } from "../state/channel";
-import { may } from "../state/permission";
+import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
+import { layout } from "../text/layout";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
+import { MoveItems } from "./move-items";
 import { openDialog } from "./open";
 
 export const openChannelSettings = (channel: Channel) => openDialog(() => import("./channel-edit"), { channel });
@@ -20,58 +19,43 @@ export const confirmChannelDeletion = ({ id, name }: Channel) =>
     action: () => command("channel.delete", { id }),
   });
 
-/** The menu button beside a channel. It is hidden if the user may do nothing in the menu. */
-export function ChannelMenu({ channel, class: name }: { channel: Channel; class?: string }) {
-  const [anchor, setAnchor] = useState<Element>();
-  const mayChange = may("UPDATE_CHANNEL", channel);
-  const mayDelete = may("DELETE_CHANNEL", channel);
-  const maySeePeople = channel.isPrivate && may("READ_MEMBER", channel);
-  if (!mayChange && !mayDelete && !maySeePeople) return null;
-  return (
-    <>
-      <IconButton
-        icon={Ellipsis}
-        label={text.manage.channelMenu(channel.name)}
-        class={name}
-        aria-haspopup="menu"
-        aria-expanded={!!anchor}
-        onClick={(event) => {
-          event.preventDefault(); // the button may be inside a link
-          setAnchor(event.currentTarget);
-        }}
-      />
-      {anchor && (
-        <Menu anchor={anchor} label={channel.name} onClose={() => setAnchor(undefined)}>
-          {(mayChange || maySeePeople) && (
-            <MenuItem icon={mayChange ? Settings : Users} onClick={() => openChannelSettings(channel)}>
-              {mayChange ? text.manage.channelSettings : text.manage.channelPeople}
-            </MenuItem>
-          )}
-          {mayChange && <MoveItems channel={channel} />}
-          {mayDelete && (
-            <MenuItem icon={Trash2} danger onClick={() => confirmChannelDeletion(channel)}>
-              {text.manage.deleteChannel}
-            </MenuItem>
-          )}
-        </Menu>
-      )}
-    </>
-  );
+/** Archives a channel after a confirmation, or restores it. */
+export function setArchived({ id, name }: Channel, archived: boolean) {
+  const action = () => command("channel.update", { id, archived });
+  if (!archived) return action().catch(toastFailure);
+  const texts = { title: layout.archiveTitle(name), note: layout.archiveNote, button: layout.archive };
+  return openDialog(() => import("./confirm"), { ...texts, action });
 }
 
-/** The menu entries that move a channel up and down among the channels of its type. */
-function MoveItems({ channel }: { channel: Channel }) {
-  const sameType = (channelsIn(channel.communityId).value ?? []).filter(({ type }) => type === channel.type);
-  const index = sameType.findIndex(({ id }) => id === channel.id);
-  const move = (to: number) => moveChannel(channel, to).catch(toastFailure);
+/** The entries of a channel's menu that manage the channel, as far as the user may. */
+export function ManageChannelItems({ channel }: { channel: Channel }) {
+  const mayChange = may("UPDATE_CHANNEL", channel);
+  const hasSettings =
+    mayChange ||
+    mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId) ||
+    (channel.type === "TEXT" && may("MANAGE_WEBHOOKS", channel));
+  const maySeePeople = channel.isPrivate && may("READ_MEMBER", channel);
   return (
     <>
-      <MenuItem icon={ArrowUp} disabled={index <= 0} onClick={() => move(index - 1)}>
-        {text.manage.moveUp}
-      </MenuItem>
-      <MenuItem icon={ArrowDown} disabled={index === sameType.length - 1} onClick={() => move(index + 1)}>
-        {text.manage.moveDown}
-      </MenuItem>
+      {(hasSettings || maySeePeople) && (
+        <MenuItem icon={hasSettings ? Settings : Users} onClick={() => openChannelSettings(channel)}>
+          {hasSettings ? text.manage.channelSettings : text.manage.channelPeople}
+        </MenuItem>
+      )}
+      {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}
+      {mayChange && (
+        <MenuItem
+          icon={channel.archivedAt ? ArchiveRestore : Archive}
+          onClick={() => setArchived(channel, !channel.archivedAt)}
+        >
+          {channel.archivedAt ? layout.restore : layout.archive}
+        </MenuItem>
+      )}
+      {may("DELETE_CHANNEL", channel) && (
+        <MenuItem icon={Trash2} danger onClick={() => confirmChannelDeletion(channel)}>
+          {text.manage.deleteChannel}
+        </MenuItem>
+      )}
     </>
   );
 }

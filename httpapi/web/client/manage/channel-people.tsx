@@ -5,8 +5,8 @@ import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { channelMembers, maxChannelMembers } from "../state/channel-member";
 import { me } from "../state/me";
+import { nameHere } from "../state/nickname";
 import { may } from "../state/permission";
-import { nameOf } from "../state/user";
 import { number } from "../text/format";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
@@ -36,7 +36,7 @@ export function ChannelPeople({ channel }: { channel: Channel }) {
         {people?.map(({ userId, user }) => (
           <PersonRow key={userId} userId={userId}>
             {may("DELETE_MEMBER", channel) && userId !== me.value?.id && (
-              <IconButton icon={X} label={manage.showOut(nameOf(user))} onClick={() => remove(userId)} />
+              <IconButton icon={X} label={manage.showOut(nameHere(user))} onClick={() => remove(userId)} />
             )}
           </PersonRow>
         ))}

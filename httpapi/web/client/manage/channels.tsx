@@ -1,52 +1,146 @@
-import { Hash, Lock, Plus, Settings, Trash2, Volume2 } from "lucide";
+import { ArchiveRestore, FolderPlus, GripVertical, Plus, Settings, Trash2, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { Row } from "../parts/rows";
-import { toastFailure } from "../parts/toast";
-import { channelsIn, moveChannel } from "../state/channel";
+import { channelGroupsIn } from "../state/category";
+import { channelsIn, isRestricted } from "../state/channel";
+import { onKeys } from "../state/key";
 import { may, mayInCommunity } from "../state/permission";
+import { layout } from "../text/layout";
 import { manage } from "../text/managing";
-import type { Channel } from "../wire/types";
-import { confirmChannelDeletion, openChannelSettings } from "./channel-menu";
+import type { Category, Channel } from "../wire/types";
+import { confirmCategoryDeletion, openCategorySettings, openNewCategory } from "./category-dialogs";
+import { followChannelDrags } from "./channel-drag";
+import { confirmChannelDeletion, openChannelSettings, setArchived } from "./channel-menu";
+import * as own from "./channels.module.css";
 import { formatDuration } from "./duration";
 import { openNewChannel } from "./menu";
+import { step } from "./move";
 import * as css from "./page.module.css";
-import { Sortable } from "./sortable";
+import type { Movable } from "./place";
+import * as sortable from "./sortable.module.css";
 
-/** The page on which the user edits and sorts the channels of a community. */
+/** The page on which the user edits and sorts the channels and categories of a community. */
 export function Channels({ communityId }: { communityId: string }) {
-  const channels = channelsIn(communityId).value ?? [];
-  const groups = [
-    { name: manage.textChannels, channels: channels.filter(({ type }) => type === "TEXT") },
-    { name: manage.voiceChannels, channels: channels.filter(({ type }) => type === "VOICE") },
-  ].filter((group) => group.channels.length > 0);
-  const move = (channel: Channel, to: number) => void moveChannel(channel, to).catch(toastFailure);
+  const groups = channelGroupsIn(communityId);
+  const archived = (channelsIn(communityId).value ?? []).filter(({ archivedAt }) => archivedAt);
+  const mayArrange = mayInCommunity("UPDATE_CHANNEL", communityId);
+  const list = useRef<HTMLDivElement>(null);
+  const [moved, setMoved] = useState<{ id: string; sentence: string }>();
+  useEffect(
+    () => (list.current ? followChannelDrags(list.current, communityId, "[data-handle]") : undefined),
+    [communityId],
+  );
+  useEffect(() => {
+    // When a row moves in the DOM, its handle loses the focus.
+    if (moved) list.current?.querySelector<HTMLElement>(`[data-handle="${moved.id}"]`)?.focus();
+  }, [moved]);
+
+  const handleOf = (item: Movable) => {
+    const stepBy = (direction: 1 | -1) => () =>
+      step(item, direction, (sentence) => setMoved({ id: item.id, sentence }));
+    return (
+      mayArrange && (
+        <IconButton
+          icon={GripVertical}
+          class={sortable.handle}
+          label={manage.move(item.name)}
+          data-handle={item.id}
+          onKeyDown={onKeys({ ArrowUp: stepBy(-1), ArrowDown: stepBy(1) })}
+        />
+      )
+    );
+  };
   return (
-    <>
+    <div ref={list}>
       <div class={css.toolbar}>
-        <p class={css.lead}>{manage.channelsLead}</p>
+        <p class={css.lead}>{layout.lead}</p>
+        {mayArrange && (
+          <Button icon={FolderPlus} onClick={() => openNewCategory(communityId)}>
+            {layout.newCategory}
+          </Button>
+        )}
         {mayInCommunity("CREATE_CHANNEL", communityId) && (
           <Button icon={Plus} kind="primary" onClick={() => openNewChannel(communityId)}>
             {manage.newChannel}
           </Button>
         )}
       </div>
-      {groups.map(({ name, channels }) => (
-        <section key={name} class={css.section}>
-          <h2>{name}</h2>
-          <Sortable label={name} items={channels} onMove={move}>
-            {(channel, handle) => <ChannelRow channel={channel} handle={handle} />}
-          </Sortable>
+      {groups.map(({ category, channels }) => (
+        <section key={category?.id ?? ""} class={own.group} data-category={category?.id ?? ""}>
+          {category ? (
+            <CategoryHeading category={category} handle={handleOf(category)} />
+          ) : (
+            groups.length > 1 && <Heading name={layout.noCategory} />
+          )}
+          <ChannelRows channels={channels} handleOf={handleOf} />
         </section>
       ))}
-    </>
+      {archived.length > 0 && (
+        <section class={own.group}>
+          <Heading name={manage.archived} />
+          <ChannelRows channels={archived} />
+        </section>
+      )}
+      <p class="hidden" aria-live="polite">
+        {moved?.sentence}
+      </p>
+    </div>
   );
 }
 
+interface HeadingProps {
+  name: string;
+  handle?: ComponentChildren;
+  children?: ComponentChildren;
+}
+
+const Heading = ({ name, handle, children }: HeadingProps) => (
+  <div class={own.heading} data-heading>
+    {handle}
+    <h2>{name}</h2>
+    {children}
+  </div>
+);
+
+function CategoryHeading({ category, handle }: { category: Category; handle: ComponentChildren }) {
+  const { id, name, communityId } = category;
+  return (
+    <Heading name={name} handle={handle}>
+      {mayInCommunity("CREATE_CHANNEL", communityId) && (
+        <IconButton icon={Plus} label={manage.newChannelIn(name)} onClick={() => openNewChannel(communityId, id)} />
+      )}
+      {mayInCommunity("UPDATE_CHANNEL", communityId) && (
+        <>
+          <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openCategorySettings(category)} />
+          <IconButton
+            icon={Trash2}
+            label={manage.deleteNamed(name)}
+            onClick={() => confirmCategoryDeletion(category)}
+          />
+        </>
+      )}
+    </Heading>
+  );
+}
+
+const ChannelRows = ({ channels, handleOf }: { channels: Channel[]; handleOf?: (of: Channel) => ComponentChildren }) =>
+  channels.length === 0 ? null : (
+    <ul class={sortable.list}>
+      {channels.map((channel) => (
+        <li key={channel.id} data-channel={channel.id}>
+          <ChannelRow channel={channel} handle={handleOf?.(channel)} />
+        </li>
+      ))}
+    </ul>
+  );
+
 function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentChildren }) {
-  const { name, isPrivate, slowmodeSeconds } = channel;
-  const icon = isPrivate ? Lock : channel.type === "VOICE" ? Volume2 : Hash;
+  const { name, isPrivate, slowmodeSeconds, archivedAt } = channel;
+  const icon = channel.type === "VOICE" && !archivedAt && !isRestricted(channel) ? Volume2 : channelIcon(channel);
   const about = [
     isPrivate && manage.private,
     slowmodeSeconds > 0 && manage.slow(formatDuration(slowmodeSeconds)),
@@ -54,12 +148,19 @@ function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentCh
   const mayChange = may("UPDATE_CHANNEL", channel);
   const start = (
     <>
-      {mayChange && handle}
+      {handle}
       <Icon of={icon} />
     </>
   );
   return (
     <Row start={start} title={name} hint={about.join(" · ")}>
+      {mayChange && archivedAt && (
+        <IconButton
+          icon={ArchiveRestore}
+          label={layout.restoreNamed(name)}
+          onClick={() => setArchived(channel, false)}
+        />
+      )}
       {mayChange && (
         <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openChannelSettings(channel)} />
       )}

@@ -1,9 +1,7 @@
 import { useState } from "preact/hooks";
-import { Button } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
+import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { reveal } from "../parts/reveal";
-import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import * as css from "./page.module.css";
@@ -54,14 +52,12 @@ export default function Confirm({ title, note, button, action, typed, onClose }:
             {error}
           </p>
         )}
-        <DialogActions>
-          <Button kind="quiet" onClick={onClose}>
-            {text.common.cancel}
-          </Button>
-          <Button kind="danger" type="submit" disabled={busy || (!!typed && input.trim() !== typed.trim())}>
-            {button}
-          </Button>
-        </DialogActions>
+        <SubmitActions
+          label={button}
+          kind="danger"
+          disabled={busy || (!!typed && input.trim() !== typed.trim())}
+          onCancel={onClose}
+        />
       </form>
     </Dialog>
   );

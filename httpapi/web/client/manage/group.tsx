@@ -7,8 +7,9 @@ import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
-import { keepUsers, nameOf } from "../state/user";
+import { keepUsers } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { command, read } from "../wire/connection";
@@ -78,7 +79,7 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
             {mayInCommunity("DELETE_ALIAS_GROUP_MEMBER", communityId) && (
               <IconButton
                 icon={X}
-                label={manage.showOut(nameOf(member))}
+                label={manage.showOut(nameHere(member))}
                 onClick={() => reloadAfter(command("alias.removeMember", { groupId, userId: member.id }))}
               />
             )}

@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { copyText } from "../parts/clipboard";
 import { Dialog } from "../parts/dialog";
+import { LocalLinkWarning } from "../parts/local-link-warning";
 import { communityOf } from "../state/community";
 import { findOrCreateInvite, type InviteTerms, linkOf } from "../state/invite";
 import { instance } from "../state/me";
@@ -20,6 +21,13 @@ import * as css from "./invite.module.css";
 // The options for the number of people and of days. 0: without a limit.
 const uses = [1, 10, 0];
 const days = [1, 7, 0];
+
+/** Whether people can create an account with the user's invites. */
+function allowsRegistration() {
+  const { registrationMode, memberInvites } = instance.value ?? {};
+  if (registrationMode === "CLOSED") return false;
+  return registrationMode === "OPEN" || !!memberInvites || mayOnServer("CREATE_INSTANCE_INVITE");
+}
 
 /** The dialog with an invite link and its QR code. Choosing other limits gives another link. */
 export default function InvitePeople({ communityId, onClose }: { communityId: string; onClose: () => void }) {
@@ -51,6 +59,7 @@ export default function InvitePeople({ communityId, onClose }: { communityId: st
         </figure>
         <div class={css.terms}>
           <LinkField link={link} />
+          <LocalLinkWarning link={location.origin} />
           {error && <p role="alert">{error}</p>}
           <Amount
             label={manage.worksFor}
@@ -66,9 +75,7 @@ export default function InvitePeople({ communityId, onClose }: { communityId: st
             value={terms.days ?? 0}
             onChange={(value) => changeTerms({ days: value || undefined })}
           />
-          {!mayOnServer("CREATE_INSTANCE_INVITE") && instance.value?.registrationMode !== "OPEN" && (
-            <p class={css.note}>{manage.accountsOnly}</p>
-          )}
+          {!allowsRegistration() && <p class={css.note}>{manage.accountsOnly}</p>}
           <p class={css.note}>
             {invite?.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways}{" "}
             {(mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("READ_INSTANCE_INVITE")) && (

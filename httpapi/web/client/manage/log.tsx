@@ -1,4 +1,4 @@
-import { Ban, DoorOpen, Pin, PinOff, Timer, TimerOff, Trash2, Undo2 } from "lucide";
+import { Ban, DoorOpen, Eraser, type IconNode, Mic, MicOff, Pin, PinOff, Timer, TimerOff, Trash2, Undo2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
@@ -6,13 +6,16 @@ import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { usePages } from "../parts/use-load";
-import { keepUsers, nameOf, userOf } from "../state/user";
+import { nameHere } from "../state/nickname";
+import { keepUsers, userOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
+import { moderating } from "../text/moderating";
 import { read } from "../wire/connection";
 import type { ModerationEntry } from "../wire/types";
 import { formatDuration } from "./duration";
+import { useReloadWhenModerated } from "./moderated";
 import * as css from "./page.module.css";
 
 type ModerationAction = ModerationEntry["action"];
@@ -49,6 +52,7 @@ export function Log({ communityId }: { communityId: string }) {
     const end = offset + logs.length;
     return { rows: logs, next: end < total ? String(end) : undefined };
   });
+  useReloadWhenModerated(communityId, source);
   return (
     <>
       <div class={css.toolbar}>
@@ -78,18 +82,36 @@ export function Log({ communityId }: { communityId: string }) {
   );
 }
 
+/** The metadata of an entry. */
+interface Details {
+  authorId?: string;
+  durationSeconds?: number;
+  deleteMessageSeconds?: number;
+  voiceMute?: boolean;
+  messageCount?: number;
+  reactionCount?: number;
+}
+
+const nameOfUser = (id: string | null | undefined) =>
+  id ? nameHere(userOf(id)) || text.common.somebody : text.chat.deletedUser;
+
+/** Several kinds of entries share an action, and their details tell them apart. */
+function describe({ action, moderatorId, targetUserId, metadata }: ModerationEntry): [IconNode, string] {
+  const { authorId, durationSeconds, deleteMessageSeconds, voiceMute, messageCount, reactionCount } = (metadata ??
+    {}) as Details;
+  const [by, whom] = [nameOfUser(moderatorId), nameOfUser(targetUserId ?? authorId)];
+  const { logged } = moderating;
+  if (voiceMute) return action === "TIMEOUT_USER" ? [MicOff, logged.mute(by, whom)] : [Mic, logged.unmute(by, whom)];
+  if (reactionCount) return [Eraser, logged.reactions(by, reactionCount, whom)];
+  if (messageCount) return [Trash2, logged.messages(by, messageCount, authorId && whom)];
+  if (deleteMessageSeconds) return [Ban, logged.banAndDelete(by, whom, formatDuration(deleteMessageSeconds))];
+  return [icons[action], manage.logged[action](by, whom, durationSeconds ? formatDuration(durationSeconds) : "")];
+}
+
 function Entry({ entry }: { entry: ModerationEntry }) {
-  const { authorId, durationSeconds } = (entry.metadata ?? {}) as { authorId?: string; durationSeconds?: number };
-  const target = entry.targetUserId ?? authorId;
-  const nameOfUser = (id: string | null | undefined) =>
-    id ? nameOf(userOf(id)) || text.common.somebody : text.chat.deletedUser;
-  const timeoutLength = durationSeconds ? formatDuration(durationSeconds) : "";
+  const [icon, title] = describe(entry);
   return (
-    <Row
-      start={<Icon of={icons[entry.action]} />}
-      title={manage.logged[entry.action](nameOfUser(entry.moderatorId), nameOfUser(target), timeoutLength)}
-      hint={entry.reason && <q>{entry.reason}</q>}
-    >
+    <Row start={<Icon of={icon} />} title={title} hint={entry.reason && <q>{entry.reason}</q>}>
       <time class={css.note} dateTime={entry.createdAt}>
         {moment(entry.createdAt)}
       </time>

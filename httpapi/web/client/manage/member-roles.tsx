@@ -5,10 +5,13 @@ import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { UserRoles } from "../settings/user-roles";
+import { nameHere } from "../state/nickname";
 import { isServerOwner, mayGrant, mayOnServer } from "../state/permission";
+import { mayManageRole } from "../state/rank";
 import { isMemberRole, rolesIn } from "../state/role";
-import { nameOf, userOf } from "../state/user";
+import { userOf } from "../state/user";
 import { manage } from "../text/managing";
+import { roleTexts } from "../text/roles";
 import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
 import type { Role } from "../wire/types";
@@ -33,12 +36,21 @@ export default function MemberRoles(props: { communityId: string; userId: string
       toastFailure(reason);
     });
   };
-  const roles = rolesIn(communityId).value?.filter((role) => !isMemberRole(role)) ?? [];
+  const roles =
+    rolesIn(communityId).value?.filter((role) => !isMemberRole(role) && (role.botId ?? userId) === userId) ?? [];
+  const whyNot = (role: Role) => {
+    if (role.botId) return roleTexts.ofBot;
+    if (!mayManageRole(communityId, role)) return roleTexts.notBelowShort;
+    return mayGrant(role, communityId) ? undefined : roleTexts.exceedsOwn;
+  };
   // Inviting new people is a right on the whole server. It is set here as well, because moderators look for it here.
   const mayLetInvite =
-    mayOnServer("UPDATE_USER") && mayOnServer("READ_INSTANCE_SETTINGS") && !isServerOwner(userOf(userId));
+    mayOnServer("UPDATE_USER") &&
+    mayOnServer("READ_INSTANCE_SETTINGS") &&
+    !isServerOwner(userOf(userId)) &&
+    !userOf(userId)?.bot;
   return (
-    <Dialog title={manage.rolesOf(nameOf(userOf(userId)))} onClose={onClose}>
+    <Dialog title={manage.rolesOf(nameHere(userOf(userId)))} onClose={onClose}>
       <LoadError of={assigned.failure ? assigned : rolesIn(communityId)} />
       <Rows>
         {memberRoleIds &&
@@ -47,7 +59,8 @@ export default function MemberRoles(props: { communityId: string; userId: string
               key={role.id}
               label={roleName(role)}
               checked={memberRoleIds.includes(role.id)}
-              disabled={!mayGrant(role, communityId)}
+              hint={whyNot(role)}
+              disabled={!!whyNot(role)}
               onChange={(give) => setRole(role, give)}
             />
           ))}

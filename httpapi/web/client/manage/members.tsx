@@ -6,14 +6,17 @@ import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
 import { Rows } from "../parts/rows";
 import { usePages, useSettled } from "../parts/use-load";
-import { holdersOf, isMemberRole, rolesIn } from "../state/role";
-import { keepUsers, nameOf, userOf } from "../state/user";
+import { rolesOf } from "../state/member-role";
+import { keepMembers, nameIn } from "../state/nickname";
+import { isMemberRole } from "../state/role";
+import { userOf } from "../state/user";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import { on, read } from "../wire/connection";
 import type { Membership } from "../wire/types";
 import { ModerationItems } from "./moderate";
 import * as css from "./page.module.css";
+import { PendingMember } from "./pending";
 import { PersonRow } from "./person";
 import { roleName } from "./role-name";
 
@@ -29,7 +32,7 @@ export function Members({ communityId }: { communityId: string }) {
     more,
   } = usePages("members", `${communityId} ${search}`, async (continuationToken) => {
     const rows = await read("member.search", { communityId, query: search, limit: pageSize, continuationToken });
-    keepUsers(rows.map(({ user }) => user));
+    keepMembers(communityId, rows);
     return { rows, next: rows.length < pageSize ? undefined : rows.at(-1)?.userId };
   });
   const departedIds = useDeparted(communityId);
@@ -85,12 +88,11 @@ function useDeparted(communityId: string): ReadonlySet<string> {
 function MemberRow({ communityId, member }: { communityId: string; member: Membership }) {
   const [anchor, setAnchor] = useState<Element>();
   const id = member.userId;
-  const name = nameOf(userOf(id));
-  const roles = (rolesIn(communityId).value ?? []).filter(
-    (role) => !isMemberRole(role) && holdersOf(communityId, role.id).value?.some(({ userId }) => userId === id),
-  );
+  const name = nameIn(communityId, userOf(id));
+  const roles = rolesOf(communityId, id).filter((role) => !isMemberRole(role));
   return (
     <PersonRow userId={id} about={manage.since(moment(member.joinedAt))}>
+      {member.pending && <PendingMember communityId={communityId} userId={id} name={name} />}
       <span class={css.tags}>
         {roles.map((role) => (
           <span key={role.id} class={css.tag}>

@@ -1,10 +1,12 @@
-import { Ban, DoorOpen, Tags, Timer, Trash2 } from "lucide";
+import { Ban, DoorOpen, Pencil, Tags, Timer, Trash2 } from "lucide";
 import { MenuItem } from "../parts/menu";
 import { me } from "../state/me";
 import type { ChannelRef } from "../state/permission";
 import { may, mayInCommunity, maySanction } from "../state/permission";
+import { mayChangeRolesOf, outranks } from "../state/rank";
 import { userOf } from "../state/user";
 import { text } from "../text";
+import type { Action } from "../wire/types";
 import { openDialog } from "./open";
 import type { Sanction } from "./sanction";
 
@@ -19,6 +21,12 @@ interface Props {
 export function ModerationItems({ communityId, userId, message }: Props) {
   const { manage } = text;
   const member = userOf(userId) ?? { id: userId };
+  const mayActOn = (permission: Action) =>
+    maySanction(permission, member, communityId) && outranks(communityId, userId);
+  const mayRename = () =>
+    userId === me.value?.id
+      ? mayInCommunity("CHANGE_NICKNAME", communityId) || mayInCommunity("MANAGE_NICKNAMES", communityId)
+      : mayActOn("MANAGE_NICKNAMES");
   const openSanction = (kind: Sanction) => () => openDialog(() => import("./sanction"), { communityId, userId, kind });
   return (
     <>
@@ -31,22 +39,27 @@ export function ModerationItems({ communityId, userId, message }: Props) {
           {manage.removeMessage}
         </MenuItem>
       )}
-      {!message && mayInCommunity("UPDATE_MEMBER", communityId) && (
+      {!message && mayInCommunity("UPDATE_MEMBER", communityId) && mayChangeRolesOf(communityId, userId) && (
         <MenuItem icon={Tags} onClick={() => openDialog(() => import("./member-roles"), { communityId, userId })}>
           {manage.changeRoles}
         </MenuItem>
       )}
-      {maySanction("TIMEOUT_USER", member, communityId) && (
+      {!message && mayRename() && (
+        <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./nickname"), { communityId, userId })}>
+          {manage.changeNickname}
+        </MenuItem>
+      )}
+      {mayActOn("TIMEOUT_USER") && (
         <MenuItem icon={Timer} onClick={openSanction("timeout")}>
           {manage.timeout}
         </MenuItem>
       )}
-      {maySanction("KICK_USER", member, communityId) && (
+      {mayActOn("KICK_USER") && (
         <MenuItem icon={DoorOpen} danger onClick={openSanction("kick")}>
           {manage.kick}
         </MenuItem>
       )}
-      {maySanction("BAN_USER", member, communityId) && (
+      {mayActOn("BAN_USER") && (
         <MenuItem icon={Ban} danger onClick={openSanction("ban")}>
           {manage.ban}
         </MenuItem>

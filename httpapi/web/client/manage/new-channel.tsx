@@ -1,21 +1,33 @@
-import { Hash, Volume2 } from "lucide";
+import { Hash, MessagesSquare, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
-import { Button } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
+import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
+import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
-import { text } from "../text";
 import { explain } from "../text/failure";
+import { forum } from "../text/forum";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import { Cards } from "./cards";
-import { PrivateSwitch, SlowMode } from "./channel-fields";
+import { CategoryField, PrivateSwitch, SlowMode } from "./channel-fields";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
+import { type Preset, Presets, presetsFor } from "./presets";
+
+interface Props {
+  communityId: string;
+  /** The category that is chosen at first. */
+  categoryId?: string;
+  onClose: () => void;
+}
 
 /** The dialog that creates a channel and opens it. */
-export default function NewChannel({ communityId, onClose }: { communityId: string; onClose: () => void }) {
-  const [type, setType] = useState<"TEXT" | "VOICE">("TEXT");
+export default function NewChannel({ communityId, categoryId: firstCategory = "", onClose }: Props) {
+  const [categoryId, setCategoryId] = useState(firstCategory);
+  const [kind, setKind] = useState<"TEXT" | "FORUM" | "VOICE">("TEXT");
+  const type = kind === "VOICE" ? "VOICE" : "TEXT";
+  const [chosenPreset, choosePreset] = useState<Preset>("NORMAL");
+  const preset = presetsFor(type).includes(chosenPreset) ? chosenPreset : "NORMAL";
   const [isPrivate, setPrivate] = useState(false);
   const [slowmodeSeconds, setSlowmodeSeconds] = useState(0);
   const [error, setError] = useState("");
@@ -26,10 +38,12 @@ export default function NewChannel({ communityId, onClose }: { communityId: stri
     setBusy(true);
     try {
       const slow = type === "TEXT" ? slowmodeSeconds : 0;
-      const channel = await command("channel.create", {
+      const channel = await command(kind === "FORUM" ? "forum.create" : "channel.create", {
         communityId,
         name,
         type,
+        categoryId: categoryId || undefined,
+        preset: preset === "NORMAL" ? undefined : preset,
         isPrivate,
         slowmodeSeconds: slow,
       });
@@ -46,10 +60,11 @@ export default function NewChannel({ communityId, onClose }: { communityId: stri
       <form class={css.form} onSubmit={submit}>
         <Cards
           label={manage.kind}
-          value={type}
-          onChange={setType}
+          value={kind}
+          onChange={setKind}
           options={[
             { value: "TEXT", name: manage.textChannel, hint: manage.textChannelHint, icon: Hash },
+            { value: "FORUM", name: forum.forum, hint: forum.forumHint, icon: MessagesSquare },
             { value: "VOICE", name: manage.voiceChannel, hint: manage.voiceChannelHint, icon: Volume2 },
           ]}
         />
@@ -62,16 +77,13 @@ export default function NewChannel({ communityId, onClose }: { communityId: stri
           maxLength={100}
           autocomplete="off"
         />
+        <CategoryField communityId={communityId} value={categoryId} onChange={setCategoryId} />
+        {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
+          <Presets type={type} value={preset} inherits={!!categoryId} onChoose={choosePreset} />
+        )}
         <PrivateSwitch value={isPrivate} onChange={setPrivate} />
         {type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
-        <DialogActions>
-          <Button kind="quiet" onClick={onClose}>
-            {text.common.cancel}
-          </Button>
-          <Button kind="primary" type="submit" disabled={busy}>
-            {manage.create}
-          </Button>
-        </DialogActions>
+        <SubmitActions label={manage.create} disabled={busy} onCancel={onClose} />
       </form>
     </Dialog>
   );

@@ -14,11 +14,13 @@ interface Props {
   /** Whether the permission was changed and not saved. */
   changed: boolean;
   disabled: boolean;
+  /** Why this one permission can't be changed. */
+  reason: string | undefined;
   onChange: (on: boolean) => void;
 }
 
 /** A permission that a role may have, with a switch. It is marked if the role allows only some of its actions. */
-export function PermissionRow({ entry, actions, changed, disabled, onChange }: Props) {
+export function PermissionRow({ entry, actions, changed, disabled, reason, onChange }: Props) {
   const id = useId();
   const allowedCount = entry.actions.filter((action) => actions.has(action)).length;
   const isComplete = allowedCount === entry.actions.length;
@@ -29,13 +31,13 @@ export function PermissionRow({ entry, actions, changed, disabled, onChange }: P
     </span>
   );
   return (
-    <Row title={title} hint={entry.hint} for={id}>
+    <Row title={title} hint={[entry.hint, reason].filter(Boolean).join(" ")} for={id}>
       <Switch
         id={id}
         label={entry.name}
         describedBy={`${id}-note`}
         checked={isComplete}
-        disabled={disabled}
+        disabled={disabled || !!reason}
         onChange={onChange}
       />
     </Row>

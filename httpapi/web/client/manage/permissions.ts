@@ -3,23 +3,33 @@ import type { Action } from "../wire/types";
 
 /**
  * The permissions that the settings of a role show, in groups. A permission may consist of several actions of the
- * server that are useful only together. Actions that the server never checks are left out.
+ * server that are useful only together. Actions that the server never checks are left out, and those of future
+ * features go with the action from which they were split.
  */
 const actionsByPermission = {
   talking: {
     read: ["READ_COMMUNITY", "READ_CHANNEL", "READ_MESSAGE"],
     write: ["CREATE_MESSAGE"],
+    embed: ["EMBED_LINKS"],
+    attach: ["ATTACH_FILES"],
+    polls: ["CREATE_POLL"],
     react: ["CREATE_REACTION", "DELETE_REACTION"],
+    mentionEveryone: ["MENTION_EVERYONE"],
     mentionGroups: ["READ_ALIAS_GROUP", "READ_ALIAS_GROUP_MEMBER"],
     pin: ["PIN_MESSAGE", "UNPIN_MESSAGE"],
   },
   calls: {
-    join: ["JOIN_CHANNEL"],
+    join: ["JOIN_CHANNEL", "READ_SOUNDBOARD_SOUND"],
+    speak: ["SPEAK"],
+    video: ["VIDEO"],
+    share: ["SCREEN_SHARE"],
     replay: ["CAPTURE_REPLAY"],
-    mute: ["MUTE_PARTICIPANT"],
+    mute: ["MUTE_PARTICIPANT", "MOVE_PARTICIPANT"],
   },
   people: {
     seeMembers: ["READ_MEMBER"],
+    nickname: ["CHANGE_NICKNAME"],
+    nicknames: ["MANAGE_NICKNAMES"],
     invite: ["CREATE_INVITE"],
     addMembers: ["CREATE_MEMBER"],
     removeMembers: ["DELETE_MEMBER"],
@@ -27,6 +37,7 @@ const actionsByPermission = {
   },
   order: {
     deleteMessages: ["DELETE_ANY_MESSAGE"],
+    threads: ["MANAGE_THREADS"],
     timeout: ["TIMEOUT_USER"],
     kick: ["KICK_USER"],
     ban: ["BAN_USER"],
@@ -36,7 +47,10 @@ const actionsByPermission = {
   },
   running: {
     about: ["UPDATE_COMMUNITY"],
-    channels: ["CREATE_CHANNEL", "UPDATE_CHANNEL"],
+    emoji: ["MANAGE_EMOJIS"],
+    channels: ["CREATE_CHANNEL", "UPDATE_CHANNEL", "CREATE_SOUNDBOARD_SOUND", "DELETE_SOUNDBOARD_SOUND"],
+    webhooks: ["MANAGE_WEBHOOKS"],
+    overrides: ["MANAGE_CHANNEL_PERMISSIONS"],
     deleteChannels: ["DELETE_CHANNEL"],
     groups: [
       "CREATE_ALIAS_GROUP",
@@ -56,7 +70,25 @@ export type PermissionGroup = keyof Groups;
 export type Permission = { [G in PermissionGroup]: keyof Groups[G] }[PermissionGroup];
 
 /** Permissions with which a member can do lasting damage. The settings mark them. */
-const powerful = new Set<Permission>(["giveRoles", "roles", "deleteCommunity"]);
+const powerful = new Set<Permission>(["giveRoles", "overrides", "roles", "deleteCommunity"]);
+
+/** The permissions that a self-assignable role can have. */
+const everyday = new Set<Permission>([
+  "read",
+  "write",
+  "embed",
+  "attach",
+  "polls",
+  "react",
+  "mentionGroups",
+  "join",
+  "speak",
+  "video",
+  "share",
+  "replay",
+  "seeMembers",
+  "nickname",
+]);
 
 export interface PermissionEntry {
   key: Permission;
@@ -64,6 +96,7 @@ export interface PermissionEntry {
   hint: string | undefined;
   actions: Action[];
   powerful: boolean;
+  everyday: boolean;
 }
 
 /** All permissions in groups, with names and hints in the user's language. */
@@ -72,6 +105,6 @@ export const permissions = (): { name: string; entries: PermissionEntry[] }[] =>
     name: manage.permissionGroups[group],
     entries: (Object.entries(actionsByPermission[group]) as [Permission, Action[]][]).map(([key, actions]) => {
       const [name = "", hint] = manage.permissions[key];
-      return { key, name, hint, actions, powerful: powerful.has(key) };
+      return { key, name, hint, actions, powerful: powerful.has(key), everyday: everyday.has(key) };
     }),
   }));

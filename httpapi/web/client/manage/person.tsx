@@ -1,12 +1,15 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
+import { BotTag } from "../parts/bot-tag";
 import { TextField } from "../parts/field";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { Row } from "../parts/rows";
 import { useLoad, useSettled } from "../parts/use-load";
-import { keepUsers, nameOf, type User, userOf } from "../state/user";
+import { onKeys } from "../state/key";
+import { nameHere } from "../state/nickname";
+import { keepUsers, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { read } from "../wire/connection";
@@ -25,14 +28,22 @@ export function PersonRow({ userId: id, about, children }: RowProps) {
   const user = userOf(id);
   const face = <Avatar user={user ?? { id, avatarUrl: null }} size="small" />;
   return (
-    <Row start={face} title={nameOf(user) || text.common.somebody} hint={about ?? usernameIfDifferent(user)}>
+    <Row
+      start={face}
+      title={
+        <>
+          {nameHere(user) || text.common.somebody} <BotTag of={user} />
+        </>
+      }
+      hint={about ?? usernameIfDifferent(user)}
+    >
       {children}
     </Row>
   );
 }
 
 /** The username, if the person has another display name. */
-const usernameIfDifferent = (user: User | undefined) => nameOf(user) !== user?.username && user?.username;
+const usernameIfDifferent = (user: User | undefined) => nameHere(user) !== user?.username && user?.username;
 
 interface PickerProps {
   label: string;
@@ -70,11 +81,6 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
   useEffect(() => {
     if (found && found.query === entered.current) pickFirst();
   }, [found]);
-  const onKeyDown = (event: KeyboardEvent) => {
-    if (event.key !== "Enter") return;
-    event.preventDefault(); // a form around the field must not be sent
-    pickFirst();
-  };
   return (
     <div class={css.picker} {...useKeptFocus<HTMLDivElement>()}>
       <TextField
@@ -84,7 +90,7 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
         autocomplete="off"
         placeholder={manage.findMember}
         value={query}
-        onKeyDown={onKeyDown}
+        onKeyDown={onKeys({ Enter: pickFirst })}
         onInput={(event) => {
           entered.current = "";
           setQuery(event.currentTarget.value);
@@ -103,9 +109,9 @@ function SearchResult({ userId: id, onClick }: { userId: string; onClick: () => 
   const user = userOf(id);
   if (!user) return null;
   return (
-    <button type="button" aria-label={manage.add(nameOf(user))} onClick={onClick}>
+    <button type="button" aria-label={manage.add(nameHere(user))} onClick={onClick}>
       <Avatar user={user} size="tiny" />
-      <span>{nameOf(user)}</span>
+      <span>{nameHere(user)}</span>
       {usernameIfDifferent(user) && <small>{user.username}</small>}
     </button>
   );

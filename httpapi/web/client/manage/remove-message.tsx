@@ -1,8 +1,7 @@
 import { useState } from "preact/hooks";
-import { Button } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
-import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { nameHere } from "../state/nickname";
+import { userOf } from "../state/user";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
@@ -24,18 +23,11 @@ export default function RemoveMessage(props: { messageId: string; authorId: stri
     }
   };
   return (
-    <Dialog title={manage.removeMessageTitle(nameOf(userOf(authorId)))} onClose={onClose}>
+    <Dialog title={manage.removeMessageTitle(nameHere(userOf(authorId)))} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <p class={css.lead}>{manage.removeMessageNote}</p>
         <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
-        <DialogActions>
-          <Button kind="quiet" onClick={onClose}>
-            {text.common.cancel}
-          </Button>
-          <Button kind="danger" type="submit">
-            {manage.removeMessage}
-          </Button>
-        </DialogActions>
+        <SubmitActions label={manage.removeMessage} kind="danger" onCancel={onClose} />
       </form>
     </Dialog>
   );

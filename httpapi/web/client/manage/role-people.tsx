@@ -4,6 +4,7 @@ import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { mayGrant, mayInCommunity } from "../state/permission";
+import { mayChangeRolesOf, mayManageRole } from "../state/rank";
 import { holdersOf } from "../state/role";
 import { number } from "../text/format";
 import { manage } from "../text/managing";
@@ -21,7 +22,11 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
   const people = holders.value;
   if (!people) return <LoadError of={holders} />;
   const roleFields = { communityId, roleId: role.id };
-  const mayGive = mayInCommunity("UPDATE_MEMBER", communityId) && mayGrant(role, communityId);
+  const mayGive =
+    !role.botId &&
+    mayInCommunity("UPDATE_MEMBER", communityId) &&
+    mayGrant(role, communityId) &&
+    mayManageRole(communityId, role);
   return (
     <section class={css.people}>
       <h2>{manage.roleHolders(people.length)}</h2>
@@ -36,7 +41,7 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
       <Rows>
         {people.slice(0, maxShown).map(({ userId, displayName, username }) => (
           <PersonRow key={userId} userId={userId}>
-            {mayGive && (
+            {mayGive && mayChangeRolesOf(communityId, userId) && (
               <IconButton
                 icon={X}
                 label={manage.takeRole(displayName || username)}

@@ -4,15 +4,18 @@ import { TextField } from "../parts/field";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
 import { mayGrant, mayInCommunity } from "../state/permission";
+import { isAboveRole, mayManageRole } from "../state/rank";
 import { createRole, holdersOf, isMemberRole } from "../state/role";
 import { manage } from "../text/managing";
+import { roleTexts } from "../text/roles";
 import { command } from "../wire/connection";
 import type { Action, Role } from "../wire/types";
 import { openDialog } from "./open";
 import * as page from "./page.module.css";
 import { PermissionRow } from "./permission";
-import { permissions } from "./permissions";
+import { type PermissionEntry, permissions } from "./permissions";
 import { roleName } from "./role-name";
+import { RoleSettings, type Settings } from "./role-settings";
 import * as css from "./roles.module.css";
 import { SaveBar } from "./save-bar";
 
@@ -20,32 +23,47 @@ interface Props {
   communityId: string;
   /** The role to edit; undefined: a new role. */
   role: Role | undefined;
-  /** The actions that a new role allows at first. */
-  initialActions: Action[];
   /** Called with the id of the new role. */
   onCreate: (id: string) => void;
 }
 
-/** The form for the name and the permissions of a role. */
-export function RoleEditor({ communityId, role, initialActions, onCreate }: Props) {
-  const savedActions = new Set(role?.actions ?? initialActions);
+const newSettings: Settings = { color: null, hoist: false, mentionable: false, selfAssignable: false };
+
+/** The form for the name, the settings and the permissions of a role. */
+export function RoleEditor({ communityId, role, onCreate }: Props) {
+  const savedActions = new Set(role?.actions);
   const savedName = role?.name ?? "";
+  const saved: Settings = role ?? newSettings;
   const [name, setName] = useState(savedName);
   const [actions, setActions] = useState<ReadonlySet<Action>>(savedActions);
+  const [edited, setEdited] = useState<Partial<Settings>>({});
+  const settings = { ...saved, ...edited };
   const all = permissions().flatMap(({ entries }) => entries);
   const isChanged = (of: Action[]) => of.some((action) => actions.has(action) !== savedActions.has(action));
-  const changes = all.filter((entry) => isChanged(entry.actions)).length + (name !== savedName ? 1 : 0);
-  // The server refuses changes of a role that allows something which the user may not do himself.
-  const isAboveUser = !mayGrant(role ?? { actions: initialActions }, communityId);
-  const isLocked = isAboveUser || !mayInCommunity(role ? "UPDATE_ROLE" : "CREATE_ROLE", communityId);
+  const changedPermissions = all.filter((entry) => isChanged(entry.actions)).length;
+  const changedSettings = Object.entries(edited).filter(([key, value]) => saved[key as keyof Settings] !== value);
+  const changes = changedPermissions + changedSettings.length + (name !== savedName ? 1 : 0);
+  const whyLocked = role && whyNotEditable(communityId, role);
+  // The server refuses new permissions for a role that allows something which the user may not do himself.
+  const exceedsUser = !!role && !mayGrant(role, communityId);
+  const isOn = (entry: PermissionEntry) => entry.actions.some((action) => actions.has(action));
+  const moderating = all.filter((entry) => !entry.everyday && isOn(entry)).map((entry) => entry.name);
+  const whyNot = (entry: PermissionEntry) => {
+    if (whyLocked) return undefined;
+    if (!mayGrant(entry, communityId)) return roleTexts.notHeld;
+    return settings.selfAssignable && !entry.everyday && !isOn(entry) ? roleTexts.notSelfAssignable : undefined;
+  };
   const undo = () => {
     setName(savedName);
     setActions(savedActions);
+    setEdited({});
   };
   const save = async () => {
-    const change = { communityId, name: name.trim(), actions: [...actions] };
-    if (role) await command("role.update", { roleId: role.id, ...change });
-    else onCreate((await createRole(change)).id);
+    const change = { communityId, name: name.trim(), ...edited };
+    // A role without a position comes from a node that doesn't know all actions, so the list lacks some.
+    const whole = { ...change, actions: [...actions], exactActions: role?.position !== 0 };
+    if (role) await command("role.update", { roleId: role.id, ...(changedPermissions > 0 ? whole : change) });
+    else onCreate((await createRole({ ...newSettings, ...whole })).id);
   };
   return (
     <div class={page.form}>
@@ -59,12 +77,21 @@ export function RoleEditor({ communityId, role, initialActions, onCreate }: Prop
           label={manage.roleName}
           value={name}
           required
+          disabled={!!whyLocked}
           maxLength={50}
           autocomplete="off"
           onInput={(event) => setName(event.currentTarget.value)}
         />
       )}
-      {isAboveUser && <p class={page.note}>{manage.roleAbove}</p>}
+      {(whyLocked || exceedsUser) && <p class={page.note}>{whyLocked || manage.roleAbove}</p>}
+      <RoleSettings
+        name={role?.isDefault ? roleName(role) : name}
+        role={role}
+        settings={settings}
+        disabled={!!whyLocked}
+        notSelfAssignable={moderating.length > 0 ? roleTexts.turnOffFirst(moderating.join(", ")) : undefined}
+        onChange={(change) => setEdited({ ...edited, ...change })}
+      />
       {permissions().map((group) => (
         <section key={group.name} class={css.group}>
           <h2>{group.name}</h2>
@@ -75,21 +102,31 @@ export function RoleEditor({ communityId, role, initialActions, onCreate }: Prop
                 entry={entry}
                 actions={actions}
                 changed={isChanged(entry.actions)}
-                disabled={isLocked || !mayGrant(entry, communityId)}
+                disabled={!!whyLocked || exceedsUser}
+                reason={whyNot(entry)}
                 onChange={(on) => setActions(withActions(actions, entry.actions, on))}
               />
             ))}
           </Rows>
         </section>
       ))}
-      {role && !role.isDefault && mayInCommunity("DELETE_ROLE", communityId) && (
-        <div>
-          <Button onClick={() => confirmDeletion(communityId, role)}>{manage.deleteRole}</Button>
-        </div>
-      )}
+      {role &&
+        !role.isDefault &&
+        !role.botId &&
+        mayInCommunity("DELETE_ROLE", communityId) &&
+        isAboveRole(communityId, role) && (
+          <div>
+            <Button onClick={() => confirmDeletion(communityId, role)}>{manage.deleteRole}</Button>
+          </div>
+        )}
       <SaveBar changes={name.trim() ? changes : 0} onUndo={undo} onSave={save} />
     </div>
   );
+}
+
+function whyNotEditable(communityId: string, role: Role): string | undefined {
+  if (!mayInCommunity("UPDATE_ROLE", communityId)) return roleTexts.mayNotEdit;
+  return mayManageRole(communityId, role) ? undefined : roleTexts.notBelow;
 }
 
 function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolean): ReadonlySet<Action> {

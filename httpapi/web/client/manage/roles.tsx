@@ -1,18 +1,25 @@
-import { Plus } from "lucide";
+import { ArrowUpDown, Plus } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { mayInCommunity } from "../state/permission";
+import { isAboveRole } from "../state/rank";
 import { holdersOf, isMemberRole, rolesIn } from "../state/role";
 import { manage } from "../text/managing";
+import { roleTexts } from "../text/roles";
 import type { Role } from "../wire/types";
+import { openDialog } from "./open";
 import { RoleEditor } from "./role";
+import { RoleDot } from "./role-dot";
 import { roleName } from "./role-name";
 import { RolePeople } from "./role-people";
 import * as css from "./roles.module.css";
 
 /** The value of `chosen` while the user creates a role. */
 const newRole = "new";
+
+/** With more roles than this, only the chosen one shows its number of members, because each is a request. */
+const maxCounted = 20;
 
 /** The page with the roles of a community, and the permissions and members of the chosen one. */
 export function Roles({ communityId }: { communityId: string }) {
@@ -25,23 +32,32 @@ export function Roles({ communityId }: { communityId: string }) {
       <nav class={css.list} aria-label={manage.pages.roles}>
         {roles.map((r) => (
           <button key={r.id} type="button" aria-current={r.id === role?.id} onClick={() => setChosen(r.id)}>
+            <RoleDot color={r.color} />
             <span>{roleName(r)}</span>
-            {!isMemberRole(r) && <HolderCount communityId={communityId} role={r} />}
+            {!isMemberRole(r) && (roles.length <= maxCounted || r === role) && (
+              <HolderCount communityId={communityId} role={r} />
+            )}
           </button>
         ))}
-        {mayInCommunity("CREATE_ROLE", communityId) && (
-          <Button icon={Plus} size="small" onClick={() => setChosen(newRole)}>
-            {manage.newRole}
-          </Button>
-        )}
+        <div class={css.buttons}>
+          {mayInCommunity("CREATE_ROLE", communityId) && (
+            <Button icon={Plus} size="small" onClick={() => setChosen(newRole)}>
+              {manage.newRole}
+            </Button>
+          )}
+          {mayInCommunity("UPDATE_ROLE", communityId) &&
+            roles.some((r) => !isMemberRole(r) && isAboveRole(communityId, r)) && (
+              <Button
+                icon={ArrowUpDown}
+                size="small"
+                onClick={() => openDialog(() => import("./role-order"), { communityId })}
+              >
+                {roleTexts.reorder}
+              </Button>
+            )}
+        </div>
       </nav>
-      <RoleEditor
-        key={role?.id ?? newRole}
-        communityId={communityId}
-        role={role}
-        initialActions={roles.find(isMemberRole)?.actions ?? []}
-        onCreate={setChosen}
-      />
+      <RoleEditor key={role?.id ?? newRole} communityId={communityId} role={role} onCreate={setChosen} />
       {role && !isMemberRole(role) && <RolePeople key={role.id} communityId={communityId} role={role} />}
     </div>
   );

@@ -20,20 +20,23 @@ import { LoadError } from "../parts/load-error";
 import { reveal } from "../parts/reveal";
 import { toast } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
-import { isRefusal } from "../state/resource";
+import { isRefusal, type Loadable } from "../state/resource";
 import { isMemberRole } from "../state/role";
-import { nameOf, userOf } from "../state/user";
+import { userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
 import { manage } from "../text/managing";
+import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Action } from "../wire/types";
 import { Amount } from "./amount";
 import { Cards } from "./cards";
 import { formatDuration } from "./duration";
+import { reportModerated } from "./moderated";
 import { ReasonField } from "./reason";
 import { roleName } from "./role-name";
 import * as css from "./sanction.module.css";
@@ -50,6 +53,8 @@ const day = 24 * hour;
 const timeouts = [600, hour, day, 7 * day];
 /** The options for the length of a ban, in seconds; 0: without end. */
 const bans = [day, 7 * day, 30 * day, 0];
+/** The options for how far back a ban deletes messages, in seconds. */
+const histories = [0, hour, day, 7 * day];
 
 interface Props {
   communityId: string;
@@ -60,11 +65,19 @@ interface Props {
 
 /** The dialog in which a moderator times out, kicks or bans a member. It explains the effects of each. */
 export default function SanctionDialog({ communityId, userId, kind: initialKind, onClose }: Props) {
-  const name = nameOf(userOf(userId));
-  const [kind, setKind] = useState(initialKind);
+  const name = nameHere(userOf(userId));
+  const summary = useMemberSummary(communityId, userId);
+  const isMember = summary.failure?.status !== 404;
+  // Users who have left can only be banned.
+  const kinds = (Object.keys(icons) as Sanction[]).filter(
+    (option) => mayInCommunity(permissionFor[option], communityId) && (isMember || option === "ban"),
+  );
+  const [chosenKind, setKind] = useState(initialKind);
+  const kind = kinds.includes(chosenKind) ? chosenKind : (kinds[0] ?? chosenKind);
   const [reason, setReason] = useState("");
   const [timeoutSeconds, setTimeoutSeconds] = useState(hour);
   const [banSeconds, setBanSeconds] = useState(0);
+  const [historySeconds, setHistorySeconds] = useState(0);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const seconds = kind === "timeout" ? timeoutSeconds : banSeconds;
@@ -72,7 +85,8 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
     event.preventDefault();
     setBusy(true);
     try {
-      await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds);
+      await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds, historySeconds);
+      reportModerated({ communityId });
       toast(manage.sanctions[kind].done(name));
       onClose();
     } catch (failure) {
@@ -81,15 +95,12 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
       setBusy(false);
     }
   };
-  const kinds = (Object.keys(icons) as Sanction[]).filter((option) =>
-    mayInCommunity(permissionFor[option], communityId),
-  );
   return (
     <Dialog title={name} onClose={onClose} wide>
       <form onSubmit={submit}>
         <div class={css.columns}>
           <div class={css.form}>
-            <MemberSummary communityId={communityId} userId={userId} />
+            <MemberSummary userId={userId} summary={summary} />
             <Cards
               label={manage.whatToDo}
               value={kind}
@@ -101,7 +112,11 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
                 icon: icons[value],
               }))}
             />
-            <ReasonField label={manage.reasonFor(name)} value={reason} onChange={setReason} />
+            <ReasonField
+              label={isMember ? manage.reasonFor(name) : manage.reason}
+              value={reason}
+              onChange={setReason}
+            />
             {kind === "timeout" && (
               <Amount
                 label={manage.howLong}
@@ -120,8 +135,17 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
                 onChange={setBanSeconds}
               />
             )}
+            {kind === "ban" && (
+              <Amount
+                label={moderating.deleteHistory}
+                options={histories}
+                name={(s) => (s ? formatDuration(s) : moderating.keepMessages)}
+                value={historySeconds}
+                onChange={setHistorySeconds}
+              />
+            )}
           </div>
-          <Effects kind={kind} name={name} seconds={seconds} />
+          <Effects kind={kind} name={name} seconds={seconds} historySeconds={historySeconds} isMember={isMember} />
         </div>
         {error && (
           <p class={css.error} role="alert" ref={reveal}>
@@ -144,7 +168,12 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
 }
 
 /** Sends the request. `seconds` is the length of a timeout or ban. */
-function impose(kind: Sanction, target: { communityId: string; userId: string; reason?: string }, seconds: number) {
+function impose(
+  kind: Sanction,
+  target: { communityId: string; userId: string; reason?: string },
+  seconds: number,
+  deleteMessageSeconds: number,
+) {
   switch (kind) {
     case "timeout":
       return command("moderation.timeout", { ...target, durationSeconds: seconds });
@@ -152,19 +181,21 @@ function impose(kind: Sanction, target: { communityId: string; userId: string; r
       return command("moderation.kick", target);
     case "ban": {
       const expiresAt = seconds ? new Date(Date.now() + 1000 * seconds).toISOString() : undefined;
-      return command("moderation.ban", { ...target, expiresAt });
+      return command("moderation.ban", { ...target, expiresAt, deleteMessageSeconds });
     }
   }
 }
 
 /** The member's roles, and since when he is a member. */
-function MemberSummary({ communityId, userId }: { communityId: string; userId: string }) {
-  const summary = useLoad("members", `${communityId} ${userId}`, async () => {
+const useMemberSummary = (communityId: string, userId: string) =>
+  useLoad("members", `${communityId} ${userId}`, async () => {
     const who = { communityId, userId };
     const [{ joinedAt }, { roles }] = await Promise.all([read("member.get", who), read("role.ofMember", who)]);
     const special = roles.filter((role) => !isMemberRole(role)).map(roleName);
     return `${list(special) || manage.member} · ${manage.since(moment(joinedAt))}`;
   });
+
+function MemberSummary({ userId, summary }: { userId: string; summary: Loadable<string> }) {
   const { value, failure } = summary;
   if (failure && !isRefusal(failure)) return <LoadError of={summary} />;
   const line = failure ? manage.noMember : value;
@@ -182,16 +213,30 @@ const effectIcons: Record<Sanction, IconNode[]> = {
   ban: [LogOut, MessageSquare, Ban, ScrollText],
 };
 
+interface EffectsProps {
+  kind: Sanction;
+  name: string;
+  seconds: number;
+  historySeconds: number;
+  isMember: boolean;
+}
+
 /** The effects of a sanction on the member. */
-function Effects({ kind, name, seconds }: { kind: Sanction; name: string; seconds: number }) {
+function Effects({ kind, name, seconds, historySeconds, isMember }: EffectsProps) {
   const until = seconds ? moment(new Date(Date.now() + 1000 * seconds).toISOString()) : "";
+  const effects = manage.sanctions[kind]
+    .effects(name, until)
+    .map((lines, i) => ({ lines, icon: effectIcons[kind][i] ?? Bell }));
+  if (kind === "ban" && historySeconds)
+    effects[1] = { lines: moderating.messagesDeleted(formatDuration(historySeconds)), icon: MessageSquareOff };
+  if (!isMember) effects.shift(); // the first one is the removal
   return (
     <aside class={`${css.effects} ${kind === "timeout" ? "" : css.severe}`}>
       <h3>{manage.whatHappens}</h3>
       <ul>
-        {manage.sanctions[kind].effects(name, until).map(([what, more], i) => (
+        {effects.map(({ lines: [what, more], icon }) => (
           <li key={what}>
-            <Icon of={effectIcons[kind][i] ?? Bell} />
+            <Icon of={icon} />
             <span>
               <b>{what}</b>
               <small>{more}</small>

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { onPageKeys } from "../state/key";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
@@ -38,22 +39,21 @@ export function SaveBar({ changes, onUndo, onSave }: Props) {
       event.stopPropagation();
       setWasHeld(true);
     };
-    const handleKey = (event: KeyboardEvent) => {
-      if (event.key === "Escape" && !document.querySelector("dialog[open], :popover-open")) holdBack(event);
-      if (event.key !== "s" || !(event.ctrlKey || event.metaKey)) return;
-      event.preventDefault();
-      document.getElementById("save")?.click();
-    };
+    const save = () => document.getElementById("save")?.click();
+    const releaseKeys = onPageKeys({ Escape: holdBack, "Ctrl+S": save }, { capture: true });
     // All links in <nav> lead to another page or another role, which would drop the changes.
     const handleClick = (event: MouseEvent) => (event.target as Element).closest("nav") && holdBack(event);
+    // In a dialog, the browser handles Escape.
+    const handleCancel = (event: Event) => (event.target as Element).querySelector("#save") && holdBack(event);
     // The browser asks the user before it closes or reloads the page.
     const handleUnload = (event: BeforeUnloadEvent) => event.preventDefault();
-    addEventListener("keydown", handleKey, { capture: true });
     addEventListener("click", handleClick, { capture: true });
+    addEventListener("cancel", handleCancel, { capture: true });
     addEventListener("beforeunload", handleUnload);
     return () => {
-      removeEventListener("keydown", handleKey, { capture: true });
+      releaseKeys();
       removeEventListener("click", handleClick, { capture: true });
+      removeEventListener("cancel", handleCancel, { capture: true });
       removeEventListener("beforeunload", handleUnload);
     };
   }, [hasChanges, busy]);

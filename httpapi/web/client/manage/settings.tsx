@@ -1,4 +1,5 @@
 import type { ComponentType } from "preact";
+import { lazily } from "../parts/lazily";
 import type { ManagePage } from "../settings/community-pages";
 import { communityGroup } from "../settings/community-sections";
 import { Frame } from "../settings/frame";
@@ -7,8 +8,10 @@ import { route } from "../state/route";
 import { text } from "../text";
 import { Bans } from "./bans";
 import { Channels } from "./channels";
+import { EmojiSettings } from "./emoji";
 import { Groups } from "./groups";
 import { Invites } from "./invites";
+import { Joining } from "./joining";
 import { Log } from "./log";
 import { Members } from "./members";
 import { Overview } from "./overview";
@@ -19,7 +22,10 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   channels: Channels,
   roles: Roles,
   members: Members,
+  joining: Joining,
   groups: Groups,
+  emoji: EmojiSettings,
+  bots: lazily(() => import("./bots").then((part) => part.CommunityBots)),
   invites: Invites,
   bans: Bans,
   log: Log,

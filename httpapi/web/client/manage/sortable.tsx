@@ -2,7 +2,9 @@ import { GripVertical } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
+import { onKeys } from "../state/key";
 import { manage } from "../text/managing";
+import { followDrags, type Slot } from "./drag";
 import * as css from "./sortable.module.css";
 
 interface Props<T> {
@@ -17,40 +19,29 @@ interface Props<T> {
 /** A list that the user can sort, by dragging the handles of the rows or by pressing the arrow keys on a handle. */
 export function Sortable<T extends { id: string; name: string }>({ label, items, onMove, children }: Props<T>) {
   const list = useRef<HTMLUListElement>(null);
-  const [drag, setDrag] = useState<{ from: number; to: number }>();
   const [movedId, setMovedId] = useState<string>();
   useEffect(() => {
     // When a row moves in the DOM, its handle loses the focus.
     if (movedId) list.current?.querySelector<HTMLElement>(`[data-item="${movedId}"] button`)?.focus();
   }, [movedId, items]);
 
-  const startDrag = (from: number) => (event: PointerEvent) => {
-    if (event.button !== 0) return;
-    event.preventDefault();
+  const drop = useRef<(id: string | undefined, to: number) => void>(null);
+  drop.current = (id, to) => {
+    const item = items.find((item) => item.id === id);
     setMovedId(undefined);
-    const stop = new AbortController();
-    const { signal } = stop;
-    let to = from;
-    const handleMove = ({ clientY }: PointerEvent) => {
-      to = indexAt(list.current, clientY, from);
-      setDrag({ from, to });
-    };
-    const endDrag =
-      ({ drop }: { drop: boolean }) =>
-      () => {
-        stop.abort();
-        setDrag(undefined);
-        const item = items[from];
-        if (drop && item && to !== from) onMove(item, to);
-      };
-    addEventListener("pointermove", handleMove, { signal });
-    addEventListener("pointerup", endDrag({ drop: true }), { signal });
-    addEventListener("pointercancel", endDrag({ drop: false }), { signal });
+    if (item && item !== items[to]) onMove(item, to);
   };
-  const handleKey = (item: T, from: number) => (event: KeyboardEvent) => {
-    const to = from + ({ ArrowUp: -1, ArrowDown: 1 }[event.key] ?? 0);
-    if (to === from) return;
-    event.preventDefault();
+  useEffect(() => {
+    if (!list.current) return;
+    return followDrags<number>(list.current, (target) => {
+      const row = target.closest("[data-handle]")?.closest("li");
+      return row
+        ? { row, slotsAt: () => slotsFor(row), drop: (to) => drop.current?.(row.dataset.item, to) }
+        : undefined;
+    });
+  }, []);
+
+  const moveTo = (item: T, to: number) => () => {
     if (to < 0 || to >= items.length) return;
     setMovedId(item.id);
     onMove(item, to);
@@ -60,15 +51,15 @@ export function Sortable<T extends { id: string; name: string }>({ label, items,
     <>
       <ul ref={list} class={css.list} aria-label={label}>
         {items.map((item, i) => (
-          <li key={item.id} data-item={item.id} class={drag && dragClass(drag, i)}>
+          <li key={item.id} data-item={item.id}>
             {children(
               item,
               <IconButton
                 icon={GripVertical}
                 class={css.handle}
                 label={manage.move(item.name)}
-                onPointerDown={startDrag(i)}
-                onKeyDown={handleKey(item, i)}
+                data-handle
+                onKeyDown={onKeys({ ArrowUp: moveTo(item, i - 1), ArrowDown: moveTo(item, i + 1) })}
               />,
             )}
           </li>
@@ -81,19 +72,12 @@ export function Sortable<T extends { id: string; name: string }>({ label, items,
   );
 }
 
-/** The index that the row `from` gets if the user drops it at a height `y` of the window. */
-function indexAt(list: Element | null, y: number, from: number): number {
-  const rows = [...(list?.children ?? [])];
-  const above = rows.filter((row, i) => {
-    const { top, height } = row.getBoundingClientRect();
-    return i !== from && top + height / 2 < y;
-  });
-  return above.length;
-}
-
-/** The class of a row while the user drags another one: it shows a line where the dragged row would go. */
-function dragClass({ from, to }: { from: number; to: number }, row: number): string | undefined {
-  if (row === from) return css.dragged;
-  if (to === from || row !== to) return undefined;
-  return to < from ? css.before : css.after;
+/** The places for a row, each with the index that the row gets there. */
+function slotsFor(row: Element): Slot<number>[] {
+  const rows = [...(row.parentElement?.children ?? [])];
+  const others = rows.filter((other) => other !== row);
+  return [
+    ...others.map((element, value): Slot<number> => ({ element, edge: "top", value })),
+    { element: rows.at(-1) ?? row, edge: "bottom", value: others.length },
+  ];
 }

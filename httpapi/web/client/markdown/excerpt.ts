@@ -1,22 +1,56 @@
-import { nameOf, userOf } from "../state/user";
-import { textOfSpan } from "../text/mention";
-import { hideSpoilers } from "../text/spoiler";
-import type { Span, SpanInput } from "../wire/types";
+import { lineOf } from "../grammar/line";
+import { parse } from "../grammar/parse";
+import type { Node } from "../grammar/tree";
+import { roleName, roleSummaries } from "../state/member-role";
+import { mentionText } from "../state/mention";
+import { openCommunity } from "../state/nickname";
+import { spansOfBotText } from "./bot-spans";
+import { emojiText } from "./emoji";
+import { render, type Spans } from "./render";
+import { timeText } from "./time";
 
-/** The text of a message in one line, without Markdown. Spoilers are replaced by dots. */
-export const excerpt = (spans: readonly (Span | SpanInput)[]) => plainLine(spans.map(wordsOf).join(""));
+/** The last span may describe embeds, and then it has their mentions as IDs. */
+const withEmbedMentions = (spans: Spans): Spans =>
+  spans.flatMap((span, i) =>
+    i === spans.length - 1 && span.type === "PLAINTEXT" && /<[@#:a]/.test(span.text ?? "")
+      ? spansOfBotText(span.text ?? "").map((part) => ({ ...span, ...part }))
+      : span,
+  );
 
-/** The same for Markdown source. It must be the whole message, because a spoiler may cover several spans. */
-export const plainLine = (source: string) =>
-  hideSpoilers(source)
-    .replace(/\*\*|~~|__|```\w*|`|^\s*>\s?|^#{1,3} /gm, "")
-    .replace(/\s+/g, " ")
-    .trim();
+function nameOf(mention: Spans[number], communityId: string | null = openCommunity.value ?? null) {
+  const role =
+    mention.roleId && communityId && roleSummaries(communityId).value?.find(({ id }) => id === mention.roleId);
+  return role ? `@${roleName(role)}` : mentionText(mention, communityId);
+}
 
-/** The text of a span. Mentions show the current name of the person. */
-function wordsOf(span: Span | SpanInput): string {
-  const { type, text, userId, specialKind } = span;
-  if (type === "USER_MENTION" && userId) return `@${nameOf(userOf(userId)) || (text ?? "").replace(/^@/, "")}`;
-  if (type === "SPECIAL_MENTION") return `@${specialKind ?? ""}`;
-  return textOfSpan(span);
+/** The text of a message as it was written, with names in place of IDs. */
+export const sourceText = (spans: Spans) =>
+  withEmbedMentions(spans)
+    .map((span) => (spans.includes(span) || span.type === "PLAINTEXT" ? span.text : nameOf(span)))
+    .join("");
+
+function textOf(node: Node, spans: Spans, communityId?: string | null) {
+  const mention = spans[node.span ?? -1];
+  if (mention) return nameOf(mention, communityId);
+  if (node.type === "emoji") return emojiText(node.text);
+  return node.type === "time" ? timeText(node) : node.text;
+}
+
+/** The text of a message in one line, without formats. Spoilers are replaced by dots. */
+export function excerpt(written: Spans, communityId?: string | null) {
+  const spans = withEmbedMentions(written);
+  return lineOf(parse(spans))
+    .map((node) => textOf(node, spans, communityId))
+    .join("");
+}
+
+/** The same with the pictures of custom emoji; undefined if the message has no text. */
+export function excerptWithEmoji(written: Spans, communityId?: string | null) {
+  const spans = withEmbedMentions(written);
+  const parts = lineOf(parse(spans)).map((node) =>
+    node.type === "emoji" || spans[node.span ?? -1]?.type === "EMOJI"
+      ? render([node], { spans })
+      : textOf(node, spans, communityId),
+  );
+  return parts.some(Boolean) ? parts : undefined;
 }

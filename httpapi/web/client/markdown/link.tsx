@@ -1,10 +1,11 @@
 import type { ComponentChildren } from "preact";
+import * as css from "./markdown.module.css";
 
 const allowed = new Set(["http:", "https:", "mailto:"]);
 
 interface Props {
   to: string;
-  /** The text of a link such as `[text](address)`. */
+  /** What the children say. If that is not the address, the host is shown after the link. */
   text?: string;
   children: ComponentChildren;
 }
@@ -19,15 +20,19 @@ export function Link({ to, text = "", children }: Props) {
     // A path that begins with two slashes would lead to another server.
     return <a href={path.replace(/^[/\\]+/, "/")}>{children}</a>;
   }
+  const destination = address.host || address.pathname; // of mailto:
   return (
-    <a href={address.href} title={text && address.href} target="_blank" rel="noreferrer noopener">
-      {isMisleading(text, address) ? address.href : children}
-    </a>
+    <>
+      <a href={address.href} title={text && address.href} target="_blank" rel="noreferrer noopener">
+        {children}
+      </a>
+      {text && !beginsWith(text, destination) && <small class={css.host}> ({destination})</small>}
+    </>
   );
 }
 
-/** Whether the text of a link looks like a URL of another server than the link's. Then the real URL is shown. */
-function isMisleading(text: string, { host }: URL): boolean {
-  const shown = /^\s*(?:https?:\/\/)?((?:[\w-]+\.)+[a-z]{2,})/i.exec(text)?.[1]?.toLowerCase();
-  return shown !== undefined && shown.replace(/^www\./, "") !== host.replace(/^www\./, "");
+/** Whether a reader can tell the destination from the text of a link. */
+function beginsWith(text: string, destination: string): boolean {
+  const withoutWww = (name = "") => name.toLowerCase().replace(/^www\./, "");
+  return withoutWww(/^(?:https?:\/\/|mailto:)?([^/?#]*)/i.exec(text)?.[1]) === withoutWww(destination);
 }

@@ -1,8 +1,11 @@
 import { excerpt } from "../markdown/excerpt";
 import { recall, remember } from "../state/memory";
 import { desktopNotifications, locks, serviceWorker } from "../state/secure";
+import { isSilenced } from "../state/silence";
+import { nameOf } from "../state/user";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
+import { notifying } from "../text/notifying";
 import type { NewNotification } from "../wire/types";
 import { pathOfNotification } from "./place";
 import { isQuiet, preference, timeOfDay } from "./preference";
@@ -10,6 +13,7 @@ import { playSound } from "./sound";
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
+  if (isSilenced(notice.communityId ?? notice.directMessageGroupId)) return;
   const settings = await preference.settled();
   if (!settings || isQuiet(settings, timeOfDay(new Date()))) return; // without them, it may be a quiet hour
   if (!(await isFirst(notice.notificationId))) return;
@@ -43,11 +47,11 @@ async function isFirstByStorage(id: string): Promise<boolean> {
 async function showOnDesktop(notice: NewNotification) {
   if (desktopNotifications?.permission !== "granted") return;
   const worker = await serviceWorker?.getRegistration();
-  const author = notice.author?.displayName || notice.author?.username || text.common.somebody;
-  const title = `${author} ${text.notice.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
+  const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
+  const title = `${author} ${notifying.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
   // A push notification for the same event has the same tag, and replaces this one.
   await worker?.showNotification(title, {
-    body: excerpt(notice.message?.spans ?? []),
+    body: excerpt(notice.message?.spans ?? [], notice.communityId),
     tag: notice.notificationId,
     icon: "/icon-192.png",
     data: { path: pathOfNotification(notice) },

@@ -12,10 +12,11 @@ import { toastFailure } from "../parts/toast";
 import { unreadNotifications } from "../state/notification";
 import { go } from "../state/route";
 import { text } from "../text";
-import { day } from "../text/format";
+import { day, startOfDay } from "../text/format";
+import { notifying } from "../text/notifying";
 import type { ShownNotification } from "../wire/types";
 import * as css from "./inbox.module.css";
-import { complete, failure, loadMore, loadNewest, markAllRead, notifications } from "./list";
+import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications } from "./list";
 import { NoticeRow } from "./notice-row";
 import { QuietHours } from "./quiet-hours";
 
@@ -32,29 +33,28 @@ const filters: Record<Filter, (notice: ShownNotification) => boolean> = {
 export default function Inbox() {
   const [chosenFilter, setChosenFilter] = useState<Filter>();
   const filter = chosenFilter ?? firstFilter();
-  useEffect(() => void loadNewest(), []);
-  const { notice } = text;
+  useEffect(followInbox, []);
   return (
     <>
       <header class={css.head}>
         <h1>
           <Icon of={InboxIcon} />
-          {notice.inbox}
+          {text.notice.inbox}
         </h1>
         {unreadNotifications.value > 0 && (
           <Button kind="quiet" size="small" icon={CheckCheck} onClick={() => markAllRead().catch(toastFailure)}>
-            {notice.allRead}
+            {notifying.allRead}
           </Button>
         )}
-        <IconButton icon={Settings} label={notice.settings} onClick={() => go("/settings/notifications")} />
+        <IconButton icon={Settings} label={notifying.settings} onClick={() => go("/settings/notifications")} />
       </header>
       <div class={css.columns}>
         <div class={css.scroller}>
           <div class={css.inside}>
             <Choice
-              label={notice.kind}
+              label={notifying.kind}
               value={filter}
-              options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: notice.kinds[value] }))}
+              options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: notifying.kinds[value] }))}
               onChange={setChosenFilter}
             />
             <List of={notifications.value?.filter(filters[filter])} />
@@ -80,8 +80,8 @@ function List({ of: notifications }: { of: ShownNotification[] | undefined }) {
     return (
       <div class={css.empty}>
         <Nest />
-        <h2>{text.notice.emptyTitle}</h2>
-        <p>{text.notice.emptyText}</p>
+        <h2>{notifying.emptyTitle}</h2>
+        <p>{notifying.emptyText}</p>
       </div>
     );
   return (
@@ -128,7 +128,7 @@ function Day({ notices }: { notices: ShownNotification[] }) {
 function dayName(at: string): string {
   const date = new Date(at).toDateString();
   if (date === new Date().toDateString()) return text.chat.today;
-  if (date === new Date(Date.now() - 86_400_000).toDateString()) return text.chat.yesterday;
+  if (date === startOfDay(1).toDateString()) return text.chat.yesterday;
   return day(at);
 }
 

@@ -1,6 +1,7 @@
 import { batch, signal } from "@preact/signals";
-import { recountNotifications } from "../state/notification";
-import { recountMentions } from "../state/unread";
+import { me } from "../state/me";
+import { removeUnread } from "../state/notification";
+import { throttled } from "../state/throttle";
 import { keepUsers } from "../state/user";
 import { command, on, onResync, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -19,6 +20,17 @@ let busy = false;
 
 /** Loads the newest notifications. */
 export const loadNewest = () => fetchFrom(0);
+
+let isShown = false;
+
+/** Loads the newest notifications, and keeps them up to date until the returned function is called. */
+export function followInbox(): () => void {
+  isShown = true;
+  void loadNewest();
+  return () => {
+    isShown = false;
+  };
+}
 
 /** Loads the next page. */
 export async function loadMore() {
@@ -52,47 +64,66 @@ const markAsRead = (isAffected: (id: string) => boolean) => {
     ?.map((notice) => (isAffected(notice.id) ? { ...notice, read: true } : notice));
 };
 
-/** Updates the numbers in the sidebar. They depend on which notifications are unread. */
-function recount() {
-  recountNotifications();
-  void recountMentions();
-}
-
 export async function markNoticeRead(id: string) {
   markAsRead((other) => other === id);
   await command("notification.read", { id });
-  recount();
+  removeUnread((item) => item.id === id);
 }
 
 export async function markAllRead() {
   await command("notification.readAll", {});
   markAsRead(() => true);
-  recount();
 }
 
 /** Removes a notification from the inbox, on all devices. */
 export async function dismiss(id: string) {
   await command("notification.dismiss", { id });
-  notifications.value = notifications.peek()?.filter((notice) => notice.id !== id);
-  recount();
+  remove((notice) => notice.id === id);
 }
 
-function addNotification({ notificationId, communityId, ...rest }: NewNotification) {
+function addNotification({ notificationId, communityId, parentMessageId, ...rest }: NewNotification) {
   const before = notifications.peek();
   if (!before || before.some(({ id }) => id === notificationId)) return;
   keepUsers([rest.author]);
-  const notice = { ...rest, id: notificationId, communityId, parentMessageId: null, dismissed: false };
+  const notice = { ...rest, id: notificationId, communityId, parentMessageId, dismissed: false };
   notifications.value = [notice as unknown as ShownNotification, ...before];
 }
 
-/** The server deletes the notifications that a deleted account has caused. */
-function removeCausedBy({ userId }: { userId: string }) {
+function remove(isGone: (notice: ShownNotification) => boolean) {
   const before = notifications.peek();
-  notifications.value = before?.filter(({ authorId }) => authorId !== userId);
-  if (before?.some(({ authorId, read }) => authorId === userId && !read)) recount();
+  if (before?.some(isGone)) notifications.value = before.filter((notice) => !isGone(notice));
 }
 
+/** Removes those of the newest notifications that the server has deleted, and keeps the older pages. */
+async function removeDeleted() {
+  const shown = notifications.peek()?.slice(0, pageSize) ?? [];
+  const answer = await read("notification.list", { limit: 2 * pageSize, offset: 0 }).catch(() => undefined);
+  if (!answer) return; // the rows stay as read ones until the inbox opens again
+  const ids = new Set(answer.notifications.map(({ id }) => id));
+  const deleted = new Set(shown.flatMap(({ id }) => (ids.has(id) ? [] : id)));
+  remove(({ id }) => deleted.has(id));
+}
+const removeDeletedSoon = throttled(() => void removeDeleted(), 250, 2000);
+
 on("newNotification", addNotification);
-on("userDeleted", removeCausedBy);
-on("notificationRead", ({ notificationId }) => markAsRead((id) => id === notificationId));
+// The event doesn't say whether the notification was read or deleted.
+on("notificationRead", ({ notificationId }) => {
+  if (isShown && notifications.peek()?.some(({ id, read }) => id === notificationId && !read)) removeDeletedSoon();
+  markAsRead((id) => id === notificationId);
+});
+
+// For notifications that were read already, the server sends no event when it deletes them.
+const isMe = (userId: string) => userId === me.peek()?.id;
+const removeCommunity = (id: string) => remove(({ communityId }) => communityId === id);
+on("userDeleted", ({ userId }) => remove(({ authorId }) => authorId === userId));
+on("deleteMessage", ({ messageId: id }) =>
+  remove((notice) => notice.messageId === id || notice.parentMessageId === id),
+);
+on("channelDeleted", ({ channelId: id }) => remove(({ channelId }) => channelId === id));
+on("communityDeleted", ({ communityId }) => removeCommunity(communityId));
+on("userKicked", ({ communityId, userId }) => isMe(userId) && removeCommunity(communityId));
+on("userBanned", ({ communityId, userId }) => isMe(userId) && removeCommunity(communityId));
+on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
+  if (!userIds.some(isMe)) remove(({ directMessageGroupId }) => directMessageGroupId === id);
+});
 onResync(() => void ((notifications.peek() || failure.peek()) && loadNewest()));

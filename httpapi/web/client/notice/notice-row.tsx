@@ -1,19 +1,21 @@
 import { AtSign, Check, type IconNode, MessageSquare, MessagesSquare, Reply, X } from "lucide";
-import { plainLine } from "../markdown/excerpt";
-import { sourceOf, splitAtMentions } from "../markdown/inline";
-import { Mention } from "../markdown/mention";
+import { lineOf } from "../grammar/line";
+import { parse } from "../grammar/parse";
+import { render } from "../markdown/render";
 import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
-import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { nameIn } from "../state/nickname";
+import { go } from "../state/route";
+import { userOf } from "../state/user";
 import { clock, moment } from "../text/format";
+import { notifying } from "../text/notifying";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";
 import { dismiss, markNoticeRead } from "./list";
-import { openNotification, pathOfNotification } from "./place";
+import { pathOfNotification } from "./place";
 
 const icons: Record<ShownNotification["type"], IconNode> = {
   USER_MENTION: AtSign,
@@ -32,7 +34,7 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
     void markRead();
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
     event.preventDefault();
-    openNotification(notice);
+    go(pathOfNotification(notice));
   };
   return (
     <li class={notice.read ? css.notice : css.unread}>
@@ -45,7 +47,7 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
       <a href={pathOfNotification(notice)} onClick={open}>
         <span class={css.what}>
           <span>
-            <b>{nameOf(author)}</b> {text.notice.did(notice.type)}
+            <b>{nameIn(notice.communityId, author)}</b> {notifying.did(notice.type)}
           </span>
           {channelName && <small>{channelName}</small>}
         </span>
@@ -59,16 +61,13 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
         {clock(notice.createdAt)}
       </time>
       {notice.read ? (
-        <IconButton icon={X} label={text.notice.dismiss} onClick={() => dismiss(notice.id).catch(toastFailure)} />
+        <IconButton icon={X} label={notifying.dismiss} onClick={() => dismiss(notice.id).catch(toastFailure)} />
       ) : (
-        <IconButton icon={Check} label={text.notice.markRead} onClick={markRead} />
+        <IconButton icon={Check} label={notifying.markRead} onClick={markRead} />
       )}
     </li>
   );
 }
 
 /** The message in one line, with its mentions but without Markdown and spoilers. */
-const Excerpt = ({ spans }: { spans: Span[] }) =>
-  splitAtMentions(plainLine(sourceOf(spans)), spans).map((part, i) =>
-    typeof part === "string" ? part : <Mention key={i} span={part} />,
-  );
+const Excerpt = ({ spans }: { spans: Span[] }) => render(lineOf(parse(spans)), { spans });

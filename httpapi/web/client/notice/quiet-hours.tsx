@@ -3,7 +3,7 @@ import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
-import { text } from "../text";
+import { notifying } from "../text/notifying";
 import { changePreference, defaultQuietHours, isQuiet, preference } from "./preference";
 import * as css from "./quiet-hours.module.css";
 
@@ -20,24 +20,23 @@ export function QuietHours() {
     dndStartTime: settings.dndStartTime ?? defaultQuietHours.dndStartTime,
     dndEndTime: settings.dndEndTime ?? defaultQuietHours.dndEndTime,
   };
-  const { notice } = text;
   return (
-    <aside class={css.side} aria-label={notice.quietHours}>
+    <aside class={css.side} aria-label={notifying.quietHours}>
       <div class={css.top}>
         <Icon of={Moon} />
         <span>
-          <b>{notice.quietHours}</b>
-          <small>{notice.hours(hours.dndStartTime, hours.dndEndTime)}</small>
+          <b>{notifying.quietHours}</b>
+          <small>{notifying.hours(hours.dndStartTime, hours.dndEndTime)}</small>
         </span>
         <Switch
-          label={notice.quietHours}
+          label={notifying.quietHours}
           checked={settings.doNotDisturb}
           onChange={(on) => changePreference({ doNotDisturb: on, ...hours }).catch(toastFailure)}
         />
       </div>
       <div class={css.more}>
         <DayChart {...hours} on={settings.doNotDisturb} />
-        <p>{notice.quietNote}</p>
+        <p>{notifying.quietNote}</p>
       </div>
     </aside>
   );

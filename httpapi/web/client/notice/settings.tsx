@@ -9,6 +9,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
+import { notifying } from "../text/notifying";
 import { command } from "../wire/connection";
 import type { UpdateNotificationSettings } from "../wire/types";
 import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
@@ -24,44 +25,50 @@ export function NotificationSettings() {
     updatePushState().catch(toastFailure);
   }, []);
   const settings = preference.value;
-  const { notice } = text;
   if (!settings) return <LoadError of={preference} />;
   return (
     <>
-      <Heading>{notice.whatFor}</Heading>
+      <Heading>{notifying.whatFor}</Heading>
       <Rows>
-        <Row title={notice.channels} hint={notice.channelsHint}>
+        <Row title={notifying.channels} hint={notifying.channelsHint}>
           <Select
-            label={notice.channels}
+            label={notifying.channels}
             value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
-            options={(["all", "mentions", "none"] as const).map((value) => ({ value, name: notice.levelOf(value) }))}
+            options={(["all", "mentions", "none"] as const).map((value) => ({
+              value,
+              name: text.notice.levelOf(value),
+            }))}
             onChange={(defaultChannelLevel) => change({ defaultChannelLevel })}
           />
         </Row>
         <SwitchRow
-          label={notice.directMessages}
+          label={notifying.directMessages}
           checked={settings.dmNotifications}
           onChange={(dmNotifications) => change({ dmNotifications })}
         />
       </Rows>
-      <Heading>{notice.how}</Heading>
+      <Heading>{notifying.how}</Heading>
       <Rows>
         <PushSwitch />
         <SwitchRow
-          label={notice.desktop}
-          hint={isSecureContext ? notice.desktopHint : notice.deviceHint.insecure}
+          label={notifying.desktop}
+          hint={isSecureContext ? notifying.desktopHint : notifying.deviceHint.insecure}
           checked={settings.desktopEnabled && notificationsAllowed.value}
           disabled={pushState.value === "blocked" || !desktopNotifications}
           onChange={async (on) => change({ desktopEnabled: on && (await askPermission()) })}
         />
-        <SwitchRow label={notice.sound} checked={settings.playSound} onChange={(playSound) => change({ playSound })} />
+        <SwitchRow
+          label={notifying.sound}
+          checked={settings.playSound}
+          onChange={(playSound) => change({ playSound })}
+        />
         {settings.playSound && <SoundChoice type={settings.soundType as "default"} />}
       </Rows>
-      <Heading>{notice.quietHours}</Heading>
+      <Heading>{notifying.quietHours}</Heading>
       <Rows>
         <SwitchRow
-          label={notice.quietDaily}
-          hint={notice.quietNote}
+          label={notifying.quietDaily}
+          hint={notifying.quietNote}
           checked={settings.doNotDisturb}
           onChange={(doNotDisturb) =>
             change({
@@ -72,14 +79,14 @@ export function NotificationSettings() {
           }
         />
         {settings.doNotDisturb && (
-          <Row title={notice.hours(settings.dndStartTime ?? "", settings.dndEndTime ?? "")}>
+          <Row title={notifying.hours(settings.dndStartTime ?? "", settings.dndEndTime ?? "")}>
             <TimeInput
-              label={notice.from}
+              label={notifying.from}
               value={settings.dndStartTime}
               onChange={(dndStartTime) => change({ dndStartTime })}
             />
             <TimeInput
-              label={notice.to}
+              label={notifying.to}
               value={settings.dndEndTime}
               onChange={(dndEndTime) => change({ dndEndTime })}
             />
@@ -94,21 +101,23 @@ export default NotificationSettings;
 /** The switch for push notifications in this browser, and a button that sends a test. */
 function PushSwitch() {
   const state = pushState.value;
-  const { notice } = text;
   const on = state === "on";
   return (
     <>
       <SwitchRow
-        label={notice.device}
-        hint={notice.deviceHint[state]}
+        label={notifying.device}
+        hint={notifying.deviceHint[state]}
         checked={on}
         disabled={state !== "on" && state !== "off"}
         onChange={(isOn) => (isOn ? enablePush() : disablePush()).catch(toastFailure)}
       />
       {on && (
-        <Row title={notice.test}>
-          <Button size="small" onClick={() => command("push.test", {}).then(() => toast(notice.tested), toastFailure)}>
-            {notice.test}
+        <Row title={notifying.test}>
+          <Button
+            size="small"
+            onClick={() => command("push.test", {}).then(() => toast(notifying.tested), toastFailure)}
+          >
+            {notifying.test}
           </Button>
         </Row>
       )}
@@ -117,22 +126,21 @@ function PushSwitch() {
 }
 
 function SoundChoice({ type }: { type: "default" | "mention" | "dm" }) {
-  const { notice } = text;
   return (
-    <Row title={notice.melody}>
+    <Row title={notifying.melody}>
       <Select
-        label={notice.sound}
+        label={notifying.sound}
         value={type}
         options={(["default", "mention", "dm"] as const).map((value) => ({
           value,
-          name: notice.sounds[value] ?? value,
+          name: notifying.sounds[value] ?? value,
         }))}
         onChange={(soundType) => {
           playSound(soundType);
           change({ soundType });
         }}
       />
-      <IconButton icon={Play} label={notice.listen} onClick={() => playSound(type)} />
+      <IconButton icon={Play} label={notifying.listen} onClick={() => playSound(type)} />
     </Row>
   );
 }
@@ -149,6 +157,6 @@ const TimeInput = ({ label, value, onChange }: TimeProps) => (
     type="time"
     aria-label={label}
     value={value ?? ""}
-    onChange={(event) => event.currentTarget.value && onChange(event.currentTarget.value)}
+    onInput={(event) => event.currentTarget.value && onChange(event.currentTarget.value)}
   />
 );

@@ -1,4 +1,4 @@
-import { isOnline } from "../state/presence";
+import { statusOf } from "../state/presence";
 import type { User } from "../state/user";
 import { text } from "../text";
 import * as css from "./avatar.module.css";
@@ -10,7 +10,7 @@ const widths = { tiny: 20, pair: 22, row: 28, small: 30, list: 32, message: 36, 
 interface Props {
   user: Pick<User, "id" | "avatarUrl">;
   size?: keyof typeof widths;
-  /** Whether a dot shows that the user is online or offline. */
+  /** Whether a dot shows the user's status. */
   presence?: boolean;
 }
 
@@ -28,10 +28,11 @@ export function Avatar({ user, size = "message", presence }: Props) {
   );
 }
 
+const dots = { online: css.online, idle: css.idle, dnd: css.dnd, invisible: css.offline, offline: css.offline };
+
 function PresenceDot({ userId }: { userId: string }) {
-  const online = isOnline(userId);
-  const label = online ? text.common.online : text.common.offline;
-  return <i class={online ? css.online : css.offline} role="img" aria-label={label} />;
+  const status = statusOf(userId);
+  return <i class={`${css.dot} ${dots[status]}`} role="img" aria-label={text.common[status]} />;
 }
 
 // The widths to which the client lets the server scale pictures. With few of them, the browser's cache often has the

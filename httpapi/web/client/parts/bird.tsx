@@ -62,7 +62,7 @@ const birds: ComponentChildren[] = [
   </g>,
 ];
 
-const hues = ["rose", "rust", "ochre", "moss", "fern", "lagoon", "dusk", "heather"] as const;
+export const hues = ["rose", "rust", "ochre", "moss", "fern", "lagoon", "dusk", "heather"] as const;
 export type Hue = (typeof hues)[number];
 
 /** A number that depends only on the id. */

@@ -1,5 +1,6 @@
 import { clipboard } from "../state/secure";
 import { text } from "../text";
+import { isLocalLink } from "./local-link";
 import { toast } from "./toast";
 
 /** Copies text, and returns whether that worked. If not, it shows an error. Call it right after a click or key press. */
@@ -16,7 +17,8 @@ export async function copyText(value: string): Promise<boolean> {
 
 /** Copies text and confirms it with a toast. */
 export async function copyAndConfirm(value: string) {
-  if (await copyText(value)) toast(text.common.copied);
+  if (await copyText(value))
+    toast(isLocalLink(value) ? `${text.common.copied}. ${text.form.localLink}` : text.common.copied);
 }
 
 /** The only way to copy over plain HTTP. */

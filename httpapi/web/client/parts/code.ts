@@ -15,6 +15,10 @@ export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
   } catch {
     const answer = await fetch("/", { method: "HEAD" }).catch(() => undefined);
     if (!answer?.ok) throw offline();
+  }
+  try {
+    return await load(); // the server may have come back just now
+  } catch {
     if (performance.now() < newPageMs)
       throw new Failure("new_version", 0, "The server has a newer version of the client.");
     location.reload();
@@ -22,12 +26,13 @@ export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Loads code like loadCode, but waits for a connection. */
-export async function loadCodeLater<T>(load: () => Promise<T>): Promise<T> {
+/** Loads code like loadCode, but waits for a connection. It calls `onWait` when it begins to wait. */
+export async function loadCodeLater<T>(load: () => Promise<T>, onWait?: () => void): Promise<T> {
   try {
     return await loadCode(load);
   } catch (reason) {
     if ((reason as Failure).code !== "offline") throw reason;
+    onWait?.();
     await new Promise((again) => setTimeout(again, retryMs));
     return loadCodeLater(load);
   }

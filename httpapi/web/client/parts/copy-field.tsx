@@ -5,6 +5,7 @@ import { Button } from "./button";
 import { copyText } from "./clipboard";
 import * as css from "./copy-field.module.css";
 import { TextField } from "./field";
+import { LocalLinkWarning } from "./local-link-warning";
 
 interface Props {
   label: string;
@@ -23,6 +24,7 @@ export function CopyField({ label, hint, value }: Props) {
       <Button icon={copied ? Check : Copy} onClick={copy}>
         <span aria-live="polite">{copied ? text.common.copied : text.common.copy}</span>
       </Button>
+      <LocalLinkWarning link={value} />
     </div>
   );
 }

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "preact/hooks";
+import { onKeys } from "../state/key";
 import { text } from "../text";
 import { Button } from "./button";
 import * as css from "./crop.module.css";
@@ -31,16 +32,10 @@ interface Section {
 const maxZoom = 4;
 /** An arrow key moves the section by this many pixels of the result. */
 const step = 16;
-const moves: Record<string, [number, number]> = {
-  ArrowLeft: [-step, 0],
-  ArrowRight: [step, 0],
-  ArrowUp: [0, -step],
-  ArrowDown: [0, step],
-};
-
 /** A dialog in which the user chooses a section of a picture, by dragging or with the arrow keys. */
 export function Crop({ title, file, width, height, round, onDone, onClose }: Props) {
   const canvas = useRef<HTMLCanvasElement>(null);
+  const pointer = useRef({ clientX: 0, clientY: 0 }); // where it was last; older phones don't report its movement
   const [image, setImage] = useState<ImageBitmap>();
   const [section, setSection] = useState<Section>({ zoom: 1, x: 0, y: 0 });
 
@@ -82,14 +77,16 @@ export function Crop({ title, file, width, height, round, onDone, onClose }: Pro
   const drag = (event: PointerEvent) => {
     if (!canvas.current?.hasPointerCapture(event.pointerId)) return;
     const ratio = width / canvas.current.clientWidth;
-    move(event.movementX * ratio, event.movementY * ratio);
+    move((event.clientX - pointer.current.clientX) * ratio, (event.clientY - pointer.current.clientY) * ratio);
+    pointer.current = event;
   };
-  const handleKey = (event: KeyboardEvent) => {
-    const direction = moves[event.key];
-    if (!direction) return;
-    event.preventDefault();
-    move(-direction[0], -direction[1]); // the picture moves the other way
-  };
+  // The picture moves the other way.
+  const handleKey = onKeys({
+    ArrowLeft: () => move(step, 0),
+    ArrowRight: () => move(-step, 0),
+    ArrowUp: () => move(0, step),
+    ArrowDown: () => move(0, -step),
+  });
   const finish = () => canvas.current?.toBlob((picture) => picture && onDone(picture), "image/webp", 0.9);
 
   return (
@@ -102,7 +99,10 @@ export function Crop({ title, file, width, height, round, onDone, onClose }: Pro
         tabIndex={0}
         role="img"
         aria-label={text.form.section}
-        onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+        onPointerDown={(event) => {
+          event.currentTarget.setPointerCapture(event.pointerId);
+          pointer.current = event;
+        }}
         onPointerMove={drag}
         onKeyDown={handleKey}
         onWheel={(event) => setZoom(section.zoom * (event.deltaY < 0 ? 1.1 : 0.9))}

@@ -1,8 +1,8 @@
 import { X } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { text } from "../text";
-import { IconButton } from "./button";
+import { Button, IconButton } from "./button";
 import * as css from "./dialog.module.css";
 
 interface Props {
@@ -23,8 +23,14 @@ export function Dialog({ title, onClose, children, wide }: Props) {
       "[autofocus], input:not([type=radio], [type=checkbox]), textarea",
     );
     (firstField ?? element)?.focus();
+  }, []);
+  // The browser returns the focus only if the dialog closes while it's in the page. The cleanup of useEffect runs too late.
+  useLayoutEffect(() => {
+    const element = dialog.current;
     return () => element?.close();
   }, []);
+  // The event also follows the removal of this component, which may only have made room for another dialog.
+  const handleClose = () => dialog.current && onClose();
   const closeIfOutside = (event: MouseEvent) => event.target === dialog.current && onClose();
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape
@@ -33,7 +39,7 @@ export function Dialog({ title, onClose, children, wide }: Props) {
       tabIndex={-1}
       class={`${css.dialog} ${wide ? css.wide : ""}`}
       aria-label={title}
-      onClose={onClose}
+      onClose={handleClose}
       onClick={closeIfOutside}
     >
       <div class={css.inside}>
@@ -49,5 +55,25 @@ export function Dialog({ title, onClose, children, wide }: Props) {
 
 /** The row of buttons at the end of a dialog. */
 export const DialogActions = ({ children }: { children: ComponentChildren }) => (
-  <footer class={css.actions}>{children}</footer>
+  <div class={css.actions}>{children}</div>
+);
+
+interface SubmitProps {
+  /** The text of the button that submits the form. */
+  label: string;
+  kind?: "primary" | "danger";
+  disabled?: boolean;
+  onCancel: () => void;
+}
+
+/** The usual buttons of a dialog with a form: "Cancel", and one that submits it. */
+export const SubmitActions = ({ label, kind = "primary", disabled, onCancel }: SubmitProps) => (
+  <DialogActions>
+    <Button kind="quiet" onClick={onCancel}>
+      {text.common.cancel}
+    </Button>
+    <Button kind={kind} type="submit" disabled={disabled}>
+      {label}
+    </Button>
+  </DialogActions>
 );

@@ -24,6 +24,7 @@ interface CommonProps {
 
 interface TextProps extends CommonProps {
   type?: "text" | "password" | "email" | "search" | "number";
+  role?: "combobox";
   autocomplete?: string;
   autocapitalize?: string;
   spellcheck?: boolean;

@@ -15,8 +15,9 @@ interface Props {
 export function Later({ load }: Props) {
   const [Page, setPage] = useState<ComponentType>();
   const [failed, setFailed] = useState(false);
+  const [isWaiting, setIsWaiting] = useState(false);
   useEffect(() => {
-    loadCodeLater(load).then(
+    loadCodeLater(load, () => setIsWaiting(true)).then(
       (module) => setPage(() => module.default),
       () => setFailed(true),
     );
@@ -27,11 +28,19 @@ export function Later({ load }: Props) {
         <Page />
       </Boundary>
     );
-  if (!failed) return null;
+  if (failed)
+    return (
+      <Centered>
+        <p>{text.trouble.newVersion}</p>
+        <Button onClick={() => location.reload()}>{text.trouble.reload}</Button>
+      </Centered>
+    );
+  if (!isWaiting) return null;
   return (
     <Centered>
-      <p>{text.trouble.newVersion}</p>
-      <Button onClick={() => location.reload()}>{text.trouble.reload}</Button>
+      <h1>{navigator.onLine ? text.trouble.noAnswer : text.trouble.offline}</h1>
+      <p role="status">{text.trouble.unreachable}</p>
+      {history.length > 1 && <Button onClick={() => history.back()}>{text.trouble.goBack}</Button>}
     </Centered>
   );
 }

@@ -1,20 +1,24 @@
 import { signal } from "@preact/signals";
 import type { ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
+import { text } from "../text";
 import { loadCodeLater } from "./code";
-import { toastFailure } from "./toast";
+import { toast, toastFailure } from "./toast";
 
-/** A component whose code loads when it is shown for the first time. */
-export function lazily<P extends object>(load: () => Promise<ComponentType<P>>): ComponentType<P> {
+/** A component whose code loads when it is shown for the first time. After `preload`, it appears without a delay. */
+export function lazily<P extends object>(load: () => Promise<ComponentType<P>>) {
   const loaded = signal<{ Component: ComponentType<P> }>();
-  return (props: P) => {
+  const preload = async () => {
+    const Component = await load();
+    loaded.value ??= { Component };
+  };
+  const Lazy = (props: P) => {
     const ready = loaded.value;
     useEffect(() => {
       if (loaded.peek()) return;
-      loadCodeLater(load).then((Component) => {
-        loaded.value = { Component };
-      }, toastFailure);
+      loadCodeLater(preload, () => toast(text.trouble.loadsLater)).catch(toastFailure);
     }, []);
     return ready ? <ready.Component {...props} /> : null;
   };
+  return Object.assign(Lazy, { preload });
 }

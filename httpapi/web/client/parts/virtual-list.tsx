@@ -1,5 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { onKeys } from "../state/key";
 import * as css from "./virtual-list.module.css";
 
 interface Props {
@@ -44,7 +45,7 @@ export function VirtualList({ count, children, label, onRange }: Props) {
       <ul
         class={css.rows}
         aria-label={label}
-        onKeyDown={moveFocus}
+        onKeyDown={onKeys({ ArrowDown: moveFocus(1), ArrowUp: moveFocus(-1) })}
         style={{ height: `${count * height}px`, paddingTop: `${Math.min(from, count) * height}px` }}
       >
         {indexes.map(children)}
@@ -54,10 +55,7 @@ export function VirtualList({ count, children, label, onRange }: Props) {
 }
 
 /** Arrow keys move the focus from row to row, and the list scrolls with it. */
-function moveFocus(event: KeyboardEvent) {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (!step) return;
-  event.preventDefault();
+const moveFocus = (step: number) => (event: KeyboardEvent) => {
   const rows = [...(event.currentTarget as Element).querySelectorAll<HTMLElement>("li button")];
   rows[rows.indexOf(document.activeElement as HTMLElement) + step]?.focus();
-}
+};

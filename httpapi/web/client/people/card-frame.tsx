@@ -14,7 +14,7 @@ export function CardFrame({ label, anchor, children }: Props) {
   const card = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const element = card.current;
-    if (!element) return;
+    if (!element?.isConnected) return;
     const previousFocus = document.activeElement as HTMLElement | null;
     element.showPopover();
     element.focus();

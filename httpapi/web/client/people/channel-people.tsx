@@ -1,7 +1,7 @@
 import { LoadError } from "../parts/load-error";
 import { channelMembers, maxChannelMembers } from "../state/channel-member";
 import { userOf } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import type { Channel } from "../wire/types";
 import * as css from "./member-list.module.css";
@@ -13,12 +13,12 @@ export function ChannelPeople({ channel: { id, communityId } }: { channel: Chann
   const list = channelMembers(id);
   const members = list.value;
   return (
-    <SidePanel label={text.people.members}>
+    <SidePanel label={contacts.members}>
       <LoadError of={list} />
       {members ? (
         <ul class={css.all}>
           <li class={css.title}>
-            <span>{text.people.members}</span>
+            <span>{contacts.members}</span>
             {members.length < maxChannelMembers ? number(members.length) : `${number(maxChannelMembers)}+`}
           </li>
           {members.map(({ userId, user }) => {

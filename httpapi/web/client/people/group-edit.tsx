@@ -7,6 +7,7 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { groupOf } from "../state/group";
 import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 
@@ -27,8 +28,8 @@ export default function GroupEdit({ groupId, onClose }: { groupId: string; onClo
           <>
             <TextField
               name="name"
-              label={text.people.groupName}
-              hint={text.people.groupNameHint}
+              label={contacts.groupName}
+              hint={contacts.groupNameHint}
               error={errors.name}
               defaultValue={currentGroup?.name ?? ""}
               maxLength={100}

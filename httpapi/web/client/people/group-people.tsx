@@ -9,6 +9,7 @@ import { useLoadEffect } from "../parts/use-load";
 import { groupOf, leaveGroup, nameOfGroup, othersIn } from "../state/group";
 import { loadUser, nameOf, userOf } from "../state/user";
 import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { manage } from "../text/managing";
 import type { DirectGroup } from "../wire/types";
 import * as css from "./group-people.module.css";
@@ -22,7 +23,7 @@ export function GroupPeople({ groupId }: { groupId: string }) {
   if (!directGroup) return null;
   const [other] = othersIn(directGroup);
   return (
-    <SidePanel label={text.people.people}>
+    <SidePanel label={contacts.people}>
       {directGroup.isGroup || !other ? <MemberList group={directGroup} /> : <PersonProfile userId={other} />}
     </SidePanel>
   );
@@ -56,7 +57,7 @@ function MemberList({ group }: { group: DirectGroup }) {
   return (
     <div class={css.several}>
       <h3>
-        {text.people.people}
+        {contacts.people}
         <span>{group.members.length}</span>
       </h3>
       <ul>
@@ -74,7 +75,7 @@ function MemberList({ group }: { group: DirectGroup }) {
         )}
         {!group.otherUserDeleted && (
           <Button icon={UserPlus} wide onClick={() => setOpen("add")}>
-            {text.people.addPeople}
+            {contacts.addPeople}
           </Button>
         )}
         <Button kind="quiet" icon={LogOut} wide onClick={() => setOpen("leave")}>

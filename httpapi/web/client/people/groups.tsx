@@ -1,19 +1,24 @@
-import { Clapperboard, Search, SquarePen, Users } from "lucide";
-import { memo } from "preact/compat";
+import { BellOff, Clapperboard, Search, SquarePen, Users } from "lucide";
 import { useRef, useState } from "preact/hooks";
 import { Badge } from "../parts/badge";
+import { BotTag } from "../parts/bot-tag";
 import { ExcerptBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
+import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
-import { isBlocked } from "../state/block";
-import { openRequestCount } from "../state/friend";
-import { groupOf, groups, nameOfGroup, othersIn } from "../state/group";
+import { memo } from "../parts/memo";
+import { openRequestCount } from "../state/friend-request";
+import { botIn, groupOf, groups, isClosed, nameOfGroup } from "../state/group";
+import { onKeys } from "../state/key";
+import { badgeOfGroup } from "../state/marks";
+import { muteOf } from "../state/mute";
 import { go, pathOf, route } from "../state/route";
-import { unreadOf } from "../state/unread";
 import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { brief } from "../text/format";
 import type { DirectGroup } from "../wire/types";
+import { openGroupMenu } from "./context-menu";
 import * as css from "./groups.module.css";
 import { isNamed } from "./named";
 import { GroupPicture } from "./picture";
@@ -28,8 +33,8 @@ export function Groups({ openId }: { openId?: string }) {
   return (
     <>
       <header class={css.head}>
-        <h2>{text.people.messages}</h2>
-        <IconButton icon={SquarePen} label={text.people.newMessage} onClick={() => setWriting(true)} />
+        <h2>{contacts.messages}</h2>
+        <IconButton icon={SquarePen} label={contacts.newMessage} onClick={() => setWriting(true)} />
       </header>
       <Filter value={query} onChange={setQuery} />
       <div class={css.list}>
@@ -44,19 +49,19 @@ export function Groups({ openId }: { openId?: string }) {
 
 /** The field that filters the list. Enter opens the first conversation in it. */
 function Filter({ value, onChange }: { value: string; onChange: (value: string) => void }) {
-  const handleKey = (event: KeyboardEvent) => {
-    if (event.key === "Escape") onChange("");
-    const first = value && event.key === "Enter" && groups.value?.find(matching(value));
+  const openFirst = () => {
+    const first = value && groups.value?.find(matching(value));
     if (first) go(pathOf.group(first.id));
   };
+  const handleKey = onKeys({ Escape: value !== "" && (() => onChange("")), Enter: openFirst });
   return (
     <label class={css.filter}>
       <Icon of={Search} />
       <input
         type="search"
         value={value}
-        placeholder={text.people.findConversation}
-        aria-label={text.people.findConversation}
+        placeholder={contacts.findConversation}
+        aria-label={contacts.findConversation}
         autocomplete="off"
         onInput={(event) => onChange(event.currentTarget.value)}
         onKeyDown={handleKey}
@@ -81,8 +86,8 @@ function FriendsLink() {
       aria-current={currentRoute.at === "page" && currentRoute.page === "friends" ? "page" : undefined}
     >
       <Icon of={Users} />
-      <span>{text.people.friends}</span>
-      <Badge count={requests} label={text.people.requests(requests)} />
+      <span>{contacts.friends}</span>
+      <Badge count={requests} label={contacts.requests(requests)} />
     </a>
   );
 }
@@ -106,13 +111,13 @@ function Conversations({ openId, query, onNew }: { openId?: string; query: strin
   const all = groups.value;
   const isUnread = useIsUnread(openId);
   if (!all) return null;
-  const found = query ? all.filter(matching(query)) : all;
+  const found = all.filter(query ? matching(query) : ({ id }) => id === openId || !isClosed(id));
   if (found.length === 0)
     return (
       <div class={css.empty}>
-        <p>{query ? text.people.nothingFound(query) : text.people.noConversationsText}</p>
+        <p>{query ? contacts.nothingFound(query) : contacts.noConversationsText}</p>
         <Button size="small" onClick={onNew}>
-          {query ? text.people.writeToSomebody : text.people.newMessage}
+          {query ? contacts.writeToSomebody : contacts.newMessage}
         </Button>
       </div>
     );
@@ -120,8 +125,8 @@ function Conversations({ openId, query, onNew }: { openId?: string; query: strin
   const rest = found.filter((group) => !isUnread(group));
   return (
     <>
-      <Section title={text.people.waiting} groups={first} openId={openId} />
-      <Section title={first.length > 0 ? text.people.earlier : undefined} groups={rest} openId={openId} />
+      <Section title={contacts.waiting} groups={first} openId={openId} />
+      <Section title={first.length > 0 ? contacts.earlier : undefined} groups={rest} openId={openId} />
     </>
   );
 }
@@ -136,9 +141,7 @@ function useIsUnread(openId: string | undefined): (group: DirectGroup) => boolea
   return (group) => (group.id === openId ? opened.current.waited : unreadIn(group) > 0);
 }
 
-/** The number of unread messages. A conversation with a blocked person counts as read. */
-const unreadIn = (group: DirectGroup | undefined) =>
-  !group || (!group.isGroup && othersIn(group).some(isBlocked)) ? 0 : unreadOf(group.id).messages;
+const unreadIn = (group: DirectGroup | undefined) => (group ? badgeOfGroup(group) : 0);
 
 interface SectionProps {
   title?: string;
@@ -152,7 +155,7 @@ const Section = ({ title, groups, openId }: SectionProps) =>
       {title && <h3>{title}</h3>}
       <ul>
         {groups.map((group) => (
-          <li key={group.id} class={css.slot}>
+          <li key={group.id} class={css.slot} {...contextMenu((anchor) => openGroupMenu(anchor, group.id))}>
             <Row group={group} isOpen={group.id === openId} />
           </li>
         ))}
@@ -170,14 +173,22 @@ const Row = memo(({ group, isOpen }: { group: DirectGroup; isOpen: boolean }) =>
       aria-current={isOpen ? "page" : undefined}
     >
       <GroupPicture groupId={group.id} />
-      <b>{nameOfGroup(group.id)}</b>
-      {at && <time dateTime={at}>{brief(at)}</time>}
+      <b>
+        {nameOfGroup(group.id)} <BotTag of={botIn(group.id)} />
+      </b>
+      {muteOf(group.id) ? (
+        <span class={css.muted} role="img" aria-label={text.common.muted}>
+          <Icon of={BellOff} />
+        </span>
+      ) : (
+        at && <time dateTime={at}>{brief(at)}</time>
+      )}
       <small dir="auto">
         <ExcerptBoundary resetOn={group}>
           <Preview group={group} />
         </ExcerptBoundary>
       </small>
-      <Badge count={messages} label={text.people.unread(messages)} class={css.count} />
+      <Badge count={messages} label={contacts.unread(messages)} class={css.count} />
     </a>
   );
 });

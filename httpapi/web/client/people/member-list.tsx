@@ -1,12 +1,13 @@
 import { Search } from "lucide";
 import { useEffect, useMemo, useState } from "preact/hooks";
+import { roleName } from "../manage/role-name";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { VirtualList } from "../parts/virtual-list";
 import { Roster } from "../state/member";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import type { RosterGroup } from "../wire/types";
 import { FoundMembers } from "./found-members";
@@ -18,14 +19,14 @@ import { SidePanel } from "./panel";
 export function MemberList({ communityId }: { communityId: string }) {
   const [part, setPart] = useState("");
   return (
-    <SidePanel label={text.people.members}>
+    <SidePanel label={contacts.members}>
       <label class={css.search}>
         <Icon of={Search} />
         <input
           type="search"
           value={part}
-          placeholder={text.people.findMember}
-          aria-label={text.people.findMember}
+          placeholder={contacts.findMember}
+          aria-label={contacts.findMember}
           autocomplete="off"
           onInput={(event) => setPart(event.currentTarget.value)}
         />
@@ -50,7 +51,7 @@ function All({ communityId }: { communityId: string }) {
       <LoadError of={roster} />
       <VirtualList
         count={rows}
-        label={text.people.members}
+        label={contacts.members}
         onRange={(from, to) => roster.show(Math.max(0, memberAt(from)), memberAt(to))}
       >
         {(row) => {
@@ -78,10 +79,11 @@ function placesOf(groups: readonly RosterGroup[]): number[] {
 }
 
 function Title({ group: { online, name, roleKind, count } }: { group: RosterGroup }) {
-  const role = isMemberRole({ kind: roleKind }) ? undefined : name; // every member has it, so it is no useful heading
+  // Every member has the member role, so it is no useful heading.
+  const role = !name || isMemberRole({ kind: roleKind }) ? undefined : roleName({ name, kind: roleKind });
   return (
     <li class={css.title}>
-      <span>{online ? (role ?? text.people.hereNow) : text.people.notHere}</span>
+      <span>{online ? (role ?? contacts.hereNow) : contacts.notHere}</span>
       {number(count)}
     </li>
   );

@@ -4,7 +4,7 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { toastFailure } from "../parts/toast";
 import { addToGroup, groupOf, writeTo } from "../state/group";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import * as css from "./new-message.module.css";
 import { PeoplePicker } from "./picker";
 
@@ -27,14 +27,12 @@ export function NewMessage({ name, onClose }: Props) {
     await writeTo(chosen, title?.trim() || undefined).then(onClose, toastFailure);
   };
   return (
-    <Dialog title={text.people.newMessage} onClose={onClose}>
+    <Dialog title={contacts.newMessage} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} name={name} />
-        {isGroup && (
-          <TextField name="title" label={text.people.groupName} hint={text.people.groupNameHint} maxLength={100} />
-        )}
+        {isGroup && <TextField name="title" label={contacts.groupName} hint={contacts.groupNameHint} maxLength={100} />}
         <Submit chosen={chosen.length} limit={maxMembers - 1}>
-          {isGroup ? text.people.beginGroup : text.people.write}
+          {isGroup ? contacts.beginGroup : contacts.write}
         </Submit>
       </form>
     </Dialog>
@@ -50,11 +48,11 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
     await addToGroup(groupId, chosen).then(onClose, toastFailure);
   };
   return (
-    <Dialog title={text.people.addPeople} onClose={onClose}>
+    <Dialog title={contacts.addPeople} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} without={members} />
         <Submit chosen={chosen.length} limit={maxMembers - members.length}>
-          {text.people.add}
+          {contacts.add}
         </Submit>
       </form>
     </Dialog>
@@ -64,7 +62,7 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
 /** The submit button, and an error message if too many people are chosen. */
 const Submit = ({ chosen, limit, children }: { chosen: number; limit: number; children: string }) => (
   <DialogActions>
-    {chosen > limit && <p role="alert">{text.people.tooMany(maxMembers)}</p>}
+    {chosen > limit && <p role="alert">{contacts.tooMany(maxMembers)}</p>}
     <Button type="submit" kind="primary" disabled={chosen === 0 || chosen > limit}>
       {children}
     </Button>

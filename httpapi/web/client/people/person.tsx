@@ -1,10 +1,14 @@
 import type { ComponentChildren } from "preact";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
+import { BotTag } from "../parts/bot-tag";
+import { nameStyle } from "../state/member-role";
+import { nameIn } from "../state/nickname";
 import { isOnline } from "../state/presence";
 import { showProfile } from "../state/profile";
 import { nameOf, type User } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
+import { memberMenu } from "./context-menu";
 import * as css from "./person.module.css";
 
 interface PersonProps {
@@ -18,18 +22,20 @@ export const Person = ({ user, communityId }: PersonProps) => (
     type="button"
     class={`${css.person} ${isOnline(user.id) ? "" : css.away}`}
     onClick={(event) => showProfile(user.id, event.currentTarget, communityId)}
+    {...memberMenu(user.id, communityId)}
   >
     <Avatar user={user} size="row" presence={!user.placeholder} />
     <span class={css.two}>
-      <b data-hue={hueOf(user.id)} dir="auto">
-        {nameOf(user)}
+      <b data-hue={hueOf(user.id)} style={nameStyle(communityId, user.id)} dir="auto">
+        {nameIn(communityId, user)}
       </b>
       {user.placeholder ? (
-        <small>{text.people.placeholder}</small>
+        <small>{contacts.placeholder}</small>
       ) : (
         user.status && <small dir="auto">{user.status}</small>
       )}
     </span>
+    <BotTag of={user} />
   </button>
 );
 
@@ -47,6 +53,7 @@ export const PersonRow = ({ user, note, children }: RowProps) => (
       type="button"
       class={css.who}
       onClick={({ currentTarget }) => showProfile(user.id, currentTarget.firstElementChild ?? currentTarget)}
+      {...memberMenu(user.id)}
     >
       <Avatar user={user} presence />
       <span class={css.two}>

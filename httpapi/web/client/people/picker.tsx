@@ -6,8 +6,9 @@ import { LoadError } from "../parts/load-error";
 import { useId } from "../parts/use-id";
 import { isBlocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
+import { onKeys } from "../state/key";
 import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { useFoundPeople } from "./found";
 import * as css from "./picker.module.css";
 
@@ -37,27 +38,25 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
     setActive(0);
     field.current?.focus();
   };
-  /** Arrow keys move in the list, Enter chooses, and Backspace in the empty field removes the last chosen person. */
-  const handleKey = (event: KeyboardEvent) => {
-    const count = people?.length ?? 0;
-    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    const current = people?.[active];
-    if (step && count > 0) setActive((active + step + count) % count);
-    else if (event.key === "Enter" && current && (part || chosen.length === 0)) toggle(current.id);
-    else if (event.key === "Backspace" && !part) onChange(chosen.slice(0, -1));
-    else return;
-    if (event.key !== "Backspace") event.preventDefault();
-  };
+  const count = people?.length ?? 0;
+  const current = people?.[active];
+  const move = (step: number) => () => count > 0 && setActive((active + step + count) % count);
+  const handleKey = onKeys({
+    ArrowDown: move(1),
+    ArrowUp: move(-1),
+    Enter: current && (() => (part !== "" || chosen.length === 0) && toggle(current.id)),
+    Backspace: () => !part && onChange(chosen.slice(0, -1)),
+  });
   return (
     <div class={css.picker}>
       <label class={css.field}>
-        <span>{text.people.to}</span>
+        <span>{contacts.to}</span>
         {chosen.map((id) => (
           <button
             key={id}
             type="button"
             class={css.chosen}
-            aria-label={text.people.remove(nameOf(userOf(id)))}
+            aria-label={contacts.remove(nameOf(userOf(id)))}
             onClick={() => toggle(id)}
           >
             {nameOf(userOf(id))}
@@ -69,11 +68,11 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
           autofocus
           value={part}
           role="combobox"
-          aria-label={text.people.findPeople}
+          aria-label={contacts.findPeople}
           aria-expanded="true"
           aria-controls={list}
           aria-activedescendant={people?.length ? `${list}-${active}` : undefined}
-          placeholder={chosen.length === 0 ? text.people.findPeople : ""}
+          placeholder={chosen.length === 0 ? contacts.findPeople : ""}
           autocomplete="off"
           spellcheck={false}
           onInput={(event) => {
@@ -84,8 +83,8 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
         />
       </label>
       <LoadError of={search} />
-      {people?.length === 0 && <p class={css.none}>{text.people.nobodyFound(part)}</p>}
-      <div id={list} class={css.found} role="listbox" aria-label={text.people.foundPeople} aria-multiselectable="true">
+      {people?.length === 0 && <p class={css.none}>{contacts.nobodyFound(part)}</p>}
+      <div id={list} class={css.found} role="listbox" aria-label={contacts.foundPeople} aria-multiselectable="true">
         {people?.map((user, i) => (
           <button
             key={user.id}

@@ -2,15 +2,15 @@ import { excerpt } from "../markdown/excerpt";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
 import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import type { DirectGroup } from "../wire/types";
 
 /** The last message of a direct message group, with its author if there are several people. */
 export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGroup }): string {
-  if (!lastMessage) return text.people.noMessages;
+  if (!lastMessage) return contacts.noMessages;
   const { authorId, spans } = lastMessage;
-  if (authorId && isBlocked(authorId)) return text.people.blocked;
-  const message = excerpt(spans) || text.people.file;
-  if (authorId === me.value?.id) return text.people.you(message);
-  return isGroup && authorId ? text.people.from(nameOf(userOf(authorId)), message) : message;
+  if (authorId && isBlocked(authorId)) return contacts.blocked;
+  const message = excerpt(spans, null) || contacts.file;
+  if (authorId === me.value?.id) return contacts.you(message);
+  return isGroup && authorId ? contacts.from(nameOf(userOf(authorId)), message) : message;
 }

@@ -9,7 +9,7 @@ import { conversationWith, writeTo } from "../state/group";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf, userOf } from "../state/user";
-import { text } from "../text";
+import { contacts } from "../text/contacts";
 import * as css from "./profile-actions.module.css";
 
 /** The buttons of a profile card. `user` is the id of the person. */
@@ -17,55 +17,59 @@ export function ProfileActions({ user }: { user: string }) {
   if (user === me.value?.id)
     return (
       <div class={css.actions}>
-        <Button onClick={() => go("/settings/profile")}>{text.people.thisIsYou}</Button>
+        <Button onClick={() => go("/settings/profile")}>{contacts.thisIsYou}</Button>
       </div>
     );
   if (isBlocked(user))
     return (
       <div class={css.actions}>
-        <Button onClick={() => unblock(user).catch(toastFailure)}>{text.people.unblock}</Button>
+        <Button onClick={() => unblock(user).catch(toastFailure)}>{contacts.unblock}</Button>
       </div>
     );
   const conversation = conversationWith(user);
+  const isPerson = !userOf(user)?.bot;
   return (
     <div class={css.actions}>
       <Button kind="primary" icon={MessageCircle} onClick={() => writeTo([user]).catch(toastFailure)}>
-        {text.people.write}
+        {contacts.write}
       </Button>
-      {conversation && <CallButton groupId={conversation.id} />}
-      <FriendButton user={user} />
+      {conversation && isPerson && <CallButton groupId={conversation.id} />}
+      {isPerson && <FriendButton user={user} />}
     </div>
   );
 }
 
+/** Sends a friend request, or accepts the one that the other user has sent. */
+export const askToBeFriends = (user: string) =>
+  befriend(user).then(() => {
+    if (relationTo(user) === "sent") toast(contacts.requestSent(nameOf(userOf(user))));
+  }, toastFailure);
+
 /** The button that sends, accepts or withdraws a friend request. For friends it is only an icon. */
 function FriendButton({ user }: { user: string }) {
-  const ask = () =>
-    befriend(user).then(() => {
-      if (relationTo(user) === "sent") toast(text.people.requestSent(nameOf(userOf(user))));
-    }, toastFailure);
+  const ask = () => askToBeFriends(user);
   switch (relationTo(user)) {
     case "none":
-      return <IconOnlyButton icon={UserPlus} label={text.people.addFriend} onClick={ask} />;
+      return <IconOnlyButton icon={UserPlus} label={contacts.addFriend} onClick={ask} />;
     case "received":
       return (
         <Button icon={UserPlus} onClick={ask}>
-          {text.people.acceptFriend}
+          {contacts.acceptFriend}
         </Button>
       );
     case "sent":
       return (
         <IconOnlyButton
           icon={Clock}
-          label={text.people.cancelRequest}
+          label={contacts.cancelRequest}
           onClick={() => unfriend(user).catch(toastFailure)}
         />
       );
     case "friends":
       return (
-        <span class={css.friends} title={text.people.areFriends}>
+        <span class={css.friends} title={contacts.areFriends}>
           <Icon of={UserCheck} />
-          <span class="hidden">{text.people.areFriends}</span>
+          <span class="hidden">{contacts.areFriends}</span>
         </span>
       );
   }

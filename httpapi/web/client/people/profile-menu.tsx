@@ -1,62 +1,72 @@
 import { Ban, Ellipsis, UserMinus } from "lucide";
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
+import { CommandItems } from "../command/menu-items";
 import { ModerationItems } from "../manage/moderate";
-import { Button, IconButton } from "../parts/button";
-import { Dialog, DialogActions } from "../parts/dialog";
+import { openDialog } from "../manage/open";
+import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
-import { block, isBlocked, unblock } from "../state/block";
+import { isBlocked, unblock } from "../state/block";
 import { relationTo, unfriend } from "../state/friend";
-import { nameOf, type User } from "../state/user";
-import { text } from "../text";
+import { me } from "../state/me";
+import { route } from "../state/route";
+import type { User } from "../state/user";
+import { contacts } from "../text/contacts";
 
-/** The menu with less frequent actions: ending the friendship, blocking and moderation. */
-export function ProfileMenu({ user, community }: { user: User; community?: string }) {
-  const button = useRef<HTMLSpanElement>(null);
-  const [open, setOpen] = useState<"menu" | "block">();
-  const close = () => setOpen((now) => (now === "menu" ? undefined : now));
+interface Props {
+  user: User;
+  community?: string;
+}
+
+/** The button with the menu of less frequent actions. The menu is its sibling, so that a card around it stays open. */
+export function ProfileMenu(props: Props) {
+  const [anchor, setAnchor] = useState<Element>();
+  const close = () => setAnchor(undefined);
   return (
-    <span ref={button}>
+    <span>
       <IconButton
         icon={Ellipsis}
-        label={text.people.more}
+        label={contacts.more}
         aria-haspopup="menu"
-        aria-expanded={open === "menu"}
-        onClick={() => setOpen("menu")}
+        aria-expanded={!!anchor}
+        onClick={(event) => setAnchor(event.currentTarget)}
       />
-      {open === "menu" && button.current && (
-        <Menu anchor={button.current} label={text.people.more} onClose={close}>
-          {relationTo(user.id) === "friends" && (
-            <MenuItem icon={UserMinus} onClick={() => unfriend(user.id).then(close, toastFailure)}>
-              {text.people.removeFriend}
-            </MenuItem>
-          )}
-          {isBlocked(user.id) ? (
-            <MenuItem icon={Ban} onClick={() => unblock(user.id).then(close, toastFailure)}>
-              {text.people.unblock}
-            </MenuItem>
-          ) : (
-            <MenuItem icon={Ban} danger onClick={() => setOpen("block")}>
-              {text.people.block}
-            </MenuItem>
-          )}
-          {community && <ModerationItems communityId={community} userId={user.id} />}
+      {anchor && (
+        <Menu anchor={anchor} label={contacts.more} onClose={close}>
+          <ProfileItems {...props} onDone={close} />
         </Menu>
       )}
-      {open === "block" && <BlockDialog user={user} onClose={() => setOpen(undefined)} />}
     </span>
   );
 }
 
-/** Explains what blocking does, and asks the user to confirm it. */
-export const BlockDialog = ({ user, onClose }: { user: User; onClose: () => void }) => (
-  <Dialog title={text.people.blockTitle(nameOf(user))} onClose={onClose}>
-    <p>{text.people.blockText}</p>
-    <DialogActions>
-      <Button onClick={onClose}>{text.common.cancel}</Button>
-      <Button kind="danger" onClick={() => block(user.id).then(onClose, toastFailure)}>
-        {text.people.blockNow}
-      </Button>
-    </DialogActions>
-  </Dialog>
+/** The less frequent actions: ending the friendship, blocking, moderation and the commands of bots. */
+export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () => void }) => (
+  <>
+    {relationTo(user.id) === "friends" && (
+      <MenuItem icon={UserMinus} onClick={() => unfriend(user.id).then(onDone, toastFailure)}>
+        {contacts.removeFriend}
+      </MenuItem>
+    )}
+    {isBlocked(user.id) && (
+      <MenuItem icon={Ban} onClick={() => unblock(user.id).then(onDone, toastFailure)}>
+        {contacts.unblock}
+      </MenuItem>
+    )}
+    {!isBlocked(user.id) && user.id !== me.value?.id && (
+      <MenuItem icon={Ban} danger onClick={() => openDialog(() => import("./block-dialog"), { user })}>
+        {contacts.block}
+      </MenuItem>
+    )}
+    {community && <ModerationItems communityId={community} userId={user.id} />}
+    <UserCommands userId={user.id} onDone={onDone} />
+  </>
 );
+
+/** These commands run in the open conversation. */
+function UserCommands({ userId, onDone }: { userId: string; onDone?: () => void }) {
+  const open = route.value;
+  const id = open.at === "group" ? open.groupId : open.at === "community" && open.channelId;
+  const kind = open.at === "group" ? "group" : "channel";
+  return id ? <CommandItems type="USER" targetId={userId} where={{ kind, id }} onDone={onDone} /> : null;
+}

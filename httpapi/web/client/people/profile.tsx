@@ -1,12 +1,17 @@
+import { roleName } from "../manage/role-name";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
+import { BotTag } from "../parts/bot-tag";
 import { lazily } from "../parts/lazily";
 import { useLoadEffect, useRead } from "../parts/use-load";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
+import { rolesOf } from "../state/member-role";
+import { nameIn, nicknameIn } from "../state/nickname";
 import { isMemberRole } from "../state/role";
 import { loadUser, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
+import { contacts } from "../text/contacts";
 import { day } from "../text/format";
 import { CardFrame } from "./card-frame";
 import * as css from "./profile.module.css";
@@ -28,7 +33,7 @@ export function Profile({ user, community, anchor }: Props) {
   const about = userOf(user);
   if (!about) return null;
   return (
-    <CardFrame label={nameOf(about)} anchor={anchor}>
+    <CardFrame label={nameIn(community, about)} anchor={anchor}>
       <div class={css.band} data-hue={hueOf(user)}>
         {about.bannerUrl ? <img src={fileUrl(about.bannerUrl, 340)} alt="" /> : <Waves />}
         {user !== me.value?.id && <ProfileMenu user={about} community={community} />}
@@ -37,8 +42,15 @@ export function Profile({ user, community, anchor }: Props) {
         <span class={css.picture}>
           <Avatar user={about} size="card" presence={!about.placeholder} />
         </span>
-        <h2 dir="auto">{nameOf(about)}</h2>
-        <p class={css.quiet}>@{about.username}</p>
+        <h2 dir="auto">{nameIn(community, about)}</h2>
+        <p class={css.quiet}>
+          {nicknameIn(community, user) && nameOf(about) !== about.username && (
+            <>
+              <bdi>{nameOf(about)}</bdi> ·{" "}
+            </>
+          )}
+          @{about.username} <BotTag of={about} />
+        </p>
         {about.status && (
           <p class={css.status} dir="auto">
             {about.status}
@@ -69,21 +81,21 @@ function InCommunity({ user, community }: { user: User; community: string }) {
   const about = { userId: user.id, communityId: community };
   // The server may refuse both: the person may have left, and the user may not be allowed to see roles.
   const member = useRead("members", "member.get", about).value;
-  const roles = useRead("roles", "role.ofMember", about).value?.roles.filter((role) => !isMemberRole(role)) ?? [];
+  const roles = rolesOf(community, user.id).filter((role) => !isMemberRole(role));
   if (!member) return null;
   return (
     <>
       {roles.length > 0 && (
-        <ul class={css.roles} aria-label={text.people.roles}>
-          {roles.map(({ id, name }) => (
-            <li key={id} data-hue={hueOf(id)}>
-              {name}
+        <ul class={css.roles} aria-label={contacts.roles}>
+          {roles.map((role) => (
+            <li key={role.id} style={{ "--id-fill": role.color ?? "var(--fg-3)" }}>
+              {roleName(role)}
             </li>
           ))}
         </ul>
       )}
       <dl>
-        <dt>{text.people.hereSince}</dt>
+        <dt>{contacts.hereSince}</dt>
         <dd>{day(member.joinedAt)}</dd>
       </dl>
     </>

@@ -1,4 +1,17 @@
-import { AtSign, Ban, Hash, type IconNode, MessageSquareText, ScrollText, Tags, Ticket, Users } from "lucide";
+import {
+  AtSign,
+  Ban,
+  Bot,
+  DoorOpen,
+  Hash,
+  type IconNode,
+  MessageSquareText,
+  ScrollText,
+  Smile,
+  Tags,
+  Ticket,
+  Users,
+} from "lucide";
 import { communityOf } from "../state/community";
 import { type ManagePage, pagesFor } from "./community-pages";
 import type { Group } from "./sections";
@@ -8,7 +21,10 @@ const icons: Record<ManagePage, IconNode> = {
   channels: Hash,
   roles: Tags,
   members: Users,
+  joining: DoorOpen,
   groups: AtSign,
+  emoji: Smile,
+  bots: Bot,
   invites: Ticket,
   bans: Ban,
   log: ScrollText,

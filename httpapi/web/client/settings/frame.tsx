@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { onPageKeys, textFields } from "../state/key";
 import { logout } from "../state/me";
 import { go, route } from "../state/route";
 import { text } from "../text";
@@ -30,10 +31,7 @@ interface Props extends Group {
 export function Frame({ here, wide, children, ...group }: Props) {
   const [isListOpen, setIsListOpen] = useState(false);
   useEffect(() => setIsListOpen(false), [here, group.base]);
-  useEffect(() => {
-    addEventListener("keydown", leaveByEscape);
-    return () => removeEventListener("keydown", leaveByEscape);
-  }, []);
+  useEffect(() => onPageKeys({ Escape: leaveByEscape }), []);
   const currentRoute = route.value;
   // All pages show the same links, so that they do not move when the user goes from page to page.
   const communityId = currentRoute.at === "manage" ? currentRoute.communityId : originCommunity();
@@ -96,8 +94,7 @@ const leave = () => go(originPath());
 
 /** Escape leaves the settings. In a text field it only removes the focus, so that the user does not lose his text. */
 function leaveByEscape(event: KeyboardEvent) {
-  if (event.key !== "Escape" || event.defaultPrevented || document.querySelector("dialog[open], :popover-open")) return;
   const element = event.target as HTMLElement;
-  if (element.matches("input:not([type=checkbox], [type=radio], [type=range]), textarea, select")) element.blur();
+  if (element.matches(textFields)) element.blur();
   else leave();
 }

@@ -11,8 +11,8 @@ import { text } from "../text";
 import { moment } from "../text/format";
 import { texts } from "../text/settings";
 import type { LinkEvent } from "../wire/types";
+import * as css from "./bar.module.css";
 import { Heading } from "./heading";
-import * as css from "./link-events.module.css";
 
 const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
   texts.account.linkEvent[type](

@@ -2,11 +2,13 @@ import {
   Activity,
   Bell,
   Blocks,
+  Bot,
   CircleUser,
   Download,
   HardDrive,
   type IconNode,
   Import,
+  Lock,
   Palette,
   Server,
   Shield,
@@ -16,6 +18,7 @@ import {
 } from "lucide";
 import { me } from "../state/me";
 import { isServerOwner, mayOnServer } from "../state/permission";
+import { text } from "../text";
 import { texts } from "../text/settings";
 
 export interface Section {
@@ -40,7 +43,9 @@ export const accountGroup = (): Group => ({
     { page: "profile", name: texts.account.profile, icon: CircleUser },
     { page: "appearance", name: texts.account.appearance, icon: Palette },
     { page: "notifications", name: texts.account.notifications, icon: Bell },
+    { page: "privacy", name: texts.privacy.title, icon: Lock },
     { page: "security", name: texts.account.security, icon: Shield },
+    { page: "bots", name: text.manage.pages.bots, icon: Bot },
     { page: "data", name: texts.account.data, icon: Download },
   ],
 });

@@ -1,9 +1,10 @@
 import { Menu } from "lucide";
 import { useEffect } from "preact/hooks";
-import { CallStrip } from "../call/bar";
+import { CallStrip } from "../call/current";
 import { Chat } from "../chat/chat";
 import { FinderDialogs } from "../find/switcher";
-import { CommunityNotice } from "../manage/notice";
+import { CommunityNotice, NewMemberGreeting } from "../manage/notice";
+import { offersNotifications } from "../notice/offer";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Later } from "../parts/later";
@@ -11,11 +12,12 @@ import { lazily } from "../parts/lazily";
 import { LoadErrorBar } from "../parts/load-error";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
+import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
-import { lastCommunity, route } from "../state/route";
+import { isSettings, lastCommunity, route } from "../state/route";
 import { text } from "../text";
 import * as css from "./app.module.css";
 import { Home } from "./home";
@@ -27,6 +29,7 @@ import { ConnectionBar, Starting, Unreachable } from "./trouble";
 
 const Drawer = lazily(() => import("./drawer").then((part) => part.Drawer));
 const FoundBar = lazily(() => import("../find/found-bar").then((part) => part.FoundBar));
+const OfferBar = lazily(() => import("../notice/offer-bar").then((part) => part.OfferBar));
 const LinkNewsBar = lazily(() => import("../settings/link-events").then((part) => part.LinkNewsBar));
 
 const loadStart = () => import("../login/start").then(({ Start }) => ({ default: Start }));
@@ -40,6 +43,7 @@ export function App() {
       <Boundary resetOn={phase.value}>
         <Page />
       </Boundary>
+      {phase.value === "in" && isSettings(route.value) && <ConnectionBar floating />}
       <LoadErrorBar />
       <Toasts />
     </>
@@ -84,9 +88,11 @@ function LoggedIn() {
         <ConnectionBar />
         <Boundary resetOn={currentRoute}>
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
+          {offersNotifications.value && <OfferBar />}
           <CallStrip />
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
           <CommunityNotice />
+          <NewMemberGreeting />
         </Boundary>
         <Boundary resetOn={currentRoute}>
           <Main />
@@ -115,7 +121,7 @@ function Navigation() {
 
 /** The button that opens the drawer on phones. The styles of all pages leave room for it at the left of their head. */
 function MenuButton() {
-  const waiting = unreadNotifications.value;
+  const waiting = unreadNotifications.value + openRequestCount.value;
   return (
     <IconButton
       class={waiting > 0 ? css.menuWaiting : css.menu}

@@ -1,22 +1,21 @@
-import { ChevronDown, Hash, Inbox, Lock, Search } from "lucide";
-import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
-import { VoiceChannel } from "../call/channel";
+import { Inbox, Search } from "lucide";
+import { useEffect, useRef } from "preact/hooks";
 import { openSwitcher } from "../find/switcher";
-import { ChannelMenu } from "../manage/channel-menu";
-import { CommunityMenu } from "../manage/menu";
+import { CommunityTitle, openCommunityMenu } from "../manage/community-title";
 import { Badge } from "../parts/badge";
+import { loadCodeLater } from "../parts/code";
+import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
-import { useScrolledIntoView } from "../parts/scrolled-into-view";
+import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
-import { isMuted } from "../state/level";
 import { unreadNotifications } from "../state/notification";
+import { isShown, mayInCommunity } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { keyNamesOf } from "../state/shortcut";
-import { unreadOf } from "../state/unread";
 import { text } from "../text";
 import type { Channel } from "../wire/types";
+import { ChannelList } from "./channel-list";
 import * as css from "./channels.module.css";
 
 interface Props {
@@ -28,14 +27,13 @@ interface Props {
 /** The sidebar of a community: its name, the quick switcher, the inbox and its channels. */
 export function Channels({ communityId, openChannel }: Props) {
   const list = channelsIn(communityId);
-  const channels = list.value;
+  const channels = list.value?.filter(isShown);
   const textChannels = channels?.filter(({ type }) => type === "TEXT") ?? [];
-  const voiceChannels = channels?.filter(({ type }) => type === "VOICE") ?? [];
   useLastChannel(communityId, openChannel, textChannels);
   return (
     <>
       <header class={css.head}>
-        <CommunityMenu communityId={communityId} />
+        <CommunityTitle communityId={communityId} />
       </header>
       <button type="button" class={css.jump} onClick={() => openSwitcher()}>
         <Icon of={Search} />
@@ -46,47 +44,36 @@ export function Channels({ communityId, openChannel }: Props) {
           ))}
         </span>
       </button>
-      <div class={css.list}>
+      <div class={css.list} ref={useDragging(communityId)}>
         <InboxLink />
         {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
-        {textChannels.length > 0 && (
-          <Section id={`${communityId}:text`} name={text.chat.channels}>
-            {(open) =>
-              textChannels.map((channel) => (
-                <TextChannel
-                  key={channel.id}
-                  channel={channel}
-                  isOpen={channel.id === openChannel}
-                  isSectionOpen={open}
-                />
-              ))
-            }
-          </Section>
-        )}
-        {voiceChannels.length > 0 && (
-          <Section id={`${communityId}:voice`} name={text.chat.voice}>
-            {(open) =>
-              open &&
-              voiceChannels.map((channel) => (
-                <li key={channel.id} class={css.item}>
-                  <VoiceChannel channel={channel} />
-                  <span class={css.menu}>
-                    <ChannelMenu channel={channel} />
-                  </span>
-                </li>
-              ))
-            }
-          </Section>
-        )}
+        {channels && <ChannelList communityId={communityId} channels={channels} openChannel={openChannel} />}
+        <div class={css.rest} {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))} />
       </div>
     </>
   );
 }
 
+/** Lets a manager drag the channels and categories in the element that gets the returned ref. */
+function useDragging(communityId: string) {
+  const list = useRef<HTMLDivElement>(null);
+  const mayArrange = mayInCommunity("UPDATE_CHANNEL", communityId);
+  useEffect(() => {
+    if (!mayArrange) return;
+    const following = loadCodeLater(() => import("../manage/channel-drag")).then(
+      ({ followChannelDrags }) => list.current && followChannelDrags(list.current, communityId),
+      toastFailure,
+    );
+    return () => void following.then((stop) => stop?.());
+  }, [communityId, mayArrange]);
+  return list;
+}
+
 /** If the URL names no channel, this opens the one that was open last in this tab. */
 function useLastChannel(communityId: string, openChannel: string | undefined, channels: Channel[]) {
   const key = `channel:${communityId}`;
-  const next = channels.find(({ id }) => id === sessionStorage.getItem(key)) ?? channels[0];
+  const next =
+    channels.find(({ id }) => id === sessionStorage.getItem(key)) ?? channels.find((c) => !c.archivedAt) ?? channels[0];
   const currentRoute = route.value;
   const hasNoChannel = currentRoute.at === "community" && currentRoute.communityId === communityId && !openChannel;
   useEffect(() => {
@@ -105,67 +92,6 @@ function InboxLink() {
       <span class={css.name}>{text.notice.inbox}</span>
       <Badge count={unread} label={text.notice.unread(unread)} />
     </a>
-  );
-}
-
-interface SectionProps {
-  id: string;
-  name: string;
-  /** Renders the entries, given whether the section is open. */
-  children: (open: boolean) => ComponentChildren;
-}
-
-function Section({ id, name, children }: SectionProps) {
-  const key = `folded:${id}`;
-  const [open, setOpen] = useState(() => !localStorage.getItem(key));
-  const toggle = () => {
-    if (open) localStorage.setItem(key, "1");
-    else localStorage.removeItem(key);
-    setOpen(!open);
-  };
-  return (
-    <section class={css.section}>
-      <h3>
-        <button type="button" aria-expanded={open} onClick={toggle}>
-          <Icon of={ChevronDown} />
-          {name}
-        </button>
-      </h3>
-      <ul>{children(open)}</ul>
-    </section>
-  );
-}
-
-/** A text channel in the list. In a folded section it is shown only if it is open or has unread messages. */
-function TextChannel({
-  channel,
-  isOpen,
-  isSectionOpen,
-}: {
-  channel: Channel;
-  isOpen: boolean;
-  isSectionOpen: boolean;
-}) {
-  const { messages, mentions } = unreadOf(channel.id);
-  const entry = useScrolledIntoView<HTMLAnchorElement>(isOpen);
-  if (!isSectionOpen && !isOpen && messages + mentions === 0) return null;
-  return (
-    <li class={css.item}>
-      <a
-        ref={entry}
-        class={`${css.channel} ${isMuted(channel.id) ? css.muted : messages && !isOpen ? css.unread : ""}`}
-        href={pathOf.channel(channel.communityId, channel.id)}
-        title={channel.name}
-        aria-current={isOpen ? "page" : undefined}
-      >
-        <Icon of={channel.isPrivate ? Lock : Hash} />
-        <span class={css.name}>{channel.name}</span>
-        <Badge count={mentions} label={text.chat.mentions(mentions)} />
-      </a>
-      <span class={css.menu}>
-        <ChannelMenu channel={channel} />
-      </span>
-    </li>
   );
 }
 

@@ -1,7 +1,12 @@
+import { Groups } from "./sidebar";
+
 const parts = [
+  // The sidebar must not be empty for a moment when the user opens the direct messages.
+  Groups.preload,
   // Users type immediately after the shortcut that opens these.
   () => import("../find/palette"),
   () => import("../find/search-panel"),
+  () => import("../chat/reply"),
   // A page that is older than the server could not load these any more, but must still inform its user.
   () => import("../notice/alert"),
   () => import("../call/ring"),

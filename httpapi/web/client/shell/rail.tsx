@@ -1,26 +1,22 @@
 import { Plus } from "lucide";
-import { useState } from "preact/hooks";
+import { openCommunityMenu } from "../manage/community-title";
+import { openDialog } from "../manage/open";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
+import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { Tile } from "../parts/tile";
-import { channelsIn } from "../state/channel";
 import { communities, communityHere } from "../state/community";
-import { groups } from "../state/group";
-import { mayOnServer } from "../state/permission";
-import { pathOf } from "../state/route";
-import { unreadOf } from "../state/unread";
+import { badgeOfDirectMessages, marksOfCommunity } from "../state/marks";
+import { drawer, narrow } from "../state/panel";
+import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import type { Community } from "../wire/types";
 import * as css from "./rail.module.css";
 
-const NewCommunity = lazily(() => import("./new-community").then((part) => part.NewCommunity));
-
 /** The narrow list of communities at the left edge. */
 export function Rail() {
-  const [adding, setAdding] = useState(false);
   return (
     <nav class={css.rail} aria-label={text.chat.communities}>
       <DirectMessagesLink />
@@ -28,74 +24,65 @@ export function Rail() {
       {communities.value?.map((community) => (
         <CommunityLink key={community.id} community={community} isOpen={communityHere.value === community.id} />
       ))}
-      {mayOnServer("CREATE_COMMUNITY") && (
-        <button
-          type="button"
-          class={css.add}
-          aria-label={text.chat.addCommunity}
-          title={text.chat.addCommunity}
-          onClick={() => setAdding(true)}
-        >
-          <Icon of={Plus} />
-        </button>
-      )}
-      {adding && <NewCommunity onClose={() => setAdding(false)} />}
+      <button
+        type="button"
+        class={css.add}
+        aria-label={text.chat.addCommunity}
+        title={text.chat.addCommunity}
+        onClick={() => openDialog(() => import("./add-community"), {})}
+      >
+        <Icon of={Plus} />
+      </button>
     </nav>
   );
-}
-
-/** Unread messages and mentions. */
-interface UnreadSum {
-  messages: number;
-  mentions: number;
-}
-
-function unreadSumOf(conversations: readonly { id: string }[]): UnreadSum {
-  const unread = { messages: 0, mentions: 0 };
-  for (const { id } of conversations) {
-    const { messages, mentions } = unreadOf(id);
-    unread.messages += messages;
-    unread.mentions += mentions;
-  }
-  return unread;
 }
 
 /** The label for screen readers: the name, and what is unread. */
 const labelOf = (name: string, unreadText: string | false) => (unreadText ? `${name}, ${unreadText}` : name);
 
-/** The link to friends and direct messages. Its badge counts all unread messages, not only mentions. */
+/** On phones the conversations are listed in the drawer, which would close and leave only the page of friends. */
+function keepDrawerOpen(event: MouseEvent) {
+  if (!narrow.peek()) return;
+  event.preventDefault();
+  go("/friends");
+  drawer.value = true;
+}
+
+/** The link to friends and direct messages. Its badge counts unread messages and friend requests. */
 function DirectMessagesLink() {
-  const sum = unreadSumOf(groups.value ?? []);
+  const count = badgeOfDirectMessages();
   const isOpen = !communityHere.value;
   return (
     <a
-      class={`${css.entry} ${sum.messages ? css.unread : ""}`}
+      class={`${css.entry} ${count ? css.unread : ""}`}
       href="/friends"
+      onClick={keepDrawerOpen}
       title={text.chat.directMessages}
-      aria-label={labelOf(text.chat.directMessages, sum.messages > 0 && text.chat.unread(sum.messages))}
+      aria-label={labelOf(text.chat.directMessages, count > 0 && text.chat.unread(count))}
       aria-current={isOpen}
     >
       <span class={isOpen ? css.homeHere : css.home}>
         <Mark />
       </span>
-      <Badge class={css.badge} count={sum.messages} />
+      <Badge class={css.badge} count={count} />
     </a>
   );
 }
 
 function CommunityLink({ community, isOpen }: { community: Community; isOpen: boolean }) {
-  const sum = unreadSumOf(channelsIn(community.id).value ?? []);
+  const { isUnread, mentions } = marksOfCommunity(community.id);
   return (
     <a
       ref={useScrolledIntoView<HTMLAnchorElement>(isOpen)}
-      class={`${css.entry} ${sum.messages ? css.unread : ""}`}
+      class={`${css.entry} ${isUnread ? css.unread : ""}`}
       href={pathOf.community(community.id)}
       title={community.name}
-      aria-label={labelOf(community.name, sum.mentions > 0 && text.chat.mentions(sum.mentions))}
+      aria-label={labelOf(community.name, mentions > 0 ? text.chat.mentions(mentions) : isUnread && text.common.unread)}
       aria-current={isOpen}
+      {...contextMenu((anchor) => openCommunityMenu(anchor, community.id))}
     >
       <Tile community={community} />
-      <Badge class={css.badge} count={sum.mentions} />
+      <Badge class={css.badge} count={mentions} />
     </a>
   );
 }

@@ -1,9 +1,10 @@
 import { Settings } from "lucide";
-import { CallBar } from "../call/bar";
+import { CallBar } from "../call/current";
 import { VoiceButtons } from "../call/keys";
+import { openMenu } from "../manage/open";
 import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
-import { Groups } from "../people/groups";
+import { lazily } from "../parts/lazily";
 import { communityHere } from "../state/community";
 import { me } from "../state/me";
 import { go, route } from "../state/route";
@@ -11,6 +12,8 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { Channels } from "./channels";
 import * as css from "./sidebar.module.css";
+
+export const Groups = lazily(() => import("../people/groups").then((part) => part.Groups));
 
 /** The list of channels or direct messages, the current call, and the user himself. */
 export function Sidebar() {
@@ -37,13 +40,19 @@ function OwnProfile() {
   if (!user) return null;
   return (
     <footer class={css.me}>
-      <a class={css.who} href="/settings/profile">
+      <button
+        type="button"
+        class={css.who}
+        title={text.common.setStatus}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(() => import("./status-menu"), event.currentTarget, {})}
+      >
         <Avatar user={user} size="small" presence />
         <span class={css.names}>
           <b>{nameOf(user)}</b>
           {user.status && <small>{user.status}</small>}
         </span>
-      </a>
+      </button>
       <VoiceButtons />
       <IconButton icon={Settings} label={text.chat.settings} onClick={() => go("/settings/profile")} />
     </footer>

@@ -1,7 +1,6 @@
+import { minSwipeDistance, usesSwipes } from "../parts/swipe";
 import { drawer } from "../state/panel";
 
-/** After this distance, in pixels, it is clear whether a finger moves horizontally or vertically. */
-const minDistance = 12;
 /** A faster swipe, in pixels per ms, opens or closes the drawer even if it is short. */
 const fastSwipe = 0.4;
 
@@ -28,7 +27,7 @@ export function followSwipes(dialog: HTMLDialogElement): () => void {
     moved = touch.clientX - origin.clientX;
     if (!isDragging) {
       const movedVertically = Math.abs(touch.clientY - origin.clientY);
-      if (Math.abs(moved) < minDistance && movedVertically < minDistance) return;
+      if (Math.abs(moved) < minSwipeDistance && movedVertically < minSwipeDistance) return;
       const isTowardsOtherState = dialog.open ? moved < 0 : moved > 0;
       if (!isTowardsOtherState || movedVertically > Math.abs(moved)) {
         origin = undefined;
@@ -38,7 +37,7 @@ export function followSwipes(dialog: HTMLDialogElement): () => void {
       dragStartedAt = event.timeStamp;
       if (!dialog.open) {
         dialog.showModal();
-        moved -= minDistance;
+        moved -= minSwipeDistance;
       }
       dialog.style.transition = "none"; // the drawer follows the finger without a delay
     }
@@ -65,14 +64,4 @@ export function followSwipes(dialog: HTMLDialogElement): () => void {
     document.removeEventListener("touchend", handleEnd);
     document.removeEventListener("touchcancel", handleEnd);
   };
-}
-
-/** Whether an element reacts to horizontal swipes itself: an input, a video, or anything that scrolls horizontally. */
-function usesSwipes(target: EventTarget): boolean {
-  for (let element = target as Element | null; element; element = element.parentElement) {
-    if (element.matches("input, textarea, video, [role=slider]")) return true;
-    if (element.scrollWidth > element.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(element).overflowX))
-      return true;
-  }
-  return false;
 }

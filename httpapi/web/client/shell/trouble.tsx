@@ -12,7 +12,7 @@ import * as css from "./trouble.module.css";
 const barDelay = 1500;
 
 /** Says that there is no connection, how many messages wait to be sent, and when the client connects again. */
-export function ConnectionBar() {
+export function ConnectionBar({ floating }: { floating?: boolean }) {
   const isBroken = connectionState.value === "waiting" || connectionState.value === "connecting";
   const [shown, setShown] = useState(false);
   useEffect(() => {
@@ -24,7 +24,7 @@ export function ConnectionBar() {
   const waiting = outbox.value.filter(({ state }) => state !== "refused").length;
   const online = navigator.onLine;
   return (
-    <div class={css.bar}>
+    <div class={floating ? `${css.bar} ${css.floating}` : css.bar}>
       <Icon of={online ? CloudOff : WifiOff} />
       <p role="status">
         <b>{online ? text.trouble.noAnswer : text.trouble.offline}</b> <span>{text.trouble.waiting(waiting)}</span>
@@ -69,7 +69,7 @@ export const Starting = () => (
   <main class={css.starting}>
     <Mark />
     <p class="hidden" role="status">
-      {text.start.starting}
+      {text.loading.starting}
     </p>
   </main>
 );

@@ -1,6 +1,8 @@
 import { signal } from "@preact/signals";
 import type { LocalVideoTrack, RemoteVideoTrack } from "livekit-client";
+import type { Action } from "../wire/types";
 import type { Conversation } from "./conversation";
+import { lacks } from "./permission";
 import { mediaDevices } from "./secure";
 
 /** The call that the user is in. "lost": the connection broke, and the client connects again. */
@@ -57,6 +59,12 @@ export function toggleDeafened() {
   if (!deafened.value) mutedBeforeDeafening = muted.value;
   deafened.value = !deafened.value;
   muted.value = deafened.value || mutedBeforeDeafening;
+}
+
+/** Whether the user lacks a permission in the voice channel of their call. In direct messages everything is allowed. */
+export function lacksInCall(permission: Action): boolean {
+  const { where, community } = call.value ?? {};
+  return !!where && !!community && lacks(permission, { id: where.id, communityId: community });
 }
 
 /** Whether this device can share its screen; phones can't. */

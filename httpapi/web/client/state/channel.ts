@@ -1,4 +1,4 @@
-import { command, on, read } from "../wire/connection";
+import { on, read } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { resource } from "./loader";
@@ -27,28 +27,6 @@ function changeChannels(communityId: string, next: (channels: readonly Channel[]
   channelsIn(communityId).change((channels) => byPosition(next(channels)));
 }
 
-/**
- * Moves a channel to an index among the channels of its type. The server moves it step by step, but the user sees the
- * result at once.
- */
-export async function moveChannel(channel: Channel, toIndex: number) {
-  const { id, communityId, type } = channel;
-  const order = (channelsIn(communityId).peek() ?? []).filter((c) => c.type === type);
-  const from = order.findIndex((c) => c.id === id);
-  const steps = toIndex - from;
-  if (from < 0 || steps === 0) return;
-  order.splice(toIndex, 0, ...order.splice(from, 1));
-  changeChannels(communityId, (all) =>
-    all.map((c) => (c.type === type ? { ...c, position: order.findIndex((o) => o.id === c.id) } : c)),
-  );
-  try {
-    for (let step = 0; step < Math.abs(steps); step++)
-      await command(steps < 0 ? "channel.moveUp" : "channel.moveDown", { id, communityId });
-  } finally {
-    await channelsIn(communityId).reload();
-  }
-}
-
 onInitialData(({ communities }) => {
   for (const { id, channels } of communities) if (channels) channelsIn(id).fill(byPosition(channels));
 });
@@ -64,3 +42,7 @@ on("channelsReordered", ({ communityId, channels }) =>
   changeChannels(communityId, (all) => [...all.filter(({ id }) => !channels.some((c) => c.id === id)), ...channels]),
 );
 on("memberAddedToCommunity", ({ communityId }) => lists.find(communityId)?.invalidate());
+
+/** Whether a channel is marked with a lock. */
+export const isRestricted = ({ isPrivate, preset }: Pick<Channel, "isPrivate" | "preset">) =>
+  isPrivate || preset === "MODS_ONLY";

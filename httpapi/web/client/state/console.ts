@@ -6,7 +6,7 @@ import type { Console, ConsoleEvent, ConsoleNode, ConsoleTimes } from "../wire/t
 import { inBatches } from "./batch";
 import { communityOf } from "./community";
 import { resource } from "./loader";
-import { poll } from "./poll";
+import { periodically } from "./periodically";
 import { isRefusal } from "./resource";
 
 /** A node on the page. One that left the cluster stays for a moment, so that one sees where its actors go. */
@@ -127,7 +127,7 @@ export function watch(): () => void {
       failure.value = reason;
     }
   };
-  const { now, stop } = poll(ask, pause);
+  const { now, stop } = periodically(ask, pause);
   const stopPause = paused.subscribe(now);
   return () => {
     stop();

@@ -36,39 +36,4 @@ export function returnDraft(where: Conversation | string, spans: SpanInput[]) {
   dispatchEvent(new StorageEvent("storage", { key: storageKey(where) })); // browsers inform only the other tabs
 }
 
-/** The mentions of a text, by how they are written there: "@Mara", "#general". */
-export type Mentions = ReadonlyMap<string, SpanInput>;
-
 export const plainText = (spans: readonly (Span | SpanInput)[]) => spans.map(({ text }) => text ?? "").join("");
-
-/** The mentions of a message, so that they stay mentions when its text is edited. */
-export function mentionsIn(spans: readonly (Span | SpanInput)[]): Mentions {
-  const found = new Map<string, SpanInput>();
-  for (const { type, text, userId, specialKind, communityId, aliasId } of spans)
-    if (type !== "PLAINTEXT" && text) found.set(text, { type, text, userId, specialKind, communityId, aliasId });
-  return found;
-}
-
-/** Matches code, in which names are no mentions. */
-const code = /(```[\s\S]*?```|`[^`\n]+`)/;
-
-const escapeRegExp = (name: string) => name.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&");
-
-/** Divides a text into spans: the mentions, if they are whole words, and the text between them. */
-export function spansOf(text: string, mentions: Mentions): SpanInput[] {
-  const names = [...mentions.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp);
-  if (names.length === 0) return text ? [{ type: "PLAINTEXT", text }] : [];
-  const mentionPattern = new RegExp(`(?<![\\p{L}\\p{N}])(${names.join("|")})(?![\\p{L}\\p{N}])`, "u");
-  const spans: SpanInput[] = [];
-  for (const [i, part] of text.split(code).entries()) {
-    const isCode = i % 2 === 1; // split returns text and code in turn
-    for (const piece of isCode ? [part] : part.split(mentionPattern)) {
-      const mention = isCode ? undefined : mentions.get(piece);
-      const last = spans.at(-1);
-      if (mention) spans.push(mention);
-      else if (last?.type === "PLAINTEXT") last.text = (last.text ?? "") + piece;
-      else if (piece) spans.push({ type: "PLAINTEXT", text: piece });
-    }
-  }
-  return spans;
-}

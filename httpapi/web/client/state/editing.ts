@@ -1,5 +1,6 @@
 import { signal } from "@preact/signals";
 import type { Conversation } from "./conversation";
+import type { DraftSpan } from "./draft-span";
 import { me } from "./me";
 import { thread } from "./thread";
 import { loadedRows } from "./timeline";
@@ -7,17 +8,38 @@ import { loadedRows } from "./timeline";
 /** The id of the message that the user is editing in the message list. */
 export const editing = signal<string | undefined>(undefined);
 
+/** The text of the edits that are neither saved nor canceled, by message id. It outlasts a look at another channel. */
+export const unsavedEdits = new Map<string, DraftSpan[]>();
+
+let isJustStarted = false;
+
+/** True once after `startEdit`. An edit that is only shown again must not take the focus, which would scroll to it. */
+export function takesFocus(): boolean {
+  const result = isJustStarted;
+  isJustStarted = false;
+  return result;
+}
+
 export function startEdit(messageId: string) {
+  isJustStarted = true;
   editing.value = messageId;
 }
 
 export function stopEdit() {
+  unsavedEdits.delete(editing.peek() ?? "");
   editing.value = undefined;
 }
 
 /** Starts to edit the user's last message that is loaded, in a conversation or in its open thread. */
 export function editLast(where: Conversation, inThread: boolean) {
   const rows = inThread ? (thread.peek()?.replies.rows.peek() ?? []) : loadedRows(where);
-  const own = rows.findLast((message) => message.authorId === me.peek()?.id && !message.deletedAt);
+  const own = rows.findLast(
+    (message) =>
+      message.authorId === me.peek()?.id &&
+      !message.deletedAt &&
+      !message.extra?.announces &&
+      !message.extra?.poll &&
+      !message.extra?.forwarded,
+  );
   if (own) startEdit(own.id);
 }

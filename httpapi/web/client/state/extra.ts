@@ -1,11 +1,43 @@
+import { text } from "../text";
 import type { Message } from "../wire/types";
 import type { User } from "./user";
 
-// Messages of programs and imported ones have a field "extra" besides their text.
+// Messages of programs, announcements and imported messages have a field "extra" besides their text.
+
+type Written = Pick<Message, "spans" | "extra" | "editedAt">;
+
+/** The sentence that the server has written, if any. A node of the previous release lets the member edit it. */
+export function announcement({ extra, editedAt }: Written) {
+  if (!extra?.announces || extra.endedPoll || editedAt) return undefined;
+  return extra.announces === "JOIN" ? text.chat.joined : text.chat.pollDeleted;
+}
+
+/** The text of a message. What the server has written is in the user's language. */
+export function shownSpans(message: Written) {
+  const translated = announcement(message) ?? pollText(message);
+  return translated ? message.spans.map((span) => ({ ...span, text: translated })) : message.spans;
+}
+
+/** The poll of a message, or the one whose results it announces. */
+export const pollIn = ({ extra }: Written) => extra?.poll ?? extra?.endedPoll?.poll;
+
+function pollText(message: Written) {
+  const poll = pollIn(message);
+  const label = message.extra?.poll ? text.chat.poll : text.chat.pollEnded;
+  return poll && [`${label}: ${poll.question}`, ...poll.answers.map((answer) => answer.text)].join(" • ");
+}
 
 /** The text of a message without its end, which describes in words what this client shows as cards and pictures. */
-export const ownSpans = ({ spans, extra }: Pick<Message, "spans" | "extra">) =>
-  extra?.fallbackSpans ? spans.slice(0, -extra.fallbackSpans) : spans;
+export const ownSpans = (message: Written) =>
+  message.extra?.fallbackSpans ? message.spans.slice(0, -message.extra.fallbackSpans) : shownSpans(message);
+
+/** The attachments that embeds and stickers do not show. */
+export function ownAttachments({ attachments, extra }: Message) {
+  if (!extra) return attachments;
+  const shown = new Set<string | null | undefined>(extra.stickers?.map(({ fileId }) => fileId));
+  for (const { image, thumbnail } of extra.embeds ?? []) shown.add(image?.fileId).add(thumbnail?.fileId);
+  return attachments.filter(({ id }) => !shown.has(id));
+}
 
 /** The picture above a message: that of the author, or the one that stands in its place. */
 export const faceOf = ({ authorId, extra }: Message, author: User | undefined): Pick<User, "id" | "avatarUrl"> =>
@@ -15,4 +47,4 @@ export const faceOf = ({ authorId, extra }: Message, author: User | undefined): 
 
 /** What reports whether two messages appear to have the same author. */
 export const authorKey = ({ authorId, extra }: Pick<Message, "authorId" | "extra">) =>
-  [authorId, extra?.name, extra?.avatarId].join();
+  [authorId, extra?.name, extra?.avatarId, extra?.announces].join();

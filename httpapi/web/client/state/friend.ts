@@ -1,4 +1,3 @@
-import { computed } from "@preact/signals";
 import { command, on, read } from "../wire/connection";
 import type { Friend, FriendRequests, PublicUser } from "../wire/types";
 import { loadable } from "./loader";
@@ -41,9 +40,6 @@ export function peopleWithRelation(relation: Relation): string[] | undefined {
 }
 
 export const relationTo = (userId: string): Relation => relations.value?.get(userId)?.relation ?? "none";
-
-/** How many friend requests wait for the user's answer. */
-export const openRequestCount = computed(() => peopleWithRelation("received")?.length ?? 0);
 
 /** Sends a friend request, or accepts the one that the user has received. */
 export async function befriend(userId: string) {

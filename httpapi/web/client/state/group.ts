@@ -4,7 +4,7 @@ import { list } from "../text/format";
 import { command, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { DirectGroup, Message } from "../wire/types";
-import { hasInitialData, onInitialData } from "./initial-data";
+import { hasInitialData, onInitialData, partOfInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
 import { isRefusal } from "./resource";
@@ -25,6 +25,9 @@ export const groupOf = (id: string): DirectGroup | undefined => byId.value.get(i
 /** The ids of the members besides the user himself. */
 export const othersIn = (group: DirectGroup): string[] =>
   group.members.map(({ userId }) => userId).filter((id) => id !== me.value?.id);
+
+/** The bot with which the user talks in a DM, if it is one. */
+export const botIn = (groupId: string) => groupOf(groupId)?.members.find(({ user }) => user.bot)?.user;
 
 /** A group without a name is called after its members. This many are named, the others are counted. */
 const maxNames = 3;
@@ -76,13 +79,18 @@ export const conversationWith = (userId: string): DirectGroup | undefined =>
   groups.value?.find((group) => !group.isGroup && othersIn(group)[0] === userId);
 
 /**
- * Opens a conversation with these people. With one person there is at most one; several people always get a new group.
+ * Finds or creates a conversation with these people. With one person there is at most one; several people always get a
+ * new group.
  */
-export async function writeTo(users: string[], name?: string) {
+export async function ensureConversation(users: string[], name?: string) {
   const [first = "", ...others] = users;
   const existing = others.length === 0 ? conversationWith(first) : undefined;
-  const group = existing ?? addOrReplace(await command("dm.create", { userIds: users, name }));
-  go(pathOf.group(group.id));
+  return existing ?? addOrReplace(await command("dm.create", { userIds: users, name }));
+}
+
+/** Opens a conversation with these people. */
+export async function writeTo(users: string[], name?: string) {
+  go(pathOf.group((await ensureConversation(users, name)).id));
 }
 
 export async function addToGroup(id: string, userIds: string[]) {
@@ -94,12 +102,40 @@ export async function leaveGroup(id: string) {
   handleLeft(id);
 }
 
-/** Removes a group that the user has left, and closes it if it is open. */
-function handleLeft(id: string) {
+function leavePageOf(id: string) {
   const currentRoute = route.peek();
   if (currentRoute.at === "group" && currentRoute.groupId === id) go("/friends", { replace: true });
-  remove(id);
 }
+
+function handleLeft(id: string) {
+  leavePageOf(id);
+  remove(id);
+  setClosed(id, false);
+}
+
+const closedIds = partOfInitialData<readonly string[]>("directMessages", (data) => data.closedDirectMessages ?? []);
+
+/** Whether the user has hidden a group from the list. */
+export const isClosed = (id: string) => closedIds.value?.includes(id) ?? false;
+
+function setClosed(id: string | null, closed: boolean) {
+  if (!id || (closedIds.isCurrent && closedIds.peek()?.includes(id) === closed)) return;
+  closedIds.change((ids) => [...ids.filter((other) => other !== id), ...(closed ? [id] : [])]);
+}
+
+/** Hides a group from the list on all devices, until someone writes there or the user opens it. */
+export async function closeGroup(id: string) {
+  await command("dm.close", { id });
+  leavePageOf(id);
+}
+
+route.subscribe((currentRoute) => {
+  if (currentRoute.at !== "group" || !closedIds.peek()?.includes(currentRoute.groupId)) return;
+  read("dm.reopen", { id: currentRoute.groupId }).catch(() => undefined); // the list shows the open group anyway
+});
+on("dmClosedUpdated", ({ directMessageGroupId, closed }) => setClosed(directMessageGroupId, closed));
+on("newDirectMessage", ({ message }) => setClosed(message.directMessageGroupId, false));
+on("newThreadReply", ({ reply }) => setClosed(reply.directMessageGroupId, false));
 
 /** The fields of a message that a group stores about its last message. */
 const summaryOf = ({ id, authorId, spans, sentAt }: Message) => ({ id, authorId, spans, sentAt });

@@ -1,7 +1,7 @@
 import { command, read } from "../wire/connection";
 import type { Import, StartImport } from "../wire/types";
 import { loadable } from "./loader";
-import { poll } from "./poll";
+import { periodically } from "./periodically";
 
 /** All imports, the newest first. */
 export const imports = loadable<readonly Import[]>({
@@ -20,7 +20,7 @@ export const isRunning = ({ state }: Import) => state === "CHECKING" || state ==
 /** Loads the imports, and again while one of them runs and the page is visible. Returns a function that ends it. */
 export function watchImports(): () => void {
   let isFirst = true;
-  return poll(async () => {
+  return periodically(async () => {
     if (isFirst || (imports.isCurrent && imports.peek()?.some(isRunning))) await imports.reload();
     isFirst = false;
   }, interval).stop;

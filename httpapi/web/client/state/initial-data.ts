@@ -1,6 +1,7 @@
 import { read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
 import { loadable, loader } from "./loader";
+import type { Loadable, Subject } from "./resource";
 import { lastCommunity, route } from "./route";
 
 /** What the first screens need. With thousands of channels, the server leaves out those of some communities. */
@@ -29,6 +30,17 @@ const initialData = loadable<InitialData>({
 
 /** The `enabled` of everything that may be part of the initial data, and that then needs no request of its own. */
 export const hasInitialData = () => initialData.isCurrent;
+
+/** A value that the server has only in the initial data. Events must keep it up to date. */
+export function partOfInitialData<T>(subject: Subject, pick: (data: InitialData) => T): Loadable<T> {
+  const part = loadable({
+    subject,
+    enabled: hasInitialData,
+    load: async () => pick(await read("start.get", { communityId: "" })),
+  });
+  onInitialData((data) => part.fill(pick(data)));
+  return part;
+}
 
 initialData.follow((data) => {
   for (const handler of handlers) handler(data);

@@ -8,6 +8,7 @@ import { onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { recall, remember } from "./memory";
 import { setupToken } from "./setup-token";
+import { deleteStoredData } from "./stored-data";
 
 /**
  * Whether a user is logged in: "in" or "out". "setup": the instance is new, and somebody has to set it up first;
@@ -77,8 +78,10 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
   phase.value = status.needsSetup ? "setup" : "out";
 }
 
-export async function login(username: string, password: string) {
+/** `prepare` runs as the user, before the client loads any data. */
+export async function login(username: string, password: string, prepare?: () => Promise<unknown>) {
   setAccessToken((await rest<Tokens>("POST", "/api/auth/login", { username, password })).accessToken);
+  await prepare?.();
   showClient();
 }
 
@@ -90,6 +93,7 @@ export async function logout() {
   disconnect();
   remember(wasLoggedInKey, undefined);
   await rest("POST", "/api/auth/logout").catch(() => undefined); // the login may have ended already
+  await deleteStoredData();
   location.assign("/"); // loading the page again drops all data of this user
 }
 

@@ -2,9 +2,9 @@ import { signal } from "@preact/signals";
 import { command, connectionState, notify, on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { MemberWindow, Roster as Reply, RosterGroup, RosterRow } from "../wire/types";
+import { keepMembers } from "./nickname";
 import { setOnline } from "./presence";
 import { isRefusal } from "./resource";
-import { keepUsers } from "./user";
 
 declare module "../wire/types" {
   interface Operations {
@@ -93,7 +93,10 @@ export class Roster {
     for (const { index, from, count } of change.moved ?? [])
       for (const [i, row] of shown.rows.slice(from, from + count).entries()) rows[index + i] = row;
     for (const { index, row } of change.rows) rows[index] = row as RosterRow;
-    keep(change.rows.map(({ row }) => row as RosterRow));
+    keep(
+      this.#community,
+      change.rows.map(({ row }) => row as RosterRow),
+    );
     this.#shown.value = { ...shown, rows, groups: (change.groups as RosterGroup[] | undefined) ?? shown.groups };
   }
 
@@ -119,7 +122,7 @@ export class Roster {
   }
 
   #fill(reply: Reply) {
-    keep(reply.rows);
+    keep(this.#community, reply.rows);
     this.#failure.value = undefined;
     this.#shown.value = reply;
   }
@@ -132,9 +135,13 @@ export class Roster {
   }
 }
 
-function keep(rows: readonly RosterRow[]) {
-  keepUsers(rows.map(({ user: { lastSeen: _, ...user } }) => user)); // it is null in a compact window
-  for (const { userId, online } of rows) setOnline(userId, online);
+function keep(communityId: string, rows: readonly RosterRow[]) {
+  // lastSeen is null in a compact window.
+  keepMembers(
+    communityId,
+    rows.map(({ user: { lastSeen: _, ...user }, ...row }) => ({ ...row, user })),
+  );
+  for (const { userId, online, availability } of rows) setOnline(userId, online, availability);
 }
 
 /** The list that the page shows. */

@@ -1,26 +1,86 @@
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
-import type { NewNotification } from "../wire/types";
-import type { Conversation } from "./conversation";
+import type { NewNotification, UnreadNotification } from "../wire/types";
+import { type Conversation, conversationOf } from "./conversation";
+import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { route } from "./route";
 
-/** How many notifications the user has not read. */
-export const unreadNotifications = signal(0);
+// The client keeps the unread notifications instead of their numbers. So an event can't count twice, and all badges agree.
 
-/** The number comes from the server, because reading a message on any device also reads its notifications. */
-const counted = loadable({ subject: "notifications", load: () => read("notification.count", {}) });
-counted.follow(({ count }) => {
-  unreadNotifications.value = count;
+export type UnreadItem = Pick<UnreadNotification, "id" | "type"> &
+  Partial<Pick<NewNotification, "channelId" | "directMessageGroupId">> & { parentMessageId?: string | null };
+
+/** The server keeps this many notifications of a user. */
+const maxItems = 500;
+
+/** The notifications that the user has not read, the newest first. */
+export const unreadItems = loadable<readonly UnreadItem[]>({
+  subject: "notifications",
+  enabled: hasInitialData,
+  load: async () => (await read("notification.list", { unreadOnly: "true", limit: 100 })).notifications,
+});
+unreadItems.follow();
+
+// A node of an older release doesn't list them.
+onInitialData(({ notifications }) => notifications.unreadItems && unreadItems.fill(notifications.unreadItems));
+
+/** How many notifications the user has not read. */
+export const unreadNotifications = computed(() => unreadItems.value?.length ?? 0);
+
+const mentionTypes = new Set(["USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE"]);
+
+/** The numbers of unread mentions by conversation. A direct message counts as a mention. */
+export const mentionCounts = computed(() => {
+  const counts = new Map<string, number>();
+  for (const item of unreadItems.value ?? []) {
+    const { id } = conversationOf(item);
+    if (mentionTypes.has(item.type)) counts.set(id, (counts.get(id) ?? 0) + 1);
+  }
+  return counts;
 });
 
-let timer = 0;
-
-/** Fetches the number again after a delay, once for all calls until then. */
-export function recountNotifications(delay = 200) {
-  clearTimeout(timer);
-  timer = setTimeout(() => counted.invalidate(), delay);
+/** Removes notifications that the server has marked as read, or is about to. */
+export function removeUnread(isRead: (item: UnreadItem) => boolean) {
+  const ids = new Set(unreadItems.peek()?.flatMap((item) => (isRead(item) ? item.id : [])));
+  if (ids.size > 0) unreadItems.change((items) => items.filter(({ id }) => !ids.has(id)));
 }
+
+/** Reading a conversation marks the mentions in its threads as read. They stay here until the user has seen them. */
+const unseenMentions = signal<readonly UnreadItem[]>([]);
+
+/** Removes the notifications that reading a conversation marks as read. */
+export function removeUnreadIn(conversationId: string) {
+  const isRead = (item: UnreadItem) => conversationOf(item).id === conversationId && item.type !== "THREAD_REPLY";
+  const inThreads = unreadItems.peek()?.filter((item) => item.parentMessageId && isRead(item)) ?? [];
+  if (inThreads.length > 0) unseenMentions.value = [...inThreads, ...unseenMentions.peek()].slice(0, maxItems);
+  removeUnread(isRead);
+}
+
+function forgetMentionsInThread(parentId: string) {
+  const others = unseenMentions.peek().filter((item) => item.parentMessageId !== parentId);
+  if (others.length < unseenMentions.peek().length) unseenMentions.value = others;
+}
+on("deleteMessage", ({ messageId }) => forgetMentionsInThread(messageId));
+
+/** Removes the notifications about the replies in a thread. */
+export function removeUnreadInThread(parentId: string) {
+  forgetMentionsInThread(parentId);
+  removeUnread((item) => item.parentMessageId === parentId);
+}
+
+const aboutReplies = computed(() =>
+  [...(unreadItems.value ?? []), ...unseenMentions.value].filter((item) => item.parentMessageId),
+);
+
+/** How many replies in a thread have notified the user, who hasn't seen them yet. */
+export const unseenRepliesTo = (parentId: string) =>
+  aboutReplies.value.filter((item) => item.parentMessageId === parentId).length;
+
+/** The first message of the thread with the latest mention in a conversation that the user hasn't seen. */
+export const threadWithUnseenMention = (conversationId: string) =>
+  aboutReplies.value.find((item) => conversationOf(item).id === conversationId && mentionTypes.has(item.type))
+    ?.parentMessageId;
 
 /** Whether the user is looking at a conversation in this window. */
 export function isLookedAt({ id }: Pick<Conversation, "id">): boolean {
@@ -38,9 +98,10 @@ export function isLookedAt({ id }: Pick<Conversation, "id">): boolean {
 export const isBeingRead = (notice: NewNotification) =>
   isLookedAt({ id: notice.channelId ?? notice.directMessageGroupId ?? "" });
 
-on("newNotification", (notice) => {
-  if (notice.read) return;
-  if (isBeingRead(notice)) return recountNotifications(1500);
-  unreadNotifications.value++;
+on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId }) => {
+  const added = { id, type, channelId, directMessageGroupId, parentMessageId };
+  unreadItems.change((items) => [added, ...items.filter((item) => item.id !== id)].slice(0, maxItems));
 });
-on("notificationRead", () => recountNotifications());
+on("notificationRead", ({ notificationId }) =>
+  unreadItems.change((items) => items.filter(({ id }) => id !== notificationId)),
+);

@@ -1,10 +1,13 @@
 import { signal } from "@preact/signals";
-import { command, on } from "../wire/connection";
+import { command, on, onResync } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
-import type { Message, SpanInput } from "../wire/types";
+import type { Message } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
-import { returnDraft } from "./draft";
+import { plainText, returnDraft } from "./draft";
+import type { DraftSpan } from "./draft-span";
 import { me } from "./me";
+import { resolveMentions } from "./mention-lookup";
+import { type ReplyTarget, replyTargetOf, setReplyTarget } from "./reply";
 import { canSend, onFinishedElsewhere } from "./storage-owner";
 import { forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
 import { newUuid } from "./uuid";
@@ -19,7 +22,9 @@ export interface Outgoing {
   where: Conversation;
   /** The first message of the thread that it replies to. */
   parent?: string;
-  spans: SpanInput[];
+  /** The message that it replies to inline. */
+  reply?: ReplyTarget;
+  spans: DraftSpan[];
   /** When the user has sent it. */
   at: string;
   state: "waiting" | "sending" | "refused";
@@ -43,11 +48,17 @@ export const outbox = signal<readonly Outgoing[]>(
 );
 outbox.subscribe((messages) => localStorage.setItem(storageKey, JSON.stringify(messages)));
 
-/** Sends a message with the files of its draft, as soon as there is a connection. */
-export function sendMessage(where: Conversation, spans: SpanInput[], parent?: string) {
+/** Sends a message with the files and the reply target of its draft, as soon as there is a connection. */
+export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string) {
   const nonce = newUuid();
-  moveFiles(parent ?? where.id, nonce);
-  outbox.value = [...outbox.value, { nonce, where, parent, spans, at: new Date().toISOString(), state: "waiting" }];
+  const draftId = parent ?? where.id;
+  const reply = replyTargetOf(draftId);
+  setReplyTarget(draftId, undefined);
+  moveFiles(draftId, nonce);
+  outbox.value = [
+    ...outbox.value,
+    { nonce, where, parent, reply, spans, at: new Date().toISOString(), state: "waiting" },
+  ];
   void sendNext(where);
 }
 
@@ -76,6 +87,7 @@ export function editAgain(nonce: string) {
   const place = message.parent ?? message.where.id;
   moveFiles(nonce, place);
   returnDraft(place, message.spans);
+  if (message.reply && message.reason?.errorCode !== "QUOTE_NOT_FOUND") setReplyTarget(place, message.reply);
   remove(nonce);
 }
 
@@ -105,9 +117,10 @@ async function sendNext(where: Conversation): Promise<void> {
   try {
     const { nonce } = next;
     const attachments = filesOf(nonce).flatMap(({ file }) => file ?? []);
-    const spans: SpanInput[] = next.spans.length > 0 ? next.spans : [{ type: "PLAINTEXT", text: "" }];
-    if (next.parent) await command("thread.reply", { parentMessageId: next.parent, spans, attachments, nonce });
-    else await command("message.send", { ...conversationFields(where), spans, attachments, nonce });
+    const spans = await resolveMentions(where, next.spans);
+    const content = { spans, attachments, nonce, replyToId: next.reply?.id, silentReply: next.reply?.silent };
+    if (next.parent) await command("thread.reply", { parentMessageId: next.parent, ...content });
+    else await command("message.send", { ...conversationFields(where), ...content });
     for (const { id } of filesOf(nonce)) forgetFile(id);
     remove(nonce);
   } catch (error) {
@@ -127,14 +140,12 @@ async function sendNext(where: Conversation): Promise<void> {
   return sendNext(where);
 }
 
-const textOf = (spans: SpanInput[]) => spans.map(({ text }) => text ?? "").join("");
-
 /** Hides the outgoing message whose event has arrived before its reply. Otherwise the list would show it twice. */
 function handleMessage({ message }: { message: Message }) {
   if (message.authorId !== me.peek()?.id) return;
   const { id } = conversationOf(message);
-  const text = textOf(message.spans);
-  const own = outbox.peek().find((m) => m.where.id === id && m.state === "sending" && textOf(m.spans) === text);
+  const text = plainText(message.spans);
+  const own = outbox.peek().find((m) => m.where.id === id && m.state === "sending" && plainText(m.spans) === text);
   if (own) update(own.nonce, { arrived: true });
 }
 on("newMessage", handleMessage);
@@ -153,6 +164,17 @@ function sendAll() {
   for (const where of new Map(outbox.peek().map((message) => [message.where.id, message.where])).values())
     void sendNext(where);
 }
+
+/** Slow mode may have ended. If it hasn't, the server says again how long the messages must wait. */
+function releaseDelayed(channelId?: string) {
+  const delayed = outbox.peek().filter(({ after, where }) => after && (!channelId || where.id === channelId));
+  for (const { nonce } of delayed) update(nonce, { after: undefined });
+  if (delayed.length > 0) sendAll();
+}
+on("channelUpdated", ({ channel }) => releaseDelayed(channel.id));
+on("roleUpdated", () => releaseDelayed());
+on("roleAssigned", ({ userId }) => userId === me.peek()?.id && releaseDelayed());
+onResync(() => releaseDelayed());
 
 canSend.subscribe((isPossible) => {
   if (isPossible) sendAll();

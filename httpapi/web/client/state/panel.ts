@@ -1,9 +1,10 @@
 import { effect, signal } from "@preact/signals";
 import { recall, remember } from "./memory";
-import { route } from "./route";
+import { isFromHistory, route } from "./route";
 
-/** The panel beside a conversation. A thread is named by its first message. */
-export type Panel = { show: "members" } | { show: "pins" } | { show: "search" } | { show: "thread"; parentId: string };
+/** The panel beside a conversation. A thread is named by its first message, and may open at a reply. */
+export type Panel =
+  { show: "members" | "pins" | "search" | "threads" } | { show: "thread"; parentId: string; replyId?: string };
 
 export const panel = signal<Panel | undefined>(undefined);
 
@@ -43,6 +44,7 @@ const { CloseWatcher: Watcher } = window as { CloseWatcher?: new () => CloseWatc
 
 effect(() => {
   if (!panel.value || !narrow.value || !Watcher) return;
+  if (panel.value.show === "thread" && history.state) return; // a post with its own entry: chat/forum-history.ts
   const watcher = new Watcher();
   watcher.onclose = () => {
     panel.value = undefined;
@@ -61,6 +63,19 @@ route.subscribe((currentRoute) => {
       : currentRoute.at === "group"
         ? currentRoute.groupId
         : undefined;
-  if (next !== conversation && (narrow.peek() || panel.peek()?.show === "thread")) panel.value = undefined;
+  const parentId = next && new URLSearchParams(location.search).get("thread");
+  const hasLeft = next !== conversation;
+  if (panel.peek()?.show === "thread" ? hasLeft || isFromHistory : hasLeft && narrow.peek()) panel.value = undefined;
   conversation = next;
+  if (parentId) panel.value = { show: "thread", parentId };
+  else showThreadInUrl();
 });
+panel.subscribe(showThreadInUrl);
+
+/** The URL names the open thread, so that it opens again after a reload. */
+function showThreadInUrl() {
+  if (!conversation) return;
+  const open = panel.peek();
+  const search = open?.show === "thread" ? `?${new URLSearchParams({ thread: open.parentId })}` : "";
+  if (search !== location.search) history.replaceState(history.state, "", location.pathname + search + location.hash);
+}

@@ -1,51 +1,63 @@
-import { connectionState, on, read } from "../wire/connection";
+import { connectionState, read } from "../wire/connection";
 import type { Action, Channel } from "../wire/types";
-import { resource } from "./loader";
+import { isViewedAsRole, permissionsIn } from "./community-permission";
+import { loadable } from "./loader";
 import { me } from "./me";
 import { isRefusal } from "./resource";
 
-// The one calculator of what the user may do. It only decides what the page offers: the server checks again.
+// The one place that says what the user may do. It only decides what the page offers: the server checks again.
 // Every answer is "no" until the permissions are loaded.
 
-const wholeServer = "";
-
-/** What the user's roles grant, by community and for `wholeServer`. */
-const granted = resource<ReadonlySet<Action>>({
+/** What the user's roles of the server grant. */
+const onServer = loadable<readonly Action[]>({
   subject: "permissions",
-  async load(communityId) {
-    const { roles } = await (communityId === wholeServer
-      ? read("role.mineOfInstance", {})
-      : read("role.mine", { communityId }));
-    return new Set(roles.flatMap((role) => role.actions));
-  },
+  load: async () => (await read("role.mineOfInstance", {})).roles.flatMap((role) => role.actions),
 });
 
 /** Enough of a channel to ask about it, even before the channels of its community are loaded. */
 export type ChannelRef = Pick<Channel, "id" | "communityId">;
 
-/** Whether the user may do something in a channel or with it. Every question that concerns a channel comes here. */
-export const may = (permission: Action, channel: ChannelRef) => mayInCommunity(permission, channel.communityId);
+/** The server's answer about a channel, if it is loaded. */
+export const permissionsOf = ({ id, communityId }: ChannelRef) => permissionsIn(communityId).value?.channels.get(id);
+
+/**
+ * Whether the user may do something in a channel or with it. Every question that concerns a channel comes here. For the
+ * moment until a new channel's permissions are loaded, those of the community apply.
+ */
+export const may = (permission: Action, channel: ChannelRef): boolean =>
+  permissionsOf(channel)?.actions.includes(permission) ?? mayInCommunity(permission, channel.communityId);
+
+const actsAsOwner = (communityId: string) => isServerOwner(me.value) && !isViewedAsRole(communityId);
 
 /** Whether the user may do something that concerns a whole community. Roles of the server grant nothing there. */
 export const mayInCommunity = (permission: Action, communityId: string): boolean =>
-  isServerOwner(me.value) || (granted.at(communityId).value?.has(permission) ?? false);
+  actsAsOwner(communityId) || (permissionsIn(communityId).value?.actions.includes(permission) ?? false);
 
 /** Whether the user may do something that concerns the whole server. */
-export const mayOnServer = (permission: Action) => mayInCommunity(permission, wholeServer);
+export const mayOnServer = (permission: Action): boolean =>
+  isServerOwner(me.value) || (onServer.value?.includes(permission) ?? false);
 
-/** Whether a "no" is final, rather than due to permissions that aren't loaded. */
-export function permissionsKnown(communityId = wholeServer): boolean {
-  if (isServerOwner(me.value)) return true;
-  const { value, failure } = granted.at(communityId);
+/** Whether a "no" is final, rather than due to permissions that aren't loaded. Without an id it is about the server. */
+export function permissionsKnown(communityId?: string): boolean {
+  if (actsAsOwner(communityId ?? "")) return true;
+  const { value, failure } = communityId ? permissionsIn(communityId) : onServer;
   return !!me.value && (!!value || (!!failure && isRefusal(failure)));
 }
+
+/** Whether the user is known to lack a permission. Use it for what most users have, and the page shows at once. */
+export const lacks = (permission: Action, channel: ChannelRef) =>
+  permissionsKnown(channel.communityId) && !may(permission, channel);
+
+/** Whether the page shows a channel of the user's list. "View as role" leaves out those that the role can't see. */
+export const isShown = (channel: ChannelRef) => !isViewedAsRole(channel.communityId) || !!permissionsOf(channel);
 
 /** Owners of the server have every permission everywhere. */
 export const isServerOwner = (user: { role?: string } | undefined) => user?.role === "OWNER";
 
 /** Whether the user may create invites into a community, by a role there or by a role of the server. */
 export const mayInvite = (communityId: string) =>
-  mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("CREATE_INSTANCE_INVITE");
+  mayInCommunity("CREATE_INVITE", communityId) ||
+  (mayOnServer("CREATE_INSTANCE_INVITE") && !isViewedAsRole(communityId));
 
 /** Whether the user may assign or edit a role or a part of it. No one can grant a permission that they lack. */
 export const mayGrant = ({ actions }: { actions: readonly Action[] }, communityId: string) =>
@@ -55,19 +67,7 @@ export const mayGrant = ({ actions }: { actions: readonly Action[] }, communityI
 export const maySanction = (permission: Action, member: { id: string; role?: string }, communityId: string) =>
   member.id !== me.value?.id && !isServerOwner(member) && mayInCommunity(permission, communityId);
 
-const reload = ({ communityId }: { communityId: string }) => granted.find(communityId)?.invalidate();
-// Every new member is assigned a role. Events about others are ignored, because each would cost a request.
-const reloadIfOwn = (event: { communityId: string; userId: string }) => {
-  if (event.userId === me.peek()?.id) reload(event);
-};
-on("roleAssigned", reloadIfOwn);
-on("roleUnassigned", reloadIfOwn);
-on("userKicked", reloadIfOwn);
-on("userBanned", reloadIfOwn);
-on("memberAddedToCommunity", reloadIfOwn);
-on("roleUpdated", reload);
-on("roleDeleted", reload);
 // No event reports that the user's rights on the whole instance have changed.
 addEventListener("focus", () => {
-  if (connectionState.peek() === "online") reload({ communityId: wholeServer });
+  if (connectionState.peek() === "online") onServer.invalidate();
 });

@@ -1,8 +1,27 @@
 import { systemClock } from "../wire/clock";
-import { on, read } from "../wire/connection";
+import { command, on, read } from "../wire/connection";
+import type { SetAvailability } from "../wire/types";
 import { inBatches } from "./batch";
+import { partOfInitialData } from "./initial-data";
 import { resource } from "./loader";
 import { me } from "./me";
+
+/** The status that a user can choose. */
+export type Availability = SetAvailability["availability"];
+
+/** The dot on an avatar. Only the user's own can be "invisible". */
+export type Status = Availability | "offline";
+
+const chosen = partOfInitialData<Availability>("settings", (data) => data.availability || "online");
+on("availabilityUpdated", ({ availability }) => chosen.change(() => availability));
+
+export const ownAvailability = (): Availability => chosen.value ?? "online";
+
+export async function setAvailability(availability: Availability) {
+  await command("presence.set", { availability });
+}
+
+const statusFrom = (online?: boolean, availability = "online") => (online ? availability : "offline") as Status;
 
 // The server reports who comes online or goes offline only for the community in focus, friends and direct messages.
 const presence = resource({
@@ -11,23 +30,31 @@ const presence = resource({
   maxKeys: 5000,
   load: inBatches(systemClock, 1000, async (ids) => {
     const answer = await read("presence.multi", { userIds: ids.join(",") });
-    return new Map(ids.map((id) => [id, answer.presence[id] ?? false]));
+    return new Map(ids.map((id) => [id, statusFrom(answer.presence[id], answer.availability?.[id])]));
   }),
 });
 
-/** Whether a person is online; undefined until the server has answered. False if the user may not know it. */
-export const presenceOf = (id: string): boolean | undefined => (id ? presence.at(id).value : undefined) ?? undefined;
+const reportedStatusOf = (id: string) => (id ? presence.at(id).value : undefined) ?? undefined;
 
-/** The same, but never undefined. Until the server has answered, only the user himself is online. */
-export const isOnline = (id: string): boolean => presenceOf(id) ?? id === me.value?.id;
+/** Until the server has answered, only the user himself is online. "offline" also if the user may not know the status. */
+export function statusOf(id: string): Status {
+  const reported = reportedStatusOf(id);
+  return id === me.value?.id ? ownAvailability() : (reported ?? "offline");
+}
+
+export const isOnline = (id: string) => !["offline", "invisible"].includes(statusOf(id));
+
+/** The same, but undefined until the server has answered. */
+export const presenceOf = (id: string): boolean | undefined => reportedStatusOf(id) && isOnline(id);
 
 /** Stores the presence of a person that was part of another reply. */
-export const setOnline = (id: string, online: boolean) => presence.at(id).set(online);
+export const setOnline = (id: string, online: boolean, availability?: string) =>
+  presence.at(id).set(statusFrom(online, availability));
 
-const handlePresence = (id: string, online: boolean) => presence.find(id)?.change(() => online);
-on("userOnline", ({ userId }) => handlePresence(userId, true));
-on("userOffline", ({ userId }) => handlePresence(userId, false));
+const handlePresence = (id: string, status: Status) => presence.find(id)?.change(() => status);
+on("userOnline", ({ userId, availability }) => handlePresence(userId, statusFrom(true, availability)));
+on("userOffline", ({ userId }) => handlePresence(userId, "offline"));
 on("presence.window", ({ online, offline }) => {
-  for (const id of online) handlePresence(id, true);
-  for (const id of offline) handlePresence(id, false);
+  for (const id of online) handlePresence(id, "online");
+  for (const id of offline) handlePresence(id, "offline");
 });

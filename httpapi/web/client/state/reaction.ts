@@ -10,8 +10,13 @@ export const countOf = (reaction: Reaction) => reaction.count ?? reaction.userId
 
 export const isMine = (reaction: Reaction) => reaction.me === true || reaction.userIds.includes(me.value?.id ?? "");
 
+// The server counts an emoji with and without a variation selector as one reaction.
+const withoutSelectors = (emoji: string) => emoji.replaceAll("\uFE0F", "");
+
 const hasReacted = (message: Message, emoji: string) =>
-  message.reactions.some((reaction) => reaction.emoji === emoji && isMine(reaction));
+  message.reactions.some(
+    (reaction) => withoutSelectors(reaction.emoji) === withoutSelectors(emoji) && isMine(reaction),
+  );
 
 export const addReaction = (message: Message, emoji: string): Promise<unknown> =>
   command("reaction.add", { messageId: message.id, emoji });

@@ -1,10 +1,11 @@
 import { command, on, read } from "../wire/connection";
 import type { CreateRole, Role, RoleHolder } from "../wire/types";
 import { resource } from "./loader";
+import { onRolesChanged } from "./member-role";
 
 const lists = resource<readonly Role[]>({
   subject: "roles",
-  load: async (communityId) => (await read("role.list", { communityId })).roles,
+  load: async (communityId) => highestFirst((await read("role.list", { communityId })).roles),
 });
 
 const holders = resource<readonly RoleHolder[]>({
@@ -18,7 +19,10 @@ const holders = resource<readonly RoleHolder[]>({
 /** Whether this is the role that every new member gets. */
 export const isMemberRole = ({ kind }: Pick<Role, "kind">) => kind === "MEMBER";
 
-/** The roles of a community, oldest first. */
+const highestFirst = (roles: readonly Role[]): Role[] =>
+  [...roles].sort((a, b) => Number(isMemberRole(a)) - Number(isMemberRole(b)) || a.position - b.position);
+
+/** The roles of a community with their permissions, the highest first. */
 export const rolesIn = (communityId: string) => lists.at(communityId);
 
 /** The members with a role, at most the first thousand. */
@@ -27,14 +31,18 @@ export const holdersOf = (communityId: string, roleId: string) => holders.at(`${
 /** Creates a role. When this returns, `rolesIn` contains it. */
 export async function createRole(settings: CreateRole): Promise<Role> {
   const role = await command("role.create", settings);
-  rolesIn(settings.communityId).change((all) => (all.some(({ id }) => id === role.id) ? all : [...all, role]));
+  rolesIn(settings.communityId).change((all) =>
+    all.some(({ id }) => id === role.id) ? all : highestFirst([...all, role]),
+  );
   return role;
 }
 
-const reloadRoles = ({ communityId }: { communityId: string }) => rolesIn(communityId).invalidate();
-on("roleCreated", reloadRoles);
-on("roleUpdated", reloadRoles);
-on("roleDeleted", reloadRoles);
+/** Puts all roles but Member in a new order, the highest first. */
+export async function reorderRoles(communityId: string, roles: readonly Role[]) {
+  rolesIn(communityId).set(await command("role.reorder", { communityId, roleIds: roles.map(({ id }) => id) }));
+}
+
+onRolesChanged((communityId) => rolesIn(communityId).invalidate());
 
 const reloadHolders = ({ communityId, roleId }: { communityId: string; roleId: string }) =>
   holdersOf(communityId, roleId).invalidate();

@@ -38,7 +38,7 @@ function decode(part: string): string {
 /** Finds out what a path names. In links from other clients, the path follows a "#". */
 export function parse(address: string): Route {
   const [first = "", second = "", third = "", fourth] = address
-    .replace(/^\/?#/, "")
+    .replace(/^\/?#|\?.*/g, "")
     .split("/")
     .filter(Boolean)
     .map(decode);
@@ -58,6 +58,8 @@ export function parse(address: string): Route {
       return { at: "group", groupId: second, messageId: third || undefined };
     case "settings":
       return { at: "settings", page: second || "profile" };
+    case "oauth2": // the path of Discord's links that add a bot
+      return { at: "settings", page: "bots" };
     case "instance":
       return { at: "instance", page: second || "overview" };
     case "inbox":
@@ -78,20 +80,28 @@ export const pathOf = {
   manage: (communityId: string, page: string) => `/c/${communityId}/settings/${page}`,
 };
 
-const isSettings = ({ at }: Route) => at === "settings" || at === "instance" || at === "manage";
+export const isSettings = ({ at }: Route) => at === "settings" || at === "instance" || at === "manage";
+
+/** Whether the browser's Back or Forward button has led to the route. */
+export let isFromHistory = false;
 
 /**
  * Goes to another path of the client. A path that is open already gets no new entry in the browser's history. The
  * entries of settings pages contain the path from which the user opened the settings.
  */
-export function go(path: string, { replace = path === location.pathname } = {}) {
+export function go(
+  path: string,
+  { replace = path === location.pathname || path === location.pathname + location.search } = {},
+) {
   const next = parse(path);
   const origin = isSettings(route.peek()) ? history.state : location.pathname;
   history[replace ? "replaceState" : "pushState"](isSettings(next) ? origin : null, "", path);
+  isFromHistory = false;
   route.value = next;
 }
 
 addEventListener("popstate", () => {
+  isFromHistory = true;
   route.value = parse(location.pathname + location.hash);
 });
 addEventListener("hashchange", () => {
@@ -107,5 +117,5 @@ document.addEventListener("click", (event) => {
   // The server answers these paths, not the client.
   if (/^\/(api|api-docs|reset|rtc)(\/|$)/.test(link.pathname)) return;
   event.preventDefault();
-  go(link.pathname);
+  go(link.pathname + link.search);
 });

@@ -1,7 +1,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { connectionState } from "../wire/connection";
-import { deleteStoredFiles } from "./file-store";
 import { me } from "./me";
+import { deleteStoredData } from "./stored-data";
 
 // Drafts, outgoing messages and their files are stored in the browser. They belong to one user, whose id is stored as
 // well.
@@ -19,14 +19,8 @@ effect(() => {
   if (!userId || userId === author.peek()) return;
   const previousUser = localStorage.getItem(storageKey);
   localStorage.setItem(storageKey, userId);
-  if (previousUser && previousUser !== userId) {
-    for (const key of Object.keys(localStorage))
-      if (key === "outbox" || key === "uploads" || key.startsWith("draft:") || key.startsWith("unread:"))
-        localStorage.removeItem(key);
-    deleteStoredFiles()
-      .catch(() => undefined) // there are none
-      .finally(() => location.reload());
-  } else if (author.peek()) location.reload();
+  if (previousUser && previousUser !== userId) void deleteStoredData().then(() => location.reload());
+  else if (author.peek()) location.reload();
   else author.value = userId;
 });
 

@@ -3,11 +3,13 @@ import { on, read } from "../wire/connection";
 import type { AliasSummary, SpanInput } from "../wire/types";
 import { channelOf, channelsIn } from "./channel";
 import type { Conversation } from "./conversation";
-import type { Mentions } from "./draft";
+import { roleName, roleSummaries } from "./member-role";
 import { mentionGroups } from "./mention-group";
+import { keepMembers, nameIn } from "./nickname";
+import { lacks } from "./permission";
 import { keepUsers, nameOf, type User } from "./user";
 
-/** A person, channel or group that can be mentioned. */
+/** A person, channel, role or group that can be mentioned. */
 export interface Mentionable {
   /** How the mention is written: "@Mara". */
   label: string;
@@ -36,54 +38,75 @@ export async function findPeople(where: Conversation, word: string) {
   if (people.peek().has(query) || (!communityId && people.peek().size > 0)) return;
   const users: User[] = await (communityId
     ? read("member.search", { communityId, query: word, limit: 2 * maxSuggestions }).then((rows) =>
-        rows.flatMap(({ user }) => user ?? []),
+        keepMembers(communityId, rows),
       )
     : read("dm.get", { id: where.id }).then(({ members }) => members.map(({ user }) => user)));
   keepUsers(users);
   if (searchedPlace === place) people.value = new Map([...people.peek(), [query, users]]);
 }
 
-/** When somebody joins or leaves, the results are out of date. The next search starts anew. */
+/** When somebody joins, leaves or gets a nickname, the results are out of date. The next search starts anew. */
 const forgetResults = ({ communityId }: { communityId: string }) => {
   if (searchedPlace === communityId) searchedPlace = "";
 };
 on("memberAddedToCommunity", forgetResults);
 on("userKicked", forgetResults);
+on("nicknameChanged", forgetResults);
 
 /** Everything loaded that a word after "@" or "#" can mention, the best matches first. */
 export function mentionables(where: Conversation, sign: string, word: string): Mentionable[] {
   const all =
-    sign === "#" ? channelsOf(where) : [...peopleIn(word), ...everybodyIn(where), ...aliases(aliasesIn(where)?.value)];
+    sign === "#"
+      ? channelsOf(where)
+      : [...peopleIn(where, word), ...everybodyIn(where), ...aliases(aliasesIn(where)?.value), ...rolesIn(where)];
   return rankByName(all, fold(word)).slice(0, maxSuggestions);
 }
 
-/** Finds the mentions that the user has typed completely instead of choosing them from the list. */
-export function mentionedIn(where: Conversation, text: string): Mentions {
-  const all = [...channelsOf(where), ...peopleIn(""), ...everybodyIn(where), ...aliases(aliasesIn(where)?.peek())];
-  const found = new Map<string, SpanInput>();
-  for (const [name] of text.matchAll(/[@#][\p{L}\p{N}_.-]*[\p{L}\p{N}_]/gu)) {
-    const mentioned = all.find(({ label, user }) => label === name || (user && `@${user.username}` === name));
-    if (mentioned) found.set(name, { ...mentioned.span, text: name });
-  }
-  return found;
-}
+/** Everything that a typed name can mention, with these users. */
+export const mentionablesWith = (where: Conversation, users: readonly User[]): Mentionable[] => [
+  ...everybodyIn(where),
+  ...users.map((user) => person(where, user)),
+  ...aliases(aliasesIn(where)?.value),
+  ...rolesIn(where),
+  ...channelsOf(where),
+];
 
-function peopleIn(word: string): Mentionable[] {
+function peopleIn(where: Conversation, word: string): Mentionable[] {
   const found = [...(people.value.get(fold(word)) ?? []), ...[...people.value.values()].flat()];
-  return [...new Map(found.map((user) => [user.id, user])).values()].map((user) => {
-    const label = `@${nameOf(user)}`;
-    return { label, user, span: { type: "USER_MENTION", text: label, userId: user.id } };
-  });
+  return [...new Map(found.map((user) => [user.id, user])).values()].map((user) => person(where, user));
 }
 
-/** "@here" mentions everybody who is online, "@channel" everybody. */
-function everybodyIn(where: Conversation): Mentionable[] {
-  if (where.kind === "group") return [];
-  return ["here", "channel"].map((specialKind) => {
-    const label = `@${specialKind}`;
-    return { label, span: { type: "SPECIAL_MENTION", text: label, specialKind } };
-  });
+function person(where: Conversation, user: User): Mentionable {
+  const label = `@${nameIn(channelOf(where.id)?.communityId, user)}`;
+  return { label, user, span: { type: "USER_MENTION", text: label, userId: user.id } };
 }
+
+/** The kind of each special mention, by its name. "here" mentions everybody who is online, "channel" everybody. */
+const specialKinds = { "@here": "here", "@channel": "channel", "@everyone": "channel" };
+
+function lacksMentionEveryone(where: Conversation) {
+  const channel = channelOf(where.id);
+  return !!channel && lacks("MENTION_EVERYONE", channel);
+}
+
+function rolesIn(where: Conversation): Mentionable[] {
+  const communityId = channelOf(where.id)?.communityId;
+  const roles = (communityId && roleSummaries(communityId).value) || [];
+  return roles
+    .filter(({ kind, mentionable }) => kind !== "MEMBER" && (mentionable || !lacksMentionEveryone(where)))
+    .map((role) => {
+      const label = `@${roleName(role)}`;
+      return { label, span: { type: "ROLE_MENTION", text: label, roleId: role.id } };
+    });
+}
+
+const everybodyIn = (where: Conversation): Mentionable[] =>
+  (where.kind === "group" || lacksMentionEveryone(where) ? [] : Object.entries(specialKinds)).map(
+    ([label, specialKind]) => ({
+      label,
+      span: { type: "SPECIAL_MENTION", text: label, specialKind },
+    }),
+  );
 
 function aliasesIn(where: Conversation) {
   const communityId = channelOf(where.id)?.communityId;
@@ -109,7 +132,7 @@ function channelsOf(where: Conversation): Mentionable[] {
 function rankByName(all: Mentionable[], word: string): Mentionable[] {
   const byRank: Mentionable[][] = [[], []];
   for (const mentionable of all) {
-    const names = [mentionable.label.slice(1), mentionable.user?.username ?? ""].map(fold);
+    const names = [mentionable.label.slice(1), mentionable.user?.username ?? "", nameOf(mentionable.user)].map(fold);
     const rank = names.some((name) => name.startsWith(word)) ? 0 : 1;
     if (rank === 0 || names.some((name) => name.split(/[\s._-]+/).some((part) => part.startsWith(word))))
       byRank[rank]?.push(mentionable);
@@ -130,7 +153,7 @@ const plainLetters: Record<string, string> = {
 };
 
 /** Removes accents and capitals, so that "andre" finds "André". */
-const fold = (name: string) =>
+export const fold = (name: string) =>
   name
     .toLowerCase()
     .normalize("NFD")

@@ -1,8 +1,12 @@
-import { signal } from "@preact/signals";
+import { effect, signal } from "@preact/signals";
 import { command, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
+import { me } from "./me";
+import { unseenRepliesTo } from "./notification";
 import { replaceBy, withoutReaction, withReaction } from "./reaction";
+import { withoutQuoteOf, withQuoteOf } from "./reply";
+import { isAttentive, markThreadRead } from "./unread";
 import { MessageWindow, type Page, type Source } from "./window";
 
 /** A thread: its first message and the replies. */
@@ -15,6 +19,8 @@ export interface Thread {
 export const thread = signal<Thread | undefined>(undefined);
 /** Whether the user is notified of replies in the open thread. */
 export const subscribed = signal(false);
+/** The first message of a thread that was deleted while it was open. */
+export const deletedThread = signal<string | undefined>(undefined);
 /** The first message of the thread that the user has opened last. It may still be loading. */
 let openedId: string | undefined;
 
@@ -37,6 +43,12 @@ export function closeThread(id: string) {
   if (openedId === id) openedId = undefined;
   if (thread.peek()?.parent.id === id) thread.value = undefined;
 }
+
+// The user reads the replies of the open thread.
+effect(() => {
+  const id = thread.value?.parent.id;
+  if (id && isAttentive.value && unseenRepliesTo(id) > 0) markThreadRead(id);
+});
 
 export async function setSubscribed(isOn: boolean) {
   const parentMessageId = openedId ?? "";
@@ -84,14 +96,37 @@ function changeParent(id: string, next: (message: Message) => Message) {
   if (open?.parent.id === id) thread.value = { ...open, parent: next(open.parent) };
 }
 
+/** Changes all messages of the open thread, as `MessageWindow.changeEach` does. */
+function changeEach(next: (message: Message) => Message) {
+  const open = thread.peek();
+  open?.replies.changeEach(next);
+  if (open && next(open.parent) !== open.parent) changeParent(open.parent.id, next);
+}
+
+on("updateMessage", ({ message }) => changeEach(withQuoteOf(message)));
+on("deleteMessage", ({ messageId }) => changeEach(withoutQuoteOf(messageId)));
 on("newThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.add(reply));
+// The server subscribes those who reply, and with the first reply the thread's author. It sends no event about that.
+on("newThreadReply", ({ reply, parentMessageId }) => {
+  const first = thread.peek()?.parent;
+  if (first?.id !== parentMessageId) return;
+  const userId = me.peek()?.id;
+  if (reply.authorId === userId || (first.replyCount === 0 && first.authorId === userId)) subscribed.value = true;
+});
 on("updateThreadReply", ({ reply, parentMessageId }) => replies(parentMessageId)?.change(reply.id, replaceBy(reply)));
 on("deleteThreadReply", ({ replyId, parentMessageId }) => replies(parentMessageId)?.remove(replyId));
 on("updateMessage", ({ message }) => changeParent(message.id, replaceBy(message)));
-on("deleteMessage", ({ messageId }) => closeThread(messageId));
+on("deleteMessage", ({ messageId }) => {
+  if (messageId === openedId) deletedThread.value = messageId;
+  closeThread(messageId);
+});
 on("threadReplyCountUpdated", ({ parentMessageId, replyCount }) =>
   changeParent(parentMessageId, (message) => ({ ...message, replyCount })),
 );
+on("messagePinned", ({ messageId, pinnedAt }) =>
+  changeParent(messageId, (message) => ({ ...message, pinned: true, pinnedAt })),
+);
+on("messageUnpinned", ({ messageId }) => changeParent(messageId, (message) => ({ ...message, pinned: false })));
 on("reactionAdded", (event) => {
   replies(event.parentMessageId)?.change(event.messageId, withReaction(event));
   changeParent(event.messageId, withReaction(event));
@@ -100,6 +135,14 @@ on("reactionRemoved", (event) => {
   replies(event.parentMessageId)?.change(event.messageId, withoutReaction(event));
   changeParent(event.messageId, withoutReaction(event));
 });
-const refresh = () => void thread.peek()?.replies.refresh();
+function refresh() {
+  const open = thread.peek();
+  if (!open) return;
+  void open.replies.refresh(); // reports a failure of the connection or a refusal
+  read("message.get", { id: open.parent.id }).then(
+    (parent) => changeParent(parent.id, replaceBy(parent)),
+    () => undefined,
+  );
+}
 onResync(refresh);
 on("gap", refresh);

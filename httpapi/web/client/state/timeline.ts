@@ -5,6 +5,10 @@ import { historyOf } from "./history";
 import { me } from "./me";
 import { panel } from "./panel";
 import { replaceBy, withoutReaction, withReaction } from "./reaction";
+import { type ReadingPosition, readingPositionIn } from "./reading-position";
+import { withoutQuoteOf, withQuoteOf } from "./reply";
+import { isRefusal } from "./resource";
+import { route } from "./route";
 import { countExactly, isWatched, peekUnread, unreadKnown } from "./unread";
 import { MessageWindow } from "./window";
 
@@ -18,11 +22,11 @@ export function timelineOf(where: Conversation, communityId?: string): MessageWi
   const timeline = timelines.get(where.id) ?? new MessageWindow(where, historyOf(where));
   timelines.delete(where.id);
   timelines.set(where.id, timeline); // moves it to the end of the map, so that the oldest comes first
-  for (const [id, old] of timelines) if (id !== where.id) old.release();
+  for (const [id, old] of timelines) if (id !== where.id) old.release(readingPositionIn(id)?.messageId);
   keepNewest(maxTimelines);
   community = communityId;
   focus(channelIds(), community);
-  if (timeline.loaded.peek()) scrollToFirstUnread(timeline);
+  if (timeline.loaded.peek()) scrollToStart(timeline, readingPositionIn(where.id));
   return timeline;
 }
 
@@ -74,12 +78,13 @@ function messageAfter(timeline: MessageWindow, messageId?: string): string | und
   return index < 0 ? undefined : rows[index + 1]?.id;
 }
 
-/** Makes the list scroll to the first unread message, if it is loaded. */
-function scrollToFirstUnread(timeline: MessageWindow) {
+/** Makes the list scroll to where the user has left it, or else to the first unread message, if that is loaded. */
+function scrollToStart(timeline: MessageWindow, leftAt?: ReadingPosition) {
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
   const first = messages > 0 ? messageAfter(timeline, lastRead) : undefined;
   timeline.firstUnread.value = first;
-  if (first) timeline.target.value = { messageId: first };
+  if (leftAt && timeline.has(leftAt.messageId)) timeline.target.value = leftAt;
+  else if (first) timeline.target.value = { messageId: first };
 }
 
 /** The messages of a conversation that are loaded, oldest first. */
@@ -88,29 +93,31 @@ export const loadedRows = (where: Conversation): readonly Message[] => timelines
 /** With more unread messages than this, the newest page may not reach back to the first of them. */
 const maxUnreadInPage = 40;
 
-/** Loads the first unread messages, or the newest messages if there are none. */
+/** Loads the messages at which the user has left, or else the first unread ones, or else the newest. */
 export async function openTimeline(timeline: MessageWindow) {
+  const leftAt = readingPositionIn(timeline.conversation.id);
   await unreadKnown;
   await countExactly(timeline.conversation.id);
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
   const showsUnread =
     timeline.loaded.peek() && timeline.atEnd.peek() && (messages === 0 || timeline.firstUnread.peek());
-  if (showsUnread) return;
-  if (messages > maxUnreadInPage && lastRead) await timeline.goTo(lastRead).catch(() => timeline.toEnd());
+  if (leftAt ? timeline.has(leftAt.messageId) : showsUnread) return;
+  if (leftAt) await timeline.goTo(leftAt.messageId, leftAt).catch(() => timeline.toEnd());
+  else if (messages > maxUnreadInPage && lastRead) await timeline.goTo(lastRead).catch(() => timeline.toEnd());
   else await timeline.toEnd();
-  scrollToFirstUnread(timeline);
+  scrollToStart(timeline, leftAt);
 }
 
 /** Scrolls to a message. For a reply it scrolls to the first message of the thread, and opens the thread. */
 export async function openMessage(timeline: MessageWindow, messageId: string) {
   void countExactly(timeline.conversation.id);
-  try {
-    await timeline.goTo(messageId, { highlight: true });
-  } catch {
-    const { parentMessageId } = await read("message.get", { id: messageId }); // the timeline does not contain replies
-    await timeline.goTo(parentMessageId ?? messageId, { highlight: true });
-    if (parentMessageId) panel.value = { show: "thread", parentId: parentMessageId };
-  }
+  const request = route.peek();
+  await timeline.goTo(messageId, { highlight: true }).catch(() => undefined);
+  if (timeline.has(messageId)) return;
+  const { parentMessageId } = await read("message.get", { id: messageId }); // the timeline does not contain replies
+  await timeline.goTo(parentMessageId ?? messageId, { highlight: true });
+  if (parentMessageId && route.peek() === request)
+    panel.value = { show: "thread", parentId: parentMessageId, replyId: messageId };
 }
 
 type EventFields = { channelId?: string | null; directMessageGroupId?: string | null };
@@ -128,6 +135,8 @@ on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
 on("updateMessage", ({ message }) => timelineFor(message)?.change(message.id, replaceBy(message)));
 on("deleteMessage", (event) => timelineFor(event)?.remove(event.messageId));
+on("updateMessage", ({ message }) => timelineFor(message)?.changeEach(withQuoteOf(message)));
+on("deleteMessage", (event) => timelineFor(event)?.changeEach(withoutQuoteOf(event.messageId)));
 on("threadReplyCountUpdated", ({ parentMessageId, replyCount, lastReplyAt, ...event }) =>
   timelineFor(event)?.change(parentMessageId, (message) => ({ ...message, replyCount, lastReplyAt })),
 );
@@ -144,6 +153,24 @@ on("messageUnpinned", ({ messageId, channelId }) =>
 );
 on("reactionAdded", (event) => timelineFor(event)?.change(event.messageId, withReaction(event)));
 on("reactionRemoved", (event) => timelineFor(event)?.change(event.messageId, withoutReaction(event)));
+
+// A channel that becomes private stays in the lists of those who manage channels. Only a request tells that they are out.
+on("channelDeleted", ({ channelId }) => void timelines.get(channelId)?.refresh());
+
+/** Asks again for the conversations that the user was not allowed to read. */
+function retryRefused() {
+  for (const timeline of timelines.values()) {
+    const failure = timeline.failure.peek();
+    if (failure && isRefusal(failure)) void timeline.refresh();
+  }
+}
+on("channelCreated", ({ channel }) => {
+  if (timelines.get(channel.id)?.loaded.peek()) reportGap(channel.id); // it was hidden from the user for a while
+  retryRefused();
+});
+on("channelUpdated", retryRefused);
+on("roleUpdated", retryRefused);
+on("roleAssigned", ({ userId }) => userId === me.peek()?.id && retryRefused());
 
 onResync(() => {
   positions.clear();

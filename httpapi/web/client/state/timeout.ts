@@ -1,4 +1,5 @@
 import { on, read } from "../wire/connection";
+import { reloadPermissions } from "./community-permission";
 import { hasInitialData } from "./initial-data";
 import { resource } from "./loader";
 import { me } from "./me";
@@ -34,7 +35,10 @@ function reloadAt(until: string, communityId: string) {
   const delay = Math.min(longestTimer, Date.parse(until) - Date.now() + 500);
   timers.set(
     communityId,
-    setTimeout(() => timeouts.at(communityId).invalidate(), delay),
+    setTimeout(() => {
+      timeouts.at(communityId).invalidate();
+      reloadPermissions(communityId);
+    }, delay),
   );
 }
 
@@ -46,3 +50,5 @@ on("userTimedOut", ({ communityId, userId, expiresAt, reason }) => {
 on("timeoutRemoved", ({ communityId, userId }) => {
   if (userId === me.peek()?.id) timeouts.at(communityId).set(null);
 });
+// A timeout outlasts the membership, and former members get no events about it.
+on("memberAddedToCommunity", ({ communityId }) => timeouts.find(communityId)?.invalidate());

@@ -1,41 +1,65 @@
-import { type Signal, signal } from "@preact/signals";
-import { command, on, onResync, read } from "../wire/connection";
+import { type Signal, signal, untracked } from "@preact/signals";
+import { command, on, onResync, read, repeatUnread } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
+import { crowdDelay } from "./community-permission";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
+import { historyOf } from "./history";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { me } from "./me";
+import { mentionCounts, removeUnread, removeUnreadIn, removeUnreadInThread, unreadItems } from "./notification";
+import { throttled } from "./throttle";
+
+// Events raise the counts. When an event may have lowered one, the client asks the server. TestMarksEqualFreshLoad checks
+// that the result is what a new page would show.
 
 /** How much of a conversation the user has not read. */
 export interface Unread {
-  /** For a channel out of focus, this says only whether there are any: see `announced`. */
+  /** For a channel out of focus, this says only whether there are any. */
   messages: number;
   mentions: number;
   /** The last message that the user has read; undefined: none. */
   lastRead?: string;
 }
 
-const nothingUnread: Unread = { messages: 0, mentions: 0 };
-const entries = new Map<string, Signal<Unread>>();
-
-/** Returns the signal with the unread messages of a conversation. It is created at the first call. */
-function unreadSignal(id: string): Signal<Unread> {
-  let unread = entries.get(id);
-  if (!unread) {
-    unread = signal(nothingUnread);
-    entries.set(id, unread);
-  }
-  return unread;
+interface Entry {
+  /** The server's last count, and the messages that have arrived since. */
+  counted: number;
+  lastRead?: string;
+  /**
+   * The seq of the message with which a channel out of focus has turned unread. The server says so only once, so the channel
+   * stays unread even if an older count that arrives later is 0.
+   */
+  announcedSeq?: number;
 }
 
-export const unreadOf = (id: string) => unreadSignal(id).value;
+const entries = new Map<string, Signal<Entry>>();
+
+function entryOf(id: string): Signal<Entry> {
+  let entry = entries.get(id);
+  if (!entry) {
+    entry = signal({ counted: 0 });
+    entries.set(id, entry);
+  }
+  return entry;
+}
+
+function update(id: string, change: Partial<Entry>) {
+  const entry = entryOf(id);
+  entry.value = { ...entry.peek(), ...change };
+}
+
+export function unreadOf(id: string): Unread {
+  const { counted, announcedSeq, lastRead } = entryOf(id).value;
+  return { messages: counted || (announcedSeq ? 1 : 0), mentions: mentionCounts.value.get(id) ?? 0, lastRead };
+}
 
 /** The same, for code that must not run again when the value changes. */
-export const peekUnread = (id: string) => unreadSignal(id).peek();
+export const peekUnread = (id: string) => untracked(() => unreadOf(id));
 
 /** Whether the user is looking at this page: its window has the focus and is visible. */
-const isAttentive = signal(document.hasFocus());
+export const isAttentive = signal(document.hasFocus());
 const updateAttention = () => {
   isAttentive.value = document.hasFocus() && !document.hidden;
 };
@@ -46,8 +70,15 @@ document.addEventListener("visibilitychange", updateAttention);
 /** The conversation whose newest message is in view, if any. The message list sets it. */
 export const endInView = signal<string | undefined>(undefined);
 
-/** Whether the user sees new messages of a conversation at once, so that they count as read. */
+/** Whether the user sees new messages of a conversation at once. */
 export const isWatched = (id: string) => isAttentive.value && endInView.value === id;
+
+/** The conversation that the user has marked as unread. It does not become read again until he leaves it. */
+let markedUnread: string | undefined;
+
+const isReadAtOnce = (id: string) => isWatched(id) && markedUnread !== id;
+
+// Counts from the server
 
 let resolveKnown: () => void;
 /** Resolves when the unread counts are loaded for the first time. */
@@ -55,27 +86,33 @@ export const unreadKnown = new Promise<void>((resolve) => {
   resolveKnown = resolve;
 });
 
-/**
- * The channels out of focus that have turned unread. The server says so once, and again only after the channel was read
- * or in focus. So they have at least one unread message until then, even if an older count that arrives later has none.
- */
-const announced = new Set<string>();
-onResync(() => announced.clear());
+/** The conversations whose counts must be fetched again, and those for which that is in progress. */
+const stale = new Map<string, Conversation>();
+const counting = new Set<string>();
+/** With more stale conversations than this, one request fetches all counts. */
+const maxSingleCounts = 5;
 
-function setUnread(id: string, unread: Unread) {
-  unreadSignal(id).value = announced.has(id) && !unread.messages ? { ...unread, messages: 1 } : unread;
+interface Mark {
+  where: Conversation;
+  messageId: string;
 }
+
+/** The marks that the server has not confirmed yet, by conversation. Its counts don't include them. */
+const unconfirmed = new Map<string, Mark>();
+
+const setCount = (id: string, count?: Counted) =>
+  update(id, { counted: count?.unreadCount ?? 0, lastRead: count?.lastReadMessageId });
 
 /** Replaces all counts. Conversations that are missing have no unread messages. */
 function setCounts(counts: Counted[]) {
-  const present = new Set<string>();
-  for (const count of counts) {
-    const id = count.channelId ?? count.directMessageGroupId ?? "";
-    present.add(id);
-    setUnread(id, unreadFrom(count));
+  const byId = new Map(counts.map((count) => [conversationOf(count).id, count]));
+  for (const id of new Set([...byId.keys(), ...entries.keys()])) {
+    const mark = unconfirmed.get(id);
+    if (mark) stale.set(id, mark.where);
+    else setCount(id, byId.get(id));
   }
-  for (const id of entries.keys()) if (!present.has(id)) setUnread(id, nothingUnread);
   resolveKnown();
+  if (stale.size > 0) countStaleSoon();
 }
 
 /** Whether the initial data and the events since then aren't enough to know all counts. */
@@ -87,9 +124,10 @@ const allCounts = loadable({
 });
 allCounts.follow(setCounts);
 
-/** Loads all counts, with retries, after a request for some of them has failed. */
+/** Loads all counts, with retries. */
 function recountAll() {
   needsCounts = true;
+  stale.clear();
   allCounts.invalidate();
 }
 
@@ -107,121 +145,227 @@ const countOf = ({ id, unread, mentions, lastReadMessageId }: StartChannel | Sta
   lastReadMessageId: lastReadMessageId ?? undefined,
 });
 
-on("unread", ({ unread }, { ch = "" }) => {
-  const id = ch.slice(ch.indexOf(":") + 1);
-  // An older server also sends the event for messages that don't count. It can also arrive after the channel has opened.
-  if (!unread || isWatched(id)) return;
-  announced.add(id);
-  setUnread(id, peekUnread(id));
-});
-
-/** Fetches the exact counts of a channel that has come into focus, if it has turned unread before. */
-export async function countExactly(channelId: string) {
-  if (!announced.delete(channelId)) return;
-  await read("receipt.count", { channelId }).then((count) => {
-    if (!isWatched(channelId)) setUnread(channelId, unreadFrom(count)); // otherwise the user has read it meanwhile
-  }, recountAll);
+async function fetchCount(where: Conversation) {
+  const { id } = where;
+  const before = entryOf(id).peek();
+  counting.add(id);
+  const count = await read("receipt.count", conversationFields(where)).catch(recountAll);
+  counting.delete(id);
+  if (!count) return;
+  const wasMarkedMeanwhile = unconfirmed.has(id) || entryOf(id).peek().lastRead !== before.lastRead;
+  if (wasMarkedMeanwhile) recount(where);
+  else setCount(id, count);
 }
 
-/** Counts a new message as unread, unless the user sees it now, has written it or has blocked its author. */
+const countStaleSoon = throttled(countStale, 100, 1000);
+
+function countStale() {
+  if (!allCounts.isCurrent) return; // setCounts continues
+  if (stale.size > maxSingleCounts) return recountAll();
+  for (const [id, where] of stale) if (!isReadAtOnce(id) || entryOf(id).peek().counted) void fetchCount(where);
+  stale.clear();
+}
+
+function recount(where: Conversation) {
+  stale.set(where.id, where);
+  countStaleSoon();
+}
+
+/** Whether a count is on its way that may lack the event that has just arrived. */
+const isCounting = (id: string) => counting.has(id) || !allCounts.isCurrent;
+
+/**
+ * Lets the next count decide whether a channel is unread. Call it only if the server will announce the channel again.
+ * Returns whether it was announced.
+ */
+function endAnnouncement(id: string): boolean {
+  const { counted, announcedSeq } = entryOf(id).peek();
+  if (announcedSeq) update(id, { counted: counted || 1, announcedSeq: undefined });
+  return !!announcedSeq;
+}
+
+function endAllAnnouncements() {
+  for (const id of entries.keys()) endAnnouncement(id);
+}
+onResync(endAllAnnouncements);
+
+/** Fetches the exact count of a channel that has come into focus, if it has turned unread before. */
+export async function countExactly(id: string) {
+  if (endAnnouncement(id)) await fetchCount({ kind: "channel", id });
+}
+
+// Events
+
+/** The conversation of a stream such as "channel:<id>". */
+const streamOf = (name = ""): Conversation => ({
+  kind: name.startsWith("channel:") ? "channel" : "group",
+  id: name.slice(name.indexOf(":") + 1),
+});
+
+const isFromBlocked = (authorId?: string | null) => blocked.peek()?.has(authorId ?? "");
+
+on("unread", ({ unread, lastSeq, authorId }, { ch }) => {
+  const where = streamOf(ch);
+  // An older server also sends the event for messages that don't count. It can also arrive after the channel has opened.
+  if (!unread || isReadAtOnce(where.id) || entryOf(where.id).peek().announcedSeq) return;
+  if (!isFromBlocked(authorId)) return update(where.id, { announcedSeq: lastSeq });
+  repeatUnreadSoon();
+  missedInSilence.add(where.id);
+});
+
+/** The channels that a blocked user's message has announced. The server says nothing of the messages that follow it. */
+const missedInSilence = new Set<string>();
+const repeatUnreadSoon = throttled(
+  () => {
+    repeatUnread();
+    for (const id of missedInSilence) recount({ kind: "channel", id });
+    missedInSilence.clear();
+  },
+  100,
+  1000,
+);
+
 function countMessage({ message }: { message: Message }) {
-  const { id } = conversationOf(message);
-  if (message.authorId === me.peek()?.id || isWatched(id) || blocked.peek()?.has(message.authorId ?? "")) return;
-  const unread = unreadSignal(id);
-  unread.value = { ...unread.peek(), messages: unread.peek().messages + 1 };
+  const where = conversationOf(message);
+  const { id } = where;
+  if (message.authorId === me.peek()?.id || isReadAtOnce(id) || isFromBlocked(message.authorId)) return;
+  update(id, { counted: entryOf(id).peek().counted + 1 });
+  if (isCounting(id)) recount(where);
 }
 on("newMessage", countMessage);
 on("newDirectMessage", countMessage);
 
-/** The notifications that count as mentions. */
-const mentions = new Set(["USER_MENTION", "SPECIAL_MENTION", "DIRECT_MESSAGE"]);
-
-on("newNotification", ({ type, channelId, directMessageGroupId }) => {
-  const { id } = conversationOf({ channelId, directMessageGroupId });
-  if (!mentions.has(type) || isWatched(id)) return;
-  const unread = unreadSignal(id);
-  unread.value = { ...unread.peek(), mentions: unread.peek().mentions + 1 };
+/** Call it when messages of a conversation were deleted. */
+function recountIfUnread(where: Conversation) {
+  if (entryOf(where.id).peek().counted || isCounting(where.id)) recount(where);
+}
+on("deleteMessage", (event) => {
+  const where = conversationOf(event);
+  endAnnouncement(where.id); // it is in focus
+  recountIfUnread(where);
+});
+on("gap", ({ changes }) => {
+  for (const stream of changes) recountIfUnread(streamOf(stream));
 });
 
-// What the user has read since the last request, and what the server knows, by conversation.
-const unsent = new Map<string, { where: Conversation; messageId: string }>();
-const sent = new Map<string, string>();
-let timer = 0;
-/** The server is informed at most once in this time, in ms. */
-const sendInterval = 1000;
+// All members get this event at the same moment, so they ask only if it leaves a doubt.
+on("lastMessageDeleted", ({ lastSeq }, { ch }) => {
+  const where = streamOf(ch);
+  const { announcedSeq } = entryOf(where.id).peek();
+  if (announcedSeq && announcedSeq <= lastSeq) return;
+  if (lastSeq < 0) endAnnouncement(where.id);
+  else update(where.id, { announcedSeq: undefined });
+  recountIfUnread(where);
+});
 
-/** The conversation that the user has marked as unread. It does not become read again until he leaves it. */
-let markedUnread: string | undefined;
-
-/** Marks a message and all newer ones as unread, on all devices. */
-export async function markUnreadFrom(where: Conversation, messageId: string) {
-  markedUnread = where.id;
-  unsent.delete(where.id);
-  await command("receipt.markUnread", { messageId, ...conversationFields(where) });
+/** Call it when other messages count than before. */
+function startOver() {
+  endAllAnnouncements();
+  repeatUnread();
+  recountAll();
 }
+on("blockUpdated", startOver);
+on("memberAddedToCommunity", startOver);
+on("roleAssigned", ({ userId }) => userId === me.peek()?.id && startOver());
+on("roleUnassigned", ({ userId }) => userId === me.peek()?.id && startOver());
+on("channelDeleted", ({ channelId }) => update(channelId, { counted: 0, announcedSeq: undefined }));
+// The channel may be an old one that the user can read now, like perhaps all other members.
+on("channelCreated", ({ communityId, channel: { id, type } }) => {
+  if (type === "TEXT") setTimeout(() => recount({ kind: "channel", id }), crowdDelay(communityId));
+});
+on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
+  if (!userIds.includes(me.peek()?.id ?? "")) update(id, { counted: 0 });
+});
+
+on("newNotification", (notice) => {
+  const isRead = !notice.parentMessageId && isReadAtOnce(conversationOf(notice).id);
+  if (isRead) removeUnread(({ id }) => id === notice.notificationId);
+});
 
 on("unreadUpdated", (count) => {
   const { id } = conversationOf(count);
   sent.delete(id);
-  setUnread(id, unreadFrom(count));
+  setCount(id, count);
 });
-
-/** Call it when the user leaves a conversation. When he returns, messages that he has marked as unread become read. */
-export function endMarkedUnread(id: string) {
-  if (markedUnread === id) markedUnread = undefined;
-}
-
-const unreadFrom = ({ unreadCount, mentionCount, lastReadMessageId }: Counted): Unread => ({
-  messages: unreadCount,
-  mentions: mentionCount,
-  lastRead: lastReadMessageId,
-});
-
-/** Marks everything up to a message as read, on all devices. */
-export function markRead(where: Conversation, messageId: string) {
-  if (markedUnread === where.id) return;
-  const unread = unreadSignal(where.id);
-  const { messages, mentions, lastRead } = unread.peek();
-  if (lastRead === messageId && messages + mentions === 0) return;
-  unread.value = { messages: 0, mentions: 0, lastRead: messageId };
-  announced.delete(where.id);
-  unsent.set(where.id, { where, messageId });
-  if (!timer) timer = setTimeout(sendReceipts, sendInterval / 4);
-}
-
-/** Informs the server what the user has read, and again after an interval while there is more. */
-function sendReceipts() {
-  timer = unsent.size > 0 ? setTimeout(sendReceipts, sendInterval) : 0;
-  for (const [id, { where, messageId }] of unsent) {
-    sent.set(id, messageId);
-    // If this fails, the next receipt covers it.
-    read("receipt.mark", { lastReadMessageId: messageId, ...conversationFields(where) }).catch(() => undefined);
-  }
-  unsent.clear();
-}
 
 on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   if ("userId" in place && place.userId !== me.peek()?.id) return; // how far somebody else has read
   const where = conversationOf(place);
   const { id } = where;
-  // This device has sent it, or knows it already.
-  const isKnown = sent.get(id) === lastReadMessageId || peekUnread(id).lastRead === lastReadMessageId;
-  if (!announced.delete(id) && isKnown) return;
-  if (isWatched(id) && markedUnread !== id) return;
+  const { counted, lastRead } = entryOf(id).peek();
+  const isKnown = sent.get(id) === lastReadMessageId || (lastRead === lastReadMessageId && !counted);
+  sent.delete(id);
+  if (!endAnnouncement(id) && isKnown) return;
   endMarkedUnread(id);
-  void read("receipt.count", conversationFields(where)).then((count) => setUnread(id, unreadFrom(count)), recountAll);
+  recount(where);
 });
 
-/** Fetches the number of mentions again, because the user can also read them in the inbox. */
-export const recountMentions = () => read("receipt.counts", {}).then(setMentions, recountAll);
+// Marks
 
-/** Conversations that are missing have no unread messages. */
-function setMentions(counts: Counted[]) {
-  const mentionsIn = new Map(
-    counts.map((count) => [count.channelId ?? count.directMessageGroupId, count.mentionCount]),
-  );
-  for (const [id, unread] of entries) {
-    const mentions = mentionsIn.get(id) ?? 0;
-    if (unread.peek().mentions !== mentions) unread.value = { ...unread.peek(), mentions };
-  }
+/** What the user has read since the last requests: messages by conversation, and threads. */
+const unsent = new Map<string, Mark>();
+const unsentThreads = new Set<string>();
+/** The marks of this page whose events have not arrived yet. */
+const sent = new Map<string, string>();
+
+const sendMarksSoon = throttled(sendMarks, 250, 1000);
+
+function sendMarks() {
+  for (const mark of unsent.values()) void sendMark(mark);
+  for (const parentMessageId of unsentThreads)
+    read("notification.readThread", { parentMessageId }).catch(() => unreadItems.invalidate());
+  unsent.clear();
+  unsentThreads.clear();
+}
+
+async function sendMark(mark: Mark) {
+  const { where, messageId: lastReadMessageId } = mark;
+  sent.set(where.id, lastReadMessageId);
+  await read("receipt.mark", { lastReadMessageId, ...conversationFields(where) }).catch(() => {
+    recount(where);
+    unreadItems.invalidate();
+  });
+  if (unconfirmed.get(where.id) === mark) unconfirmed.delete(where.id);
+}
+
+/** Marks everything up to a message as read, on all devices. That includes mentions in threads. */
+export function markRead(where: Conversation, messageId: string) {
+  const { id } = where;
+  const { messages, mentions, lastRead } = peekUnread(id);
+  if (markedUnread === id || (lastRead === messageId && messages + mentions === 0)) return;
+  entryOf(id).value = { counted: 0, lastRead: messageId };
+  removeUnreadIn(id);
+  const mark = { where, messageId };
+  unsent.set(id, mark);
+  unconfirmed.set(id, mark);
+  sendMarksSoon();
+}
+
+/** Marks the notifications about the replies in a thread as read, on all devices. */
+export function markThreadRead(parentMessageId: string) {
+  removeUnreadInThread(parentMessageId);
+  unsentThreads.add(parentMessageId);
+  sendMarksSoon();
+}
+
+/** Marks all of a conversation as read, which need not be open. */
+export async function markConversationRead(where: Conversation) {
+  const last = (await historyOf(where).end()).messages.at(-1);
+  if (last) await command("receipt.mark", { lastReadMessageId: last.id, ...conversationFields(where) });
+}
+
+export async function markCommunityRead(communityId: string) {
+  await command("receipt.markCommunity", { communityId });
+}
+
+/** Marks a message and all newer ones as unread, on all devices. */
+export async function markUnreadFrom(where: Conversation, messageId: string) {
+  markedUnread = where.id;
+  if (unsent.delete(where.id)) unconfirmed.delete(where.id);
+  await command("receipt.markUnread", { messageId, ...conversationFields(where) });
+}
+
+/** Call it when the user leaves a conversation. When he returns, messages that he has marked as unread become read. */
+export function endMarkedUnread(id: string) {
+  if (markedUnread === id) markedUnread = undefined;
 }

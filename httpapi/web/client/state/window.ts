@@ -21,6 +21,13 @@ export interface Source {
   maxRows: number;
 }
 
+/** A message to scroll to. `offset` is its distance from the top of the list, in pixels. */
+interface Target {
+  messageId: string;
+  highlight?: boolean;
+  offset?: number;
+}
+
 type Rows = readonly Message[];
 
 /** This many rows are dropped at once, because after each drop the browser lays out the page again. */
@@ -39,7 +46,7 @@ export class MessageWindow {
   /** The first message that the user has not read. The list shows the line "New" above it. */
   readonly firstUnread = signal<string | undefined>(undefined);
   /** The message to which the list scrolls next, and whether it highlights the message. The list then clears this. */
-  readonly target = signal<{ messageId: string; highlight?: boolean } | undefined>(undefined);
+  readonly target = signal<Target | undefined>(undefined);
 
   /** The first message in view, which must not be dropped; undefined while the user is at the newest messages. */
   firstInView: string | undefined;
@@ -73,7 +80,7 @@ export class MessageWindow {
   }
 
   /** Loads the messages around a message, scrolls to it, and may highlight it. Fails if the message does not exist. */
-  async goTo(messageId: string, { highlight = false } = {}): Promise<void> {
+  async goTo(messageId: string, how: Omit<Target, "messageId"> = {}): Promise<void> {
     let missing: Failure | undefined;
     await this.once(`around ${messageId}`, async () => {
       if (!this.has(messageId)) {
@@ -84,7 +91,7 @@ export class MessageWindow {
         this.replace(page);
       }
       this.firstInView = messageId;
-      this.target.value = { messageId, highlight };
+      this.target.value = { messageId, ...how };
     });
     if (missing) throw missing;
   }
@@ -130,10 +137,19 @@ export class MessageWindow {
     });
   }
 
-  /** Frees memory while the window is not shown: it keeps only some of the newest rows. */
-  release() {
+  /**
+   * Frees memory while the window is not shown: it keeps only some of the newest rows. If the user will return to a
+   * message that is not among them, it keeps none.
+   */
+  release(returnTo?: string) {
+    const keepsMessage =
+      !returnTo ||
+      this.rows
+        .peek()
+        .slice(-dropAtOnce)
+        .some(({ id }) => id === returnTo);
     this.firstInView = this.target.value = undefined;
-    if (!this.atEnd.peek()) {
+    if (!this.atEnd.peek() || !keepsMessage) {
       this.loaded.value = false;
       this.rows.value = [];
     } else if (this.rows.peek().length > dropAtOnce) {
@@ -159,11 +175,15 @@ export class MessageWindow {
   }
 
   change(id: string, next: (message: Message) => Message) {
-    this.applyChange((rows) =>
-      rows.some((message) => message.id === id)
-        ? rows.map((message) => (message.id === id ? next(message) : message))
-        : rows,
-    );
+    this.changeEach((message) => (message.id === id ? next(message) : message));
+  }
+
+  /** `next` returns its argument for the messages that stay as they are. */
+  changeEach(next: (message: Message) => Message) {
+    this.applyChange((rows) => {
+      const changed = rows.map(next);
+      return changed.some((message, i) => message !== rows[i]) ? changed : rows;
+    });
   }
 
   remove(id: string) {

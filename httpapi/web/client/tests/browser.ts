@@ -33,3 +33,6 @@ Object.assign(globalThis, {
   // Otherwise the timers of the connection would keep the test process running.
   setInterval: (run: () => void, ms: number) => (setTimeout(run, ms) as unknown as { unref(): void }).unref(),
 });
+
+// Node has its own navigator only since version 21.
+if (!globalThis.navigator) Object.defineProperty(globalThis, "navigator", { value: {}, configurable: true });

@@ -22,8 +22,8 @@ test("a failure is explained by its reason, a broken rule or its kind, and never
     [
       409,
       { errorCode: "CHANNEL_NAME_TAKEN" },
-      "A channel with this name already exists.",
-      "So heißt schon ein anderer Kanal.",
+      "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
+      "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
     ],
     [
       413,

@@ -1,69 +1,40 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
 import type { ComponentChildren, VNode } from "preact";
 import "./browser";
-import { blocks } from "../markdown/blocks";
-import { inline } from "../markdown/inline";
+import { parse } from "../grammar/parse";
+import { allNodes } from "../grammar/tree";
+import { highlight } from "../markdown/highlight";
 import { Link } from "../markdown/link";
+import { beginningOf } from "../markdown/markdown";
+import { render } from "../markdown/render";
+import { timeText } from "../markdown/time";
 
-type Node = VNode<{ children?: ComponentChildren; code?: string; to?: string }>;
+const treeOf = (text: string) => parse([{ type: "PLAINTEXT", text }]);
 
-const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && "props" in value;
-
-/** The visible text of elements. */
-function textOf(node: ComponentChildren): string {
-  if (Array.isArray(node)) return node.map(textOf).join("");
-  if (isNode(node)) return node.props.code ?? textOf(node.props.children);
-  return typeof node === "string" ? node : "";
+/** Writes HTML elements as <tag>content</>, and other components as their content. */
+function show(node: ComponentChildren): string {
+  if (Array.isArray(node)) return node.map(show).join("");
+  if (!node || typeof node !== "object") return String(node || "");
+  const { type, props } = node as VNode<{ children?: ComponentChildren; dir?: string }>;
+  if (type === Link) return show(Link(props as Parameters<typeof Link>[0]));
+  const content = show(props.children);
+  return typeof type === "string" ? `<${type}${props.dir ? " dir" : ""}>${content}</>` : content;
 }
 
-/** The names of all HTML elements in a tree. */
-function tagsOf(node: ComponentChildren): string[] {
-  if (Array.isArray(node)) return node.flatMap(tagsOf);
-  if (!isNode(node)) return [];
-  return [typeof node.type === "string" ? node.type : [], tagsOf(node.props.children)].flat();
-}
-
-test("marks become elements", () => {
-  const rows: [source: string, tags: string[], text: string][] = [
-    ["**bold** and *thin*", ["strong", "em"], "bold and thin"],
-    ["***both***", ["em", "strong"], "both"],
-    ["~~old~~ `code`", ["del", "code"], "old code"],
-    ["snake_case_name", [], "snake_case_name"],
-    ["2 * 3 * 4", [], "2 * 3 * 4"],
-    ["**never closed", [], "**never closed"],
-    ["<b>no HTML</b>", [], "<b>no HTML</b>"],
-    ["\\*plain\\*", [], "*plain*"],
+test("trees become elements", () => {
+  const rows: [source: string, shown: string][] = [
+    ["**a** *b* __c__ ~~d~~ `e`", "<p><strong>a</> <em>b</> <u>c</> <del>d</> <code>e</></>"],
+    ["24. a\n31. b", "<ol dir><li><span>24.</><div><p>a</></></><li><span>31.</><div><p>b</></></></>"],
+    ["> - a", "<blockquote dir><ul><li><span>•</><div><p>a</></></></></>"],
+    ["|a|\n|-|\n|b|", "<div dir><table><thead><tr><th>a</></></><tbody><tr><td>b</></></></></>"],
+    ["[notes.txt](https://example.org/f/7)", "<p><a>notes.txt</><small> (example.org)</></>"],
+    ["[bank.example](https://bank.example.org)", "<p><a>bank.example</><small> (bank.example.org)</></>"],
+    ["https://bank.example@example.org/", "<p><a>https://bank.example@example.org/</><small> (example.org)</></>"],
+    ["[Ann](mailto:ann@example.org)", "<p><a>Ann</><small> (ann@example.org)</></>"],
+    ["[example.org](https://www.example.org/a) www.example.org", "<p><a>example.org</> <a>www.example.org</></>"],
   ];
-  for (const [source, tags, text] of rows) {
-    const shown = inline(source, []);
-    assert.deepEqual(tagsOf(shown).sort(), tags.sort(), source);
-    assert.equal(textOf(shown), text);
-  }
-});
-
-test("all letters stay in their order, whatever marks are between them", () => {
-  const pieces = ["*", "**", "_", "__", "~~", "||", "`", "```", " ", "\n", "a", "B", "7", "é", "(", ")", "<", "&"];
-  const letters = (text: string) => text.replace(/[^\p{L}\p{N}]/gu, "");
-  fc.assert(
-    fc.property(fc.array(fc.constantFrom(...pieces), { maxLength: 60 }), (parts) => {
-      const source = parts.join("");
-      assert.equal(letters(textOf(inline(source, []))), letters(source));
-      assert.equal(letters(textOf(blocks(source.replaceAll("```", "").split("\n"), []))), letters(source));
-    }),
-    { seed: 1, numRuns: 2000 },
-  );
-});
-
-test("text without links gives only harmless elements", () => {
-  const harmless = new Set("p br strong em del code blockquote ul ol li hr div table thead tbody tr th td".split(" "));
-  fc.assert(
-    fc.property(fc.string({ unit: "binary", maxLength: 200 }), (source) => {
-      for (const tag of tagsOf(blocks(source.split("\n"), []))) assert.ok(harmless.has(tag), tag);
-    }),
-    { seed: 2, numRuns: 2000 },
-  );
+  for (const [source, shown] of rows) assert.equal(show(render(treeOf(source), { spans: [], dir: "auto" })), shown);
 });
 
 test("a link into this client can't lead to another server", () => {
@@ -71,4 +42,32 @@ test("a link into this client can't lead to another server", () => {
     const link = Link({ to: `http://rookery.test${path}`, children: "x" }) as VNode<{ href: string }>;
     assert.equal(new URL(link.props.href, location.href).host, "rookery.test", path);
   }
+});
+
+test("the beginning of a long message opens neither spoilers nor code", () => {
+  const types = (source: string) =>
+    allNodes(beginningOf(treeOf(source))).map(({ type, text }) => `${type} ${text?.length}`);
+  assert.deepEqual(types(`||${"secret ".repeat(1000)}end||`), [
+    "paragraph undefined",
+    "spoiler undefined",
+    "text 3000",
+  ]);
+  assert.deepEqual(types(`\`\`\`\n${"a\n".repeat(100)}\`\`\` after`), ["codeBlock 119"]);
+  assert.equal(beginningOf(treeOf("- a\n".repeat(100)))?.[0]?.children?.length, 60);
+  assert.equal(beginningOf(treeOf("a\n".repeat(60))), undefined);
+});
+
+test("highlighting keeps the code as it is", () => {
+  const code = `if (a < b && c > 'd') return "&amp;<span>";`;
+  const shown = show(highlight(code, "JS"));
+  assert.ok(shown.startsWith("<span>if</>"), shown);
+  assert.equal(shown.replace(/<span>(.*?)<\/>/g, "$1"), code);
+  assert.equal(highlight(code, "no-such-language"), undefined);
+});
+
+test("every time that the parser accepts can be shown", () => {
+  Object.defineProperty(navigator, "languages", { value: ["en-US"] });
+  for (const style of "tTdDfFRsS")
+    for (const seconds of ["-99999999999", "0", "99999999999"])
+      assert.ok(/\d/.test(timeText({ type: "time", text: seconds, detail: style })));
 });

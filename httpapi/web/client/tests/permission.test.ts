@@ -11,14 +11,18 @@ import { FakeSocket } from "./server";
 declare const setImmediate: (run: (value: unknown) => void) => void;
 
 const quay = { id: "quay", communityId: "harbor" };
+const dock = { id: "dock", communityId: "harbor" };
 const wheel = { id: "wheel", communityId: "mill" };
 
 /** Each question with its answers for a moderator of the harbor and for an owner of the server. */
 const questions: [name: string, ask: () => boolean, moderator: boolean, owner: boolean][] = [
-  ["in a channel", () => may("PIN_MESSAGE", quay), true, true],
+  ["in a new channel", () => may("PIN_MESSAGE", quay), true, true],
   ["not granted", () => may("DELETE_CHANNEL", quay), false, true],
-  ["in a community that refuses", () => may("PIN_MESSAGE", wheel), false, true],
-  ["by a second role", () => mayInCommunity("KICK_USER", "harbor"), true, true],
+  ["allowed in a channel", () => may("CREATE_MESSAGE", dock), true, true],
+  ["denied in a channel", () => may("PIN_MESSAGE", dock), false, false],
+  ["on an older node", () => may("UNPIN_MESSAGE", wheel), true, true],
+  ["not on an older node", () => may("PIN_MESSAGE", wheel), false, true],
+  ["in the community", () => mayInCommunity("KICK_USER", "harbor"), true, true],
   ["on the server", () => mayOnServer("BAN_USER"), true, true],
   ["by a role of the server", () => mayInCommunity("BAN_USER", "harbor"), false, true],
   ["by a role of a community", () => mayOnServer("KICK_USER"), false, true],
@@ -39,9 +43,12 @@ test("what a moderator and an owner may do", async () => {
   for (const [name, ask] of questions) assert.equal(ask(), false, `while loading: ${name}`);
   assert.equal(permissionsKnown("harbor"), false);
 
-  const [harbor, mill] = socket.requests("role.mine");
-  socket.receive({ id: harbor?.id, ok: { roles: [{ actions: ["PIN_MESSAGE"] }, { actions: ["KICK_USER"] }] } });
-  socket.receive({ id: mill?.id, err: { code: "forbidden", status: 403, message: "" } });
+  const [harbor, mill] = socket.requests("permission.mine");
+  const channels = [{ channelId: "dock", actions: ["CREATE_MESSAGE"] }];
+  socket.receive({ id: harbor?.id, ok: { actions: ["PIN_MESSAGE", "KICK_USER"], channels } });
+  socket.receive({ id: mill?.id, err: { code: "unknown_op", status: 400, message: "" } });
+  await new Promise(setImmediate);
+  socket.receive({ id: socket.requests("role.mine")[0]?.id, ok: { roles: [{ actions: ["UNPIN_MESSAGE"] }] } });
   socket.receive({ id: socket.requests("role.mineOfInstance")[0]?.id, ok: { roles: [{ actions: ["BAN_USER"] }] } });
   await new Promise(setImmediate);
   assert.deepEqual([permissionsKnown("harbor"), permissionsKnown("mill")], [true, true]);

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import "./browser";
+import { followInbox, notifications } from "../notice/list";
+import { muteOf } from "../state/mute";
 import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
 import { peekUnread } from "../state/unread";
 import { setAccessToken } from "../wire/access";
@@ -22,6 +24,12 @@ function emit(ev: string, d: object, ch?: string) {
 const announce = (id: string, unread = 1) => emit("unread", { lastSeq: 9, unread, mentions: 0 }, `channel:${id}`);
 const handled = () => new Promise(setImmediate);
 
+/** Lets the delay before the client's next counts pass. */
+async function waitForCounts() {
+  mock.timers.tick(1000);
+  await handled();
+}
+
 /** Answers the client's last request for an operation. */
 async function answer(op: string, ok: unknown) {
   await handled();
@@ -32,12 +40,19 @@ async function answer(op: string, ok: unknown) {
 }
 
 /** Starts a new session, in which a channel has nothing unread. `meanwhile` runs before the client knows that. */
-async function start(id: string, meanwhile?: () => void) {
+async function start(id: string, meanwhile?: () => void, unread = 0) {
   socket.sent = [];
   socket.receive({ ev: "ready", d: { session: "s" } });
   meanwhile?.();
-  const channels = [{ id, unread: 0, mentions: 0, lastReadMessageId: "m1" }];
-  await answer("start.get", { user: { id: "bea" }, communities: [{ id: "harbor", channels }], directMessages: [] });
+  const channels = [{ id, unread, mentions: 0, lastReadMessageId: "m1" }];
+  await answer("start.get", {
+    user: { id: "bea" },
+    communities: [{ id: "harbor", channels }],
+    directMessages: [],
+    notifications: { unreadItems: [] },
+  });
+  await answer("block.list", [{ id: "troll" }]);
+  await answer("instance.public", {});
 }
 
 const count = (channelId: string, unreadCount: number) => ({
@@ -58,11 +73,13 @@ test("counts that are older than the only unread event don't make a channel read
   assert.equal(peekUnread("quay").messages, 1);
 
   emit("readReceiptUpdated", { channelId: "quay", lastReadMessageId: "m2" });
+  await waitForCounts();
   announce("quay");
   await answer("receipt.count", count("quay", 0));
   assert.equal(peekUnread("quay").messages, 1);
 
   emit("readReceiptUpdated", { channelId: "quay", lastReadMessageId: "m1" }); // the counts have named this message
+  await waitForCounts();
   await answer("receipt.count", count("quay", 0));
   assert.equal(peekUnread("quay").messages, 0);
 
@@ -75,10 +92,77 @@ test("mentions count once, also on a server that ignores the option and sends co
   await start("mill");
   announce("mill", 0); // the user's own message
   assert.equal(peekUnread("mill").messages, 0);
-  for (const type of ["USER_MENTION", "CHANNEL_MESSAGE", "SPECIAL_MENTION"])
-    emit("newNotification", { type, channelId: "mill" });
+  for (const type of ["USER_MENTION", "CHANNEL_MESSAGE", "SPECIAL_MENTION", "USER_MENTION"])
+    emit("newNotification", { notificationId: type, type, channelId: "mill" });
   emit("unread", { lastSeq: 9, unread: 3, mentions: 1 }, "channel:mill");
   assert.deepEqual(peekUnread("mill"), { messages: 1, mentions: 2, lastRead: "m1" });
+});
+
+// The channel was announced with the seq 9.
+for (const [name, loaded, lastSeq, messages, requests] of [
+  ["a later message", 0, 9, 1, 0],
+  ["the only new message", 0, 8, 0, 0],
+  ["the only new message, after older unread ones", 2, 8, 2, 1],
+  ["a message before which the server knows none", 0, -1, 1, 1],
+] as const)
+  test(`the client asks only in doubt after the deletion of ${name}`, async () => {
+    await start("pier", undefined, loaded);
+    announce("pier");
+    emit("lastMessageDeleted", { lastSeq }, "channel:pier");
+    await waitForCounts();
+    assert.deepEqual([peekUnread("pier").messages, socket.requests("receipt.count").length], [messages, requests]);
+    if (requests) await answer("receipt.count", count("pier", 0));
+  });
+
+test("messages and notifications cause no requests", async () => {
+  await start("yard");
+  socket.sent = [];
+  for (const id of ["m2", "m3", "m4"]) {
+    emit("newMessage", { message: { id, channelId: "yard", authorId: "oskar" } });
+    emit("newNotification", { notificationId: id, type: "USER_MENTION", channelId: "yard" });
+    await waitForCounts();
+  }
+  emit("notificationRead", { notificationId: "m2" });
+  await waitForCounts();
+  assert.deepEqual([peekUnread("yard"), socket.sent], [{ messages: 3, mentions: 2, lastRead: "m1" }, []]);
+});
+
+test("a blocked user's message leaves a channel read, and doesn't hide the next one", async () => {
+  await start("inn");
+  emit("unread", { lastSeq: 9, unread: 1, mentions: 0, authorId: "troll" }, "channel:inn");
+  await waitForCounts();
+  await waitForCounts();
+  assert.deepEqual([peekUnread("inn").messages, socket.requests("focus").at(-1)?.d.repeat], [0, true]);
+  await answer("receipt.count", count("inn", 1));
+  assert.equal(peekUnread("inn").messages, 1);
+});
+
+test("an open inbox drops the mentions of a lost channel, and of a deleted message", async () => {
+  await start("cabin");
+  const notice = (id: string, channelId: string) => ({ id, channelId, author: { id: "oskar" }, read: id === "n1" });
+  const shown = () => notifications.value?.map(({ id }) => id);
+  const stop = followInbox();
+  await answer("notification.list", { notifications: [notice("n1", "cabin"), notice("n2", "a"), notice("n3", "b")] });
+  emit("channelDeleted", { communityId: "harbor", channelId: "cabin" });
+  assert.deepEqual(shown(), ["n2", "n3"]);
+  emit("notificationRead", { notificationId: "n2" });
+  await waitForCounts();
+  await answer("notification.list", { notifications: [notice("n3", "b")] });
+  assert.deepEqual(shown(), ["n3"]);
+  stop();
+});
+
+test("a mute ends at its time", async () => {
+  await start("hut");
+  const until = (ms: number) => new Date(Date.now() + ms).toISOString();
+  emit("muteUpdated", { communityId: "harbor", muted: true, until: until(-1) });
+  emit("muteUpdated", { communityId: "cove", muted: true, until: until(3_600_000) });
+  emit("muteUpdated", { communityId: "bay", muted: true, until: null });
+  mock.timers.tick(1);
+  assert.deepEqual(
+    ["harbor", "cove", "bay"].filter((id) => muteOf(id)),
+    ["cove", "bay"],
+  );
 });
 
 test("a channel gets its exact count when it opens, and when a hidden page returns to it", async () => {
@@ -103,6 +187,7 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
   setHidden(true, 30_000);
   assert.deepEqual(inFocus(), []);
   emit("readReceiptUpdated", { channelId: "dock", lastReadMessageId: "m3" });
+  await waitForCounts();
   await answer("receipt.count", { ...count("dock", 0), lastReadMessageId: "m3" });
   announce("dock");
   setHidden(false);

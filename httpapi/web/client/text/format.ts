@@ -1,20 +1,47 @@
 import { signal } from "@preact/signals";
 import { language } from ".";
 
-/**
- * The region whose formats of dates and numbers apply: the browser's variant of the language, such as "en-GB", if it
- * has one.
- */
-export const locale = () => navigator.languages.find((name) => name.startsWith(language)) ?? language;
+/** The browser's first locale, such as "fr-FR". It decides how times and numbers are written. */
+function region(): string {
+  try {
+    return new Intl.Locale(navigator.languages[0] ?? language, { numberingSystem: "latn" }).toString();
+  } catch {
+    return language; // some systems report names such as "en-US@posix"
+  }
+}
+
+/** Finds a locale with the words of the client's language, and the clock and the order of dates of the region. */
+function localeFor(name: string): string {
+  if (name.startsWith(language)) return name;
+  const regional = new Intl.DateTimeFormat(name, { day: "numeric", month: "numeric", hour: "numeric" });
+  const isDayFirst = regional.formatToParts().find(({ type }) => type === "day" || type === "month")?.type === "day";
+  const clock = regional.resolvedOptions().hour12 ? "h12" : "h23";
+  return `${language === "en" && isDayFirst ? "en-GB" : language}-u-hc-${clock}`;
+}
+
+const locales = new Map<string, string>();
+
+/** The locale for everything that contains words, such as the names of months and units. */
+export function locale(): string {
+  const key = `${language} ${navigator.languages[0]}`;
+  const known = locales.get(key) ?? localeFor(region());
+  locales.set(key, known);
+  return known;
+}
 
 const formats = new Map<string, Intl.DateTimeFormat>();
 
 function format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-  const key = JSON.stringify(options);
+  // A format keeps the time zone in which it was created, but a laptop travels with the page open.
+  const key = JSON.stringify([options, locale(), new Date().getTimezoneOffset()]);
   const known = formats.get(key) ?? new Intl.DateTimeFormat(locale(), options);
   formats.set(key, known);
   return known;
 }
+
+/** Midnight of an earlier day in the user's time zone: 1 is yesterday. */
+export const startOfDay = (daysAgo: number, now = new Date()) =>
+  new Date(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo);
 
 /** Formats a time as "08:05". */
 export const clock = (time: string) => format({ hour: "2-digit", minute: "2-digit" }).format(new Date(time));
@@ -70,7 +97,7 @@ export function ago(time: string): string {
   );
 }
 
-export const number = (value: number) => new Intl.NumberFormat(locale()).format(value);
+export const number = (value: number) => new Intl.NumberFormat(region()).format(value);
 
 // Sizes count in steps of 1024, like the server's limits and errors.
 export const megabyte = 1024 ** 2;
@@ -91,7 +118,11 @@ export function bytes(size: number): string {
 }
 
 /** Formats a share from 0 to 1 as "38 %". */
-export const percent = (share: number) => new Intl.NumberFormat(locale(), { style: "percent" }).format(share);
+export const percent = (share: number) => new Intl.NumberFormat(region(), { style: "percent" }).format(share);
 
 /** Joins names as "Bea, Oskar and Wes". */
 export const list = (names: string[]) => new Intl.ListFormat(locale()).format(names);
+
+/** Formats 23 seconds as "0:23". */
+export const formatSeconds = (seconds: number) =>
+  `${Math.floor(seconds / 60)}:${String(Math.floor(seconds % 60)).padStart(2, "0")}`;

@@ -27,6 +27,8 @@ type ExplainedByKind =
   | "DM_BLOCKED"
   // "This doesn't exist" and "You don't have permission".
   | "ALIAS_GROUP_NOT_FOUND"
+  | "ATTACH_NOT_ALLOWED"
+  | "CATEGORY_NOT_FOUND"
   | "CHANNEL_NOT_FOUND"
   | "CLIP_NOT_FOUND"
   | "COMMUNITY_NOT_FOUND"
@@ -48,10 +50,14 @@ type ExplainedByKind =
   | "REFRESH_TOKEN_INVALID"
   | "TOKEN_REVOKED"
   // Mistakes of a program, which its user can't correct.
+  | "ALREADY_ANSWERED"
   | "CURRENT_SESSION_UNKNOWN"
   | "FILE_REQUIRED"
   | "MALFORMED_BODY"
   | "MESSAGE_TARGET_INVALID"
+  | "NONCE_CONFLICT"
+  | "NOT_FOR_BOTS"
+  | "QUOTE_OTHER_CONTEXT"
   | "SIGNED_URL_INVALID"
   | "STORAGE_UNSUPPORTED"
   | "TOO_MANY_WINDOWS"

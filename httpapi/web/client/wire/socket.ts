@@ -67,7 +67,7 @@ const longestSilence = 40_000;
 const replyTimeout = 5000;
 
 /**
- * A session with the server, which outlives its websockets. protocol/rookeryws/doc.go describes the protocol. The public
+ * A session with the server, which outlives its websockets. deploy/docs/native-protocol.md describes it. The public
  * functions are bound to the instance. Timers run only between `connect` and the end of the session.
  */
 export class Socket {
@@ -131,6 +131,9 @@ export class Socket {
     this.#inFocus = { channels, community };
     this.notify("focus", this.#inFocus);
   };
+
+  /** Makes the server say again when a channel out of focus has a new message, also for those that are unread already. */
+  repeatUnread = () => this.notify("focus", { ...this.#inFocus, repeat: true });
 
   /**
    * Connects, and connects again whenever the connection breaks, until `disconnect` is called. An access token must exist

@@ -9,6 +9,7 @@ export interface Operations {
   "account.password": { in: ChangePassword; out: Tokens };
   "account.reset": { in: ResetPassword; out: Success };
   "account.resetLink": { in: MakeResetLink; out: ResetLink };
+  "account.setPassword": { in: SetPassword; out: AdminUser };
   "alias.addMember": { in: AddAliasMember; out: unknown };
   "alias.create": { in: CreateAlias; out: AliasGroup };
   "alias.delete": { in: DeleteAlias; out: unknown };
@@ -24,11 +25,27 @@ export interface Operations {
   "block.get": { in: GetBlocked; out: Blocked };
   "block.list": { in: Record<string, never>; out: PublicUser[] };
   "block.remove": { in: UnblockUser; out: Success };
+  "bot.add": { in: AddBot; out: CommunityBot };
+  "bot.create": { in: CreateBot; out: BotWithToken };
+  "bot.current": { in: Record<string, never>; out: Bot };
+  "bot.delete": { in: DeleteBot; out: Success };
+  "bot.list": { in: Record<string, never>; out: Bot[] };
+  "bot.listInCommunity": { in: ListCommunityBots; out: CommunityBot[] };
+  "bot.offer": { in: GetBotOffer; out: BotOffer };
+  "bot.remove": { in: RemoveBot; out: unknown };
+  "bot.resetToken": { in: ResetBotToken; out: BotWithToken };
+  "bot.update": { in: UpdateBot; out: Bot };
+  "category.create": { in: CreateCategory; out: Category };
+  "category.delete": { in: DeleteCategory; out: unknown };
+  "category.list": { in: ListCategories; out: Category[] };
+  "category.move": { in: MoveCategory; out: Category[] };
+  "category.rename": { in: RenameCategory; out: Category };
   "channel.create": { in: CreateChannel; out: Channel };
   "channel.delete": { in: DeleteChannel; out: unknown };
   "channel.get": { in: GetChannel; out: Channel };
   "channel.list": { in: ListChannels; out: Channel[] };
   "channel.mentionable": { in: ListMentionable; out: Channel[] };
+  "channel.move": { in: MoveChannel; out: Channel[] };
   "channel.moveDown": { in: MoveChannelDown; out: Channel[] };
   "channel.moveUp": { in: MoveChannelUp; out: Channel[] };
   "channel.update": { in: UpdateChannel; out: Channel };
@@ -44,32 +61,55 @@ export interface Operations {
   "clip.ofUser": { in: ListUserClips; out: Clip[] };
   "clip.share": { in: ShareClip; out: ClipShared };
   "clip.update": { in: UpdateClip; out: Clip };
+  "command.complete": { in: CompleteCommand; out: InteractionStarted };
+  "command.delete": { in: DeleteCommand; out: unknown };
+  "command.list": { in: ListCommands; out: UsableCommands };
+  "command.mine": { in: ListOwnCommands; out: BotCommand[] };
+  "command.save": { in: SaveCommand; out: BotCommand };
+  "command.set": { in: SetCommands; out: BotCommand[] };
+  "command.use": { in: UseCommand; out: InteractionStarted };
   "community.create": { in: CreateCommunity; out: Community };
   "community.delete": { in: DeleteCommunity; out: unknown };
   "community.get": { in: GetCommunity; out: Community };
   "community.inspect": { in: InspectCommunity; out: CommunityDetail };
   "community.list": { in: Record<string, never>; out: Community[] };
   "community.mine": { in: Record<string, never>; out: Community[] };
+  "community.mute": { in: MuteCommunity; out: MuteUpdated };
+  "community.outline": { in: GetOutline; out: Outline };
   "community.pages": { in: ListCommunities; out: CommunityPage };
   "community.remove": { in: RemoveCommunity; out: unknown };
+  "community.unmute": { in: UnmuteCommunity; out: MuteUpdated };
   "community.update": { in: UpdateCommunity; out: Community };
   "communityInvite.create": { in: CreateCommunityInvite; out: Invite };
   "communityInvite.delete": { in: DeleteCommunityInvite; out: unknown };
   "communityInvite.list": { in: ListCommunityInvites; out: Invite[] };
+  "component.use": { in: UseComponent; out: InteractionStarted };
   "console.get": { in: Record<string, never>; out: Console };
   "dm.addMembers": { in: AddDirectMembers; out: DirectGroup };
+  "dm.close": { in: CloseDirect; out: unknown };
   "dm.create": { in: CreateDirect; out: DirectGroup };
   "dm.get": { in: GetDirect; out: DirectGroup };
   "dm.leave": { in: LeaveDirect; out: unknown };
   "dm.list": { in: Record<string, never>; out: DirectGroup[] };
   "dm.messages": { in: GetDirectMessages; out: MessagePage };
+  "dm.mute": { in: MuteDirect; out: MuteUpdated };
+  "dm.refusal": { in: GetDirectRefusal; out: DirectRefusal };
+  "dm.reopen": { in: ReopenDirect; out: unknown };
   "dm.send": { in: SendMessage; out: Sent };
+  "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
   "dm.update": { in: UpdateDirect; out: DirectGroup };
+  "emoji.create": { in: CreateEmoji; out: CustomEmoji };
+  "emoji.delete": { in: DeleteEmoji; out: unknown };
+  "emoji.list": { in: ListEmoji; out: CustomEmoji[] };
+  "emoji.rename": { in: RenameEmoji; out: CustomEmoji };
   "file.delete": { in: DeleteFile; out: File };
   "file.forCommunity": { in: UploadForCommunity; out: unknown };
+  "file.forEmoji": { in: UploadForEmoji; out: unknown };
   "file.forMessage": { in: UploadForMessage; out: unknown };
   "file.metadata": { in: GetFile; out: FileMetadata };
   "file.signedUrl": { in: GetFile; out: SignedURL };
+  "forum.create": { in: CreateForum; out: Channel };
+  "forum.update": { in: UpdateForum; out: Channel };
   "friend.accept": { in: AcceptFriend; out: Friendship };
   "friend.cancel": { in: CancelFriend; out: Success };
   "friend.decline": { in: DeclineFriend; out: Success };
@@ -78,6 +118,8 @@ export interface Operations {
   "friend.request": { in: RequestFriend; out: Friendship };
   "friend.requests": { in: Record<string, never>; out: FriendRequests };
   "friend.status": { in: GetFriendStatus; out: FriendStatus };
+  "gif.featured": { in: ListFeaturedGIFs; out: GIFPage };
+  "gif.search": { in: SearchGIFs; out: GIFPage };
   "import.create": { in: CreateImport; out: Import };
   "import.delete": { in: DeleteImport; out: Success };
   "import.list": { in: Record<string, never>; out: Import[] };
@@ -94,14 +136,25 @@ export interface Operations {
   "instanceRole.unassign": { in: UnassignInstanceRole; out: unknown };
   "instanceRole.update": { in: UpdateInstanceRole; out: Role };
   "instanceRole.users": { in: ListInstanceRoleUsers; out: RoleHolder[] };
+  "interaction.answer": { in: AnswerInteraction; out: AnswerResult };
+  "interaction.deleteAnswer": { in: DeleteAnswer; out: unknown };
+  "interaction.editAnswer": { in: EditAnswer; out: Message };
+  "interaction.followUp": { in: FollowUp; out: Message };
+  "interaction.getAnswer": { in: GetAnswer; out: Message };
   "invite.accept": { in: AcceptInvite; out: AcceptedInvite };
   "invite.create": { in: CreateInvite; out: Invite };
   "invite.delete": { in: DeleteInvite; out: unknown };
   "invite.get": { in: GetInvite; out: Invite };
-  "invite.list": { in: Record<string, never>; out: Invite[] };
+  "invite.list": { in: ListInvites; out: Invite[] };
   "invite.public": { in: GetInvite; out: Invite };
+  "joining.accept": { in: AcceptRules; out: unknown };
+  "joining.approve": { in: ApproveMember; out: unknown };
+  "joining.get": { in: GetJoining; out: Joining };
+  "joining.update": { in: UpdateJoining; out: Joining };
   "member.add": { in: AddMember; out: Membership };
+  "member.describe": { in: DescribeMembers; out: MemberDetails[] };
   "member.get": { in: GetMember; out: Membership };
+  "member.ids": { in: ListMemberIDs; out: string[] };
   "member.leave": { in: LeaveCommunity; out: unknown };
   "member.list": { in: ListMembers; out: Membership[] };
   "member.mine": { in: Record<string, never>; out: Membership[] };
@@ -113,22 +166,33 @@ export interface Operations {
   "message.aroundInGroup": { in: AroundGroupMessage; out: AroundPage };
   "message.delete": { in: DeleteMessage; out: unknown };
   "message.edit": { in: EditMessage; out: Message };
+  "message.find": { in: FindMessages; out: NumberedMessages };
+  "message.forward": { in: ForwardMessage; out: Message };
   "message.get": { in: GetMessage; out: Message };
   "message.list": { in: ListMessages; out: MessagePage };
   "message.listGroup": { in: ListGroupMessages; out: MessagePage };
   "message.pin": { in: PinMessage; out: Moderated };
+  "message.range": { in: ListMessageRange; out: NumberedMessages };
   "message.remove": { in: RemoveMessage; out: Moderated };
+  "message.removeMany": { in: RemoveMessages; out: Moderated };
   "message.send": { in: SendMessage; out: Sent };
   "message.unpin": { in: UnpinMessage; out: Moderated };
+  "modal.submit": { in: SubmitModal; out: InteractionStarted };
   "moderation.ban": { in: BanMember; out: Moderated };
   "moderation.bans": { in: ListBans; out: Ban[] };
+  "moderation.getBan": { in: GetBan; out: Ban };
   "moderation.kick": { in: KickMember; out: Moderated };
   "moderation.logs": { in: ListModerationLog; out: ModerationLog };
+  "moderation.mutes": { in: ListMemberMutes; out: MemberMute[] };
   "moderation.removeTimeout": { in: RemoveTimeout; out: Moderated };
   "moderation.timeout": { in: TimeoutMember; out: Moderated };
   "moderation.timeoutStatus": { in: GetTimeout; out: TimeoutStatus };
   "moderation.timeouts": { in: ListTimeouts; out: Timeout[] };
   "moderation.unban": { in: UnbanMember; out: Moderated };
+  "moderation.unmute": { in: UnmuteMember; out: Moderated };
+  "nickname.list": { in: ListNicknames; out: Nicknames };
+  "nickname.set": { in: SetNickname; out: NicknameChanged };
+  "nickname.setOwn": { in: SetOwnNickname; out: NicknameChanged };
   "node.drain": { in: DrainNode; out: Success };
   "node.list": { in: Record<string, never>; out: ClusterNode[] };
   "notification.clear": { in: ClearNotifications; out: ClearedNotifications };
@@ -140,6 +204,7 @@ export interface Operations {
   "notification.override": { in: GetChannelOverride; out: ChannelOverride };
   "notification.read": { in: ReadNotification; out: Notification };
   "notification.readAll": { in: ReadAllNotifications; out: Count };
+  "notification.readThread": { in: ReadThreadNotifications; out: Count };
   "notification.setOverride": { in: SetChannelOverride; out: ChannelOverride };
   "notification.settings": { in: Record<string, never>; out: NotificationSettings };
   "notification.subscriptions": { in: Record<string, never>; out: DebugSubscriptions };
@@ -147,27 +212,61 @@ export interface Operations {
   "notification.updateSettings": { in: UpdateNotificationSettings; out: NotificationSettings };
   "onboarding.setup": { in: SetupInstance; out: SetupDone };
   "onboarding.status": { in: GetOnboarding; out: OnboardingStatus };
+  "override.change": { in: ChangeOverrides; out: ChannelOverrides };
+  "override.changeOfCategory": { in: ChangeCategoryOverrides; out: CategoryOverrides };
+  "override.get": { in: GetOverrides; out: ChannelOverrides };
+  "override.getOfCategory": { in: GetCategoryOverrides; out: CategoryOverrides };
+  "override.list": { in: ListOverrides; out: ChannelWithOverrides[] };
+  "override.set": { in: SetOverrides; out: ChannelOverrides };
+  "override.setOfCategory": { in: SetCategoryOverrides; out: CategoryOverrides };
+  "override.sync": { in: SyncOverrides; out: ChannelOverrides };
+  "permission.explain": { in: ExplainPermissions; out: PermissionExplanation };
+  "permission.mine": { in: ListMyPermissions; out: CommunityPermissions };
+  "permission.mineInChannel": { in: GetMyPermissions; out: ChannelPermissions };
+  "permission.ofRole": { in: ViewAsRole; out: CommunityPermissions };
   "pin.list": { in: ListPins; out: PinnedMessage[] };
   "placeholder.claim": { in: ClaimPlaceholder; out: Success };
   "placeholder.get": { in: GetClaim; out: Claim };
   "placeholder.link": { in: MakeClaimLink; out: ClaimLink };
   "placeholder.memberLink": { in: MakeMemberClaimLink; out: ClaimLink };
+  "poll.create": { in: CreatePoll; out: Message };
+  "poll.end": { in: EndPoll; out: PollState };
+  "poll.list": { in: ListPolls; out: PollState[] };
+  "poll.vote": { in: Vote; out: PollState };
+  "poll.voters": { in: ListVoters; out: VoterPage };
+  "post.create": { in: CreatePost; out: Message };
+  "post.get": { in: GetPost; out: Post };
+  "post.list": { in: ListPosts; out: PostPage };
+  "post.markAllRead": { in: MarkPostsRead; out: unknown };
+  "post.markRead": { in: MarkPostRead; out: unknown };
   "presence.bulk": { in: ListOnline; out: Presences };
+  "presence.community": { in: GetCommunityPresence; out: CommunityPresence };
   "presence.get": { in: GetPresence; out: PresenceOf };
   "presence.multi": { in: GetPresences; out: Presences };
+  "presence.set": { in: SetAvailability; out: SetAvailability };
+  "preview.remove": { in: RemovePreview; out: unknown };
+  "privacy.get": { in: Record<string, never>; out: PrivacySettings };
+  "privacy.set": { in: PrivacySettings; out: PrivacySettings };
+  "privateAnswer.dismiss": { in: DismissPrivateAnswer; out: unknown };
+  "privateAnswer.list": { in: ListPrivateAnswers; out: Message[] };
   "profile.update": { in: UpdateProfile; out: PublicUser };
   "push.debug": { in: Record<string, never>; out: PushTested };
+  "push.devices": { in: Record<string, never>; out: PushDevice[] };
   "push.key": { in: Record<string, never>; out: PushKey };
+  "push.markRead": { in: ReadPushedNotification; out: PushDone };
+  "push.removeDevice": { in: RemovePushDevice; out: PushDone };
   "push.status": { in: Record<string, never>; out: PushStatus };
   "push.subscribe": { in: Subscribe; out: PushDone };
   "push.test": { in: Record<string, never>; out: PushTested };
   "push.unsubscribe": { in: Unsubscribe; out: PushDone };
   "reaction.add": { in: AddReaction; out: ReactedMessage };
+  "reaction.clear": { in: ClearReactions; out: Moderated };
   "reaction.remove": { in: RemoveReaction; out: ReactedMessage };
   "receipt.count": { in: GetUnread; out: Unread };
   "receipt.counts": { in: ListUnread; out: Unread[] };
   "receipt.last": { in: GetLastRead; out: LastReadMessage };
   "receipt.mark": { in: MarkRead; out: Receipt };
+  "receipt.markCommunity": { in: MarkCommunityRead; out: unknown };
   "receipt.markUnread": { in: MarkUnread; out: Unread };
   "receipt.peers": { in: ListPeerReads; out: PeerRead[] };
   "receipt.readers": { in: ListReaders; out: Reader[] };
@@ -178,14 +277,21 @@ export interface Operations {
   "role.assign": { in: AssignRole; out: unknown };
   "role.create": { in: CreateRole; out: Role };
   "role.delete": { in: DeleteRole; out: unknown };
+  "role.drop": { in: DropRole; out: unknown };
+  "role.forceDelete": { in: ForceDeleteRole; out: unknown };
   "role.list": { in: ListRoles; out: CommunityRoles };
   "role.mine": { in: MyCommunityRoles; out: UserRoles };
   "role.mineInChannel": { in: MyChannelRoles; out: UserRoles };
   "role.mineOfInstance": { in: Record<string, never>; out: UserRoles };
   "role.ofMember": { in: GetMemberRoles; out: UserRoles };
   "role.ofMemberInChannel": { in: GetChannelRoles; out: UserRoles };
+  "role.ofMembers": { in: ListMemberRoleIDs; out: MemberRoleIDs[] };
   "role.ofUser": { in: GetInstanceRoles; out: UserRoles };
+  "role.reorder": { in: ReorderRoles; out: Role[] };
   "role.reset": { in: ResetRoles; out: CommunityRoles };
+  "role.setOfMember": { in: SetMemberRoles; out: unknown };
+  "role.summaries": { in: ListRoleSummaries; out: RoleSummary[] };
+  "role.take": { in: TakeRole; out: unknown };
   "role.unassign": { in: UnassignRole; out: unknown };
   "role.update": { in: UpdateRole; out: Role };
   "role.users": { in: ListRoleUsers; out: RoleHolder[] };
@@ -209,11 +315,19 @@ export interface Operations {
   "storage.quota": { in: SetUserQuota; out: UserStorage };
   "storage.recount": { in: RecountUserStorage; out: UserStorage };
   "storage.settings": { in: UpdateStorageSettings; out: Success };
+  "thread.addFollower": { in: AddFollower; out: unknown };
+  "thread.followers": { in: ListFollowers; out: Follower[] };
   "thread.get": { in: GetThread; out: ThreadMetadata };
+  "thread.inChannel": { in: ListThreads; out: ChannelThreads };
+  "thread.inCommunity": { in: ListCommunityThreads; out: Message[] };
   "thread.list": { in: ListReplies; out: ThreadPage };
+  "thread.remove": { in: RemoveThread; out: Moderated };
+  "thread.removeFollower": { in: RemoveFollower; out: unknown };
   "thread.reply": { in: SendThreadReply; out: Sent };
   "thread.subscribe": { in: SubscribeThread; out: unknown };
   "thread.unsubscribe": { in: UnsubscribeThread; out: unknown };
+  "thread.update": { in: UpdateThread; out: Message };
+  "typing.show": { in: ShowTyping; out: unknown };
   "user.adminGet": { in: GetAccount; out: AdminUser };
   "user.adminList": { in: ListAccounts; out: AccountPage };
   "user.ban": { in: SetUserBan; out: AdminUser };
@@ -228,6 +342,7 @@ export interface Operations {
   "user.role": { in: SetUserRole; out: AdminUser };
   "user.search": { in: SearchUsers; out: PublicUser[] };
   "voice.deafen": { in: DeafenVoice; out: VoiceNoted };
+  "voice.deafenGroup": { in: DeafenGroupVoice; out: GroupVoiceNoted };
   "voice.declineGroup": { in: DeclineGroupCall; out: unknown };
   "voice.health": { in: Record<string, never>; out: VoiceHealth };
   "voice.info": { in: Record<string, never>; out: VoiceInfo };
@@ -240,21 +355,41 @@ export interface Operations {
   "voice.pulse": { in: PulseVoice; out: VoicePulsed };
   "voice.refresh": { in: RefreshVoice; out: VoiceNoted };
   "voice.refreshGroup": { in: RefreshGroupVoice; out: GroupVoiceNoted };
+  "voice.reportFailure": { in: ReportJoinFailure; out: unknown };
   "voice.token": { in: GetVoiceToken; out: VoiceToken };
   "voice.tokenGroup": { in: GetGroupVoiceToken; out: VoiceToken };
+  "webhook.create": { in: CreateWebhook; out: Webhook };
+  "webhook.delete": { in: DeleteWebhook; out: unknown };
+  "webhook.deliveries": { in: ListWebhookDeliveries; out: WebhookDelivery[] };
+  "webhook.get": { in: GetWebhook; out: Webhook };
+  "webhook.list": { in: ListWebhooks; out: Webhook[] };
+  "webhook.listInCommunity": { in: ListCommunityWebhooks; out: Webhook[] };
+  "webhook.renew": { in: RenewWebhook; out: Webhook };
+  "webhook.test": { in: TestWebhook; out: unknown };
+  "webhook.update": { in: UpdateWebhook; out: Webhook };
 }
 
 /** What each event carries. */
 export interface Events {
+  "availabilityUpdated": SetAvailability;
   "blockUpdated": BlockUpdated;
+  "categoryCreated": CategoryChanged;
+  "categoryDeleted": CategoryDeleted;
+  "categoryUpdated": CategoryChanged;
   "channelCreated": ChannelChanged;
   "channelDeleted": ChannelDeleted;
+  "channelPermissionsUpdated": ChannelPermissionsUpdated;
   "channelUpdated": ChannelChanged;
   "channelsReordered": ChannelsReordered;
+  "commandsChanged": CommandsChanged;
   "communityDeleted": CommunityDeleted;
   "communityUpdated": CommunityUpdated;
+  "customEmojiCreated": EmojiChanged;
+  "customEmojiDeleted": EmojiDeleted;
+  "customEmojiUpdated": EmojiChanged;
   "deleteMessage": MessageDeleted;
   "deleteThreadReply": ThreadReplyDeleted;
+  "dmClosedUpdated": DirectClosed;
   "dmGroupUpdated": GroupMembers;
   "dmVoiceCallDeclined": CallDeclined;
   "dmVoiceCallStarted": CallStarted;
@@ -263,21 +398,36 @@ export interface Events {
   "egressSegmentsReady": ReplayReady;
   "friendshipUpdated": FriendshipUpdated;
   "gap": Gap;
+  "interactionAnswered": InteractionAnswered;
+  "interactionCreated": Interaction;
+  "lastMessageDeleted": LastMessageDeleted;
   "linkEventAdded": LinkEventAdded;
   "memberAddedToCommunity": MemberAdded;
+  "memberApproved": MemberApproved;
+  "memberChanged": MemberChanged;
   "memberWindow": MemberWindow;
+  "messageChanged": MessageChanged;
   "messagePinned": MessagePinned;
   "messageUnpinned": MessageUnpinned;
+  "messagesDeleted": MessagesDeleted;
+  "muteUpdated": MuteUpdated;
   "newDirectMessage": NewMessage;
   "newMessage": NewMessage;
   "newNotification": NewNotification;
   "newThreadReply": ThreadReplied;
+  "nicknameChanged": NicknameChanged;
   "notificationLevelUpdated": ChannelLevel;
   "notificationRead": NotificationWasRead;
   "notificationSettingsUpdated": NotificationSettings;
+  "pollUpdated": PollUpdated;
+  "pollVoteUpdated": PollVoteUpdated;
+  "postRead": PostRead;
   "presence.count": OnlineCount;
   "presence.window": PresenceWindow;
+  "privateAnswer": NewMessage;
+  "privateAnswerDeleted": MessageDeleted;
   "reactionAdded": ReactionAdded;
+  "reactionChanged": ReactionChanged;
   "reactionRemoved": ReactionRemoved;
   "readReceiptUpdated": ReadReceiptUpdated;
   "replayBufferFailed": ReplayEnded;
@@ -287,6 +437,7 @@ export interface Events {
   "roleDeleted": RoleDeleted;
   "roleUnassigned": RoleUnassigned;
   "roleUpdated": RoleChanged;
+  "threadChanged": ThreadChanged;
   "threadReplyCountUpdated": ThreadReplyCount;
   "timeoutRemoved": TimeoutRemoved;
   "unread": UnreadOutOfFocus;
@@ -301,9 +452,14 @@ export interface Events {
   "userProfileUpdated": ProfileUpdated;
   "userTimedOut": UserTimedOut;
   "userTyping": UserTyping;
+  "userUnbanned": UserUnbanned;
   "voiceChannelUserJoined": VoiceJoined;
   "voiceChannelUserLeft": VoiceChanged;
   "voiceChannelUserUpdated": VoiceChanged;
+  "voteChanged": VoteChanged;
+  "webhookCreated": WebhookChanged;
+  "webhookDeleted": WebhookChanged;
+  "webhookUpdated": WebhookChanged;
 }
 
 export interface AcceptFriend {
@@ -314,8 +470,14 @@ export interface AcceptInvite {
   code: string;
 }
 
+export interface AcceptRules {
+  communityId: string;
+}
+
 export interface AcceptedInvite {
   communityIds: string[];
+  joined: InviteOutcome[];
+  skipped: InviteOutcome[];
 }
 
 export interface AccountPage {
@@ -323,7 +485,12 @@ export interface AccountPage {
   continuationToken?: string;
 }
 
-export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT";
+export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT";
+
+export interface ActionRow {
+  id?: number;
+  components: Component[];
+}
 
 export interface AddAliasMember {
   groupId: string;
@@ -335,6 +502,12 @@ export interface AddAttachment {
   fileId?: string | null;
 }
 
+export interface AddBot {
+  communityId: string;
+  botId: string;
+  actions?: Action[];
+}
+
 export interface AddChannelMember {
   userId: string;
   channelId: string;
@@ -343,6 +516,11 @@ export interface AddChannelMember {
 export interface AddDirectMembers {
   id: string;
   userIds: string[];
+}
+
+export interface AddFollower {
+  parentMessageId: string;
+  userId: string;
 }
 
 export interface AddMember {
@@ -366,6 +544,7 @@ export interface AdminUser {
   bio: string | null;
   status: string | null;
   placeholder?: boolean;
+  bot?: boolean;
   email: string | null;
   verified: boolean;
   createdAt: string;
@@ -394,6 +573,27 @@ export interface AliasSummary {
   memberCount: number;
 }
 
+export interface AllowedMentions {
+  everyone?: boolean;
+  allUsers?: boolean;
+  allRoles?: boolean;
+  userIds?: string[];
+  roleIds?: string[];
+}
+
+export interface AnswerInteraction {
+  id: string;
+  type: "MESSAGE" | "THINKING" | "UPDATE" | "DEFERRED_UPDATE" | "CHOICES" | "MODAL";
+  private?: boolean;
+  content?: unknown;
+  choices?: Choice[];
+  modal?: Modal | null;
+}
+
+export interface AnswerResult {
+  message?: Message;
+}
+
 export interface Appearance {
   id: string;
   userId: string;
@@ -402,6 +602,11 @@ export interface Appearance {
   intensity: string;
   createdAt: string;
   updatedAt: string;
+}
+
+export interface ApproveMember {
+  communityId: string;
+  userId: string;
 }
 
 export interface AroundGroupMessage {
@@ -469,6 +674,7 @@ export interface BanMember {
   userId: string;
   reason?: string | null;
   expiresAt?: string | null;
+  deleteMessageSeconds?: number | null;
 }
 
 export interface BlockUpdated {
@@ -482,6 +688,45 @@ export interface BlockUser {
 
 export interface Blocked {
   blocked: boolean;
+}
+
+export interface Bot {
+  user: PublicUser;
+  ownerId: string | null;
+  isPublic: boolean;
+  createdAt: string;
+  tokenUsedAt: string | null;
+  banned: boolean;
+  communities: number;
+}
+
+export interface BotCommand {
+  id: string;
+  botId: string;
+  communityId?: string;
+  updatedAt: string;
+  type: "CHAT" | "USER" | "MESSAGE";
+  name: string;
+  names?: Record<string, string>;
+  description?: string;
+  descriptions?: Record<string, string>;
+  options?: CommandOption[];
+  needs?: Action[];
+  adminsOnly?: boolean;
+  notInDms?: boolean;
+  onlyInDms?: boolean;
+  discord?: DiscordCommandFields;
+}
+
+export interface BotOffer {
+  user: PublicUser;
+  owner: PublicUser;
+  actions: Action[];
+}
+
+export interface BotWithToken {
+  bot: Bot;
+  token: string;
 }
 
 export interface BrokenRule {
@@ -523,6 +768,7 @@ export interface CaptureReplay {
   destination: "library" | "dm" | "channel";
   targetChannelId?: string | null;
   targetDirectMessageGroupId?: string | null;
+  caption?: string | null;
 }
 
 export interface CapturedReplay {
@@ -533,6 +779,42 @@ export interface CapturedReplay {
   sizeBytes: number;
   downloadUrl: string;
   messageId?: string;
+}
+
+export interface Category {
+  id: string;
+  name: string;
+  communityId: string;
+  createdAt: string;
+  position: number;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+}
+
+export interface CategoryChanged {
+  communityId: string;
+  category: Category;
+}
+
+export interface CategoryDeleted {
+  communityId: string;
+  categoryId: string;
+}
+
+export interface CategoryOverrides {
+  categoryId: string;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  overwrites: Override[];
+}
+
+export interface ChangeCategoryOverrides {
+  communityId: string;
+  id: string;
+  overwrites: Override[];
+}
+
+export interface ChangeOverrides {
+  id: string;
+  overwrites: Override[];
 }
 
 export interface ChangePassword {
@@ -551,6 +833,12 @@ export interface Channel {
   isPrivate: boolean;
   messageRetentionDays: number | null;
   fileRetentionDays: number | null;
+  categoryId: string | null;
+  topic: string | null;
+  archivedAt: string | null;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  permissionsSynced: boolean;
+  forum?: Forum;
 }
 
 export interface ChannelChanged {
@@ -586,15 +874,76 @@ export interface ChannelOverride {
   updatedAt: string;
 }
 
+export interface ChannelOverrides {
+  channelId: string;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  permissionsSynced: boolean;
+  overwrites: Override[];
+}
+
+export interface ChannelPermissions {
+  channelId: string;
+  actions: Action[];
+  view: boolean;
+  post: boolean;
+  threadReply: boolean;
+  attach: boolean;
+  react: boolean;
+  connect: boolean;
+  speak: boolean;
+  video: boolean;
+  share: boolean;
+  managePermissions: boolean;
+  pin: boolean;
+  deleteAny: boolean;
+  seeRemoved: boolean;
+  timedOutUntil: string | null;
+  postingRoleNames: string[];
+  postingRoleIds: string[];
+}
+
+export interface ChannelPermissionsUpdated {
+  communityId: string;
+  channelId: string;
+}
+
+export interface ChannelThreads {
+  threads: Message[];
+  continuationToken?: string;
+}
+
 export interface ChannelVoiceUsers {
   channelId: string;
   users: VoiceUser[];
   count: number;
 }
 
+export interface ChannelWithOverrides {
+  channelId: string;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  permissionsSynced: boolean;
+  overwrites: Override[];
+  name: string;
+  type: "TEXT" | "VOICE";
+  isPrivate: boolean;
+  position: number;
+}
+
 export interface ChannelsReordered {
   communityId: string;
   channels: Channel[];
+}
+
+export interface Choice {
+  name: string;
+  names?: Record<string, string>;
+  value: string;
+}
+
+export interface ChosenChannel {
+  id: string;
+  name: string;
+  type: "TEXT" | "VOICE" | "FORUM" | "CATEGORY";
 }
 
 export interface Claim {
@@ -616,6 +965,12 @@ export interface ClaimPlaceholder {
 }
 
 export interface ClearNotifications {
+}
+
+export interface ClearReactions {
+  messageId: string;
+  emoji?: string | null;
+  userId?: string | null;
 }
 
 export interface ClearedNotifications {
@@ -644,6 +999,10 @@ export interface ClipShared {
   destination: "channel" | "dm";
 }
 
+export interface CloseDirect {
+  id: string;
+}
+
 export interface ClusterNode {
   id: string;
   name: string;
@@ -657,6 +1016,42 @@ export interface ClusterNode {
   storageProblem: string;
 }
 
+export interface CommandDefinition {
+  type?: "CHAT" | "USER" | "MESSAGE";
+  name?: string;
+  names?: Record<string, string>;
+  description?: string;
+  descriptions?: Record<string, string>;
+  options?: CommandOption[];
+  needs?: Action[];
+  adminsOnly?: boolean;
+  notInDms?: boolean;
+  onlyInDms?: boolean;
+  discord?: DiscordCommandFields | null;
+}
+
+export interface CommandOption {
+  type: "SUBCOMMAND" | "GROUP" | "STRING" | "INTEGER" | "BOOLEAN" | "USER" | "CHANNEL" | "ROLE" | "MENTIONABLE" | "NUMBER" | "ATTACHMENT";
+  name: string;
+  names?: Record<string, string>;
+  description: string;
+  descriptions?: Record<string, string>;
+  options?: CommandOption[];
+  required?: boolean;
+  choices?: Choice[];
+  autocomplete?: boolean;
+  channelTypes?: string[];
+  minValue?: number;
+  maxValue?: number;
+  minLength?: number;
+  maxLength?: number;
+}
+
+export interface CommandsChanged {
+  botId: string;
+  communityId?: string;
+}
+
 export interface Community {
   id: string;
   name: string;
@@ -667,6 +1062,13 @@ export interface Community {
   messageRetentionDays: number | null;
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
+}
+
+export interface CommunityBot {
+  user: PublicUser;
+  ownerId: string | null;
+  roleId: string;
+  addedAt: string;
 }
 
 export interface CommunityDeleted {
@@ -691,6 +1093,19 @@ export interface CommunityDetail {
 export interface CommunityPage {
   communities: CommunityStats[];
   continuationToken?: string;
+}
+
+export interface CommunityPermissions {
+  communityId: string;
+  actions: Action[];
+  channels: ChannelPermissions[];
+  onlineCount: number;
+}
+
+export interface CommunityPresence {
+  onlineUserIds: string[];
+  onlineCount: number;
+  memberCount: number;
 }
 
 export interface CommunityRoles {
@@ -721,6 +1136,40 @@ export interface CommunityUpdated {
   messageRetentionDays: number | null;
   fileRetentionDays: number | null;
   logRetentionDays: number | null;
+}
+
+export interface CompleteCommand {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  parentMessageId?: string | null;
+  commandId: string;
+  subcommand?: string[];
+  options?: OptionValue[];
+  targetId?: string | null;
+  focused?: string;
+  locale?: string;
+  nonce?: string;
+}
+
+export interface Component {
+  type: "BUTTON" | "STRING_SELECT" | "USER_SELECT" | "ROLE_SELECT" | "MENTIONABLE_SELECT" | "CHANNEL_SELECT" | "TEXT_INPUT";
+  id?: number;
+  customId?: string;
+  style?: "PRIMARY" | "SECONDARY" | "SUCCESS" | "DANGER" | "LINK" | "SHORT" | "PARAGRAPH";
+  disabled?: boolean;
+  label?: string;
+  emoji?: string;
+  url?: string;
+  placeholder?: string;
+  minValues?: number;
+  maxValues?: number;
+  options?: SelectOption[];
+  defaultValues?: DefaultValue[];
+  channelTypes?: string[];
+  value?: string;
+  minLength?: number;
+  maxLength?: number;
+  optional?: boolean;
 }
 
 export interface Console {
@@ -791,6 +1240,15 @@ export interface CreateAlias {
   memberIds?: string[];
 }
 
+export interface CreateBot {
+  name: string;
+}
+
+export interface CreateCategory {
+  communityId: string;
+  name: string;
+}
+
 export interface CreateChannel {
   isPrivate: boolean;
   name: string;
@@ -798,6 +1256,10 @@ export interface CreateChannel {
   type: "TEXT" | "VOICE";
   position?: number | null;
   slowmodeSeconds?: number | null;
+  categoryId?: string | null;
+  topic?: string | null;
+  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | null;
+  overwrites?: Override[] | null;
 }
 
 export interface CreateCommunity {
@@ -805,6 +1267,8 @@ export interface CreateCommunity {
   description?: string | null;
   avatar?: string | null;
   banner?: string | null;
+  template?: "FRIENDS" | "CLUB" | "PUBLIC" | null;
+  language?: "en" | "de" | null;
 }
 
 export interface CreateCommunityInvite {
@@ -817,6 +1281,25 @@ export interface CreateDirect {
   userIds: string[];
   name?: string | null;
   isGroup?: boolean | null;
+}
+
+export interface CreateEmoji {
+  communityId: string;
+  name: string;
+  fileId: string;
+}
+
+export interface CreateForum {
+  isPrivate: boolean;
+  name: string;
+  communityId: string;
+  type: "TEXT" | "VOICE";
+  position?: number | null;
+  slowmodeSeconds?: number | null;
+  categoryId?: string | null;
+  topic?: string | null;
+  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | null;
+  overwrites?: Override[] | null;
 }
 
 export interface CreateImport {
@@ -839,10 +1322,37 @@ export interface CreateInvite {
   communityIds: string[];
 }
 
+export interface CreatePoll {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  parentMessageId?: string | null;
+  question: string;
+  answers: PollAnswer[];
+  multiple?: boolean;
+  durationHours?: number | null;
+  nonce?: string;
+}
+
+export interface CreatePost {
+  channelId: string;
+  name: string;
+  tagIds?: string[];
+  spans: SpanInput[];
+  attachments?: string[];
+  nonce?: string;
+  rich?: RichContent | null;
+}
+
 export interface CreateRole {
   communityId: string;
   name: string;
   actions: Action[];
+  exactActions?: boolean | null;
+  position?: number | null;
+  color?: string | null;
+  hoist?: boolean | null;
+  mentionable?: boolean | null;
+  selfAssignable?: boolean | null;
 }
 
 export interface CreateSemaphoreImport {
@@ -851,6 +1361,28 @@ export interface CreateSemaphoreImport {
   fileName?: string;
   fileSize?: number;
   fileModifiedAt?: string;
+}
+
+export interface CreateWebhook {
+  channelId: string;
+  name: string;
+  avatarId?: string | null;
+  avatarUrl?: string | null;
+  style?: "DISCORD" | "SEMAPHORE";
+}
+
+export interface CustomEmoji {
+  id: string;
+  communityId: string;
+  name: string;
+  fileId: string;
+  createdBy: string | null;
+  createdAt: string;
+}
+
+export interface DeafenGroupVoice {
+  dmGroupId: string;
+  isDeafened: boolean;
 }
 
 export interface DeafenVoice {
@@ -872,8 +1404,27 @@ export interface DeclineGroupCall {
   dmGroupId: string;
 }
 
+export interface DefaultValue {
+  type: "USER" | "ROLE" | "CHANNEL";
+  id: string;
+}
+
 export interface DeleteAlias {
   groupId: string;
+}
+
+export interface DeleteAnswer {
+  id: string;
+  messageId: string;
+}
+
+export interface DeleteBot {
+  botId: string;
+}
+
+export interface DeleteCategory {
+  communityId: string;
+  id: string;
 }
 
 export interface DeleteChannel {
@@ -888,6 +1439,11 @@ export interface DeleteClip {
   clipId: string;
 }
 
+export interface DeleteCommand {
+  id: string;
+  communityId?: string | null;
+}
+
 export interface DeleteCommunity {
   id: string;
 }
@@ -895,6 +1451,11 @@ export interface DeleteCommunity {
 export interface DeleteCommunityInvite {
   communityId: string;
   code: string;
+}
+
+export interface DeleteEmoji {
+  communityId: string;
+  emojiId: string;
 }
 
 export interface DeleteFile {
@@ -934,6 +1495,22 @@ export interface DeleteUser {
   id: string;
 }
 
+export interface DeleteWebhook {
+  channelId: string;
+  webhookId: string;
+}
+
+export interface DescribeMembers {
+  communityId: string;
+  userIds: string[];
+  firstAdmin?: boolean;
+}
+
+export interface DirectClosed {
+  directMessageGroupId: string;
+  closed: boolean;
+}
+
 export interface DirectGroup {
   id: string;
   name: string | null;
@@ -953,14 +1530,30 @@ export interface DirectMember {
   user: DirectUser;
 }
 
+export interface DirectRefusal {
+  reason?: string;
+}
+
 export interface DirectUser {
   id: string;
   username: string;
   displayName: string | null;
   avatarUrl: string | null;
+  bot?: boolean;
+}
+
+export interface DiscordCommandFields {
+  permissions?: string;
+  contexts?: number[];
+  integrationTypes?: number[];
+  nsfw?: boolean;
 }
 
 export interface DismissNotification {
+  id: string;
+}
+
+export interface DismissPrivateAnswer {
   id: string;
 }
 
@@ -968,10 +1561,22 @@ export interface DrainNode {
   id: string;
 }
 
+export interface DropRole {
+  communityId: string;
+  roleId: string;
+}
+
+export interface EditAnswer {
+  id: string;
+  messageId: string;
+  content: unknown;
+}
+
 export interface EditMessage {
   id: string;
   spans?: SpanInput[] | null;
   attachments?: string[] | null;
+  rich?: RichContent | null;
 }
 
 export interface Embed {
@@ -986,6 +1591,10 @@ export interface Embed {
   thumbnail?: EmbedPicture;
   footer?: string;
   time?: string;
+  authorIconUrl?: string;
+  footerIconUrl?: string;
+  link?: string;
+  site?: string;
 }
 
 export interface EmbedField {
@@ -997,6 +1606,30 @@ export interface EmbedField {
 export interface EmbedPicture {
   fileId?: string;
   url?: string;
+  mimeType?: string;
+  width?: number;
+  height?: number;
+}
+
+export interface EmojiChanged {
+  communityId: string;
+  emojiId: string;
+  emoji: CustomEmoji;
+}
+
+export interface EmojiDeleted {
+  communityId: string;
+  emojiId: string;
+}
+
+export interface EndPoll {
+  messageId: string;
+}
+
+export interface EndedPoll {
+  messageId: string;
+  poll: Poll;
+  results: PollResults;
 }
 
 export interface EraseOwnAccount {
@@ -1016,6 +1649,16 @@ export interface ErrorDetails {
   diagnosis?: string;
 }
 
+export interface ExplainPermissions {
+  id: string;
+  userId: string;
+}
+
+export interface FieldValue {
+  customId?: string;
+  values?: string[];
+}
+
 export interface File {
   id: string;
   filename: string;
@@ -1026,7 +1669,7 @@ export interface File {
   uploadedById: string | null;
   uploadedAt: string;
   deletedAt: string | null;
-  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR";
+  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW";
   fileUserId: string | null;
   fileCommunityId: string | null;
   fileMessageId: string | null;
@@ -1042,11 +1685,56 @@ export interface FileMetadata {
   hasThumbnail: boolean;
 }
 
+export interface FindMessages {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  messageIds?: string[];
+  seqs?: number[];
+}
+
+export interface FollowUp {
+  id: string;
+  private?: boolean;
+  content: unknown;
+}
+
+export interface Follower {
+  userId: string;
+  since: string;
+}
+
+export interface ForceDeleteRole {
+  communityId: string;
+  roleId: string;
+}
+
+export interface Forum {
+  guidelines: string;
+  tags: ForumTag[];
+  tagRequired: boolean;
+  defaultSort: "ACTIVITY" | "CREATION";
+}
+
+export interface ForumTag {
+  id: string;
+  name: string;
+  moderated: boolean;
+}
+
+export interface ForwardMessage {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  messageId: string;
+  nonce?: string;
+}
+
 export interface Forwarded {
   from?: string;
   sentAt?: string;
   channelId?: string;
   messageId?: string;
+  title?: string;
+  deleted?: boolean;
 }
 
 export interface FoundMessage {
@@ -1065,12 +1753,19 @@ export interface FoundMessage {
   deletedBy: string | null;
   deletedByReason: string | null;
   parentMessageId: string | null;
+  clientNonce?: string;
   replyCount: number;
   lastReplyAt: string | null;
   spans: Span[];
   reactions: Reaction[];
   attachments: Attachment[];
+  replyToId?: string;
+  replyTo?: Quote;
+  replyToDeleted?: boolean;
+  replyNotifies?: boolean;
   extra?: MessageExtra;
+  linkPreviews?: LinkPreview[];
+  webhook?: MessageWebhook;
   channelName: string;
 }
 
@@ -1085,6 +1780,7 @@ export interface Friend {
   bio: string | null;
   status: string | null;
   placeholder?: boolean;
+  bot?: boolean;
   friendshipId: string;
 }
 
@@ -1124,6 +1820,21 @@ export interface FriendshipUpdated {
   direction: "sent" | "received" | null;
 }
 
+export interface GIF {
+  id: string;
+  title: string;
+  url: string;
+  previewUrl: string;
+  width: number;
+  height: number;
+}
+
+export interface GIFPage {
+  results: GIF[];
+  next?: string;
+  provider: string;
+}
+
 export interface Gap {
   messages: string[];
   changes: string[];
@@ -1138,8 +1849,28 @@ export interface GetAlias {
   groupId: string;
 }
 
+export interface GetAnswer {
+  id: string;
+  messageId: string;
+}
+
+export interface GetBan {
+  communityId: string;
+  userId: string;
+}
+
 export interface GetBlocked {
   userId: string;
+}
+
+export interface GetBotOffer {
+  botId: string;
+  permissions?: string;
+}
+
+export interface GetCategoryOverrides {
+  communityId: string;
+  id: string;
 }
 
 export interface GetChannel {
@@ -1168,6 +1899,10 @@ export interface GetCommunity {
   id: string;
 }
 
+export interface GetCommunityPresence {
+  communityId: string;
+}
+
 export interface GetDirect {
   id: string;
 }
@@ -1177,6 +1912,10 @@ export interface GetDirectMessages {
   limit?: number;
   continuationToken?: string;
   direction?: string;
+}
+
+export interface GetDirectRefusal {
+  id: string;
 }
 
 export interface GetFile {
@@ -1205,6 +1944,10 @@ export interface GetInvite {
   code: string;
 }
 
+export interface GetJoining {
+  communityId: string;
+}
+
 export interface GetLastRead {
   channelId?: string | null;
   directMessageGroupId?: string | null;
@@ -1224,7 +1967,23 @@ export interface GetMessage {
   id: string;
 }
 
+export interface GetMyPermissions {
+  id: string;
+}
+
 export interface GetOnboarding {
+}
+
+export interface GetOutline {
+  communityId: string;
+}
+
+export interface GetOverrides {
+  id: string;
+}
+
+export interface GetPost {
+  id: string;
 }
 
 export interface GetPresence {
@@ -1283,6 +2042,10 @@ export interface GetVoiceToken {
   roomId: string;
   name?: string | null;
   ttl?: number | null;
+}
+
+export interface GetWebhook {
+  webhookId: string;
 }
 
 export interface GroupMembers {
@@ -1371,6 +2134,7 @@ export interface InstanceSettings {
   name: string;
   description: string | null;
   registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
+  memberInvites: boolean;
   createdAt: string;
   updatedAt: string;
   defaultStorageQuotaBytes: number;
@@ -1405,6 +2169,53 @@ export interface InstanceStorage {
   server: Machine;
 }
 
+export interface Interaction {
+  id: string;
+  type: "COMMAND" | "AUTOCOMPLETE" | "COMPONENT" | "MODAL";
+  token: string;
+  botId: string;
+  user: Author;
+  locale: string;
+  communityId?: string;
+  channelId?: string;
+  directMessageGroupId?: string;
+  parentMessageId?: string;
+  userActions: Action[];
+  botActions: Action[];
+  command?: UsedCommand;
+  message?: Message;
+  messageSeq?: number;
+  component?: Component;
+  values?: string[];
+  modal?: Modal;
+  fields?: FieldValue[];
+  resolved?: Resolved;
+}
+
+export interface InteractionAnswered {
+  id: string;
+  nonce: string;
+  botId: string;
+  type: "MESSAGE" | "THINKING" | "UPDATE" | "DEFERRED_UPDATE" | "CHOICES" | "MODAL";
+  choices?: Choice[];
+  modal?: Modal;
+}
+
+export interface InteractionSource {
+  id: string;
+  type: "COMMAND" | "COMPONENT" | "MODAL";
+  userId: string;
+  command?: string;
+  commandType?: "CHAT" | "USER" | "MESSAGE";
+  followUp?: boolean;
+  thinking?: boolean;
+  private?: boolean;
+}
+
+export interface InteractionStarted {
+  id: string;
+}
+
 export interface Invite {
   id: string;
   code: string;
@@ -1433,6 +2244,12 @@ export interface InviteCreator {
   displayName: string | null;
 }
 
+export interface InviteOutcome {
+  id: string;
+  name: string;
+  reason?: "already_member" | "banned";
+}
+
 export interface InviteUsage {
   id: string;
   inviteId: string;
@@ -1451,6 +2268,12 @@ export interface JoinVoice {
   channelId: string;
 }
 
+export interface Joining {
+  rules: string | null;
+  joinChannelId: string | null;
+  pending: boolean;
+}
+
 export interface KickMember {
   communityId: string;
   userId: string;
@@ -1463,6 +2286,10 @@ export interface LastDirectMessage {
   spans: Span[];
   sentAt: string;
   directMessageGroupId?: string;
+}
+
+export interface LastMessageDeleted {
+  lastSeq: number;
 }
 
 export interface LastReadMessage {
@@ -1499,6 +2326,15 @@ export interface LinkEventAdded {
   createdAt: string;
 }
 
+export interface LinkPreview {
+  url: string;
+  title?: string;
+  description?: string;
+  imageUrl?: string;
+  siteName?: string;
+  authorName?: string;
+}
+
 export interface ListAccounts {
   limit?: number | null;
   continuationToken?: string;
@@ -1514,6 +2350,10 @@ export interface ListAliases {
 export interface ListBans {
   communityId: string;
   continuationToken?: string;
+}
+
+export interface ListCategories {
+  communityId: string;
 }
 
 export interface ListChannelMembers {
@@ -1533,14 +2373,48 @@ export interface ListChannels {
 export interface ListClips {
 }
 
+export interface ListCommands {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+}
+
 export interface ListCommunities {
   limit?: number;
   continuationToken?: string;
   search?: string;
 }
 
+export interface ListCommunityBots {
+  communityId: string;
+}
+
 export interface ListCommunityInvites {
   communityId: string;
+}
+
+export interface ListCommunityThreads {
+  communityId: string;
+  channelId?: string | null;
+  solved?: boolean;
+  before?: string | null;
+  limit?: number | null;
+}
+
+export interface ListCommunityWebhooks {
+  communityId: string;
+}
+
+export interface ListEmoji {
+  communityId: string;
+}
+
+export interface ListFeaturedGIFs {
+  limit?: number;
+  pos?: string;
+}
+
+export interface ListFollowers {
+  parentMessageId: string;
 }
 
 export interface ListGroupMessages {
@@ -1559,14 +2433,33 @@ export interface ListInstanceRoleUsers {
   continuationToken?: string;
 }
 
+export interface ListInvites {
+  communityId?: string | null;
+}
+
 export interface ListLinkEvents {
   id: string;
+}
+
+export interface ListMemberIDs {
+  communityId: string;
+}
+
+export interface ListMemberMutes {
+  communityId: string;
+  continuationToken?: string;
+}
+
+export interface ListMemberRoleIDs {
+  communityId: string;
+  userIds: string[];
 }
 
 export interface ListMembers {
   communityId: string;
   after?: string;
   limit?: number;
+  continuationToken?: string | null;
 }
 
 export interface ListMemberships {
@@ -1575,6 +2468,16 @@ export interface ListMemberships {
 
 export interface ListMentionable {
   communityId: string;
+}
+
+export interface ListMessageRange {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  parentMessageId?: string | null;
+  seq?: number;
+  sentAt?: string | null;
+  older?: number;
+  newer?: number;
 }
 
 export interface ListMessages {
@@ -1591,16 +2494,34 @@ export interface ListModerationLog {
   action?: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT" | "DELETE_MESSAGE" | "PIN_MESSAGE" | "UNPIN_MESSAGE";
 }
 
+export interface ListMyPermissions {
+  communityId: string;
+}
+
 export interface ListMyVoice {
+}
+
+export interface ListNicknames {
+  communityId: string;
+  userIds?: string;
 }
 
 export interface ListNotifications {
   unreadOnly?: string;
   limit?: number | null;
   offset?: number | null;
+  includeDismissed?: "true" | "false";
 }
 
 export interface ListOnline {
+}
+
+export interface ListOverrides {
+  communityId: string;
+}
+
+export interface ListOwnCommands {
+  communityId?: string | null;
 }
 
 export interface ListPeerReads {
@@ -1610,6 +2531,26 @@ export interface ListPeerReads {
 export interface ListPins {
   channelId: string;
   continuationToken?: string;
+}
+
+export interface ListPolls {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  messageIds: string[];
+}
+
+export interface ListPosts {
+  channelId: string;
+  sort?: "ACTIVITY" | "CREATION";
+  tags?: string;
+  solved?: "true" | "false";
+  q?: string;
+  continuationToken?: string;
+}
+
+export interface ListPrivateAnswers {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
 }
 
 export interface ListReaders {
@@ -1623,6 +2564,10 @@ export interface ListReplies {
   limit?: number;
   continuationToken?: string;
   direction?: string;
+}
+
+export interface ListRoleSummaries {
+  communityId: string;
 }
 
 export interface ListRoleUsers {
@@ -1639,6 +2584,11 @@ export interface ListStorage {
   skip?: number;
   take?: number;
   minPercentUsed?: number;
+}
+
+export interface ListThreads {
+  channelId: string;
+  continuationToken?: string;
 }
 
 export interface ListTimeouts {
@@ -1663,6 +2613,22 @@ export interface ListUsers {
 }
 
 export interface ListVoice {
+  channelId: string;
+}
+
+export interface ListVoters {
+  messageId: string;
+  answer?: number;
+  limit?: number;
+  continuationToken?: string;
+}
+
+export interface ListWebhookDeliveries {
+  channelId: string;
+  webhookId: string;
+}
+
+export interface ListWebhooks {
   channelId: string;
 }
 
@@ -1702,6 +2668,18 @@ export interface MakeResetLink {
   id: string;
 }
 
+export interface MarkCommunityRead {
+  communityId: string;
+}
+
+export interface MarkPostRead {
+  messageId: string;
+}
+
+export interface MarkPostsRead {
+  channelId: string;
+}
+
 export interface MarkRead {
   lastReadMessageId: string;
   channelId?: string | null;
@@ -1717,6 +2695,22 @@ export interface MarkUnread {
 export interface MemberAdded {
   communityId: string;
   userId: string;
+  pending?: boolean;
+}
+
+export interface MemberApproved {
+  communityId: string;
+  userId: string | null;
+}
+
+export interface MemberChanged {
+  communityId: string;
+  userId: string;
+  change: "JOINED" | "UPDATED" | "LEFT";
+  roleIds: string[];
+  nickname: string | null;
+  pending: boolean;
+  timeoutUntil: string | null;
 }
 
 export interface MemberCommunity {
@@ -1724,6 +2718,31 @@ export interface MemberCommunity {
   name: string;
   description: string | null;
   avatar: string | null;
+}
+
+export interface MemberDetails {
+  user: PublicUser;
+  joinedAt: string;
+  nickname: string | null;
+  pending: boolean;
+  roleIds: string[];
+  timedOutUntil: string | null;
+}
+
+export interface MemberMute {
+  id: string;
+  communityId: string;
+  userId: string;
+  moderatorId: string | null;
+  createdAt: string;
+  user: PublicUser | null;
+  moderator: PublicUser | null;
+}
+
+export interface MemberRoleIDs {
+  userId: string;
+  roleIds: string[];
+  instanceOwner: boolean;
 }
 
 export interface MemberWindow {
@@ -1739,7 +2758,10 @@ export interface Membership {
   userId: string;
   communityId: string;
   joinedAt: string;
+  nickname?: string;
+  pending?: boolean;
   user?: PublicUser;
+  roles?: Role[];
   community?: MemberCommunity;
 }
 
@@ -1759,18 +2781,32 @@ export interface Message {
   deletedBy: string | null;
   deletedByReason: string | null;
   parentMessageId: string | null;
+  clientNonce?: string;
   replyCount: number;
   lastReplyAt: string | null;
   spans: Span[];
   reactions: Reaction[];
   attachments: Attachment[];
+  replyToId?: string;
+  replyTo?: Quote;
+  replyToDeleted?: boolean;
+  replyNotifies?: boolean;
   extra?: MessageExtra;
+  linkPreviews?: LinkPreview[];
+  webhook?: MessageWebhook;
+}
+
+export interface MessageChanged {
+  message: Message;
+  seq: number;
+  pinChanged?: boolean;
 }
 
 export interface MessageDeleted {
   messageId: string;
   channelId: string | null;
   directMessageGroupId: string | null;
+  lastSeq?: number;
 }
 
 export interface MessageExtra {
@@ -1781,6 +2817,17 @@ export interface MessageExtra {
   embeds?: Embed[];
   stickers?: Sticker[];
   fallbackSpans?: number;
+  webhookId?: string;
+  interaction?: InteractionSource;
+  components?: ActionRow[];
+  silent?: boolean;
+  noPreviews?: boolean;
+  originalText?: string;
+  removedPreviews?: string[];
+  thread?: NamedThread;
+  poll?: Poll;
+  endedPoll?: EndedPoll;
+  announces?: "JOIN" | "POLL_RESULTS";
 }
 
 export interface MessagePage {
@@ -1795,10 +2842,47 @@ export interface MessagePinned {
   pinnedAt: string;
 }
 
+export interface MessageRef {
+  id: string;
+  channelId: string | null;
+  directMessageGroupId: string | null;
+  parentMessageId: string | null;
+  authorId: string | null;
+  seq: number;
+  sentAt: string;
+  pinned?: boolean;
+  hasThread?: boolean;
+}
+
 export interface MessageUnpinned {
   messageId: string;
   channelId: string;
   unpinnedBy: string;
+}
+
+export interface MessageWebhook {
+  id: string;
+  name: string;
+  avatarUrl: string | null;
+}
+
+export interface MessagesDeleted {
+  messages: MessageRef[];
+}
+
+export interface Modal {
+  customId?: string;
+  title?: string;
+  fields?: ModalField[];
+}
+
+export interface ModalField {
+  id?: number;
+  label?: string;
+  description?: string;
+  component?: Component | null;
+  text?: string;
+  isRow?: boolean;
 }
 
 export interface Moderated {
@@ -1825,6 +2909,19 @@ export interface ModerationLog {
   total: number;
 }
 
+export interface MoveCategory {
+  communityId: string;
+  id: string;
+  beforeId?: string | null;
+}
+
+export interface MoveChannel {
+  id: string;
+  categoryId?: string | null;
+  beforeId?: string | null;
+  syncPermissions?: boolean | null;
+}
+
 export interface MoveChannelDown {
   id: string;
   communityId: string;
@@ -1839,6 +2936,29 @@ export interface MovedRows {
   index: number;
   from: number;
   count: number;
+}
+
+export interface Mute {
+  communityId: string | null;
+  directMessageGroupId: string | null;
+  until: string | null;
+}
+
+export interface MuteCommunity {
+  id: string;
+  durationSeconds?: number | null;
+}
+
+export interface MuteDirect {
+  id: string;
+  durationSeconds?: number | null;
+}
+
+export interface MuteUpdated {
+  communityId: string | null;
+  directMessageGroupId: string | null;
+  until: string | null;
+  muted: boolean;
 }
 
 export interface MuteVoice {
@@ -1860,6 +2980,16 @@ export interface MyVoice {
   voiceChannels: string[];
 }
 
+export interface NamedThread {
+  name: string;
+  tagIds?: string[];
+  locked?: boolean;
+  solved?: boolean;
+  creatorId?: string;
+  emptied?: boolean;
+  automatic?: boolean;
+}
+
 export interface NewMessage {
   message: Message;
 }
@@ -1877,6 +3007,24 @@ export interface NewNotification {
   message: NoticeMessage | null;
   createdAt: string;
   read: boolean;
+  parentMessageId?: string;
+  authorNickname?: string;
+}
+
+export interface Nickname {
+  userId: string;
+  nickname: string;
+}
+
+export interface NicknameChanged {
+  communityId: string;
+  userId: string;
+  nickname: string | null;
+}
+
+export interface Nicknames {
+  nicknames: Nickname[];
+  complete: boolean;
 }
 
 export interface NoticeChannel {
@@ -1922,12 +3070,23 @@ export interface NotificationSettings {
   defaultChannelLevel: string;
   dmNotifications: boolean;
   timeZone?: string;
+  dndTimezone?: string;
   createdAt: string;
   updatedAt: string;
 }
 
 export interface NotificationWasRead {
   notificationId: string;
+}
+
+export interface NumberedMessage {
+  seq: number;
+  message: Message;
+}
+
+export interface NumberedMessages {
+  messages: NumberedMessage[];
+  lastSeq: number;
 }
 
 export interface OnboardingStatus {
@@ -1942,9 +3101,78 @@ export interface OnlineCount {
   online: number;
 }
 
+export interface OptionValue {
+  name?: string;
+  value?: string;
+  type?: string;
+}
+
+export interface Outline {
+  community: Community;
+  roles: Role[];
+  categories: OutlineCategory[];
+  channels: OutlineChannel[];
+  emoji: CustomEmoji[];
+  actions: Action[];
+  memberCount: number;
+  onlineCount: number;
+}
+
+export interface OutlineCategory {
+  id: string;
+  name: string;
+  communityId: string;
+  createdAt: string;
+  position: number;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  overwrites: Override[];
+}
+
+export interface OutlineChannel {
+  id: string;
+  name: string;
+  communityId: string;
+  createdAt: string;
+  type: "TEXT" | "VOICE";
+  position: number;
+  slowmodeSeconds: number;
+  isPrivate: boolean;
+  messageRetentionDays: number | null;
+  fileRetentionDays: number | null;
+  categoryId: string | null;
+  topic: string | null;
+  archivedAt: string | null;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  permissionsSynced: boolean;
+  forum?: Forum;
+  overwrites: Override[];
+  memberIds: string[];
+}
+
+export interface Override {
+  targetType?: "EVERYONE" | "ROLE" | "MEMBER";
+  roleId?: string | null;
+  userId?: string | null;
+  allow?: string[];
+  deny?: string[];
+}
+
 export interface PeerRead {
   userId: string;
   lastReadAt: string;
+}
+
+export interface PermissionDecision {
+  action: string;
+  allowed: boolean;
+  decidedBy: "roles" | "everyone" | "role" | "member" | "owner" | "implied" | "timeout" | "pending" | "archived" | "hidden" | "private";
+  roleIds: string[];
+}
+
+export interface PermissionExplanation {
+  channelId: string;
+  userId: string;
+  decisions: PermissionDecision[];
 }
 
 export interface PinMessage {
@@ -1968,18 +3196,83 @@ export interface PinnedMessage {
   deletedBy: string | null;
   deletedByReason: string | null;
   parentMessageId: string | null;
+  clientNonce?: string;
   replyCount: number;
   lastReplyAt: string | null;
   spans: Span[];
   reactions: Reaction[];
   attachments: Attachment[];
+  replyToId?: string;
+  replyTo?: Quote;
+  replyToDeleted?: boolean;
+  replyNotifies?: boolean;
   extra?: MessageExtra;
+  linkPreviews?: LinkPreview[];
+  webhook?: MessageWebhook;
   author: Author | null;
+}
+
+export interface Poll {
+  question: string;
+  answers: PollAnswer[];
+  multiple?: boolean;
+  endsAt: string;
+}
+
+export interface PollAnswer {
+  text: string;
+  emoji?: string;
+}
+
+export interface PollResults {
+  counts: number[];
+  voters: number;
+  endedAt?: string;
+}
+
+export interface PollState {
+  messageId: string;
+  results: PollResults;
+  mine: number[];
+}
+
+export interface PollUpdated {
+  messageId: string;
+  results: PollResults;
+  channelId: string | null;
+  directMessageGroupId: string | null;
+}
+
+export interface PollVoteUpdated {
+  messageId: string;
+  answers: number[];
+}
+
+export interface Post {
+  message: Message;
+  isNew: boolean;
+  unread: number;
+  firstUnreadId: string | null;
+  lastAuthorId: string | null;
+  match?: Message;
+}
+
+export interface PostPage {
+  pinned: Post[];
+  posts: Post[];
+  continuationToken?: string;
+}
+
+export interface PostRead {
+  channelId: string;
+  postId: string | null;
+  through: string;
 }
 
 export interface PresenceOf {
   userId: string;
   isOnline: boolean;
+  availability?: "idle" | "dnd";
 }
 
 export interface PresenceWindow {
@@ -1990,6 +3283,11 @@ export interface PresenceWindow {
 
 export interface Presences {
   presence: Record<string, boolean>;
+  availability?: Record<string, string>;
+}
+
+export interface PrivacySettings {
+  directMessages: "everyone" | "communities" | "friends";
 }
 
 export interface ProfileUpdated {
@@ -2005,7 +3303,9 @@ export interface PublicSettings {
   name: string;
   registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
   maxFileSizeBytes: number;
+  memberInvites?: boolean;
   messageRetentionDays?: number;
+  gifSearchEnabled?: boolean;
 }
 
 export interface PublicUser {
@@ -2019,10 +3319,19 @@ export interface PublicUser {
   bio: string | null;
   status: string | null;
   placeholder?: boolean;
+  bot?: boolean;
 }
 
 export interface PulseVoice {
   channelId: string;
+}
+
+export interface PushDevice {
+  id: string;
+  endpointHost: string;
+  userAgent: string | null;
+  createdAt: string;
+  updatedAt: string;
 }
 
 export interface PushDone {
@@ -2055,6 +3364,16 @@ export interface PushTested {
   sent: number;
   failed: number;
   message: string;
+}
+
+export interface Quote {
+  id: string;
+  authorId: string | null;
+  spans: Span[];
+  sentAt: string;
+  deletedAt: string | null;
+  parentMessageId?: string;
+  name?: string;
 }
 
 export interface ReactedMessage {
@@ -2094,6 +3413,13 @@ export interface ReactionAdded {
   userId: string;
 }
 
+export interface ReactionChanged {
+  message: MessageRef;
+  added: boolean;
+  emoji: string | null;
+  userId: string | null;
+}
+
 export interface ReactionRemoved {
   messageId: string;
   emoji: string;
@@ -2111,11 +3437,19 @@ export interface ReadNotification {
   id: string;
 }
 
+export interface ReadPushedNotification {
+  token: string;
+}
+
 export interface ReadReceiptUpdated {
   channelId: string | null;
   directMessageGroupId: string | null;
   lastReadMessageId: string;
   lastReadAt: string;
+}
+
+export interface ReadThreadNotifications {
+  parentMessageId: string;
 }
 
 export interface Reader {
@@ -2126,7 +3460,7 @@ export interface Reader {
   readAt: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "CALLS_NOT_CONFIGURED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_FOUND" | "DRAIN_INCOMPLETE" | "EMAIL_TAKEN" | "EXPORT_RUNNING" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERNAL" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "MALFORMED_BODY" | "MEMBERSHIP_REQUIRED" | "MEMBER_NOT_FOUND" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "PARTICIPANT_NOT_FOUND" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "PUSH_NOT_CONFIGURED" | "RATE_LIMITED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_FOUND" | "SEARCH_TOO_SLOW" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_CHANNELS" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_IMPORTS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_ROLES" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CATEGORY_NOT_FOUND" | "CHANNEL_ARCHIVED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DRAIN_INCOMPLETE" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_NOT_FOUND" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "PARTICIPANT_NOT_FOUND" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_ROLES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Receipt {
   id: string;
@@ -2165,6 +3499,11 @@ export interface RemoveAliasMember {
   userId: string;
 }
 
+export interface RemoveBot {
+  communityId: string;
+  botId: string;
+}
+
 export interface RemoveChannelMember {
   channelId: string;
   userId: string;
@@ -2172,6 +3511,11 @@ export interface RemoveChannelMember {
 
 export interface RemoveCommunity {
   id: string;
+}
+
+export interface RemoveFollower {
+  parentMessageId: string;
+  userId: string;
 }
 
 export interface RemoveFriend {
@@ -2188,9 +3532,29 @@ export interface RemoveMessage {
   reason?: string | null;
 }
 
+export interface RemoveMessages {
+  channelId: string;
+  messageIds: string[];
+  reason?: string | null;
+}
+
+export interface RemovePreview {
+  id: string;
+  link: string;
+}
+
+export interface RemovePushDevice {
+  id: string;
+}
+
 export interface RemoveReaction {
   messageId: string;
   emoji: string;
+}
+
+export interface RemoveThread {
+  parentMessageId: string;
+  reason?: string | null;
 }
 
 export interface RemoveTimeout {
@@ -2202,6 +3566,32 @@ export interface RemoveTimeout {
 export interface RenameAlias {
   groupId: string;
   name: string;
+}
+
+export interface RenameCategory {
+  communityId: string;
+  id: string;
+  name: string;
+}
+
+export interface RenameEmoji {
+  communityId: string;
+  emojiId: string;
+  name: string;
+}
+
+export interface RenewWebhook {
+  channelId: string;
+  webhookId: string;
+}
+
+export interface ReopenDirect {
+  id: string;
+}
+
+export interface ReorderRoles {
+  communityId: string;
+  roleIds: string[];
 }
 
 export interface ReplayEnded {
@@ -2231,8 +3621,24 @@ export interface ReplaySession {
   status: string;
 }
 
+export interface ReportJoinFailure {
+  errorClass: string;
+  message: string;
+  durationMs: number;
+  platform: string;
+  appVersion: string;
+  isDm: boolean;
+  os?: string | null;
+  channelId?: string | null;
+  candidateTypes?: string[] | null;
+}
+
 export interface RequestFriend {
   userId: string;
+}
+
+export interface ResetBotToken {
+  botId: string;
 }
 
 export interface ResetLink {
@@ -2250,6 +3656,13 @@ export interface ResetRoles {
   communityId: string;
 }
 
+export interface Resolved {
+  users?: Author[];
+  roleIds?: string[];
+  channels?: ChosenChannel[];
+  attachments?: Attachment[];
+}
+
 export interface RevokeSession {
   sessionId: string;
 }
@@ -2263,6 +3676,15 @@ export interface RevokedSessions {
   revokedCount: number;
 }
 
+export interface RichContent {
+  embeds?: Embed[] | null;
+  components?: ActionRow[] | null;
+  silent?: boolean;
+  noPreviews?: boolean | null;
+  mentions?: AllowedMentions | null;
+  originalText?: string;
+}
+
 export interface Role {
   id: string;
   name: string;
@@ -2270,6 +3692,12 @@ export interface Role {
   createdAt: string;
   isDefault: boolean;
   kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER" | "INSTANCE_ADMIN" | "COMMUNITY_CREATOR" | "USER_MANAGER" | "INVITE_MANAGER";
+  position: number;
+  color: string | null;
+  hoist: boolean;
+  mentionable: boolean;
+  selfAssignable: boolean;
+  botId?: string;
 }
 
 export interface RoleAssigned {
@@ -2294,6 +3722,18 @@ export interface RoleHolder {
   userId: string;
   username: string;
   displayName?: string;
+}
+
+export interface RoleSummary {
+  id: string;
+  name: string;
+  kind?: "COMMUNITY_ADMIN" | "MODERATOR" | "MEMBER";
+  position: number;
+  color: string | null;
+  mentionable: boolean;
+  selfAssignable: boolean;
+  rank: number;
+  botId?: string;
 }
 
 export interface RoleUnassigned {
@@ -2321,6 +3761,14 @@ export interface RosterRow {
   user: PublicUser;
   roleIds: string[];
   online: boolean;
+  availability?: "idle" | "dnd";
+  nickname?: string;
+}
+
+export interface SaveCommand {
+  communityId?: string | null;
+  id?: string | null;
+  command: CommandDefinition;
 }
 
 export interface SearchChannel {
@@ -2346,6 +3794,12 @@ export interface SearchCommunity {
   fileType?: "IMAGE" | "VIDEO" | "AUDIO" | "DOCUMENT" | "OTHER";
   after?: string;
   before?: string;
+}
+
+export interface SearchGIFs {
+  q?: string;
+  limit?: number;
+  pos?: string;
 }
 
 export interface SearchGroup {
@@ -2395,6 +3849,14 @@ export interface SearchUsers {
   continuationToken?: string;
 }
 
+export interface SelectOption {
+  label: string;
+  value: string;
+  description?: string;
+  emoji?: string;
+  default?: boolean;
+}
+
 export interface SendMessage {
   channelId?: string | null;
   directMessageGroupId?: string | null;
@@ -2402,6 +3864,10 @@ export interface SendMessage {
   attachments: string[];
   pendingAttachments?: number | null;
   nonce?: string;
+  replyToId?: string | null;
+  silentReply?: boolean;
+  clientNonce?: string;
+  rich?: RichContent | null;
 }
 
 export interface SendTestNotification {
@@ -2415,6 +3881,10 @@ export interface SendThreadReply {
   attachments?: string[];
   pendingAttachments?: number | null;
   nonce?: string;
+  replyToId?: string | null;
+  silentReply?: boolean;
+  clientNonce?: string;
+  rich?: RichContent | null;
 }
 
 export interface Sent {
@@ -2438,9 +3908,55 @@ export interface SetAliasMembers {
   memberIds: string[];
 }
 
+export interface SetAvailability {
+  availability: "online" | "idle" | "dnd" | "invisible";
+}
+
+export interface SetCategoryOverrides {
+  communityId: string;
+  id: string;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  overwrites?: Override[] | null;
+  keepAccess?: boolean;
+}
+
 export interface SetChannelOverride {
   channelId: string;
   level: "all" | "mentions" | "none";
+}
+
+export interface SetCommands {
+  communityId?: string | null;
+  commands: CommandDefinition[];
+}
+
+export interface SetMemberRoles {
+  communityId: string;
+  userId: string;
+  roleIds: string[];
+}
+
+export interface SetNickname {
+  communityId: string;
+  userId: string;
+  nickname?: string | null;
+}
+
+export interface SetOverrides {
+  id: string;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  overwrites?: Override[] | null;
+  keepAccess?: boolean;
+}
+
+export interface SetOwnNickname {
+  communityId: string;
+  nickname?: string | null;
+}
+
+export interface SetPassword {
+  id: string;
+  password: string;
 }
 
 export interface SetUserBan {
@@ -2474,6 +3990,7 @@ export interface SetupInstance {
   defaultCommunityName?: string | null;
   createDefaultCommunity?: boolean | null;
   createInvite?: boolean | null;
+  membersMayInvite?: boolean | null;
   setupToken: string;
 }
 
@@ -2482,6 +3999,12 @@ export interface ShareClip {
   destination: "channel" | "dm";
   targetChannelId?: string | null;
   targetDirectMessageGroupId?: string | null;
+  caption?: string | null;
+}
+
+export interface ShowTyping {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
 }
 
 export interface ShownNotification {
@@ -2500,6 +4023,7 @@ export interface ShownNotification {
   message: NoticeMessage | null;
   channel: NoticeChannel | null;
   communityId: string | null;
+  channelName?: string;
 }
 
 export interface SignedURL {
@@ -2511,21 +4035,38 @@ export interface Span {
   id: string;
   messageId: string;
   position: number;
-  type: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION";
+  type: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
   text: string | null;
   userId: string | null;
   specialKind: string | null;
   communityId: string | null;
   aliasId: string | null;
+  roleId?: string;
+  channelId?: string;
+  emojiId?: string;
+  bold?: boolean;
+  italic?: boolean;
+  strikethrough?: boolean;
+  code?: boolean;
+  literal?: boolean;
+  fallback?: boolean;
 }
 
 export interface SpanInput {
-  type?: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION";
+  type?: "PLAINTEXT" | "USER_MENTION" | "SPECIAL_MENTION" | "COMMUNITY_MENTION" | "ALIAS_MENTION" | "ROLE_MENTION" | "CHANNEL_MENTION" | "CODE_BLOCK" | "EMOJI";
   text?: string | null;
   userId?: string | null;
   specialKind?: string | null;
   communityId?: string | null;
   aliasId?: string | null;
+  roleId?: string | null;
+  channelId?: string | null;
+  emojiId?: string | null;
+  bold?: boolean;
+  italic?: boolean;
+  strikethrough?: boolean;
+  code?: boolean;
+  literal?: boolean;
 }
 
 export interface Start {
@@ -2537,6 +4078,11 @@ export interface Start {
   serverTime: string;
   version: string;
   lastLinkEventAt: string | null;
+  availability: "online" | "idle" | "dnd" | "invisible";
+  friendRequests: number;
+  mutes: Mute[];
+  closedDirectMessages: string[];
+  pendingCommunities?: string[];
 }
 
 export interface StartCall {
@@ -2556,6 +4102,12 @@ export interface StartChannel {
   isPrivate: boolean;
   messageRetentionDays: number | null;
   fileRetentionDays: number | null;
+  categoryId: string | null;
+  topic: string | null;
+  archivedAt: string | null;
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  permissionsSynced: boolean;
+  forum?: Forum;
   unread: number;
   mentions: number;
   lastReadMessageId: string | null;
@@ -2575,6 +4127,7 @@ export interface StartCommunity {
   unread: number;
   mentions: number;
   channels: StartChannel[];
+  categories: Category[];
 }
 
 export interface StartGroup {
@@ -2600,6 +4153,7 @@ export interface StartImport {
 export interface StartNotifications {
   unread: number;
   settings: NotificationSettings;
+  unreadItems: UnreadNotification[];
 }
 
 export interface StartReplay {
@@ -2630,6 +4184,15 @@ export interface StorageDistribution {
   over90Percent: number;
 }
 
+export interface SubmitModal {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  interactionId: string;
+  fields: FieldValue[];
+  locale?: string;
+  nonce?: string;
+}
+
 export interface Subscribe {
   endpoint: string;
   keys: SubscriptionKeys;
@@ -2649,14 +4212,36 @@ export interface Success {
   success: boolean;
 }
 
+export interface SyncOverrides {
+  id: string;
+  keepAccess?: boolean;
+}
+
+export interface TakeRole {
+  communityId: string;
+  roleId: string;
+}
+
 export interface TestNotification {
   success: boolean;
   notification: ShownNotification;
   message: string;
 }
 
+export interface TestWebhook {
+  channelId: string;
+  webhookId: string;
+  text: string;
+}
+
 export interface Text {
   message: string;
+}
+
+export interface ThreadChanged {
+  message: Message;
+  seq: number;
+  created?: boolean;
 }
 
 export interface ThreadMetadata {
@@ -2753,6 +4338,19 @@ export interface UnblockUser {
   userId: string;
 }
 
+export interface UnmuteCommunity {
+  id: string;
+}
+
+export interface UnmuteDirect {
+  id: string;
+}
+
+export interface UnmuteMember {
+  communityId: string;
+  userId: string;
+}
+
 export interface UnpinMessage {
   messageId: string;
   reason?: string | null;
@@ -2767,10 +4365,19 @@ export interface Unread {
   lastReadAt?: string;
 }
 
+export interface UnreadNotification {
+  id: string;
+  type: string;
+  channelId?: string;
+  directMessageGroupId?: string;
+  parentMessageId?: string;
+}
+
 export interface UnreadOutOfFocus {
   lastSeq: number;
   unread: number;
   mentions: number;
+  authorId?: string;
 }
 
 export interface Unsubscribe {
@@ -2787,12 +4394,22 @@ export interface UpdateAppearance {
   intensity?: "minimal" | "balanced" | "vibrant" | null;
 }
 
+export interface UpdateBot {
+  botId: string;
+  name?: string | null;
+  description?: string | null;
+  avatar?: string | null;
+  isPublic?: boolean | null;
+}
+
 export interface UpdateChannel {
   id: string;
   name?: string | null;
   slowmodeSeconds?: number | null;
   position?: number | null;
   isPrivate?: boolean | null;
+  archived?: boolean | null;
+  topic?: string | null;
   messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
 }
@@ -2819,6 +4436,14 @@ export interface UpdateDirect {
   avatar?: string | null;
 }
 
+export interface UpdateForum {
+  id: string;
+  guidelines?: string | null;
+  tags?: ForumTag[] | null;
+  tagRequired?: boolean | null;
+  defaultSort?: "ACTIVITY" | "CREATION" | null;
+}
+
 export interface UpdateInstanceRole {
   roleId: string;
   name?: string | null;
@@ -2829,11 +4454,18 @@ export interface UpdateInstanceSettings {
   name?: string | null;
   description?: string | null;
   registrationMode?: "OPEN" | "INVITE_ONLY" | "CLOSED" | null;
+  memberInvites?: boolean | null;
   defaultStorageQuotaBytes?: number | null;
   maxFileSizeBytes?: number | null;
   messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
   logRetentionDays?: number | null;
+}
+
+export interface UpdateJoining {
+  communityId: string;
+  rules?: string | null;
+  joinChannelId?: string | null;
 }
 
 export interface UpdateNotificationSettings {
@@ -2846,6 +4478,7 @@ export interface UpdateNotificationSettings {
   defaultChannelLevel?: "all" | "mentions" | "none" | null;
   dmNotifications?: boolean | null;
   timeZone?: string | null;
+  dndTimezone?: string | null;
 }
 
 export interface UpdateProfile {
@@ -2861,6 +4494,12 @@ export interface UpdateRole {
   roleId: string;
   name?: string | null;
   actions?: Action[] | null;
+  exactActions?: boolean | null;
+  position?: number | null;
+  color?: string | null;
+  hoist?: boolean | null;
+  mentionable?: boolean | null;
+  selfAssignable?: boolean | null;
 }
 
 export interface UpdateStorageSettings {
@@ -2868,12 +4507,73 @@ export interface UpdateStorageSettings {
   maxFileSizeBytes?: number | null;
 }
 
+export interface UpdateThread {
+  parentMessageId: string;
+  name?: string | null;
+  tagIds?: string[] | null;
+  locked?: boolean | null;
+  solved?: boolean | null;
+}
+
+export interface UpdateWebhook {
+  channelId: string;
+  webhookId: string;
+  name?: string | null;
+  avatarId?: string | null;
+  mentionsEveryone?: boolean | null;
+  secret?: string | null;
+  newChannelId?: string | null;
+}
+
 export interface UploadForCommunity {
+  communityId: string;
+}
+
+export interface UploadForEmoji {
   communityId: string;
 }
 
 export interface UploadForMessage {
   messageId: string;
+}
+
+export interface UsableCommands {
+  commands: BotCommand[];
+  bots: Author[];
+}
+
+export interface UseCommand {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  parentMessageId?: string | null;
+  commandId: string;
+  subcommand?: string[];
+  options?: OptionValue[];
+  targetId?: string | null;
+  focused?: string;
+  locale?: string;
+  nonce?: string;
+}
+
+export interface UseComponent {
+  channelId?: string | null;
+  directMessageGroupId?: string | null;
+  messageId: string;
+  customId: string;
+  values?: string[];
+  locale?: string;
+  nonce?: string;
+}
+
+export interface UsedCommand {
+  id: string;
+  type: "CHAT" | "USER" | "MESSAGE";
+  name: string;
+  communityId?: string;
+  subcommand?: string[];
+  options?: OptionValue[];
+  focused?: string;
+  targetId?: string;
 }
 
 export interface UserBanned {
@@ -2905,6 +4605,7 @@ export interface UserPresence {
   username: string;
   displayName: string | null;
   avatarUrl: string | null;
+  availability?: "idle" | "dnd";
 }
 
 export interface UserRoles {
@@ -2942,6 +4643,17 @@ export interface UserTyping {
   channelId?: string;
   directMessageGroupId?: string;
   isTyping: boolean;
+}
+
+export interface UserUnbanned {
+  communityId: string;
+  userId: string;
+  moderatorId: string;
+}
+
+export interface ViewAsRole {
+  communityId: string;
+  roleId: string;
 }
 
 export interface VoiceChanged {
@@ -2995,6 +4707,53 @@ export interface VoiceUser {
   joinedAt: string;
   isDeafened: boolean;
   isServerMuted: boolean;
+}
+
+export interface Vote {
+  messageId: string;
+  answers: number[];
+}
+
+export interface VoteChanged {
+  message: MessageRef;
+  userId: string;
+  added: number[];
+  removed: number[];
+}
+
+export interface VoterPage {
+  voters: Author[];
+  continuationToken?: string;
+}
+
+export interface Webhook {
+  id: string;
+  channelId: string;
+  communityId: string;
+  name: string;
+  avatarId: string | null;
+  avatarUrl: string | null;
+  style: "DISCORD" | "SEMAPHORE";
+  createdBy: string | null;
+  createdAt: string;
+  mentionsEveryone: boolean;
+  hasSecret: boolean;
+  token?: string;
+  url?: string;
+}
+
+export interface WebhookChanged {
+  communityId: string;
+  channelId: string;
+  webhookId: string;
+}
+
+export interface WebhookDelivery {
+  at: string;
+  format: "DISCORD" | "SLACK" | "GITHUB" | "MATTERMOST" | "TEST";
+  status: number;
+  detail: string;
+  messageId: string | null;
 }
 
 export interface WindowRow {

@@ -20,6 +20,10 @@ export const account: typeof english = {
   statusExample: "Bis vier auf dem Wasser",
   bio: "Über dich",
 
+  languageTitle: "Sprache und Region",
+  language: "Sprache",
+  languageHint: "Gilt für diesen Browser. Datum, Uhrzeit und Zahlen folgen der Region deines Browsers.",
+  automatic: "Automatisch",
   theme: "Farben",
   themes: { system: "Wie dieses Gerät", light: "Hell", dark: "Dunkel" },
   reading: "Lesen",
@@ -32,7 +36,7 @@ export const account: typeof english = {
   accents: { blue: "Blau", teal: "Petrol", indigo: "Indigo", purple: "Violett", rose: "Rosa", slate: "Schiefer" },
   comfort: "Komfort",
   lessMotion: "Weniger Bewegung",
-  lessMotionHint: "Nichts gleitet oder blendet über.",
+  lessMotionHint: "Nichts gleitet oder blendet über, und Emojis stehen still.",
   moreContrast: "Mehr Kontrast",
   moreContrastHint: "Kräftigere Linien und Schrift.",
   example: [

@@ -11,6 +11,8 @@ export const form: Texts["form"] = {
   invalid: "Dieser Wert ist nicht gültig.",
   atLeast: (n) => `Mindestens ${n}.`,
   atMost: (n) => `Höchstens ${n}.`,
+  localLink:
+    "Dieser Link funktioniert nur auf diesem Computer. Öffne Rookery zum Teilen unter einer Adresse, die andere erreichen.",
   showPassword: "Passwort zeigen",
   saved: "Gespeichert",
   noPicture: "Das ist kein Bild, das hier gezeigt werden kann.",

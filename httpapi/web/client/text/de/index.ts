@@ -9,7 +9,6 @@ import { manage } from "./manage";
 import { message } from "./message";
 import { notice } from "./notice";
 import { people } from "./people";
-import { start } from "./start";
 import { trouble } from "./trouble";
 
 export const texts: Texts = {
@@ -23,6 +22,5 @@ export const texts: Texts = {
   message,
   notice,
   people,
-  start,
   trouble,
 };

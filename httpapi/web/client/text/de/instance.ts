@@ -27,6 +27,16 @@ export const instance: typeof english = {
   isDeleting: "Wird gelöscht",
   logsInAs: "Anmeldename",
   email: "E-Mail",
+  makeOwner: {
+    title: (name) => `${name} zum Eigentümer machen?`,
+    note: "Eigentümer können jeden Kanal lesen, jede Einstellung ändern und andere Eigentümer entfernen, auch dich.",
+    button: "Zum Eigentümer machen",
+  },
+  removeOwner: {
+    title: (name) => `${name} als Eigentümer entfernen?`,
+    note: "Das Konto behält nur die Rechte seiner Rollen. Nur ein Eigentümer kann das rückgängig machen.",
+    button: "Eigentümer entfernen",
+  },
   ownerNote: "Darf auf diesem Server alles.",
   roles: {
     INSTANCE_ADMIN: { name: "Betreibt den Server", hint: "Konten, Einladungen, Einstellungen und Speicher." },
@@ -78,6 +88,8 @@ export const instance: typeof english = {
     INVITE_ONLY: "Unter Leute legst du fest, wer andere einladen darf.",
     CLOSED: "Auch mit einer Einladung nicht. Wer ein Konto hat, kann sich weiter anmelden.",
   },
+  memberInvites: "Mitglieder können Leute ohne Konto einladen",
+  memberInvitesHint: "Gilt für alle, die in eine Community einladen dürfen, für jeweils 20 Leute am Tag.",
   quota: "Platz für die Dateien jeder neuen Person",
   quotaHint: "Einzelnen kannst du unter Speicher mehr geben.",
   largest: "Größte Datei",
@@ -118,7 +130,8 @@ export const instance: typeof english = {
     MESSAGE_ATTACHMENT: "Anhänge",
     CUSTOM_EMOJI: "Emoji",
     REPLAY_CLIP: "Clips",
-    MESSAGE_AVATAR: "Bilder importierter Autoren",
+    MESSAGE_AVATAR: "Bilder von Webhooks und importierten Autoren",
+    LINK_PREVIEW: "Linkvorschauen",
   },
   otherFiles: "Anderes",
   storageNote: (files, used, free) =>

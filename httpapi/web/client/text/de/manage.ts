@@ -3,7 +3,11 @@ import type { Texts } from "..";
 export const manage: Texts["manage"] = {
   invite: "Leute einladen",
   menu: (name) => `${name}: Menü`,
+  defaultRoles: { COMMUNITY_ADMIN: "Admin", MODERATOR: "Moderator", MEMBER: "Mitglied" },
   newChannel: "Neuer Kanal",
+  newChannelIn: (category) => `Neuer Kanal in ${category}`,
+  archived: "Archiviert",
+  showTopic: "Ganzes Thema anzeigen",
   settings: "Einstellungen der Community",
   notifications: "Benachrichtigungen",
   leave: "Community verlassen",
@@ -14,7 +18,10 @@ export const manage: Texts["manage"] = {
     channels: "Kanäle",
     roles: "Rollen",
     members: "Mitglieder",
+    joining: "Neue Mitglieder",
     groups: "Gruppen",
+    emoji: "Emojis",
+    bots: "Bots",
     invites: "Einladungen",
     bans: "Sperren und Auszeiten",
     log: "Moderationsprotokoll",
@@ -28,6 +35,8 @@ export const manage: Texts["manage"] = {
   deleteChannelTitle: (name) => `${name} löschen?`,
   deleteChannelNote:
     "Alle Nachrichten und Dateien darin werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
+  changeNickname: "Spitznamen ändern",
+  rules: "Regeln",
   changeRoles: "Rollen ändern",
 
   timeout: "Auszeit geben",

@@ -55,6 +55,7 @@ export const message: Texts["message"] = {
   before: "Bild davor",
   after: "Nächstes Bild",
 
+  deletedEmoji: "Gelöschtes Emoji",
   findEmoji: "Emoji suchen",
   foundEmoji: "Gefunden",
   noEmoji: "Zu diesem Wort gibt es kein Emoji.",

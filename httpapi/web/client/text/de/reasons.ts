@@ -3,7 +3,11 @@ import type { ReasonTexts } from "../reasons";
 
 export const reasons: ReasonTexts = {
   // The server
+  BOT_OFFLINE: "Dieser Bot ist offline. Versuche es später noch einmal.",
+  COMMAND_NOT_FOUND: "Diesen Befehl gibt es hier nicht mehr.",
+  COMPONENT_NOT_FOUND: "Diese Schaltfläche oder Auswahl funktioniert nicht mehr.",
   DISK_FULL: "Die Festplatte des Servers ist voll. Versuch es später noch einmal, oder sag dem Betreiber Bescheid.",
+  INTERACTION_NOT_FOUND: "Dieses Formular ist abgelaufen. Öffne es noch einmal, um es abzusenden.",
   NOT_CONFIRMED: "Die Änderung ist gespeichert, gilt aber vielleicht noch nicht überall. Versuch es noch einmal.",
   ORIGIN_NOT_ALLOWED: "Der Server nimmt von dieser Adresse keine Anfragen an. Sag dem Betreiber Bescheid.",
   SERVER_BUSY: "Der Server ist ausgelastet. Versuch es gleich noch einmal.",
@@ -37,16 +41,25 @@ export const reasons: ReasonTexts = {
   // Communities, channels and members
   ALREADY_MEMBER: "Diese Person ist schon Mitglied.",
   BANNED_FROM_COMMUNITY: "Du bist in dieser Community gesperrt.",
-  CHANNEL_NAME_TAKEN: "So heißt schon ein anderer Kanal.",
+  CHANNEL_ARCHIVED: "Dieser Kanal ist archiviert und kann nur gelesen werden.",
+  DENIED_IN_CHANNEL: "Dafür fehlt dir in diesem Kanal die Berechtigung.",
+  LOCKS_OUT: "Nach dieser Änderung könntest du den Kanal nicht mehr sehen.",
+  RULES_NOT_ACCEPTED: "Akzeptiere zuerst die Regeln der Community.",
+  UPGRADE_IN_PROGRESS: "Der Server wird gerade aktualisiert. Versuche es danach noch einmal.",
+  CHANNEL_NAME_TAKEN:
+    "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
   CHANNEL_NOT_PRIVATE: "Das geht nur in privaten Kanälen.",
   COMMUNITY_NAME_TAKEN: "So heißt schon eine andere Community.",
   INVITE_DISABLED: "Diese Einladung wurde deaktiviert. Bitte um eine neue.",
   INVITE_EXHAUSTED: "Diese Einladung ist aufgebraucht. Bitte um eine neue.",
   INVITE_EXPIRED: "Diese Einladung ist abgelaufen. Bitte um eine neue.",
+  INVITE_LIMIT_REACHED:
+    "Heute haben sich zu viele mit Einladungen von Mitgliedern registriert. Versuch es morgen wieder.",
   INVITE_NOT_FOUND: "Diese Einladung gilt nicht mehr. Bitte um eine neue.",
   MEMBERSHIP_REQUIRED: "Das können nur Mitglieder.",
   MEMBER_NOT_FOUND: "Diese Person ist kein Mitglied.",
   RETENTION_NOT_ALLOWED: "Die Aufbewahrungsdauer ändert nur, wer den Kanal oder die Community löschen darf.",
+  TOO_MANY_CATEGORIES: "Diese Community hat schon 100 Kategorien. Mehr sind nicht möglich.",
   TOO_MANY_CHANNELS: "Diese Community kann keine weiteren Kanäle haben.",
 
   // Roles and moderation
@@ -56,16 +69,31 @@ export const reasons: ReasonTexts = {
     `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
   NOT_BANNED: "Diese Person ist nicht gesperrt.",
   NOT_TIMED_OUT: "Dieses Mitglied hat keine Auszeit.",
-  OUTRANKED: "Das geht nicht: Diese Person hat so viel zu sagen wie du oder mehr.",
+  OUTRANKED: "Das geht nicht: Es betrifft ein Mitglied oder eine Rolle, die nicht unter deiner höchsten Rolle steht.",
   PERMISSION_NOT_FOR_SERVER: "Einige dieser Rechte gibt es für Rollen des Servers nicht.",
   PERMISSION_NOT_HELD: "Du kannst keine Rechte vergeben, die du selbst nicht hast.",
   ROLE_ALREADY_ASSIGNED: "Diese Person hat die Rolle schon.",
   ROLE_IN_USE: "Diese Rolle ist noch vergeben. Nimm sie zuerst allen ab.",
   ROLE_NAME_RESERVED: "Dieser Rollenname ist reserviert.",
   ROLE_NAME_TAKEN: "So heißt schon eine andere Rolle.",
+  ROLE_NOT_BELOW: "Du kannst nur Rollen verwalten, die unter deiner höchsten Rolle stehen.",
+  ROLE_NOT_SELF_ASSIGNABLE: "Diese Rolle können Mitglieder nicht selbst wählen.",
+  SELF_ASSIGNABLE_ROLE_MODERATES: "Eine Rolle, die Mitglieder selbst wählen, darf keine Moderationsrechte haben.",
   ROLE_NOT_ASSIGNED: "Diese Person hat die Rolle nicht.",
   TOO_MANY_ASSIGNED_ROLES: "Dieses Mitglied kann keine weiteren Rollen haben.",
+  BOT_NOT_FOUND: "Diesen Bot gibt es nicht, oder nur sein Besitzer kann ihn hinzufügen.",
+  MANAGED_ROLE: "Diese Rolle gehört zu einem Bot. Sie wird gelöscht, wenn du den Bot entfernst.",
+  TARGET_IS_BOT: "Das geht mit einem Bot nicht.",
+  TOO_MANY_BOTS: "Du kannst keine weiteren Bots haben. Lösche zuerst einen.",
+  TOO_MANY_BOTS_IN_COMMUNITY: "Diese Community kann keine weiteren Bots haben.",
   TOO_MANY_ROLES: "Diese Community kann keine weiteren Rollen haben.",
+
+  // Custom emoji
+  EMOJI_NAME_TAKEN: "So heißt schon ein anderes Emoji.",
+  EMOJI_NOT_FOUND: "Dieses Emoji wurde gelöscht oder gehört zu einer anderen Community.",
+  TOO_MANY_EMOJI: "Diese Community hat schon 2.000 Emojis. Mehr sind nicht möglich.",
+  TOO_MANY_WEBHOOKS: "Dieser Kanal hat schon 100 Webhooks. Mehr sind nicht möglich.",
+  WEBHOOK_NOT_FOUND: "Dieser Webhook wurde gelöscht.",
 
   // Mention groups
   ALIAS_GROUP_FULL: "Diese Gruppe ist voll.",
@@ -75,16 +103,29 @@ export const reasons: ReasonTexts = {
   // Messages
   ALREADY_PINNED: "Diese Nachricht ist schon angeheftet.",
   ATTACHMENT_NOT_FOUND: "Eine angehängte Datei gibt es nicht mehr.",
+  FORWARD_NOT_EDITABLE: "Eine weitergeleitete Nachricht kann nicht bearbeitet werden.",
   MESSAGE_DELETED: "Diese Nachricht wurde gelöscht.",
+  NOT_FORUM: "Dieser Kanal ist kein Forum.",
+  TAG_MODERATED: "Diesen Tag kann nur die Moderation hinzufügen oder entfernen.",
+  TAG_NOT_FOUND: "Diesen Tag gibt es nicht mehr.",
+  TAG_REQUIRED: "Wähle mindestens einen Tag.",
+  THREAD_LOCKED: "Dieser Thread ist gesperrt.",
   NESTED_THREAD: "In einem Thread kannst du keinen weiteren beginnen.",
+  NOT_FORWARDABLE: "Diese Nachricht kann nicht weitergeleitet werden.",
   NOT_PINNED: "Diese Nachricht ist nicht angeheftet.",
+  POLL_ENDED: "Diese Umfrage ist beendet.",
+  POLL_NOT_EDITABLE: "Eine Umfrage kann nicht bearbeitet werden.",
+  QUOTE_NOT_FOUND: "Die Nachricht, auf die du antwortest, wurde gelöscht.",
   SEARCH_TOO_SLOW: "Die Suche hat zu lange gedauert. Grenze sie mit Wörtern oder Filtern ein.",
   TOO_MANY_ATTACHMENTS: "Diese Nachricht kann keine weiteren Dateien haben.",
+  TOO_MANY_INVITES: "Du hast zu viele Einladungen in diese Community. Lösche erst einige.",
   TOO_MANY_REACTIONS: "Diese Nachricht kann keine weiteren verschiedenen Reaktionen haben.",
 
   // Direct messages and friends
   ALREADY_FRIENDS: "Ihr seid schon befreundet.",
   DM_GROUP_FULL: "So viele Mitglieder kann eine Gruppe nicht haben.",
+  DM_NOT_ACCEPTED: "Diese Person nimmt von dir keine Direktnachrichten an. Sende ihr eine Freundschaftsanfrage.",
+  DM_OWN_PRIVACY: "Deine Einstellungen zur Privatsphäre erlauben keine Direktnachrichten mit dieser Person.",
   FRIEND_REQUEST_NOT_ALLOWED: "Dieser Person kannst du keine Anfrage senden.",
   FRIEND_REQUEST_NOT_FOUND: "Diese Anfrage ist nicht mehr offen.",
   FRIEND_REQUEST_SENT: "Du hast schon eine Anfrage gesendet.",
@@ -97,7 +138,7 @@ export const reasons: ReasonTexts = {
   PUSH_NOT_CONFIGURED: "Push-Benachrichtigungen sind auf diesem Server nicht eingerichtet.",
 
   // Files
-  FILE_IN_USE: "Eine Community oder Gruppe verwendet dieses Bild noch.",
+  FILE_IN_USE: "Eine Community, eine Gruppe oder ein Emoji verwendet dieses Bild noch.",
   FILE_TOO_LARGE: ({ maxBytes }) => `Diese Datei ist zu groß.${maxBytes ? ` Erlaubt sind ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.` : "Dieser Dateityp ist hier nicht erlaubt.",

@@ -1,6 +1,6 @@
-import type { Texts } from "..";
+import type { start as english } from "../en/start";
 
-export const start: Texts["start"] = {
+export const start: typeof english = {
   setupTitle: "Richte dich ein",
   setupLead: "Dieser Server ist neu, noch wohnt niemand hier. Er wird dir gehören.",
   server: "Dein Server",
@@ -10,8 +10,11 @@ export const start: Texts["start"] = {
   setupLinkInvalid:
     "Dieser Einrichtungslink gilt nicht. Kopiere den ganzen Link aus dem Terminal oder Log des Servers.",
   you: "Du",
-  username: "Name",
+  username: "Benutzername",
   usernameHint: "Damit meldest du dich an. Buchstaben ohne Umlaute, Ziffern, - und _.",
+  displayName: "Anzeigename",
+  displayNameHint: "Optional. So sehen dich andere.",
+  displayNameNotSaved: "Dein Anzeigename wurde nicht gespeichert. Trage ihn in deinem Profil ein.",
   password: "Passwort",
   passwordHint: "Mindestens 8 Zeichen.",
   community: "Deine Community",
@@ -46,5 +49,4 @@ export const start: Texts["start"] = {
   resetOver: "Dieser Link gilt nicht mehr. Bitte um einen neuen.",
   resetDone: "Dein Passwort ist geändert",
   resetDoneHint: "Melde dich mit dem neuen an.",
-  starting: "Startet",
 };

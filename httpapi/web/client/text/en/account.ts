@@ -18,6 +18,10 @@ export const account = {
   statusExample: "Out on the water until four",
   bio: "About you",
 
+  languageTitle: "Language and region",
+  language: "Language",
+  languageHint: "Applies to this browser. Dates, times and numbers follow your browser's region.",
+  automatic: "Automatic",
   theme: "Theme",
   themes: { system: "System", light: "Light", dark: "Dark" },
   reading: "Messages",
@@ -30,7 +34,7 @@ export const account = {
   accents: { blue: "Blue", teal: "Teal", indigo: "Indigo", purple: "Purple", rose: "Rose", slate: "Slate" },
   comfort: "Accessibility",
   lessMotion: "Reduce motion",
-  lessMotionHint: "Turns off sliding and fading.",
+  lessMotionHint: "Turns off sliding, fading and animated emoji.",
   moreContrast: "Increase contrast",
   moreContrastHint: "Stronger lines and text.",
   example: [

@@ -10,6 +10,8 @@ export const form = {
   invalid: "This value isn't valid.",
   atLeast: (n: string) => `Enter ${n} or more.`,
   atMost: (n: string) => `Enter ${n} or less.`,
+  localLink:
+    "This link only works on this computer. To share a link, open Rookery at an address that others can reach.",
   showPassword: "Show password",
   saved: "Saved",
   noPicture: "This image isn't supported.",

@@ -8,7 +8,6 @@ import { manage } from "./manage";
 import { message } from "./message";
 import { notice } from "./notice";
 import { people } from "./people";
-import { start } from "./start";
 import { trouble } from "./trouble";
 
 export const texts = {
@@ -22,6 +21,5 @@ export const texts = {
   message,
   notice,
   people,
-  start,
   trouble,
 };

@@ -26,6 +26,16 @@ export const instance = {
   isDeleting: "Being deleted",
   logsInAs: "Username",
   email: "Email",
+  makeOwner: {
+    title: (name: string) => `Make ${name} an owner?`,
+    note: "Owners can read every channel, change every setting, and remove other owners, including you.",
+    button: "Make owner",
+  },
+  removeOwner: {
+    title: (name: string) => `Remove ${name} as an owner?`,
+    note: "The account will keep only the permissions of its roles. Only an owner can undo this.",
+    button: "Remove owner",
+  },
   ownerNote: "Has every permission on this server.",
   roles: {
     INSTANCE_ADMIN: { name: "Server admin", hint: "Accounts, invites, settings and storage." },
@@ -77,6 +87,8 @@ export const instance = {
     INVITE_ONLY: "Choose who can invite under Users.",
     CLOSED: "Invites won't work. Existing users can still log in.",
   },
+  memberInvites: "Members can invite people without an account",
+  memberInvitesHint: "Applies to everyone who can create invites to a community. Each can bring in 20 people a day.",
   quota: "Storage quota for new users",
   quotaHint: "Adjust individual quotas under Storage.",
   largest: "Maximum file size",
@@ -116,7 +128,8 @@ export const instance = {
     MESSAGE_ATTACHMENT: "Attachments",
     CUSTOM_EMOJI: "Emoji",
     REPLAY_CLIP: "Clips",
-    MESSAGE_AVATAR: "Imported avatars",
+    MESSAGE_AVATAR: "Webhook and imported avatars",
+    LINK_PREVIEW: "Link previews",
   },
   otherFiles: "Other",
   storageNote: (files: number, used: string, free: string) =>

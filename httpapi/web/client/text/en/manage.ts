@@ -2,7 +2,11 @@ export const manage = {
   invite: "Invite people",
   /** The label begins with the visible text, so that people with voice control can say this text. */
   menu: (name: string) => `${name}: menu`,
+  defaultRoles: { COMMUNITY_ADMIN: "Admin", MODERATOR: "Moderator", MEMBER: "Member" },
   newChannel: "Create channel",
+  newChannelIn: (category: string) => `Create channel in ${category}`,
+  archived: "Archived",
+  showTopic: "Show full topic",
   settings: "Community settings",
   notifications: "Notifications",
   leave: "Leave community",
@@ -13,7 +17,10 @@ export const manage = {
     channels: "Channels",
     roles: "Roles",
     members: "Members",
+    joining: "New members",
     groups: "Mention groups",
+    emoji: "Emoji",
+    bots: "Bots",
     invites: "Invites",
     bans: "Bans and timeouts",
     log: "Moderation log",
@@ -26,6 +33,8 @@ export const manage = {
   deleteChannel: "Delete channel",
   deleteChannelTitle: (name: string) => `Delete ${name}?`,
   deleteChannelNote: "All its messages and files will be deleted for everyone. This can't be undone.",
+  changeNickname: "Change nickname",
+  rules: "Rules",
   changeRoles: "Edit roles",
 
   // Moderation.

@@ -55,6 +55,7 @@ export const message = {
   before: "Previous image",
   after: "Next image",
 
+  deletedEmoji: "Deleted emoji",
   findEmoji: "Search emoji",
   foundEmoji: "Results",
   noEmoji: "No emoji found.",

@@ -4,7 +4,11 @@ import type { ReasonTexts } from "../reasons";
 /** Why the server has refused a request, by the errorCode. */
 export const reasons: ReasonTexts = {
   // The server
+  BOT_OFFLINE: "This bot is offline. Try again later.",
+  COMMAND_NOT_FOUND: "This command isn't available here anymore.",
+  COMPONENT_NOT_FOUND: "This button or menu doesn't work anymore.",
   DISK_FULL: "The server's disk is full. Try again later, or tell its operator.",
+  INTERACTION_NOT_FOUND: "This form has expired. Open it again to submit it.",
   NOT_CONFIRMED: "The change was saved, but may not apply everywhere yet. Try again.",
   ORIGIN_NOT_ALLOWED: "The server doesn't accept requests from this address. Tell its operator.",
   SERVER_BUSY: "The server is busy. Try again in a moment.",
@@ -37,16 +41,24 @@ export const reasons: ReasonTexts = {
   // Communities, channels and members
   ALREADY_MEMBER: "This user is already a member.",
   BANNED_FROM_COMMUNITY: "You're banned from this community.",
-  CHANNEL_NAME_TAKEN: "A channel with this name already exists.",
+  CHANNEL_ARCHIVED: "This channel is archived, so it can only be read.",
+  DENIED_IN_CHANNEL: "You don't have permission to do that in this channel.",
+  LOCKS_OUT: "This change would hide the channel from you.",
+  RULES_NOT_ACCEPTED: "Accept the community's rules first.",
+  UPGRADE_IN_PROGRESS: "The server is being upgraded. Try again when the upgrade is complete.",
+  CHANNEL_NAME_TAKEN:
+    "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
   CHANNEL_NOT_PRIVATE: "This only works in private channels.",
   COMMUNITY_NAME_TAKEN: "A community with this name already exists.",
   INVITE_DISABLED: "This invite has been disabled. Ask for a new one.",
   INVITE_EXHAUSTED: "This invite has no uses left. Ask for a new one.",
   INVITE_EXPIRED: "This invite has expired. Ask for a new one.",
+  INVITE_LIMIT_REACHED: "Too many people have signed up with member invites today. Try again tomorrow.",
   INVITE_NOT_FOUND: "This invite is no longer valid. Ask for a new one.",
   MEMBERSHIP_REQUIRED: "Only members can do that.",
   MEMBER_NOT_FOUND: "This user isn't a member.",
   RETENTION_NOT_ALLOWED: "Only members who can delete the channel or community can change its retention period.",
+  TOO_MANY_CATEGORIES: "This community has reached its limit of 100 categories.",
   TOO_MANY_CHANNELS: "This community has reached its channel limit.",
 
   // Roles and moderation
@@ -56,16 +68,31 @@ export const reasons: ReasonTexts = {
     `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
   NOT_BANNED: "This user isn't banned.",
   NOT_TIMED_OUT: "This member isn't timed out.",
-  OUTRANKED: "You can't do that: this user's role is equal to or higher than yours.",
+  OUTRANKED: "You can't do that: it affects a member or role at or above your highest role.",
   PERMISSION_NOT_FOR_SERVER: "Server roles can't have some of these permissions.",
   PERMISSION_NOT_HELD: "You can't grant permissions that you don't have.",
   ROLE_ALREADY_ASSIGNED: "This user already has this role.",
   ROLE_IN_USE: "This role is still assigned. Remove it from everyone first.",
   ROLE_NAME_RESERVED: "This role name is reserved.",
   ROLE_NAME_TAKEN: "A role with this name already exists.",
+  ROLE_NOT_BELOW: "You can only manage roles that are below your highest role.",
+  ROLE_NOT_SELF_ASSIGNABLE: "Members can't choose this role themselves.",
+  SELF_ASSIGNABLE_ROLE_MODERATES: "A role that members choose themselves can't have moderating permissions.",
   ROLE_NOT_ASSIGNED: "This user doesn't have this role.",
   TOO_MANY_ASSIGNED_ROLES: "This member can't have any more roles.",
+  BOT_NOT_FOUND: "This bot doesn't exist, or only its owner can add it.",
+  MANAGED_ROLE: "This role belongs to a bot. It's deleted when you remove the bot.",
+  TARGET_IS_BOT: "You can't do this with a bot.",
+  TOO_MANY_BOTS: "You've reached your bot limit. Delete a bot first.",
+  TOO_MANY_BOTS_IN_COMMUNITY: "This community has reached its bot limit.",
   TOO_MANY_ROLES: "This community has reached its role limit.",
+
+  // Custom emoji
+  EMOJI_NAME_TAKEN: "An emoji with this name already exists.",
+  EMOJI_NOT_FOUND: "This emoji was deleted, or belongs to another community.",
+  TOO_MANY_EMOJI: "This community has reached its limit of 2,000 emoji.",
+  TOO_MANY_WEBHOOKS: "This channel has reached its limit of 100 webhooks.",
+  WEBHOOK_NOT_FOUND: "This webhook was deleted.",
 
   // Mention groups
   ALIAS_GROUP_FULL: "This mention group is full.",
@@ -75,16 +102,29 @@ export const reasons: ReasonTexts = {
   // Messages
   ALREADY_PINNED: "This message is already pinned.",
   ATTACHMENT_NOT_FOUND: "An attached file no longer exists.",
+  FORWARD_NOT_EDITABLE: "A forwarded message can't be edited.",
   MESSAGE_DELETED: "This message was deleted.",
+  NOT_FORUM: "This channel isn't a forum.",
+  TAG_MODERATED: "Only moderators can add or remove this tag.",
+  TAG_NOT_FOUND: "This tag no longer exists.",
+  TAG_REQUIRED: "Choose at least one tag.",
+  THREAD_LOCKED: "This thread is locked.",
   NESTED_THREAD: "You can't start a thread inside a thread.",
+  NOT_FORWARDABLE: "This message can't be forwarded.",
   NOT_PINNED: "This message isn't pinned.",
+  POLL_ENDED: "This poll has ended.",
+  POLL_NOT_EDITABLE: "A poll can't be edited.",
+  QUOTE_NOT_FOUND: "The message you're replying to was deleted.",
   SEARCH_TOO_SLOW: "The search took too long. Add words or filters.",
   TOO_MANY_ATTACHMENTS: "This message can't have any more files.",
+  TOO_MANY_INVITES: "You have too many invites to this community. Delete some first.",
   TOO_MANY_REACTIONS: "This message can't have any more different reactions.",
 
   // Direct messages and friends
   ALREADY_FRIENDS: "You're already friends.",
   DM_GROUP_FULL: "A group DM can't have that many members.",
+  DM_NOT_ACCEPTED: "This user doesn't accept DMs from you. Try sending a friend request.",
+  DM_OWN_PRIVACY: "Your privacy settings don't allow DMs with this user. Change them, or add the user as a friend.",
   FRIEND_REQUEST_NOT_ALLOWED: "You can't send this user a friend request.",
   FRIEND_REQUEST_NOT_FOUND: "This friend request is no longer pending.",
   FRIEND_REQUEST_SENT: "You've already sent a friend request.",
@@ -97,7 +137,7 @@ export const reasons: ReasonTexts = {
   PUSH_NOT_CONFIGURED: "Push notifications aren't set up on this server.",
 
   // Files
-  FILE_IN_USE: "A community or group DM still uses this image.",
+  FILE_IN_USE: "A community, group DM or emoji still uses this image.",
   FILE_TOO_LARGE: ({ maxBytes }) => `This file is too large.${maxBytes ? ` The limit is ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `This server doesn't allow ${mimeType} files.` : "This file type isn't allowed here.",

@@ -2,5 +2,6 @@ import { account } from "./account";
 import { console } from "./console";
 import { imports } from "./import";
 import { instance } from "./instance";
+import { privacy } from "./privacy";
 
-export const texts = { account, console, imports, instance };
+export const texts = { account, console, imports, instance, privacy };

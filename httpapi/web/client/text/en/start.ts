@@ -1,3 +1,4 @@
+/** Setup, login, invites and password resets. */
 export const start = {
   setupTitle: "Set up your server",
   setupLead: "Create the first account. You'll be the owner.",
@@ -9,6 +10,9 @@ export const start = {
   you: "You",
   username: "Username",
   usernameHint: "Used to log in. Letters, numbers, - and _.",
+  displayName: "Display name",
+  displayNameHint: "Optional. How your name appears to others.",
+  displayNameNotSaved: "Couldn't save your display name. Set it in your profile settings.",
   password: "Password",
   passwordHint: "8 characters or more.",
   community: "Your community",
@@ -43,5 +47,4 @@ export const start = {
   resetOver: "This link is no longer valid. Ask for a new one.",
   resetDone: "Password changed",
   resetDoneHint: "Log in with your new password.",
-  starting: "Starting…",
 };

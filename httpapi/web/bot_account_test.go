@@ -1,0 +1,71 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// TestBotAccount has a member create a bot on a phone, and the owner add it by its link and remove it.
+func TestBotAccount(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
+	general := bea.PathOf("general")
+
+	oskar.Go("/settings/bots")
+	oskar.See("No bots yet")
+	oskar.Click("Create bot")
+	oskar.Fill("Bot name", "Dice")
+	oskar.Press("Enter")
+	oskar.Until(`find("field", "Token")?.value.includes(".rook.") && sees(location.origin + "/api/cdn")`)
+	oskar.Screenshot("bot-token-phone")
+	oskar.Click("Done")
+	oskar.Until(focusHasReturned)
+	oskar.See("Token not used yet")
+	oskar.Screenshot("bot-list-phone")
+	oskar.Click("Dice settings")
+	oskar.Fill("Description", "Rolls dice")
+	link := webtest.Eval[string](oskar, `new URL(find("field", "Link to add this bot").value).search`)
+	oskar.Screenshot("bot-edit-phone")
+	oskar.Click("Save")
+	oskar.Until(focusHasReturned)
+
+	bea.Open("/oauth2/authorize" + link + "&permissions=18") // kick members, manage channels
+	bea.See("Rolls dice")
+	bea.See("Requested permissions")
+	const managesChannels = `document.querySelector('dialog input[aria-label="Manage channels"]')?.checked`
+	bea.Until(managesChannels)
+	bea.Screenshot("bot-add")
+	bea.Click("Manage channels")
+	bea.Click("Delete channels")
+	bea.Until(managesChannels + " === false")
+	bea.Click("Add bot")
+	bea.See("Dice added")
+	bea.Until(`!document.querySelector("dialog")`)
+	community := webtest.Eval[string](bea, `localStorage.getItem("community")`)
+	var given []string
+	for _, role := range webtest.Ask[protocol.CommunityRoles](bea, "GET", "/api/roles/community/"+community, nil).Roles {
+		if role.BotID != nil {
+			given = role.Actions
+		}
+	}
+	if len(given) != 1 || given[0] != "KICK_USER" {
+		t.Errorf("the bot's role has %v", given)
+	}
+
+	bea.Go(general)
+	bea.Click("Members")
+	bea.Until(`[...document.querySelectorAll("li")].some(({ textContent }) => textContent.endsWith("DiceBot"))`)
+	bea.Screenshot("bot-member")
+
+	bea.Go("/c/" + community + "/settings/bots")
+	bea.See("Owned by oskar")
+	bea.Screenshot("bot-community")
+	bea.Click("Remove Dice")
+	bea.Click("Remove bot")
+	bea.See("No bots yet")
+}

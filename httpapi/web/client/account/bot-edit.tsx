@@ -1,0 +1,79 @@
+import { useState } from "preact/hooks";
+import { linkToBot } from "../manage/bot-link";
+import { type Picture, PictureField, usePreview } from "../manage/picture";
+import { Button } from "../parts/button";
+import { CopyField } from "../parts/copy-field";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextArea, TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { uploadPicture } from "../state/picture";
+import { nameOf } from "../state/user";
+import { text } from "../text";
+import { bots } from "../text/bots";
+import { command } from "../wire/connection";
+import type { Bot } from "../wire/types";
+import * as css from "./bots.module.css";
+
+interface Props {
+  bot: Bot;
+  onSave: () => void;
+  onReset: () => void;
+  onDelete: () => void;
+  onClose: () => void;
+}
+
+/** The dialog with the settings of one of the user's bots. */
+export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
+  const { user } = bot;
+  const [picture, setPicture] = useState<Picture>(user.avatarUrl);
+  const [isPublic, setIsPublic] = useState(bot.isPublic);
+  const preview = usePreview(picture);
+  const save = async ({ name, description }: Values) => {
+    const avatar = picture instanceof File ? await uploadPicture(picture, "USER_AVATAR", bot.ownerId ?? "") : picture;
+    await command("bot.update", { botId: user.id, name, description, avatar, isPublic });
+    onSave();
+    onClose();
+  };
+  return (
+    <Dialog title={bots.settingsOf(nameOf(user))} onClose={onClose}>
+      <Form submit={save}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="name"
+              label={bots.name}
+              error={errors.name}
+              defaultValue={nameOf(user)}
+              required
+              maxLength={32}
+              autocomplete="off"
+            />
+            <TextArea
+              name="description"
+              label={bots.description}
+              error={errors.description}
+              defaultValue={user.bio ?? ""}
+              rows={2}
+              maxLength={500}
+            />
+            <div class={css.picture}>
+              {preview && <img src={preview} alt="" />}
+              <PictureField label={bots.avatar} hint={bots.avatarHint} picture={picture} onChange={setPicture} />
+            </div>
+            <Rows>
+              <SwitchRow label={bots.isPublic} hint={bots.isPublicHint} checked={isPublic} onChange={setIsPublic} />
+            </Rows>
+            <CopyField label={bots.link} hint={bots.linkHint} value={linkToBot(user.id)} />
+            <div class={css.buttons}>
+              <Button onClick={onReset}>{bots.resetToken}</Button>
+              <Button onClick={onDelete}>{bots.deleteBot}</Button>
+            </div>
+            <SubmitActions label={text.common.save} disabled={busy} onCancel={onClose} />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

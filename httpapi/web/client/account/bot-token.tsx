@@ -1,0 +1,49 @@
+import { Copy } from "lucide";
+import { useState } from "preact/hooks";
+import * as page from "../manage/page.module.css";
+import { Button } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
+import { CopyField } from "../parts/copy-field";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { SelectField } from "../parts/select";
+import { nameOf } from "../state/user";
+import { bots } from "../text/bots";
+import type { BotWithToken } from "../wire/types";
+import libraries from "./bot-libraries.json";
+import * as css from "./bots.module.css";
+
+/** Puts the addresses of this server into the lines of bot-libraries.json. */
+const withAddresses = (code: string) =>
+  code
+    .replaceAll("{{api}}", `${location.origin}/api`)
+    .replaceAll("{{cdn}}", `${location.origin}/api/cdn`)
+    .replaceAll("{{gateway}}", `${location.origin.replace("http", "ws")}/gateway`);
+
+/** The dialog that shows a new token, and the lines that point a Discord library at this server. */
+export function BotToken({ bot, token, onClose }: BotWithToken & { onClose: () => void }) {
+  const [library, setLibrary] = useState("discord.js");
+  const code = withAddresses(libraries.find(({ name }) => name === library)?.code ?? "");
+  return (
+    <Dialog title={bots.tokenOf(nameOf(bot.user))} onClose={onClose} wide>
+      <div class={page.form}>
+        <CopyField label={bots.token} hint={bots.tokenHint} value={token} />
+        <SelectField
+          label={bots.library}
+          hint={bots.libraryHint}
+          options={libraries.map(({ name }) => ({ value: name, name }))}
+          value={library}
+          onChange={setLibrary}
+        />
+        <pre class={css.code}>{code}</pre>
+        <DialogActions>
+          <Button icon={Copy} onClick={() => copyAndConfirm(code)}>
+            {bots.copyCode}
+          </Button>
+          <Button kind="primary" onClick={onClose}>
+            {bots.done}
+          </Button>
+        </DialogActions>
+      </div>
+    </Dialog>
+  );
+}

@@ -1,0 +1,69 @@
+import { Composer } from "../composer/composer";
+import { PendingNotice, TimeoutNotice } from "../manage/notice";
+import { openDialog } from "../manage/open";
+import { Boundary } from "../parts/boundary";
+import { lazily } from "../parts/lazily";
+import { isBlocked } from "../state/block";
+import { hasBots } from "../state/bot-answer";
+import { groupOf, nameOfGroup, othersIn } from "../state/group";
+import { isPendingIn } from "../state/joining";
+import { lacks } from "../state/permission";
+import { replyTargetOf } from "../state/reply";
+import { slowModeIn } from "../state/slow-mode";
+import { timeoutIn } from "../state/timeout";
+import type { MessageWindow } from "../state/window";
+import { text } from "../text";
+import * as css from "./dock.module.css";
+
+const CommandInput = lazily(() => import("../command/input").then((part) => part.CommandInput));
+const ReadOnlyNote = lazily(() => import("./read-only").then((part) => part.ReadOnlyNote));
+const PrivacyNote = lazily(() => import("./privacy-note").then((part) => part.PrivacyNote));
+const ReplyBar = lazily(() => import("./reply").then((part) => part.ReplyBar));
+const SlowModeNote = lazily(() => import("./slow-mode").then((part) => part.SlowModeNote));
+
+interface Props {
+  messages: MessageWindow;
+  communityId?: string;
+  /** The name of the conversation: "#general". */
+  name: string;
+}
+
+/** What stands below the messages of a conversation or thread: the text box, or why the user can't write. */
+export function Dock({ messages, communityId, name }: Props) {
+  const { conversation: where, parent } = messages;
+  const group = groupOf(where.id);
+  const channel = communityId ? { id: where.id, communityId } : undefined;
+  if (communityId && isPendingIn(communityId)) return <PendingNotice communityId={communityId} />;
+  if (communityId && timeoutIn(communityId)) return <TimeoutNotice communityId={communityId} />;
+  if (channel && lacks("CREATE_MESSAGE", channel)) return <ReadOnlyNote channel={channel} />;
+  if (group && !group.isGroup && othersIn(group).some(isBlocked))
+    return <Note>{`${text.people.youBlocked(nameOfGroup(where.id))} ${text.trouble.noWriting}`}</Note>;
+  const slowMode = parent ? 0 : slowModeIn(where.id);
+  const createPoll = () => openDialog(() => import("./new-poll"), { where, parentId: parent });
+  const replyTarget = replyTargetOf(parent ?? where.id);
+  return (
+    <>
+      {group?.otherUserDeleted && <Note>{text.people.otherUserDeleted}</Note>}
+      {group?.members.length === 2 && <PrivacyNote key={group.id} groupId={group.id} />}
+      {slowMode > 0 && <SlowModeNote seconds={slowMode} messages={messages} />}
+      {replyTarget && <ReplyBar draftId={parent ?? where.id} target={replyTarget} />}
+      <Boundary key={parent ?? where.id}>
+        <Composer
+          where={where}
+          name={name}
+          parentId={parent}
+          mayAttach={!channel || !lacks("ATTACH_FILES", channel)}
+          mayEmbed={!channel || !lacks("EMBED_LINKS", channel)}
+          onPoll={channel && lacks("CREATE_POLL", channel) ? undefined : createPoll}
+          CommandInput={hasBots(where) === false ? undefined : CommandInput}
+        />
+      </Boundary>
+    </>
+  );
+}
+
+const Note = ({ children }: { children: string }) => (
+  <p class={css.note} role="status">
+    {children}
+  </p>
+);

@@ -1,0 +1,263 @@
+import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings } from "lucide";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { PendingNotice, TimeoutNotice } from "../manage/notice";
+import { openDialog } from "../manage/open";
+import { Nest } from "../parts/bird";
+import { MessageBoundary } from "../parts/boundary";
+import { Button, IconButton } from "../parts/button";
+import { Choice } from "../parts/choice";
+import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
+import { Select } from "../parts/select";
+import { toastFailure } from "../parts/toast";
+import { useLoad, useSettled } from "../parts/use-load";
+import { isBlocked } from "../state/block";
+import { isPendingIn } from "../state/joining";
+import { onKeys } from "../state/key";
+import { panel } from "../state/panel";
+import { lacks, may } from "../state/permission";
+import { followPosts, loadMorePosts, loadPosts } from "../state/post";
+import { type PostList, type PostQuery, shownPosts } from "../state/post-list";
+import type { Loadable } from "../state/resource";
+import { route } from "../state/route";
+import { timeoutIn } from "../state/timeout";
+import { isAttentive, markRead, unreadOf } from "../state/unread";
+import type { MessageWindow } from "../state/window";
+import { forum as words } from "../text/forum";
+import { command, read } from "../wire/connection";
+import type { Channel, Forum as ForumSettings } from "../wire/types";
+import * as css from "./forum.module.css";
+import { enterForm, isAtForm, leaveEntry, openPost } from "./forum-history";
+import { Guidelines, NewPost } from "./new-post";
+import { PostRow } from "./post-row";
+import { existingTags, TagButtons } from "./tags";
+
+interface Props {
+  channel: Channel;
+  forum: ForumSettings;
+  /** The first messages of the posts. */
+  messages: MessageWindow;
+}
+
+/** What a forum shows in place of messages: its posts with search and filters, or the form for a new one. */
+export function Forum({ channel, forum, messages }: Props) {
+  const [isWriting, setWriting] = useState(isAtForm);
+  useLayoutEffect(() => setWriting(isAtForm()), [route.value]);
+  const [typed, setTyped] = useState("");
+  const [chosenSort, setSort] = useState<PostQuery["sort"]>();
+  const [chosenTags, setTags] = useState<string[]>([]);
+  const [solved, setSolved] = useState<PostQuery["solved"]>("");
+  const q = useSettled(typed.trim());
+  const sort = chosenSort ?? forum.defaultSort;
+  const tags = existingTags(forum, chosenTags);
+  const key = JSON.stringify([sort, tags, solved, q]);
+  const query = useMemo(() => ({ channelId: channel.id, sort, tags, solved, q }), [key]);
+  const list = useLoad("posts", key, () => loadPosts(query));
+  useLayoutEffect(() => followPosts(list, query), [query]);
+  useLinkedPost();
+  useMarkChannelRead(messages);
+  const root = useRef<HTMLDivElement>(null);
+  const links = () => [...(root.current?.querySelectorAll<HTMLElement>("[data-post]") ?? [])];
+  useFocusAfterPost(links);
+
+  const { communityId } = channel;
+  const mayPost = !lacks("CREATE_MESSAGE", channel) && !isPendingIn(communityId) && !timeoutIn(communityId);
+  const clearFilters = () => {
+    setTyped("");
+    setTags([]);
+    setSolved("");
+  };
+  const write = () => {
+    enterForm(channel);
+    setWriting(true);
+  };
+  const endWriting = (postId?: string) => {
+    setWriting(false);
+    if (postId) {
+      clearFilters();
+      openPost(channel, postId);
+    } else {
+      leaveEntry();
+      requestAnimationFrame(() => root.current?.querySelector("button")?.focus());
+    }
+  };
+  if (isWriting) return <NewPost channel={channel} forum={forum} onEnd={endWriting} />;
+
+  const move = (step: number) => (event: KeyboardEvent) => {
+    const all = links();
+    const from = all.findIndex((link) => link.closest("li")?.contains(event.target as Node));
+    (all[from + step] ?? (step < 0 ? root.current?.querySelector("input") : undefined))?.focus();
+  };
+  const listKeys = onKeys({
+    ArrowDown: move(1),
+    ArrowUp: move(-1),
+    Home: () => links()[0]?.focus(),
+    End: () => links().at(-1)?.focus(),
+    N: mayPost && write,
+  });
+  return (
+    <div ref={root} class={css.forum}>
+      <div class={css.controls}>
+        <div class={css.bar}>
+          <label class={css.search}>
+            <Icon of={Search} />
+            <input
+              type="search"
+              aria-label={words.search}
+              placeholder={words.search}
+              maxLength={512}
+              value={typed}
+              onInput={(event) => setTyped(event.currentTarget.value)}
+              onKeyDown={onKeys({ ArrowDown: move(1) })}
+            />
+          </label>
+          {mayPost && (
+            <Button kind="primary" icon={Plus} onClick={write}>
+              {words.newPost}
+            </Button>
+          )}
+          <span class={css.tools}>
+            <IconButton
+              icon={CheckCheck}
+              label={words.markAllRead}
+              onClick={() => command("post.markAllRead", { channelId: channel.id }).catch(toastFailure)}
+            />
+            {may("UPDATE_CHANNEL", channel) && (
+              <IconButton
+                icon={Settings}
+                label={words.settings}
+                onClick={() => openDialog(() => import("../manage/channel-edit"), { channel, firstTab: "forum" })}
+              />
+            )}
+          </span>
+        </div>
+        <div class={css.filters}>
+          <Choice
+            label={words.status}
+            value={solved}
+            onChange={setSolved}
+            options={[
+              { value: "", name: words.all },
+              { value: "false", name: words.unsolved },
+              { value: "true", name: words.solved },
+            ]}
+          />
+          <Select
+            label={words.sort}
+            value={sort}
+            disabled={!!q}
+            onChange={setSort}
+            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: words.sorts[value] }))}
+          />
+        </div>
+        {forum.tags.length > 0 && (
+          <fieldset class={css.tags} aria-label={words.filterByTag}>
+            <TagButtons forum={forum} chosen={tags} onChange={setTags} />
+          </fieldset>
+        )}
+      </div>
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys only move between the links inside */}
+      <div class={css.scroller} onKeyDown={listKeys}>
+        {isPendingIn(communityId) && <PendingNotice communityId={communityId} />}
+        {timeoutIn(communityId) && <TimeoutNotice communityId={communityId} />}
+        {forum.guidelines && !q && (
+          <details class={css.guidelines}>
+            <summary>
+              <Icon of={BookOpen} />
+              {words.guidelines}
+              <Icon of={ChevronDown} />
+            </summary>
+            <Guidelines text={forum.guidelines} />
+          </details>
+        )}
+        <LoadError of={list} />
+        <Posts list={list} query={query} mayPost={mayPost} onClearFilters={clearFilters} />
+      </div>
+    </div>
+  );
+}
+
+function Posts(props: { list: Loadable<PostList>; query: PostQuery; mayPost: boolean; onClearFilters: () => void }) {
+  const { list, query, mayPost, onClearFilters } = props;
+  const loaded = list.value;
+  const more = useRef<HTMLDivElement>(null);
+  const loadMore = () => loadMorePosts(list, query).catch(toastFailure);
+  useEffect(() => {
+    if (!more.current) return;
+    const observer = new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && loadMore());
+    observer.observe(more.current);
+    return () => observer.disconnect();
+  }, [query, loaded?.continuationToken]);
+  if (!loaded) return null;
+  const posts = shownPosts(loaded, query).filter(({ message }) => !isBlocked(message.authorId ?? ""));
+  const openId = panel.value?.show === "thread" ? panel.value.parentId : undefined;
+  const isEmpty = posts.length === 0 && !loaded.continuationToken && list.isCurrent;
+  if (isEmpty && (query.q || query.solved || query.tags.length > 0))
+    return (
+      <div class={css.empty} role="status">
+        <p>{words.noMatches}</p>
+        <Button onClick={onClearFilters}>{words.clearFilters}</Button>
+      </div>
+    );
+  if (isEmpty)
+    return (
+      <div class={css.empty}>
+        <Nest />
+        <h2>{words.emptyTitle}</h2>
+        {mayPost && <p>{words.emptyText}</p>}
+      </div>
+    );
+  return (
+    <>
+      <ul class={css.posts} aria-label={words.posts}>
+        {posts.map((post) => (
+          <MessageBoundary key={post.message.id} resetOn={post}>
+            <PostRow post={post} isOpen={post.message.id === openId} />
+          </MessageBoundary>
+        ))}
+      </ul>
+      {loaded.continuationToken && (
+        <div ref={more} class={css.more}>
+          <Button onClick={loadMore}>{words.morePosts}</Button>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Opens the post that the URL names. `openMessage` does that for a reply, and says if the message is gone. */
+function useLinkedPost() {
+  const request = route.value;
+  useEffect(() => {
+    if (request.at !== "community" || !request.messageId) return;
+    read("message.get", { id: request.messageId }).then(
+      ({ id, parentMessageId }) => {
+        if (!parentMessageId && route.peek() === request) panel.value = { show: "thread", parentId: id };
+      },
+      () => undefined,
+    );
+  }, [request]);
+}
+
+/** A look at the list marks the forum as read in the sidebar. Each post keeps its own mark. */
+function useMarkChannelRead(messages: MessageWindow) {
+  const hasNew = unreadOf(messages.conversation.id).messages > 0 && isAttentive.value && messages.loaded.value;
+  useEffect(() => {
+    if (!hasNew) return;
+    void messages.toEnd().then(() => {
+      const last = messages.rows.peek().at(-1);
+      if (last) markRead(messages.conversation, last.id);
+    });
+  }, [hasNew]);
+}
+
+/** When a post closes, its link gets the focus, so that the arrow keys go on from there. */
+function useFocusAfterPost(links: () => HTMLElement[]) {
+  const openId = panel.value?.show === "thread" ? panel.value.parentId : undefined;
+  const before = useRef(openId);
+  useEffect(() => {
+    if (before.current && !openId && document.activeElement === document.body)
+      (links().find((link) => link.dataset.post === before.current) ?? links()[0])?.focus();
+    before.current = openId;
+  }, [openId]);
+}

@@ -1,0 +1,153 @@
+import { Plus, SmilePlus, X } from "lucide";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { AnyEmoji } from "../emoji/image";
+import { pickEmoji } from "../emoji/pick";
+import { Button, IconButton } from "../parts/button";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { Icon } from "../parts/icon";
+import { useKeptFocus } from "../parts/kept-focus";
+import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
+import { type Conversation, conversationFields } from "../state/conversation";
+import { newUuid } from "../state/uuid";
+import { text } from "../text";
+import { locale } from "../text/format";
+import { polls } from "../text/polls";
+import { command } from "../wire/connection";
+import * as css from "./new-poll.module.css";
+
+const maxQuestion = 300;
+const maxAnswer = 55;
+const maxAnswers = 10;
+/** The form asks for this many answers. Further ones may stay empty. */
+const minAnswers = 2;
+const durationsInHours = [1, 4, 8, 24, 72, 168, 336, 768];
+
+function durationName(hours: number): string {
+  const [count, unit] = hours > 24 ? [hours / 24, "day"] : [hours, "hour"];
+  return new Intl.NumberFormat(locale(), { style: "unit", unit, unitDisplay: "long" }).format(count);
+}
+
+/** The field of an answer. `name` is its name in the form. */
+interface Slot {
+  name: string;
+  emoji?: string;
+}
+
+const newSlot = (): Slot => ({ name: newUuid() });
+
+interface Props {
+  where: Conversation;
+  /** In a thread, the id of its first message. */
+  parentId?: string;
+  onClose: () => void;
+}
+
+/** The dialog that creates a poll. */
+export default function NewPoll({ where, parentId, onClose }: Props) {
+  const [nonce] = useState(newUuid);
+  const [slots, setSlots] = useState(() => Array.from({ length: minAnswers }, newSlot));
+  const [hours, setHours] = useState("24");
+  const [multiple, setMultiple] = useState(false);
+  const submit = async (values: Values) => {
+    await command("poll.create", {
+      ...conversationFields(where),
+      parentMessageId: parentId,
+      question: values.question ?? "",
+      answers: slots.map(({ name, emoji }) => ({ text: values[name]?.trim() ?? "", emoji })).filter((a) => a.text),
+      multiple,
+      durationHours: Number(hours),
+      nonce,
+    });
+    onClose();
+  };
+  return (
+    <Dialog title={text.chat.createPoll} onClose={onClose}>
+      <Form submit={submit}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="question"
+              label={polls.question}
+              error={errors.question}
+              required
+              maxLength={maxQuestion}
+              autocomplete="off"
+            />
+            <AnswerFields slots={slots} errors={errors} onChange={setSlots} />
+            <SelectField
+              label={polls.duration}
+              value={hours}
+              options={durationsInHours.map((option) => ({ value: String(option), name: durationName(option) }))}
+              onChange={setHours}
+            />
+            <Rows>
+              <SwitchRow label={polls.allowMultiple} checked={multiple} onChange={setMultiple} />
+            </Rows>
+            <p class={css.note}>{polls.createNote}</p>
+            <SubmitActions label={text.chat.createPoll} disabled={busy} onCancel={onClose} />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
+
+interface FieldsProps {
+  slots: Slot[];
+  errors: Values;
+  onChange: (change: (slots: Slot[]) => Slot[]) => void;
+}
+
+function AnswerFields({ slots, errors, onChange }: FieldsProps) {
+  const list = useKeptFocus<HTMLDivElement>();
+  const countBefore = useRef(slots.length);
+  useLayoutEffect(() => {
+    if (slots.length > countBefore.current) [...(list.ref.current?.querySelectorAll("input") ?? [])].at(-1)?.focus();
+    countBefore.current = slots.length;
+  }, [slots.length]);
+  const toggleEmoji = async (slot: Slot, anchor: Element) => {
+    const emoji = slot.emoji ? undefined : await pickEmoji(anchor, { withCustom: true });
+    onChange((all) => all.map((other) => (other.name === slot.name ? { ...slot, emoji } : other)));
+  };
+  return (
+    <div class={css.answers} {...list}>
+      {slots.map((slot, i) => (
+        <div key={slot.name} class={css.answer}>
+          <TextField
+            name={slot.name}
+            label={polls.answer(i + 1)}
+            error={errors[slot.name]}
+            required={i < minAnswers}
+            maxLength={maxAnswer}
+            autocomplete="off"
+          />
+          <button
+            type="button"
+            class={css.emoji}
+            aria-label={(slot.emoji ? polls.removeEmoji : polls.addEmoji)(i + 1)}
+            title={(slot.emoji ? polls.removeEmoji : polls.addEmoji)(i + 1)}
+            onClick={(event) => toggleEmoji(slot, event.currentTarget)}
+          >
+            {slot.emoji ? <AnyEmoji emoji={slot.emoji} /> : <Icon of={SmilePlus} />}
+          </button>
+          {slots.length > minAnswers && (
+            <IconButton
+              icon={X}
+              label={polls.removeAnswer(i + 1)}
+              onClick={() => onChange((all) => all.filter(({ name }) => name !== slot.name))}
+            />
+          )}
+        </div>
+      ))}
+      {slots.length < maxAnswers && (
+        <Button kind="quiet" icon={Plus} onClick={() => onChange((all) => [...all, newSlot()])}>
+          {polls.addAnswer}
+        </Button>
+      )}
+    </div>
+  );
+}

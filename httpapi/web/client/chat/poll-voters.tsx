@@ -1,0 +1,61 @@
+import { useState } from "preact/hooks";
+import { PersonRow } from "../manage/person";
+import { Button } from "../parts/button";
+import { Dialog } from "../parts/dialog";
+import { LoadError } from "../parts/load-error";
+import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
+import { usePages } from "../parts/use-load";
+import { isCustomReaction } from "../state/emoji";
+import { pollOf } from "../state/poll";
+import { text } from "../text";
+import { manage } from "../text/managing";
+import { polls } from "../text/polls";
+import { read } from "../wire/connection";
+import type { Message, Poll } from "../wire/types";
+
+interface Props {
+  message: Message;
+  poll: Poll;
+  onClose: () => void;
+}
+
+/** The dialog that lists who has chosen each answer of a poll. */
+export default function PollVoters({ message, poll, onClose }: Props) {
+  const counts = pollOf(message).value?.results.counts ?? [];
+  const [answer, setAnswer] = useState(() => Math.max(0, counts.indexOf(Math.max(...counts))));
+  return (
+    <Dialog title={polls.votesTitle} onClose={onClose}>
+      <SelectField
+        label={polls.answerLabel}
+        value={String(answer)}
+        options={poll.answers.map(({ emoji = "", text: name }, i) => ({
+          value: String(i),
+          // An option can't show the picture of a custom emoji.
+          name: `${isCustomReaction(emoji) ? "" : emoji} ${name} (${polls.votes(counts[i] ?? 0)})`.trim(),
+        }))}
+        onChange={(value) => setAnswer(Number(value))}
+      />
+      <Voters key={answer} messageId={message.id} answer={answer} />
+    </Dialog>
+  );
+}
+
+function Voters({ messageId, answer }: { messageId: string; answer: number }) {
+  const { source, rows, more } = usePages("polls", messageId, async (continuationToken) => {
+    const page = await read("poll.voters", { messageId, answer, continuationToken });
+    return { rows: page.voters, next: page.continuationToken };
+  });
+  if (!rows) return source.failure ? <LoadError of={source} /> : <p>{text.common.loading}</p>;
+  if (rows.length === 0) return <p>{polls.noVotes}</p>;
+  return (
+    <>
+      <Rows>
+        {rows.map(({ id }) => (
+          <PersonRow key={id} userId={id} />
+        ))}
+      </Rows>
+      {more && <Button onClick={more}>{manage.showMore}</Button>}
+    </>
+  );
+}

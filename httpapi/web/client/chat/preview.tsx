@@ -1,0 +1,119 @@
+import { X } from "lucide";
+import { useState } from "preact/hooks";
+import { shownSize } from "../attachment/size";
+import { openDialog } from "../manage/open";
+import { Link } from "../markdown/link";
+import { fileUrl, previewUrl } from "../parts/avatar";
+import { IconButton } from "../parts/button";
+import { loadCode } from "../parts/code";
+import { freezeForLessMotion } from "../parts/freeze";
+import { toastFailure } from "../parts/toast";
+import { channelOf } from "../state/channel";
+import { me } from "../state/me";
+import { may } from "../state/permission";
+import { previews } from "../text/previews";
+import type { Attachment, Embed, EmbedPicture, Message } from "../wire/types";
+import * as card from "./embed.module.css";
+import * as css from "./preview.module.css";
+
+const thumbnailWidth = 72;
+
+/** The preview of a link: a card, or only an image if the link leads to one. */
+export function Preview({ embed, message }: { embed: Embed; message: Message }) {
+  const { link = "", title, description, author, site, image, thumbnail } = embed;
+  const [hasExpired, setHasExpired] = useState(false); // a retention period deletes images before their messages
+  const onError = () => setHasExpired(true);
+  const host = hostOf(link);
+  const large = image?.fileId && !hasExpired && <LargeImage image={image} host={host} onError={onError} />;
+  const remove = mayRemove(message) && (
+    <IconButton
+      icon={X}
+      class={css.remove}
+      label={previews.remove}
+      onClick={(event) => {
+        const row = event.currentTarget.closest<HTMLElement>("[data-message]");
+        openDialog(() => import("./remove-preview"), { id: message.id, link, row });
+      }}
+    />
+  );
+  if (!title && !description) {
+    const isWholeMessage = message.spans.length === 1 && message.spans[0]?.text?.trim() === link;
+    return large ? (
+      <div class={`${css.preview} ${isWholeMessage ? css.replacesText : ""}`}>
+        {large}
+        {remove}
+      </div>
+    ) : null;
+  }
+  return (
+    <div class={css.preview}>
+      <article class={`${card.card} ${css.card} ${large ? css.withImage : ""}`}>
+        <div class={card.main}>
+          {/* A page can call itself anything, so the host is always there. */}
+          <p class={card.small}>
+            {host}
+            {[site, author].map((name) => name && name !== host && [" · ", <bdi key={name}>{name}</bdi>])}
+          </p>
+          <h3 class={card.title} dir="auto">
+            <Link to={link}>{title || link}</Link>
+          </h3>
+          {description && (
+            <p class={css.description} dir="auto">
+              {description}
+            </p>
+          )}
+        </div>
+        {thumbnail?.fileId && !hasExpired && (
+          <img
+            class={card.corner}
+            src={fileUrl(thumbnail.fileId, thumbnailWidth)}
+            width={thumbnailWidth}
+            height={thumbnailWidth}
+            alt=""
+            loading="lazy"
+            onError={onError}
+          />
+        )}
+        {large && <div class={card.row}>{large}</div>}
+      </article>
+      {remove}
+    </div>
+  );
+}
+
+export const hostOf = (link = "") => (URL.canParse(link) ? new URL(link).host.replace(/^www\./, "") : "");
+
+function mayRemove({ authorId, channelId }: Message): boolean {
+  const channel = channelOf(channelId ?? "");
+  const mayModerate = channel && (may("DELETE_ANY_MESSAGE", channel) || may("DELETE_MESSAGE", channel));
+  return authorId === me.value?.id || !!mayModerate;
+}
+
+/** It has its size before it loads, and a click opens the viewer. */
+export function LargeImage({ image, host, onError }: { image: EmbedPicture; host: string; onError: () => void }) {
+  const file: Attachment = {
+    id: image.fileId ?? "",
+    filename: previews.image(host),
+    mimeType: image.mimeType ?? "",
+    fileType: "IMAGE",
+    size: 0,
+    hasThumbnail: false,
+    width: image.width ?? null,
+    height: image.height ?? null,
+  };
+  const [width, height] = shownSize(file, 3 / 2);
+  const room = { width: `${width}px`, aspectRatio: `${width} / ${height}` };
+  const view = () =>
+    loadCode(() => import("../attachment/viewer")).then((part) => part.viewPictures([file], 0), toastFailure);
+  return (
+    <button type="button" class={css.image} style={room} onClick={view}>
+      <img
+        src={previewUrl(file.id, 960)}
+        alt={file.filename}
+        loading="lazy"
+        onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
+        onError={onError}
+      />
+    </button>
+  );
+}

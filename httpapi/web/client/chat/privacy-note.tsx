@@ -1,0 +1,37 @@
+import { resource } from "../state/loader";
+import { loadReasonTexts, reasonTexts } from "../text/reasons";
+import { on, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
+import type { DirectRefusal, Reason } from "../wire/types";
+import * as css from "./dock.module.css";
+
+/** By DM: why privacy settings refuse the user's messages there; null if they don't. */
+const refusals = resource<string | null>({
+  subject: "directMessages",
+  maxAge: 0, // no event reports the other user's settings
+  async load(id) {
+    const { reason } = await read("dm.refusal", { id }).catch((failure: Failure): DirectRefusal => {
+      if (failure.temporary) throw failure;
+      return {}; // a node of an older release doesn't know the operation
+    });
+    if (reason) await loadReasonTexts();
+    return reason ?? null;
+  },
+});
+
+function reloadRefused() {
+  for (const refusal of refusals.all().values()) if (refusal.peek()) refusal.invalidate();
+}
+on("friendshipUpdated", reloadRefused);
+on("newDirectMessage", reloadRefused);
+
+/** Says why the user's messages in a DM would be refused. The text box stays, because that can end without an event. */
+export function PrivacyNote({ groupId }: { groupId: string }) {
+  const reason = refusals.at(groupId).value;
+  const explanation = reason && reasonTexts.value[reason as Reason];
+  return typeof explanation === "string" ? (
+    <p class={css.note} role="status">
+      {explanation}
+    </p>
+  ) : null;
+}

@@ -1,0 +1,28 @@
+import { Archive, Lock, Megaphone } from "lucide";
+import { Icon } from "../parts/icon";
+import { channelOf } from "../state/channel";
+import { roleName, roleSummaries } from "../state/member-role";
+import { type ChannelRef, permissionsOf } from "../state/permission";
+import { text } from "../text";
+import { list } from "../text/format";
+import { overrideText } from "../text/overrides";
+import * as css from "./dock.module.css";
+
+const maxNamedRoles = 4;
+
+/** Says why the user can't send messages in a channel, and who can. It replaces the text box. */
+export function ReadOnlyNote({ channel }: { channel: ChannelRef }) {
+  const { archivedAt, preset } = channelOf(channel.id) ?? {};
+  const ids = permissionsOf(channel)?.postingRoleIds ?? [];
+  const posters = (roleSummaries(channel.communityId).value ?? []).filter(({ id }) => ids.includes(id)).map(roleName);
+  const named = posters.slice(0, maxNamedRoles);
+  if (posters.length > named.length) named.push(text.chat.others(posters.length - named.length));
+  const isReadOnly = preset === "READ_ONLY" || preset === "ANNOUNCEMENT";
+  const reason = isReadOnly ? overrideText.isReadOnly : text.trouble.noPermissionToWrite;
+  return (
+    <p class={css.note} role="status">
+      <Icon of={archivedAt ? Archive : preset === "ANNOUNCEMENT" ? Megaphone : Lock} />
+      {archivedAt ? overrideText.isArchived : `${reason} ${named.length ? overrideText.whoPosts(list(named)) : ""}`}
+    </p>
+  );
+}

@@ -1,0 +1,35 @@
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { toastFailure } from "../parts/toast";
+import { text } from "../text";
+import { previews } from "../text/previews";
+import { command } from "../wire/connection";
+
+interface Props {
+  /** The id of the message. */
+  id: string;
+  link: string;
+  /** The row of the message. It gets the focus, because the button that has opened the dialog disappears. */
+  row: HTMLElement | null;
+  onClose: () => void;
+}
+
+/** Asks whether to remove a link preview. */
+export default function RemovePreview({ id, link, row, onClose }: Props) {
+  const remove = () => {
+    onClose();
+    row?.focus({ preventScroll: true });
+    command("preview.remove", { id, link }).catch(toastFailure);
+  };
+  return (
+    <Dialog title={previews.removeTitle} onClose={onClose}>
+      <p>{previews.removeText}</p>
+      <DialogActions>
+        <Button onClick={onClose}>{text.common.cancel}</Button>
+        <Button kind="danger" onClick={remove}>
+          {previews.remove}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

@@ -1,0 +1,142 @@
+import { Bell, BellOff, Reply, X } from "lucide";
+import { useEffect, useRef } from "preact/hooks";
+import { excerptWithEmoji } from "../markdown/excerpt";
+import { Avatar } from "../parts/avatar";
+import { hueOf } from "../parts/bird";
+import { Button, IconButton } from "../parts/button";
+import { Icon } from "../parts/icon";
+import { toastFailure } from "../parts/toast";
+import { isBlocked } from "../state/block";
+import { channelOf } from "../state/channel";
+import { type Conversation, conversationOf } from "../state/conversation";
+import { onKeys } from "../state/key";
+import { me } from "../state/me";
+import { nameStyle } from "../state/member-role";
+import { nameHere } from "../state/nickname";
+import type { Outgoing } from "../state/outbox";
+import { type ReplyTarget, replyTargetOf, setReplyTarget } from "../state/reply";
+import { pathOf } from "../state/route";
+import { thread } from "../state/thread";
+import { loadedRows } from "../state/timeline";
+import { authorOf, isDeleted } from "../state/user";
+import { replying } from "../text/replying";
+import { on } from "../wire/connection";
+import type { Message, Span } from "../wire/types";
+import * as css from "./reply.module.css";
+
+const nameOfAuthor = (original: ReplyTarget) => original.name || nameHere(authorOf(original));
+
+/** The line above an inline reply that shows its original. */
+export function Quote({ message }: { message: Message }) {
+  const { replyTo, replyNotifies } = message;
+  if (!replyTo || replyTo.deletedAt)
+    return <i class={css.quote}>{replyTo ? replying.originalRemoved : replying.originalDeleted}</i>;
+  return (
+    <QuoteLink
+      where={conversationOf(message)}
+      original={{ ...replyTo, silent: !replyNotifies }}
+      spans={replyTo.spans}
+      isInThread={
+        message.parentMessageId !== null && (replyTo.parentMessageId ?? replyTo.id) === message.parentMessageId
+      }
+    />
+  );
+}
+
+/** The quote of a reply that is not sent yet. It has the original's text only if that message is loaded. */
+export function OutgoingQuote({ message: { where, parent, reply } }: { message: Outgoing }) {
+  const open = thread.value;
+  const loaded = parent && open ? [open.parent, ...open.replies.rows.peek()] : loadedRows(where);
+  const spans = loaded.find(({ id }) => id === reply?.id)?.spans;
+  return reply ? <QuoteLink where={where} original={reply} spans={spans} isInThread={parent !== undefined} /> : null;
+}
+
+interface QuoteLinkProps {
+  where: Conversation;
+  original: ReplyTarget;
+  spans: Span[] | undefined;
+  /** Whether the open thread shows both the reply and its original. */
+  isInThread: boolean;
+}
+
+function QuoteLink({ where, original, spans, isInThread }: QuoteLinkProps) {
+  const { id, authorId, name, silent } = original;
+  const communityId = channelOf(where.id)?.communityId;
+  const author = authorOf(original);
+  const userId = (!isDeleted(authorId) && authorId) || "";
+  const scrollInThread = (event: MouseEvent) => {
+    event.preventDefault();
+    const replies = thread.peek()?.replies;
+    if (replies?.parent === id) replies.target.value = { messageId: id, highlight: true };
+    else replies?.goTo(id, { highlight: true }).catch(toastFailure);
+  };
+  return (
+    <a
+      class={css.quote}
+      href={communityId ? pathOf.channel(communityId, where.id, id) : pathOf.group(where.id, id)}
+      onClick={isInThread ? scrollInThread : undefined}
+    >
+      {isBlocked(userId) ? (
+        <i>{replying.originalBlocked}</i>
+      ) : (
+        <>
+          {author && !name && <Avatar user={author} size="tiny" />}
+          <b
+            data-hue={hueOf(userId)}
+            style={nameStyle(communityId, userId)}
+            title={replying.replyingTo(nameOfAuthor(original))}
+          >
+            {!silent && userId && "@"}
+            {nameOfAuthor(original)}
+          </b>
+          <span dir="auto">{spans && (excerptWithEmoji(spans, communityId) || <i>{replying.attachment}</i>)}</span>
+        </>
+      )}
+    </a>
+  );
+}
+
+/** The bar above the text box while its draft is an inline reply. */
+export function ReplyBar({ draftId, target }: { draftId: string; target: ReplyTarget }) {
+  const bar = useRef<HTMLDivElement>(null);
+  const dock = () => bar.current?.parentElement;
+  const cancel = () => {
+    if (bar.current?.contains(document.activeElement)) dock()?.querySelector("textarea")?.focus();
+    setReplyTarget(draftId, undefined);
+  };
+  useEffect(() => {
+    const element = dock();
+    const handleKey = onKeys({ Escape: cancel });
+    element?.addEventListener("keydown", handleKey);
+    return () => element?.removeEventListener("keydown", handleKey);
+  }, [draftId]);
+  const name = nameOfAuthor(target);
+  const canNotify = !isDeleted(target.authorId) && target.authorId !== me.value?.id;
+  return (
+    <div ref={bar} class={css.bar}>
+      <Icon of={Reply} />
+      <p role="status">{replying.replyingTo(name)}</p>
+      {canNotify && (
+        <Button
+          kind="quiet"
+          size="small"
+          icon={target.silent ? BellOff : Bell}
+          role="switch"
+          aria-checked={!target.silent}
+          aria-label={replying.notify(name)}
+          onMouseDown={(event) => event.preventDefault()} // the text box keeps the focus, and a phone its keyboard
+          onClick={() => setReplyTarget(draftId, { ...target, silent: !target.silent })}
+        >
+          {target.silent ? replying.silent : replying.notifying}
+        </Button>
+      )}
+      <IconButton icon={X} label={replying.cancel} shortcut="Esc" onClick={cancel} />
+    </div>
+  );
+}
+
+// A draft stops being a reply when its original is deleted, because the server would refuse it.
+on("deleteMessage", (event) => {
+  for (const draftId of [conversationOf(event).id, thread.peek()?.parent.id ?? ""])
+    if (replyTargetOf(draftId)?.id === event.messageId) setReplyTarget(draftId, undefined);
+});

@@ -1,0 +1,56 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { changeThread, channelAround, maxThreadName, moderatesThread } from "../state/thread-name";
+import { text } from "../text";
+import { forum as words } from "../text/forum";
+import type { Message } from "../wire/types";
+import { existingTags, TagField } from "./tags";
+
+/** The dialog that names a thread, or changes the title and the tags of a post. */
+export default function EditThread({ first, onClose }: { first: Message; onClose: () => void }) {
+  const thread = first.extra?.thread;
+  const forum = channelAround(first)?.forum;
+  const [changedTags, setTags] = useState<string[]>();
+  const submit = async ({ name }: Values) => {
+    await changeThread(first, { name, tagIds: changedTags && existingTags(forum, changedTags) });
+    onClose();
+  };
+  return (
+    <Dialog title={forum ? words.editPost : thread ? words.renameThread : words.nameThread} onClose={onClose}>
+      <Form submit={submit}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="name"
+              label={forum ? words.title : words.threadName}
+              defaultValue={thread?.name}
+              error={errors.name}
+              required
+              maxLength={maxThreadName}
+              autocomplete="off"
+            />
+            {forum && (
+              <TagField
+                forum={forum}
+                moderates={moderatesThread(first)}
+                chosen={existingTags(forum, changedTags ?? thread?.tagIds)}
+                onChange={setTags}
+              />
+            )}
+            <DialogActions>
+              <Button kind="quiet" onClick={onClose}>
+                {text.common.cancel}
+              </Button>
+              <Button kind="primary" type="submit" disabled={busy}>
+                {text.common.save}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,83 @@
+import { X } from "lucide";
+import { useLayoutEffect } from "preact/hooks";
+import { excerptWithEmoji } from "../markdown/excerpt";
+import { Avatar } from "../parts/avatar";
+import { MessageBoundary } from "../parts/boundary";
+import { Button, IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
+import { toastFailure } from "../parts/toast";
+import { isBlocked } from "../state/block";
+import { ownSpans, shownSpans } from "../state/extra";
+import { onKeys } from "../state/key";
+import { nameHere } from "../state/nickname";
+import { panel } from "../state/panel";
+import { loadMoreThreads, threadsIn } from "../state/thread-list";
+import { authorOf, deletedUser } from "../state/user";
+import { text } from "../text";
+import { ago } from "../text/format";
+import type { Message } from "../wire/types";
+import * as frame from "./pins.module.css";
+import { UnseenReplies } from "./thread-link";
+import * as css from "./thread-list.module.css";
+
+const close = () => {
+  panel.value = undefined;
+};
+
+/** The panel with the threads of a channel. */
+export function ThreadList({ channelId }: { channelId: string }) {
+  const list = threadsIn(channelId);
+  useLayoutEffect(() => () => list.clear(), [list]);
+  const threads = list.value?.threads.filter(({ authorId }) => !isBlocked(authorId ?? ""));
+  return (
+    <aside class={frame.pins} aria-label={text.chat.threads} onKeyDown={onKeys({ Escape: close })}>
+      <header class={frame.head}>
+        <h2>{text.chat.threads}</h2>
+        <IconButton icon={X} label={text.common.close} onClick={close} />
+      </header>
+      <LoadError of={list} />
+      {threads?.length === 0 && <p class={frame.empty}>{text.chat.noThreads}</p>}
+      <ul class={frame.list}>
+        {threads?.map((message) => (
+          <MessageBoundary key={message.id} resetOn={message}>
+            <ThreadRow message={message} />
+          </MessageBoundary>
+        ))}
+        {list.value?.continuationToken && (
+          <li class={css.more}>
+            <Button size="small" onClick={() => loadMoreThreads(channelId).catch(toastFailure)}>
+              {text.chat.olderThreads}
+            </Button>
+          </li>
+        )}
+      </ul>
+    </aside>
+  );
+}
+
+function ThreadRow({ message }: { message: Message }) {
+  const author = authorOf(message);
+  const open = () => {
+    panel.value = { show: "thread", parentId: message.id };
+  };
+  return (
+    <li>
+      <button type="button" class={css.thread} onClick={open}>
+        {message.extra?.thread?.name && <b dir="auto">{message.extra.thread.name}</b>}
+        <span class={css.line}>
+          <Avatar user={author ?? deletedUser()} size="tiny" />
+          <b dir="auto">{message.extra?.name || nameHere(author)}</b>
+        </span>
+        <span class={css.excerpt} dir="auto">
+          {excerptWithEmoji(message.extra?.thread ? ownSpans(message) : shownSpans(message)) ||
+            message.attachments.map(({ filename }) => filename).join(", ")}
+        </span>
+        <small class={css.line}>
+          <b>{text.chat.replyCount(message.replyCount)}</b>
+          <UnseenReplies parentId={message.id} />
+          {message.lastReplyAt && <time dateTime={message.lastReplyAt}>{ago(message.lastReplyAt)}</time>}
+        </small>
+      </button>
+    </li>
+  );
+}

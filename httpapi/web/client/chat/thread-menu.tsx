@@ -1,0 +1,74 @@
+import { CircleCheck, CircleDashed, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
+import { type MenuProps, openDialog } from "../manage/open";
+import { copyAndConfirm } from "../parts/clipboard";
+import { Menu, MenuItem } from "../parts/menu";
+import { toastFailure } from "../parts/toast";
+import { me } from "../state/me";
+import { may } from "../state/permission";
+import { pin, unpin } from "../state/pin";
+import { pathOf } from "../state/route";
+import { changeThread, channelAround, mayChangeThread, moderatesThread } from "../state/thread-name";
+import { text } from "../text";
+import { forum as words } from "../text/forum";
+import type { Message } from "../wire/types";
+import { confirmDelete } from "./delete-message";
+
+/** The menu of a post or named thread. */
+export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
+  const channel = channelAround(first);
+  const thread = first.extra?.thread;
+  if (!channel || !thread) return null;
+  const isPost = !!channel.forum;
+  const mayChange = mayChangeThread(first);
+  const moderates = moderatesThread(first);
+  const isOwn = first.authorId === me.value?.id;
+  const isOwnAlone = isOwn && first.replyCount === 0;
+  const link = `${location.origin}${pathOf.channel(channel.communityId, channel.id)}?thread=${first.id}`;
+  return (
+    <Menu label={thread.name || words.untitled} titled {...menu}>
+      {mayChange && isPost && (
+        <MenuItem
+          icon={thread.solved ? CircleDashed : CircleCheck}
+          onClick={() => changeThread(first, { solved: !thread.solved }).catch(toastFailure)}
+        >
+          {thread.solved ? words.markUnsolved : words.markSolved}
+        </MenuItem>
+      )}
+      {mayChange && (
+        <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./thread-edit"), { first })}>
+          {isPost ? words.editPost : words.renameThread}
+        </MenuItem>
+      )}
+      <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
+        {text.chat.copyLink}
+      </MenuItem>
+      {isPost && may(first.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && (
+        <MenuItem
+          icon={first.pinned ? PinOff : Pin}
+          onClick={() => (first.pinned ? unpin(first) : pin(first)).catch(toastFailure)}
+        >
+          {first.pinned ? words.unpin : words.pin}
+        </MenuItem>
+      )}
+      {mayChange && moderates && (
+        <MenuItem
+          icon={thread.locked ? LockOpen : Lock}
+          onClick={() => changeThread(first, { locked: !thread.locked }).catch(toastFailure)}
+        >
+          {thread.locked ? words.unlock : words.lock}
+        </MenuItem>
+      )}
+      {(moderates || isOwnAlone || (isOwn && isPost && !thread.emptied)) && (
+        <MenuItem
+          icon={Trash2}
+          danger
+          onClick={() =>
+            moderates && !isOwnAlone ? openDialog(() => import("./thread-remove"), { first }) : confirmDelete(first)
+          }
+        >
+          {isPost ? words.deletePost : words.deleteThread}
+        </MenuItem>
+      )}
+    </Menu>
+  );
+}

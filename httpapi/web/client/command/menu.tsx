@@ -1,0 +1,49 @@
+import { MenuItem } from "../parts/menu";
+import { channelOf } from "../state/channel";
+import type { Conversation } from "../state/conversation";
+import { narrow, panel } from "../state/panel";
+import { lacks } from "../state/permission";
+import { commands } from "../text/commands";
+import type { BotCommand } from "../wire/types";
+import { labelOf } from "./catalog";
+import * as css from "./menu.module.css";
+import { BotAvatar } from "./offer";
+import { runCommand } from "./run";
+import { botName, commandsIn } from "./usable";
+
+export interface CommandItemsProps {
+  type: "USER" | "MESSAGE";
+  /** The user or message. */
+  targetId: string;
+  where: Conversation;
+  /** In a thread, the id of its first message. */
+  parentId?: string;
+  onDone?: () => void;
+}
+
+/** The entries for the commands of bots, at the end of the menu of a user or message. */
+export function CommandItems({ type, targetId, where, parentId, onDone }: CommandItemsProps) {
+  const channel = channelOf(where.id);
+  const open = panel.value;
+  // A forum shows no messages outside of its posts.
+  const parentMessageId = parentId ?? (channel?.forum && open?.show === "thread" ? open.parentId : undefined);
+  if (channel && (lacks("CREATE_MESSAGE", channel) || (channel.forum && !parentMessageId))) return null;
+  const usable = commandsIn(where).value?.filter((command) => command.type === type) ?? [];
+  if (usable.length === 0) return null;
+  const run = (command: BotCommand) => {
+    onDone?.();
+    if (narrow.peek() && open?.show === "members") panel.value = undefined; // it would cover the answer
+    const request = { commandId: command.id, targetId, parentMessageId };
+    runCommand({ where, botId: command.botId, label: labelOf(command), request });
+  };
+  return (
+    <div class={css.commands} role="group" aria-label={commands.commands}>
+      {usable.map((command) => (
+        <MenuItem key={command.id} onClick={() => run(command)}>
+          <BotAvatar id={command.botId} />
+          <bdi>{labelOf(command)}</bdi> <small>{botName(command.botId)}</small>
+        </MenuItem>
+      ))}
+    </div>
+  );
+}

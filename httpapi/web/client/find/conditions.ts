@@ -1,0 +1,79 @@
+import { channelsIn } from "../state/channel";
+import { me } from "../state/me";
+import { nameIn } from "../state/nickname";
+import { nameOf } from "../state/user";
+import type { SearchMessages } from "../wire/types";
+import { findAuthors } from "./author";
+import { type FilterName, findNamed, periodOf, type TypedSearch } from "./typed-filters";
+
+/** A filter for messages with files: any files, or those of one type. */
+export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
+
+/** The filters of a search as the server takes them. */
+export type Conditions = Partial<
+  Pick<SearchMessages, "authorId" | "channelId" | "hasAttachment" | "fileType" | "after" | "before">
+>;
+
+/** A typed filter whose value means nothing, or several things. */
+export interface UnknownValue {
+  filter: FilterName;
+  value: string;
+}
+
+export const filesCondition = (files: Files): Conditions => ({
+  hasAttachment: "true",
+  fileType: files === "any" ? undefined : files,
+});
+
+const namesOfFiles: [Files, ...string[]][] = [
+  ["any", "file", "attachment", "datei"],
+  ["IMAGE", "image", "picture", "bild"],
+  ["VIDEO", "video"],
+  ["AUDIO", "audio", "sound"],
+  ["DOCUMENT", "document", "dokument"],
+];
+
+/** How many users are compared with the name after `from:`. */
+const maxAuthors = 20;
+
+type Resolve = (value: string, communityId?: string) => Conditions | undefined | Promise<Conditions | undefined>;
+
+const resolvers: Record<FilterName, Resolve> = {
+  async from(name, communityId) {
+    if (/^(me|mir)$/i.test(name)) return { authorId: me.peek()?.id };
+    const users = await findAuthors(name, communityId, maxAuthors);
+    const author = findNamed(name, users, (user) => [user.username, nameIn(communityId, user), nameOf(user)]);
+    return author && { authorId: author.id };
+  },
+  in(name, communityId) {
+    const channels = communityId ? (channelsIn(communityId).value ?? []).filter(({ type }) => type === "TEXT") : [];
+    const channel = findNamed(name, channels, (channel) => [channel.name]);
+    return channel && { channelId: channel.id };
+  },
+  has(name) {
+    const [files] = findNamed(name, namesOfFiles, ([, ...names]) => names) ?? [];
+    return files && filesCondition(files);
+  },
+  before(date) {
+    const period = periodOf(date);
+    return period && { before: period.start.toISOString() };
+  },
+  after(date) {
+    const period = periodOf(date);
+    return period && { after: new Date(period.end.getTime() - 1).toISOString() }; // the server excludes the bound
+  },
+};
+
+/** Turns typed filters into conditions, or finds the first one that it can't. */
+export async function resolveFilters(
+  values: TypedSearch["values"],
+  communityId?: string,
+): Promise<Conditions | UnknownValue> {
+  const conditions: Conditions = {};
+  for (const [filter, value] of Object.entries(values) as [FilterName, string][]) {
+    const resolved = await resolvers[filter](value, communityId);
+    if (!resolved) return { filter, value };
+    Object.assign(conditions, resolved);
+  }
+  return conditions;
+}

@@ -1,0 +1,67 @@
+import { fold } from "./match";
+
+/** The filters that can be typed into the search field, as in `from:bea`. */
+export type FilterName = "from" | "in" | "has" | "before" | "after";
+
+export interface TypedSearch {
+  /** What remains without the filters. */
+  words: string;
+  values: Partial<Record<FilterName, string>>;
+}
+
+/** Matches a phrase, in which nothing is a filter, or else a filter. A value with spaces needs quotation marks. */
+const phraseOrFilter =
+  /["“„][^"“”]*["“”]|(?<=^|\s)(from|in|has|before|after):(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\S*))/gi;
+
+/** Separates the filters from the words. The last filter of a kind counts, and one without a value is ignored. */
+export function parseSearch(typed: string): TypedSearch {
+  const values: TypedSearch["values"] = {};
+  const words = typed.replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
+    if (!name) return all;
+    const value = (quoted ?? plain)?.trim();
+    if (value) values[name.toLowerCase() as FilterName] = value;
+    return "";
+  });
+  return { words: words.replace(/\s+/g, " ").trim(), values };
+}
+
+/** The time from `start` until just before `end`. */
+export interface Period {
+  start: Date;
+  end: Date;
+}
+
+const daysAgoByName = new Map(Object.entries({ today: 0, heute: 0, yesterday: 1, gestern: 1 }));
+
+/** The period that "2024-03-14", "14.3.2024", "2024-03", "2024", "today" or "yesterday" means in the user's time zone. */
+export function periodOf(value: string, now = new Date()): Period | undefined {
+  const daysAgo = daysAgoByName.get(value.toLowerCase());
+  if (daysAgo !== undefined) return dayOf(now.getFullYear(), now.getMonth(), now.getDate() - daysAgo);
+  const iso = value.replace(/^(\d+)\.(\d+)\.(\d+)$/, "$3-$2-$1");
+  if (!/^[12]\d{3}(-\d\d?){0,2}$/.test(iso)) return undefined;
+  const [year = 0, month, day] = iso.split("-").map(Number);
+  if (month === undefined) return { start: new Date(year, 0), end: new Date(year + 1, 0) };
+  const period =
+    day === undefined ? { start: new Date(year, month - 1), end: new Date(year, month) } : dayOf(year, month - 1, day);
+  return period.start.getMonth() === month - 1 ? period : undefined; // Date turns 30 February into a day in March
+}
+
+const dayOf = (year: number, monthIndex: number, day: number): Period => ({
+  start: new Date(year, monthIndex, day),
+  end: new Date(year, monthIndex, day + 1),
+});
+
+/** The candidate with this name, else the only one with a name that begins so. Earlier names of a candidate count more. */
+export function findNamed<T>(
+  name: string,
+  candidates: readonly T[],
+  namesOf: (candidate: T) => string[],
+): T | undefined {
+  const wanted = fold(name);
+  const ranked = candidates.map((candidate) => ({ candidate, names: namesOf(candidate).map(fold) }));
+  const [exact] = ranked
+    .filter(({ names }) => names.includes(wanted))
+    .sort((a, b) => a.names.indexOf(wanted) - b.names.indexOf(wanted));
+  const beginning = ranked.filter(({ names }) => names.some((other) => other.startsWith(wanted)));
+  return (exact ?? (beginning.length === 1 ? beginning[0] : undefined))?.candidate;
+}

@@ -1,0 +1,34 @@
+import type { Scan } from "./mark";
+import { expandAtoms, isWord, type Node, textNode } from "./tree";
+
+/** The characters that end an address. */
+const stop = /[\s<>"`„“”«»‹›…，。、！？；：（）「」【】]/;
+
+/** Reads an address that stands in the text without brackets. It ends where a reader sees it end. */
+export function readAddress(scan: Scan): Node | undefined {
+  const { source, atoms, at, openers } = scan;
+  if (isWord(source[at - 1])) return undefined;
+  let end = scan.end;
+  for (let brackets = 0; end < source.length; end++) {
+    const char = source[end] ?? "";
+    if ("([{".includes(char)) brackets++;
+    if (stop.test(char) || source.startsWith("||", end) || (")]}".includes(char) && brackets-- === 0)) break;
+    if (char === "\uFDD0" && !continuesAddress(scan, end)) break;
+  }
+  // Punctuation at the end belongs to the sentence, and marks belong to the formats that they can close.
+  let closers = openers.map(({ mark }) => mark).join("");
+  for (; end > scan.end + 1; end--) {
+    const char = source[end - 1] ?? "";
+    if (closers.includes(char)) closers = closers.replace(char, "");
+    else if (!".,;:!?'‘’|،؟".includes(char)) break;
+  }
+  scan.end = end;
+  const text = expandAtoms(source.slice(at, end), atoms);
+  return { type: "link", detail: /^w/i.test(text) ? `https://${text}` : text, children: [textNode(text)] };
+}
+
+/** Whether the atom at an index is part of the address before it, as in example.org/@channel. */
+function continuesAddress({ source, atoms }: Scan, at: number): boolean {
+  const { type, text } = atoms[Number(source.slice(at + 1, source.indexOf("\uFDD1", at)))] ?? {};
+  return type === "mention" && !!text && text[0] !== "<" && !(text[0] === "@" && isWord(source[at - 1]));
+}

@@ -1,0 +1,45 @@
+import { useState } from "preact/hooks";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { keepUsers } from "../state/user";
+import { explain } from "../text/failure";
+import { moderating } from "../text/moderating";
+import { read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
+import { openDialog } from "./open";
+import * as css from "./page.module.css";
+
+/** The dialog that finds any user by username, and then opens the dialog for the ban. */
+export default function BanByName({ communityId, onClose }: { communityId: string; onClose: () => void }) {
+  const [name, setName] = useState("");
+  const [error, setError] = useState("");
+  const username = name.trim().replace(/^@/, "");
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    try {
+      const user = await read("user.byName", { name: username });
+      keepUsers([user]);
+      onClose();
+      await openDialog(() => import("./sanction"), { communityId, userId: user.id, kind: "ban" });
+    } catch (failure) {
+      setError((failure as Failure).status === 404 ? moderating.noSuchUser : explain(failure));
+    }
+  };
+  return (
+    <Dialog title={moderating.banByName} onClose={onClose}>
+      <form class={css.form} onSubmit={submit}>
+        <p class={css.lead}>{moderating.banByNameHint}</p>
+        <TextField
+          name="username"
+          label={moderating.username}
+          autocomplete="off"
+          autocapitalize="none"
+          value={name}
+          error={error}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+        <SubmitActions label={moderating.findUser} disabled={!username} onCancel={onClose} />
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,93 @@
+import { Plus, Trash2 } from "lucide";
+import { useState } from "preact/hooks";
+import { Avatar } from "../parts/avatar";
+import { Button, IconButton } from "../parts/button";
+import { TextField } from "../parts/field";
+import { Form, FormActions, type Values } from "../parts/form";
+import { LoadError } from "../parts/load-error";
+import { Row, Rows } from "../parts/rows";
+import { useRead } from "../parts/use-load";
+import { authorOf, nameOf, type User } from "../state/user";
+import { bots } from "../text/bots";
+import { command } from "../wire/connection";
+import { type BotLink, parseBotLink } from "./bot-link";
+import { openDialog } from "./open";
+import * as css from "./page.module.css";
+
+/** The page with the bots of a community. */
+export function CommunityBots({ communityId }: { communityId: string }) {
+  const list = useRead("bots", "bot.listInCommunity", { communityId });
+  const members = list.value;
+  const [linkError, setLinkError] = useState<string>();
+  const notAdded = useRead("bots", "bot.list", {}).value?.filter(
+    (own) => members && !own.banned && !members.some(({ user }) => user.id === own.user.id),
+  );
+  const add = (link: BotLink) =>
+    openDialog(() => import("./add-bot"), { link, communityId, onAdd: () => list.reload() });
+  const addByLink = async ({ link = "" }: Values) => {
+    const parsed = parseBotLink(link);
+    setLinkError(parsed ? undefined : bots.badLink);
+    if (parsed) await add(parsed);
+  };
+  const confirmRemoval = (bot: User) =>
+    openDialog(() => import("./confirm"), {
+      title: bots.removeTitle(nameOf(bot)),
+      note: bots.removeNote,
+      button: bots.remove,
+      action: () => command("bot.remove", { communityId, botId: bot.id }).then(() => void list.reload()),
+    });
+  return (
+    <>
+      <p class={css.lead}>{bots.communityLead}</p>
+      <section class={css.section}>
+        <LoadError of={list} />
+        {members?.length === 0 && <p class={css.none}>{bots.none}</p>}
+        <Rows>
+          {members?.map(({ user, ownerId }) => (
+            <Row
+              key={user.id}
+              start={<Avatar user={user} presence />}
+              title={nameOf(user)}
+              hint={bots.ownedBy(nameOf(authorOf({ authorId: ownerId })))}
+            >
+              <IconButton icon={Trash2} label={bots.removeOf(nameOf(user))} onClick={() => confirmRemoval(user)} />
+            </Row>
+          ))}
+        </Rows>
+      </section>
+      <section class={css.section}>
+        <Form submit={addByLink}>
+          {({ errors }) => (
+            <>
+              <TextField
+                name="link"
+                label={bots.linkOrId}
+                hint={bots.linkOrIdHint}
+                error={errors.link ?? linkError}
+                required
+                autocomplete="off"
+              />
+              <FormActions>
+                <Button type="submit" kind="primary">
+                  {bots.add}
+                </Button>
+              </FormActions>
+            </>
+          )}
+        </Form>
+      </section>
+      {!!notAdded?.length && (
+        <section class={css.section}>
+          <h2>{bots.yourBots}</h2>
+          <Rows>
+            {notAdded.map(({ user }) => (
+              <Row key={user.id} start={<Avatar user={user} />} title={nameOf(user)}>
+                <IconButton icon={Plus} label={bots.addTitle(nameOf(user))} onClick={() => add({ botId: user.id })} />
+              </Row>
+            ))}
+          </Rows>
+        </section>
+      )}
+    </>
+  );
+}

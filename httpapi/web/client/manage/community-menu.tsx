@@ -1,0 +1,89 @@
+import { Bell, BookOpen, Eye, FolderPlus, LogOut, Pencil, Plus, Settings, Tags, UserPlus } from "lucide";
+import { Menu, MenuItem } from "../parts/menu";
+import { firstPage } from "../settings/community-pages";
+import { channelsIn } from "../state/channel";
+import { communityOf } from "../state/community";
+import { joiningOf } from "../state/joining";
+import { me } from "../state/me";
+import { selfAssignableRoles } from "../state/member-role";
+import { mayInCommunity, mayInvite } from "../state/permission";
+import { go, pathOf } from "../state/route";
+import { markCommunityRead } from "../state/unread";
+import { text } from "../text";
+import { layout } from "../text/layout";
+import { overrideText } from "../text/overrides";
+import { roleTexts } from "../text/roles";
+import { command } from "../wire/connection";
+import { openNewCategory } from "./category-dialogs";
+import { MarkReadItem, MuteItem } from "./mark-items";
+import { openInvite, openNewChannel } from "./menu";
+import { type MenuProps, openDialog } from "./open";
+
+/** The menu of a community. The community need not be the open one. */
+export default function CommunityMenu({ communityId, ...menu }: MenuProps & { communityId: string }) {
+  const name = communityOf(communityId)?.name ?? "";
+  const firstSettingsPage = firstPage(communityId);
+  return (
+    <Menu label={name} titled {...menu}>
+      <MarkReadItem conversations={channelsIn(communityId).value ?? []} mark={() => markCommunityRead(communityId)} />
+      {mayInvite(communityId) && (
+        <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
+          {text.manage.invite}
+        </MenuItem>
+      )}
+      {mayInCommunity("CREATE_CHANNEL", communityId) && (
+        <MenuItem icon={Plus} onClick={() => openNewChannel(communityId)}>
+          {text.manage.newChannel}
+        </MenuItem>
+      )}
+      {mayInCommunity("UPDATE_CHANNEL", communityId) && (
+        <MenuItem icon={FolderPlus} onClick={() => openNewCategory(communityId)}>
+          {layout.newCategory}
+        </MenuItem>
+      )}
+      {firstSettingsPage && (
+        <MenuItem icon={Settings} onClick={() => go(pathOf.manage(communityId, firstSettingsPage))}>
+          {text.manage.settings}
+        </MenuItem>
+      )}
+      {selfAssignableRoles(communityId).length > 0 && (
+        <MenuItem icon={Tags} onClick={() => openDialog(() => import("./self-roles"), { communityId })}>
+          {roleTexts.choose}
+        </MenuItem>
+      )}
+      {mayInCommunity("CHANGE_NICKNAME", communityId) && (
+        <MenuItem
+          icon={Pencil}
+          onClick={() => openDialog(() => import("./nickname"), { communityId, userId: me.value?.id ?? "" })}
+        >
+          {text.manage.changeNickname}
+        </MenuItem>
+      )}
+      {joiningOf(communityId).value?.rules && (
+        <MenuItem icon={BookOpen} onClick={() => openDialog(() => import("./welcome"), { communityId })}>
+          {text.manage.rules}
+        </MenuItem>
+      )}
+      {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
+        <MenuItem icon={Eye} onClick={() => openDialog(() => import("./view-as-role"), { communityId })}>
+          {overrideText.viewAsRole}
+        </MenuItem>
+      )}
+      <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
+      <MenuItem icon={Bell} onClick={() => go("/settings/notifications")}>
+        {text.manage.notifications}
+      </MenuItem>
+      <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
+        {text.manage.leave}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+const confirmLeaving = (communityId: string, name: string) =>
+  openDialog(() => import("./confirm"), {
+    title: text.manage.leaveTitle(name),
+    note: text.manage.leaveNote,
+    button: text.manage.leave,
+    action: () => command("member.leave", { communityId }),
+  });

@@ -1,0 +1,49 @@
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { typedAs } from "../state/emoji";
+import { text } from "../text";
+import { emojiTexts } from "../text/emoji";
+import { command } from "../wire/connection";
+import type { CustomEmoji } from "../wire/types";
+
+/** The dialog that renames a custom emoji. */
+export default function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: () => void }) {
+  const submit = async ({ name = "" }: Values) => {
+    await command("emoji.rename", { communityId: emoji.communityId, emojiId: emoji.id, name: name.toLowerCase() });
+    onClose();
+  };
+  return (
+    <Dialog title={emojiTexts.rename(typedAs(emoji))} onClose={onClose}>
+      <Form submit={submit}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="name"
+              label={emojiTexts.name}
+              hint={emojiTexts.nameHint}
+              defaultValue={emoji.name}
+              error={errors.name}
+              required
+              pattern="\w{2,32}"
+              title={emojiTexts.nameHint}
+              maxLength={32}
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+            />
+            <DialogActions>
+              <Button kind="quiet" onClick={onClose}>
+                {text.common.cancel}
+              </Button>
+              <Button kind="primary" type="submit" disabled={busy}>
+                {emojiTexts.renameButton}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,125 @@
+import { Plus, X } from "lucide";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { DialogActions } from "../parts/dialog";
+import { TextArea } from "../parts/field";
+import { Form } from "../parts/form";
+import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
+import { newUuid } from "../state/uuid";
+import { text } from "../text";
+import { forum as words } from "../text/forum";
+import { command } from "../wire/connection";
+import type { Forum, ForumTag } from "../wire/types";
+import * as css from "./forum-settings.module.css";
+
+const maxGuidelines = 4096;
+const maxTags = 20;
+const maxTagName = 20;
+
+/** The form with the guidelines, the tags and the order of a forum. */
+export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum; onSaved: () => void }) {
+  const [draft, setDraft] = useState(forum);
+  const change = (part: Partial<Forum>) => setDraft((before) => ({ ...before, ...part }));
+  const tags = draft.tags.map((tag) => ({ ...tag, name: tag.name.trim() })).filter(({ name }) => name);
+  const hasDuplicate = new Set(tags.map(({ name }) => name.toLowerCase())).size < tags.length;
+  const canRequire = tags.some(({ moderated }) => !moderated);
+  const tagRequired = draft.tagRequired && canRequire;
+  const submit = async () => {
+    await command("forum.update", { id, ...draft, tags, tagRequired });
+    onSaved();
+  };
+  return (
+    <Form submit={submit}>
+      {({ errors, busy }) => (
+        <>
+          <TextArea
+            name="guidelines"
+            label={words.guidelines}
+            hint={words.guidelinesHint}
+            error={errors.guidelines}
+            rows={4}
+            maxLength={maxGuidelines}
+            value={draft.guidelines}
+            onInput={(event) => change({ guidelines: event.currentTarget.value })}
+          />
+          <TagEditor tags={draft.tags} hasDuplicate={hasDuplicate} onChange={(next) => change({ tags: next })} />
+          <Rows>
+            <SwitchRow
+              label={words.tagRequired}
+              hint={canRequire ? undefined : words.tagRequiredHint}
+              checked={tagRequired}
+              disabled={!canRequire}
+              onChange={(isOn) => change({ tagRequired: isOn })}
+            />
+          </Rows>
+          <SelectField
+            label={words.defaultSort}
+            value={draft.defaultSort}
+            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: words.sorts[value] }))}
+            onChange={(defaultSort) => change({ defaultSort })}
+          />
+          <DialogActions>
+            <Button kind="primary" type="submit" disabled={busy || hasDuplicate || draft === forum}>
+              {text.common.save}
+            </Button>
+          </DialogActions>
+        </>
+      )}
+    </Form>
+  );
+}
+
+function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (tags: ForumTag[]) => void }) {
+  const { tags, hasDuplicate, onChange } = props;
+  const root = useRef<HTMLFieldSetElement>(null);
+  const countBefore = useRef(tags.length);
+  useEffect(() => {
+    const target = tags.length > countBefore.current ? "li:last-child > input" : ":scope > button";
+    if (tags.length !== countBefore.current) root.current?.querySelector<HTMLElement>(target)?.focus();
+    countBefore.current = tags.length;
+  }, [tags.length]);
+  const change = (tag: ForumTag, part: Partial<ForumTag>) =>
+    onChange(tags.map((other) => (other === tag ? { ...tag, ...part } : other)));
+  return (
+    <fieldset ref={root} class={css.tags}>
+      <legend>{words.tags}</legend>
+      <small>{words.tagsHint(maxTags)}</small>
+      <ul>
+        {tags.map((tag, i) => (
+          <li key={tag.id}>
+            <input
+              aria-label={words.tagName(i + 1)}
+              value={tag.name}
+              maxLength={maxTagName}
+              autocomplete="off"
+              onInput={(event) => change(tag, { name: event.currentTarget.value })}
+            />
+            <label>
+              <input
+                type="checkbox"
+                checked={tag.moderated}
+                onChange={(event) => change(tag, { moderated: event.currentTarget.checked })}
+              />
+              {words.moderatorsOnly}
+            </label>
+            <IconButton
+              icon={X}
+              label={words.removeTag(tag.name)}
+              onClick={() => onChange(tags.filter((other) => other !== tag))}
+            />
+          </li>
+        ))}
+      </ul>
+      {hasDuplicate && <p role="alert">{words.duplicateTag}</p>}
+      <Button
+        icon={Plus}
+        disabled={tags.length >= maxTags}
+        onClick={() => onChange([...tags, { id: newUuid(), name: "", moderated: false }])}
+      >
+        {words.addTag}
+      </Button>
+    </fieldset>
+  );
+}

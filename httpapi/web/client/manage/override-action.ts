@@ -1,0 +1,26 @@
+import type { overrides } from "../text/en/overrides";
+import type { Channel } from "../wire/types";
+
+type Overridable = keyof (typeof overrides)["actions"];
+
+const inText: Overridable[] = [
+  "CREATE_MESSAGE",
+  "EMBED_LINKS",
+  "ATTACH_FILES",
+  "CREATE_POLL",
+  "CREATE_REACTION",
+  "MENTION_EVERYONE",
+  "PIN_MESSAGE",
+  "UNPIN_MESSAGE",
+  "DELETE_ANY_MESSAGE",
+  "MANAGE_THREADS",
+  "MANAGE_WEBHOOKS",
+];
+const inVoice: Overridable[] = ["JOIN_CHANNEL", "SPEAK", "VIDEO", "SCREEN_SHARE", "CAPTURE_REPLAY", "MUTE_PARTICIPANT"];
+
+/** The permissions that the interface offers for a type of channel, or without a type for a category. */
+export const overridableIn = (type?: Channel["type"]): Overridable[] => [
+  "READ_CHANNEL",
+  ...(type === "VOICE" ? [] : inText),
+  ...(type === "TEXT" ? [] : inVoice),
+];

@@ -1,0 +1,43 @@
+import { useState } from "preact/hooks";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { explain } from "../text/failure";
+import { manage } from "../text/managing";
+import { moderating } from "../text/moderating";
+import { command } from "../wire/connection";
+import * as css from "./page.module.css";
+import { ReasonField } from "./reason";
+
+interface Props {
+  channelId: string;
+  messageIds: string[];
+  onDeleted: () => void;
+  onClose: () => void;
+}
+
+/** The dialog in which a moderator deletes the selected messages, with a reason for the log. */
+export default function RemoveMessages({ channelId, messageIds, onDeleted, onClose }: Props) {
+  const [reason, setReason] = useState("");
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    setBusy(true);
+    try {
+      await command("message.removeMany", { channelId, messageIds, reason: reason.trim() || undefined });
+      onClose();
+      onDeleted();
+    } catch (failure) {
+      setError(explain(failure));
+      setBusy(false);
+    }
+  };
+  return (
+    <Dialog title={moderating.deleteTitle(messageIds.length)} onClose={onClose}>
+      <form class={css.form} onSubmit={submit}>
+        <p class={css.lead}>{moderating.deleteNote}</p>
+        <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
+        <SubmitActions label={moderating.deleteSelected} kind="danger" disabled={busy} onCancel={onClose} />
+      </form>
+    </Dialog>
+  );
+}

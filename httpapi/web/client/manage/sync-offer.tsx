@@ -1,0 +1,32 @@
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { toastFailure } from "../parts/toast";
+import { layout } from "../text/layout";
+import type { Category, Channel } from "../wire/types";
+import * as css from "./page.module.css";
+
+interface Props {
+  channel: Channel;
+  category: Category;
+  move: (syncPermissions: boolean) => Promise<void>;
+  onClose: () => void;
+}
+
+/** Asks whether a channel gets the permissions of the category that it enters. Closing it cancels the move. */
+export default function SyncOffer({ channel, category, move, onClose }: Props) {
+  const choose = (syncPermissions: boolean) => () => {
+    onClose();
+    move(syncPermissions).catch(toastFailure);
+  };
+  return (
+    <Dialog title={layout.syncTitle} onClose={onClose}>
+      <p class={css.lead}>{layout.syncNote(channel.name, category.name)}</p>
+      <DialogActions>
+        <Button onClick={choose(false)}>{layout.keepPermissions}</Button>
+        <Button kind="primary" onClick={choose(true)}>
+          {layout.syncPermissions}
+        </Button>
+      </DialogActions>
+    </Dialog>
+  );
+}

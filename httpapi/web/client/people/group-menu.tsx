@@ -1,0 +1,22 @@
+import { X } from "lucide";
+import { MarkReadItem, MuteItem } from "../manage/mark-items";
+import type { MenuProps } from "../manage/open";
+import { Menu, MenuItem } from "../parts/menu";
+import { toastFailure } from "../parts/toast";
+import { closeGroup, nameOfGroup } from "../state/group";
+import { markConversationRead } from "../state/unread";
+import { notifying } from "../text/notifying";
+
+/** The menu of a DM or group DM. */
+export default function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: string }) {
+  const group = { kind: "group", id: groupId } as const;
+  return (
+    <Menu label={nameOfGroup(groupId)} titled {...menu}>
+      <MarkReadItem conversations={[group]} mark={() => markConversationRead(group)} />
+      <MuteItem target={group} anchor={menu.anchor} />
+      <MenuItem icon={X} onClick={() => closeGroup(groupId).catch(toastFailure)}>
+        {notifying.closeGroup}
+      </MenuItem>
+    </Menu>
+  );
+}

@@ -1,0 +1,115 @@
+import { Globe, Hash, Smile, Users } from "lucide";
+import { useState } from "preact/hooks";
+import { Cards } from "../manage/cards";
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { createCommunity } from "../state/community";
+import { inviteIn } from "../state/invite-link";
+import { mayOnServer } from "../state/permission";
+import { go, pathOf } from "../state/route";
+import { language, text } from "../text";
+import { layout } from "../text/layout";
+import type { Failure } from "../wire/failure";
+import { rest } from "../wire/rest";
+
+/** The dialog that joins a community by an invite, or creates one if the user may. */
+export default function AddCommunity({ onClose }: { onClose: () => void }) {
+  const open = (path: string) => {
+    onClose();
+    go(path);
+  };
+  return (
+    <Dialog title={text.chat.addCommunity} onClose={onClose}>
+      <JoinForm open={open} />
+      {mayOnServer("CREATE_COMMUNITY") && <CreateForm open={open} />}
+    </Dialog>
+  );
+}
+
+interface FormProps {
+  open: (path: string) => void;
+}
+
+/** Leads to the page of an invite, which shows the community before the user joins it. */
+function JoinForm({ open }: FormProps) {
+  const [problem, setProblem] = useState<string>();
+  const submit = async ({ link = "" }: Values) => {
+    const invite = inviteIn(link);
+    setProblem(invite ? undefined : text.chat.notAnInvite);
+    if (!invite) return;
+    const code = encodeURIComponent(invite.code);
+    // A server can have several addresses, so it is asked even if the link has another host.
+    await rest("GET", `/api/invite/public/${code}`).then(
+      () => open(`/join/${code}`),
+      (failure: Failure) => {
+        if (failure.status !== 404) throw failure;
+        setProblem(invite.host && invite.host !== location.host ? text.chat.foreignInvite : text.chat.unknownInvite);
+      },
+    );
+  };
+  return (
+    <Form submit={submit}>
+      {({ errors, busy }) => (
+        <>
+          <TextField
+            name="link"
+            label={text.chat.inviteLink}
+            placeholder={`${location.origin}/join/…`}
+            error={errors.link ?? problem}
+            required
+            maxLength={500}
+            autocomplete="off"
+            autocapitalize="none"
+            spellcheck={false}
+          />
+          <DialogActions>
+            <Button kind="primary" type="submit" disabled={busy}>
+              {text.chat.joinCommunity}
+            </Button>
+          </DialogActions>
+        </>
+      )}
+    </Form>
+  );
+}
+
+const templates = [
+  { value: "FRIENDS", icon: Smile },
+  { value: "CLUB", icon: Users },
+  { value: "PUBLIC", icon: Globe },
+  { value: "NONE", icon: Hash },
+] as const;
+
+function CreateForm({ open }: FormProps) {
+  const [template, setTemplate] = useState<(typeof templates)[number]["value"]>("FRIENDS");
+  const submit = async ({ name = "" }: Values) => {
+    const { id } = await createCommunity({
+      name,
+      template: template === "NONE" ? undefined : template,
+      language: language === "de" ? "de" : "en",
+    });
+    open(pathOf.community(id));
+  };
+  return (
+    <Form submit={submit}>
+      {({ errors, busy }) => (
+        <>
+          <TextField name="name" label={text.chat.communityName} error={errors.name} required maxLength={100} />
+          <Cards
+            label={layout.template}
+            value={template}
+            onChange={setTemplate}
+            options={templates.map((option) => ({ ...option, ...layout.templates[option.value] }))}
+          />
+          <DialogActions>
+            <Button type="submit" disabled={busy}>
+              {text.chat.found}
+            </Button>
+          </DialogActions>
+        </>
+      )}
+    </Form>
+  );
+}

@@ -1,0 +1,50 @@
+import { CheckCheck, Plus, Settings, Trash2 } from "lucide";
+import { confirmCategoryDeletion, openCategorySettings } from "../manage/category-dialogs";
+import { openNewChannel } from "../manage/menu";
+import { MoveItems } from "../manage/move-items";
+import type { MenuProps } from "../manage/open";
+import { Menu, MenuItem } from "../parts/menu";
+import { toastFailure } from "../parts/toast";
+import { channelsIn } from "../state/channel";
+import { mayInCommunity } from "../state/permission";
+import { markConversationRead, peekUnread } from "../state/unread";
+import { text } from "../text";
+import { layout } from "../text/layout";
+import { notifying } from "../text/notifying";
+import type { Category } from "../wire/types";
+
+/** The menu of a category in the sidebar. */
+export default function CategoryMenu({ category, ...menu }: MenuProps & { category: Category }) {
+  const { communityId } = category;
+  const channels = (channelsIn(communityId).value ?? []).filter(({ categoryId }) => categoryId === category.id);
+  const mayChange = mayInCommunity("UPDATE_CHANNEL", communityId);
+  const markRead = async () => {
+    for (const { id } of channels)
+      if (peekUnread(id).messages + peekUnread(id).mentions > 0) await markConversationRead({ kind: "channel", id });
+  };
+  return (
+    <Menu label={category.name} titled {...menu}>
+      <MenuItem icon={CheckCheck} onClick={() => markRead().catch(toastFailure)}>
+        {notifying.markAsRead}
+      </MenuItem>
+      {mayInCommunity("CREATE_CHANNEL", communityId) && (
+        <MenuItem icon={Plus} onClick={() => openNewChannel(communityId, category.id)}>
+          {text.manage.newChannel}
+        </MenuItem>
+      )}
+      {(mayChange || mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId)) && (
+        <MenuItem icon={Settings} onClick={() => openCategorySettings(category)}>
+          {layout.categorySettings}
+        </MenuItem>
+      )}
+      {mayChange && (
+        <>
+          <MoveItems item={category} />
+          <MenuItem icon={Trash2} danger onClick={() => confirmCategoryDeletion(category)}>
+            {layout.deleteCategory}
+          </MenuItem>
+        </>
+      )}
+    </Menu>
+  );
+}

@@ -1,0 +1,31 @@
+import { Bell, Link } from "lucide";
+import { ManageChannelItems } from "../manage/channel-menu";
+import { MarkReadItem } from "../manage/mark-items";
+import type { MenuProps } from "../manage/open";
+import { openLevelMenu } from "../notice/level";
+import { copyAndConfirm } from "../parts/clipboard";
+import { Menu, MenuItem } from "../parts/menu";
+import { pathOf } from "../state/route";
+import { markConversationRead } from "../state/unread";
+import { text } from "../text";
+import { notifying } from "../text/notifying";
+import type { Channel } from "../wire/types";
+
+/** The menu of a channel in the sidebar. */
+export default function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel }) {
+  const link = location.origin + pathOf.channel(channel.communityId, channel.id);
+  return (
+    <Menu label={channel.name} titled {...menu}>
+      <MarkReadItem conversations={[channel]} mark={() => markConversationRead({ kind: "channel", id: channel.id })} />
+      {channel.type === "TEXT" && (
+        <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel.id)}>
+          {notifying.settings}
+        </MenuItem>
+      )}
+      <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
+        {text.chat.copyLink}
+      </MenuItem>
+      <ManageChannelItems channel={channel} />
+    </Menu>
+  );
+}

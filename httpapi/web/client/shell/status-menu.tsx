@@ -1,0 +1,35 @@
+import { Circle, CircleCheck, CircleMinus, Moon } from "lucide";
+import type { MenuProps } from "../manage/open";
+import { Menu, MenuItem } from "../parts/menu";
+import { toastFailure } from "../parts/toast";
+import { ownAvailability, setAvailability } from "../state/presence";
+import { text } from "../text";
+import * as css from "./status-menu.module.css";
+
+const choices = [
+  { value: "online", icon: CircleCheck, hint: undefined },
+  { value: "idle", icon: Moon, hint: undefined },
+  { value: "dnd", icon: CircleMinus, hint: "dndHint" },
+  { value: "invisible", icon: Circle, hint: "invisibleHint" },
+] as const;
+
+/** Chooses how the user appears to others. */
+export default function StatusMenu({ anchor, onClose }: MenuProps) {
+  return (
+    <Menu anchor={anchor} label={text.common.setStatus} titled onClose={onClose}>
+      {choices.map(({ value, icon, hint }) => (
+        <MenuItem
+          key={value}
+          icon={icon}
+          checked={value === ownAvailability()}
+          onClick={() => setAvailability(value).catch(toastFailure)}
+        >
+          <span class={css.choice}>
+            {text.common[value]}
+            {hint && <small>{text.common[hint]}</small>}
+          </span>
+        </MenuItem>
+      ))}
+    </Menu>
+  );
+}

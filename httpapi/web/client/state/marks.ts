@@ -1,0 +1,40 @@
+import type { Channel, DirectGroup } from "../wire/types";
+import { channelsIn } from "./channel";
+import { openRequestCount } from "./friend-request";
+import { groups, isClosed } from "./group";
+import { isMuted } from "./level";
+import { muteOf } from "./mute";
+import { unreadOf } from "./unread";
+
+// Which unread messages the lists show. Whatever is muted shows only its mentions, and archived channels show nothing.
+
+/** A highlight and a number. */
+export interface Marks {
+  isUnread: boolean;
+  mentions: number;
+}
+
+export function marksOfChannel({ id, archivedAt }: Pick<Channel, "id" | "archivedAt">): Marks {
+  if (archivedAt) return { isUnread: false, mentions: 0 };
+  const { messages, mentions } = unreadOf(id);
+  return { isUnread: messages > 0 && !isMuted(id), mentions };
+}
+
+export function marksOfCommunity(id: string): Marks {
+  const channels = (channelsIn(id).value ?? []).map(marksOfChannel);
+  return {
+    isUnread: channels.some(({ isUnread }) => isUnread) && !muteOf(id),
+    mentions: channels.reduce((sum, { mentions }) => sum + mentions, 0),
+  };
+}
+
+/** The number on a direct message group. */
+export function badgeOfGroup({ id }: Pick<DirectGroup, "id">): number {
+  const { messages, mentions } = unreadOf(id);
+  if (isClosed(id)) return 0;
+  return muteOf(id) ? mentions : Math.max(messages, mentions);
+}
+
+/** The number on the link to friends and direct messages. */
+export const badgeOfDirectMessages = (): number =>
+  (groups.value ?? []).reduce((sum, group) => sum + badgeOfGroup(group), openRequestCount.value);

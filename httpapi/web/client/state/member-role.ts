@@ -1,0 +1,101 @@
+import { text } from "../text";
+import { systemClock } from "../wire/clock";
+import { on, read } from "../wire/connection";
+import type { MemberRoleIDs, RoleSummary } from "../wire/types";
+import { inBatches } from "./batch";
+import { resource } from "./loader";
+import { me } from "./me";
+import { readableColor } from "./role-color";
+
+// What every member knows about roles. The permissions of roles are in role.ts, which only the settings need.
+
+const summaries = resource<readonly RoleSummary[]>({
+  subject: "roles",
+  load: (communityId) => read("role.summaries", { communityId }),
+});
+
+const batches = new Map<string, (userId: string) => Promise<MemberRoleIDs | null>>();
+
+const members = resource<MemberRoleIDs | null>({
+  subject: "roles",
+  maxKeys: 5000,
+  load(key) {
+    const [communityId = "", userId = ""] = key.split(" ");
+    const batch =
+      batches.get(communityId) ??
+      inBatches(systemClock, 100, async (userIds) => {
+        const found = await read("role.ofMembers", { communityId, userIds });
+        return new Map(found.map((member) => [member.userId, member]));
+      });
+    batches.set(communityId, batch);
+    return batch(userId);
+  },
+});
+
+/** The roles of a community, the highest first. */
+export const roleSummaries = (communityId: string) => summaries.at(communityId);
+
+/** The roles that members of a community can choose themselves. */
+export const selfAssignableRoles = (communityId: string) =>
+  roleSummaries(communityId).value?.filter((role) => role.selfAssignable) ?? [];
+
+/** The ids of a user's roles. The value is null for a user who is not a member. */
+export const memberRoleIds = (communityId: string, userId: string) => members.at(`${communityId} ${userId}`);
+
+/** The roles of a member that are loaded, the highest first. */
+export function rolesOf(communityId: string, userId: string): RoleSummary[] {
+  const ids = memberRoleIds(communityId, userId).value?.roleIds;
+  return roleSummaries(communityId).value?.filter(({ id }) => ids?.includes(id)) ?? [];
+}
+
+/** Whether the user has a role. */
+export const hasRole = (communityId: string | undefined, roleId: string | null | undefined) =>
+  !!communityId && !!roleId && !!me.value && rolesOf(communityId, me.value.id).some(({ id }) => id === roleId);
+
+/** The name of a role. The default roles, which every community has, are translated. */
+export const roleName = ({ name, kind }: { name: string; kind?: string }) =>
+  (kind && text.manage.defaultRoles[kind as keyof typeof text.manage.defaultRoles]) || name;
+
+/**
+ * The style of a member's name: the color of their highest role that has one. In a community with such roles the other
+ * names are neutral, so that a color always means a role.
+ */
+export function nameStyle(communityId: string | undefined, userId: string | undefined) {
+  if (!communityId || !userId || !roleSummaries(communityId).value?.some(({ color }) => color)) return undefined;
+  const color = rolesOf(communityId, userId).find((role) => role.color)?.color;
+  return { "--id-text": color ? readableColor(color) : "var(--fg-1)" };
+}
+
+/** Calls `reload` when the roles of a community have changed. A new order is an event for each role, but one call. */
+export function onRolesChanged(reload: (communityId: string) => void) {
+  const due = new Set<string>();
+  const collect = ({ communityId }: { communityId: string }) => {
+    due.add(communityId);
+    queueMicrotask(() => due.delete(communityId) && reload(communityId));
+  };
+  on("roleCreated", collect);
+  on("roleUpdated", collect);
+  on("roleDeleted", collect);
+}
+
+onRolesChanged((communityId) => summaries.find(communityId)?.invalidate());
+
+function setRole(change: { communityId: string; userId: string; roleId: string }, has: boolean) {
+  const { communityId, userId, roleId } = change;
+  members.find(`${communityId} ${userId}`)?.change((before) => {
+    const others = before?.roleIds.filter((id) => id !== roleId) ?? [];
+    return { userId, instanceOwner: !!before?.instanceOwner, roleIds: has ? [...others, roleId] : others };
+  });
+}
+
+on("roleAssigned", (event) => setRole(event, true));
+on("roleUnassigned", (event) => setRole(event, false));
+const forgetMember = ({ communityId, userId }: { communityId: string; userId: string }) =>
+  members.find(`${communityId} ${userId}`)?.set(null);
+on("userKicked", forgetMember);
+on("userBanned", forgetMember);
+// A user who rejoins has missed the events in between.
+on("memberAddedToCommunity", ({ communityId }) => {
+  summaries.find(communityId)?.invalidate();
+  for (const [key, member] of members.all()) if (key.startsWith(communityId)) member.invalidate();
+});

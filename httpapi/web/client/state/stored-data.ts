@@ -1,0 +1,10 @@
+import { deleteStoredFiles } from "./file-store";
+
+/** Matches the localStorage entries with what a user has written, and with the conversations that they have opened. */
+const personalKey = /^(outbox$|uploads$|recent$|draft:|unread:)/;
+
+/** Deletes the user's drafts, unsent messages and files from this browser. The page must load again afterwards. */
+export async function deleteStoredData() {
+  await deleteStoredFiles().catch(() => undefined); // there are none
+  for (const key of Object.keys(localStorage)) if (personalKey.test(key)) localStorage.removeItem(key);
+}

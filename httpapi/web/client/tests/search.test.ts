@@ -1,0 +1,52 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { findNamed, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
+
+test("typed filters are separated from the words", () => {
+  const cases: [typed: string, words: string, values: TypedSearch["values"]][] = [
+    ["kettle", "kettle", {}],
+    ["from:bea", "", { from: "bea" }],
+    ["old From:@bea kettle in:#general", "old kettle", { from: "bea", in: "general" }],
+    ['from:"Jo Marie" has:image', "", { from: "Jo Marie", has: "image" }],
+    ["from:„Jo Marie“ tea", "tea", { from: "Jo Marie" }],
+    ['from:"Jo Ma', "", { from: "Jo Ma" }],
+    ["before:2024-03 after:2023 after:2022", "", { before: "2024-03", after: "2022" }],
+    ["kettle from:", "kettle", {}],
+    ['"sent from:home" tea', '"sent from:home" tea', {}],
+    ["login:failed https://example.org/in:x", "login:failed https://example.org/in:x", {}],
+  ];
+  for (const [typed, words, values] of cases) assert.deepEqual(parseSearch(typed), { words, values }, typed);
+});
+
+test("a typed date is a period in the user's time zone", () => {
+  const now = new Date(2024, 2, 1, 9, 30);
+  const cases: [typed: string, start?: Date, end?: Date][] = [
+    ["2024-03-31", new Date(2024, 2, 31), new Date(2024, 3, 1)],
+    ["31.3.2024", new Date(2024, 2, 31), new Date(2024, 3, 1)],
+    ["2023-12", new Date(2023, 11, 1), new Date(2024, 0, 1)],
+    ["2023", new Date(2023, 0, 1), new Date(2024, 0, 1)],
+    ["Yesterday", new Date(2024, 1, 29), new Date(2024, 2, 1)],
+    ["2023-02-29"],
+    ["2023-13"],
+    ["2023-0"],
+    ["202"],
+    ["constructor"],
+  ];
+  for (const [typed, start, end] of cases) assert.deepEqual(periodOf(typed, now), start && { start, end }, typed);
+});
+
+test("a typed name means one candidate or none", () => {
+  const users = [
+    ["marie", "Jo"],
+    ["jo", "Joachim"],
+    ["zoe", "Zoë Bell"],
+  ];
+  const cases: [typed: string, username?: string][] = [
+    ["Jo", "jo"],
+    ["joa", "jo"],
+    ["ZOE BELL", "zoe"],
+    ["j"],
+    ["bell"],
+  ];
+  for (const [typed, username] of cases) assert.equal(findNamed(typed, users, (names) => names)?.[0], username, typed);
+});

@@ -1,0 +1,37 @@
+import type { emojiTexts as english } from "../en/emoji";
+
+export const emojiTexts: typeof english = {
+  lead: "Alle Mitglieder können diese Emojis in den Nachrichten und Reaktionen dieser Community verwenden.",
+  choose: "Emojis hochladen",
+  orDrop: "oder Bilder hierher ziehen",
+  hint: "Jedes Emoji heißt wie seine Datei. Unbewegte Bilder werden automatisch verkleinert. Animierte GIF-, PNG- und WebP-Dateien dürfen bis zu 256 KB groß sein.",
+
+  uploading: (current, all) => `${current} von ${all} wird hochgeladen…`,
+  uploaded: (added, skipped) =>
+    `${added} ${added === 1 ? "Emoji" : "Emojis"} hinzugefügt${skipped ? `, ${skipped} ${skipped === 1 ? "Datei" : "Dateien"} übersprungen` : ""}.`,
+  problems: {
+    noPicture: "Diese Datei lässt sich nicht als Bild lesen. Nimm PNG, JPEG, GIF oder WebP.",
+    tooLarge: "Diese Datei ist größer als 50 MB.",
+    animationTooLarge: "Diese Animation ist zu groß. Verkleinere sie auf 256 KB und 1.024 Pixel pro Seite.",
+  },
+  duplicate: (name) => `Es gibt schon ein Emoji namens :${name}:.`,
+  full: "Diese Community kann keine weiteren Emojis haben. Lösche zuerst einige.",
+  keepBoth: "Beide behalten",
+  retry: "Erneut versuchen",
+
+  count: (count, limit) => `${count} von ${limit} Emojis`,
+  none: "Noch keine eigenen Emojis. Lade ein paar Bilder hoch.",
+  search: "Emojis suchen",
+  noneFound: "Keine Emojis gefunden.",
+  addedBy: (name) => `Hinzugefügt von ${name}`,
+
+  rename: (emoji) => `${emoji} umbenennen`,
+  renameButton: "Emoji umbenennen",
+  name: "Name des Emojis",
+  nameHint: "Verwende 2 bis 32 Buchstaben (a bis z), Ziffern oder Unterstriche.",
+  delete: (emoji) => `${emoji} löschen`,
+  deleteTitle: (emoji) => `${emoji} löschen?`,
+  deleteNote:
+    "Nachrichten zeigen dann seinen Namen, Reaktionen einen leeren Kreis. Das lässt sich nicht rückgängig machen.",
+  deleteButton: "Emoji löschen",
+};

@@ -1,0 +1,40 @@
+import type { moderating as english } from "../en/moderating";
+
+const messages = (count: number) => (count === 1 ? "1 Nachricht" : `${count} Nachrichten`);
+
+export const moderating: typeof english = {
+  selection: "Ausgewählte Nachrichten",
+  select: (name, time) => `Nachricht von ${name} auswählen, ${time}`,
+  selected: (count) => `${count} ausgewählt`,
+  selectionFull: (limit) => `Du kannst bis zu ${limit} Nachrichten auswählen.`,
+  deleteSelected: "Nachrichten löschen",
+  deleteTitle: (count) => `${messages(count)} löschen?`,
+  deleteNote: "Sie verschwinden samt ihren Threads für alle. Im Protokoll steht, wer sie gelöscht hat und warum.",
+
+  removeEmoji: (emoji) => `Alle ${emoji} entfernen`,
+  removeReactionOf: (name, emoji) => `${emoji} von ${name} entfernen`,
+  removeAllReactions: "Alle Reaktionen entfernen",
+  noReactions: "Keine Reaktionen",
+
+  banByName: "Nach Benutzername sperren",
+  banByNameHint: "Das geht auch bei Leuten, die gegangen sind oder nie Mitglied waren.",
+  username: "Benutzername",
+  findUser: "Person suchen",
+  noSuchUser: "Niemand hat diesen Benutzernamen.",
+  deleteHistory: "Letzte Nachrichten löschen",
+  keepMessages: "Keine",
+  messagesDeleted: (time) => ["Die letzten Nachrichten werden gelöscht", `Zeitraum: ${time}, in allen Kanälen`],
+
+  mutes: "In Anrufen stummgeschaltet",
+  noMutes: "Niemand ist stummgeschaltet.",
+  unmute: "Wieder sprechen lassen",
+
+  logged: {
+    mute: (by, whom) => `${by} hat ${whom} in Anrufen stummgeschaltet`,
+    unmute: (by, whom) => `${by} hat die Stummschaltung von ${whom} aufgehoben`,
+    banAndDelete: (by, whom, time) => `${by} hat ${whom} gesperrt und die letzten Nachrichten gelöscht: ${time}`,
+    messages: (by, count, whose) => `${by} hat ${messages(count)}${whose ? ` von ${whose}` : ""} gelöscht`,
+    reactions: (by, count, whose) =>
+      `${by} hat ${count === 1 ? "1 Reaktion" : `${count} Reaktionen`} auf eine Nachricht von ${whose} entfernt`,
+  },
+};

@@ -1,0 +1,40 @@
+const messages = (count: number) => (count === 1 ? "1 message" : `${count} messages`);
+
+export const moderating = {
+  selection: "Selected messages",
+  select: (name: string, time: string) => `Select message by ${name}, ${time}`,
+  selected: (count: number) => `${count} selected`,
+  selectionFull: (limit: number) => `You can select up to ${limit} messages.`,
+  deleteSelected: "Delete messages",
+  deleteTitle: (count: number) => `Delete ${messages(count)}?`,
+  deleteNote: "They will be deleted for everyone, with their threads. Your name and reason will be logged.",
+
+  removeEmoji: (emoji: string) => `Remove all ${emoji}`,
+  removeReactionOf: (name: string, emoji: string) => `Remove ${name}'s ${emoji}`,
+  removeAllReactions: "Remove all reactions",
+  noReactions: "No reactions",
+
+  banByName: "Ban by username",
+  banByNameHint: "Also works for users who have left or never joined.",
+  username: "Username",
+  findUser: "Find user",
+  noSuchUser: "Couldn't find a user with this username.",
+  deleteHistory: "Delete recent messages",
+  keepMessages: "None",
+  messagesDeleted: (time: string) => ["Their recent messages are deleted", `Last ${time}, in every channel`],
+
+  mutes: "Muted in calls",
+  noMutes: "No one is muted.",
+  unmute: "Unmute",
+
+  logged: {
+    mute: (by: string, whom: string) => `${by} muted ${whom} in calls`,
+    unmute: (by: string, whom: string) => `${by} unmuted ${whom}`,
+    banAndDelete: (by: string, whom: string, time: string) =>
+      `${by} banned ${whom} and deleted ${time} of their messages`,
+    messages: (by: string, count: number, whose?: string) =>
+      `${by} deleted ${messages(count)}${whose ? ` by ${whose}` : ""}`,
+    reactions: (by: string, count: number, whose: string) =>
+      `${by} removed ${count === 1 ? "1 reaction" : `${count} reactions`} from ${whose}'s message`,
+  },
+};

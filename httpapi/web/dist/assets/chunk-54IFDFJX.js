@@ -1,1 +1,0 @@
-import{a as m}from"/assets/chunk-TWRQPTQ3.js";import{a as r}from"/assets/chunk-XMTRJNED.js";import{Sb as n}from"/assets/chunk-BTIOXAKS.js";var p=({label:e,options:a,name:s,value:i,onChange:t})=>n("div",{class:r,children:[n("b",{children:e}),n(m,{label:e,options:a.map(o=>({value:String(o),name:s(o)})),value:String(i),onChange:o=>t(Number(o))})]});export{p as a};

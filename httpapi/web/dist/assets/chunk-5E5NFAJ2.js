@@ -1,1 +1,0 @@
-function u(o,s){let i=!1,t=!1,n=0,e=async()=>{clearTimeout(n),!(i||t||document.hidden)&&(t=!0,await o(),t=!1,n=setTimeout(e,s))},r=()=>{i=!0,clearTimeout(n),document.removeEventListener("visibilitychange",e)};return document.addEventListener("visibilitychange",e),e(),{now:e,stop:r}}export{u as a};

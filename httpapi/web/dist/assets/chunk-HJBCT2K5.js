@@ -1,1 +1,0 @@
-import{hj as a,ij as t}from"/assets/chunk-BTIOXAKS.js";var{managing:m}=await(t==="de"?import("/assets/managing-EUDDFC2L.js"):import("/assets/managing-X76I44JQ.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-YZURQHTZ.js";import{b as t}from"/assets/chunk-FKYDGACP.js";import{b as n}from"/assets/chunk-LRVP4MPH.js";import{Sb as e}from"/assets/chunk-BTIOXAKS.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

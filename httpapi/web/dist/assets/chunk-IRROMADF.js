@@ -1,1 +1,0 @@
-import{Gd as o,J as n,K as i}from"/assets/chunk-BTIOXAKS.js";function g({communityId:e,channelId:t,directMessageGroupId:s,...r}){let a=r.parentMessageId??r.messageId??void 0;return e&&t?n.channel(e,t,a):s?n.group(s,a):"/inbox"}function d(e){i(g(e)),e.parentMessageId&&(o.value={show:"thread",parentId:e.parentMessageId})}export{g as a,d as b};

@@ -1,1 +1,0 @@
-import{Sb as e,kh as r}from"/assets/chunk-BTIOXAKS.js";var b=({label:t,value:n,onInput:u,format:a=String,...s})=>e("span",{class:r,children:[e("input",{type:"range","aria-label":t,"aria-valuetext":a(n),value:n,onInput:o=>u(o.currentTarget.valueAsNumber),...s}),e("output",{children:a(n)})]});export{b as a};

@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h}from"/assets/chunk-QLMJJYKN.js";import{gj as i}from"/assets/chunk-BTIOXAKS.js";import"/assets/chunk-JNWLDPM6.js";export{c as askPermission,g as disablePush,e as enablePush,b as notificationsAllowed,a as pushState,f as renewPush,i as shell,h as unregister,d as updatePushState};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-44FR2FQS.js";import"/assets/chunk-X55TYODZ.js";import"/assets/chunk-YZURQHTZ.js";import"/assets/chunk-LRVP4MPH.js";import{gj as d}from"/assets/chunk-BTIOXAKS.js";import"/assets/chunk-JNWLDPM6.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-SS4MTPTG.js";import"/assets/chunk-T6MFF4JX.js";import"/assets/chunk-PQ32XDSK.js";import{gj as c}from"/assets/chunk-BTIOXAKS.js";import"/assets/chunk-JNWLDPM6.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-D4OG3ZW3.js";import"/assets/chunk-BTXW7KM5.js";import"/assets/chunk-YZURQHTZ.js";import"/assets/chunk-PQ32XDSK.js";import{gj as b}from"/assets/chunk-BTIOXAKS.js";import"/assets/chunk-JNWLDPM6.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-XKXOFBUL.js";import"/assets/chunk-AUJYJ7BB.js";import"/assets/chunk-XY5OGU3X.js";import"/assets/chunk-YZURQHTZ.js";import"/assets/chunk-U4ZROJOX.js";import"/assets/chunk-PQ32XDSK.js";import{gj as b}from"/assets/chunk-BTIOXAKS.js";import"/assets/chunk-JNWLDPM6.js";export{a as default,b as shell};

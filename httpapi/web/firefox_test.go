@@ -1,0 +1,39 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestMainFlowInFirefox has a user of Firefox join with an invite, talk with a user of Chromium, and return. It
+// isn't parallel, because Firefox doesn't finish starting while many other browsers compete for the processor.
+func TestMainFlowInFirefox(t *testing.T) {
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.NewFirefoxVisitor(t)
+	oskar.Open("/join/" + bea.Invite())
+	oskar.Fill("Username", "oskar")
+	oskar.Fill("Password", webtest.Password)
+	oskar.Click("Join")
+	oskar.See("general")
+	bea.Say("Is the kettle on?")
+	oskar.See("Is the kettle on?")
+
+	// The text box grows with its text.
+	oskar.Fill("Message", "It is **always** on.")
+	oskar.Press("Shift+Enter")
+	oskar.Press("Shift+Enter")
+	oskar.Type("Come over.")
+	oskar.Until(`(({ value, scrollHeight, clientHeight }) => value.includes("\n\nCome") && scrollHeight <= clientHeight + 1)(find("field", "Message"))`)
+	oskar.Press("Enter")
+	bea.See("It is always on.")
+
+	// The session outlasts the page, and dialogs load on demand.
+	oskar.Open("/")
+	oskar.See("It is always on.")
+	oskar.Press("Ctrl+K")
+	oskar.Fill("Jump to", "announ")
+	oskar.Until(`document.querySelector("dialog:modal").innerText.includes("announcements")`)
+}

@@ -1,0 +1,49 @@
+package webtest
+
+import (
+	"fmt"
+
+	"github.com/chromedp/chromedp"
+)
+
+// Type types a text wherever the focus is.
+func (p *Person) Type(text string) {
+	p.t.Helper()
+	p.do(chromedp.KeyEvent(text))
+}
+
+// Click clicks on the button, link, tab or menu item with this name, once it is enabled.
+func (p *Person) Click(name string) {
+	p.t.Helper()
+	aim := fmt.Sprintf(`centerOf("control", %s).then((center) => aimAt(%s, center))`, quoted(name), element("control", name))
+	p.clickWhere(aim, func(at point) { p.do(chromedp.MouseClickXY(at.X, at.Y)) })
+}
+
+// ClickOn moves the mouse to the element that a JavaScript expression yields, and clicks. Use Click for elements with a
+// name.
+func (p *Person) ClickOn(element string) {
+	p.t.Helper()
+	aim := fmt.Sprintf(`((element) => {
+		const box = element?.getClientRects()[0];
+		return aimAt(element, box && { x: box.x + box.width / 2, y: box.y + box.height / 2 });
+	})(%s)`, element)
+	p.clickWhere(aim, func(at point) {
+		p.do(chromedp.MouseEvent(chromedp.MouseMoved, at.X, at.Y), chromedp.MouseClickXY(at.X, at.Y))
+	})
+}
+
+// maxMisses is how often an element may move away from under the pointer.
+const maxMisses = 5
+
+// clickWhere clicks at the point that the expression aim yields. If the element has moved meanwhile, find.js keeps the
+// click from the page, and the person aims again.
+func (p *Person) clickWhere(aim string, click func(point)) {
+	p.t.Helper()
+	for range maxMisses {
+		click(waitFor[point](p, aim))
+		if waitFor[string](p, `String(globalThis.hasMissed?.())`) != "true" {
+			return
+		}
+	}
+	p.t.Fatalf("the element keeps moving: %s", aim)
+}
