@@ -89,6 +89,8 @@ export const unreadKnown = new Promise<void>((resolve) => {
 /** The conversations whose counts must be fetched again, and those for which that is in progress. */
 const stale = new Map<string, Conversation>();
 const counting = new Set<string>();
+/** The stale conversations whose read position has changed while a count was on its way. That count may undo the change. */
+const overtaken = new Set<string>();
 /** With more stale conversations than this, one request fetches all counts. */
 const maxSingleCounts = 5;
 
@@ -128,6 +130,7 @@ allCounts.follow(setCounts);
 function recountAll() {
   needsCounts = true;
   stale.clear();
+  overtaken.clear();
   allCounts.invalidate();
 }
 
@@ -162,8 +165,10 @@ const countStaleSoon = throttled(countStale, 100, 1000);
 function countStale() {
   if (!allCounts.isCurrent) return; // setCounts continues
   if (stale.size > maxSingleCounts) return recountAll();
-  for (const [id, where] of stale) if (!isReadAtOnce(id) || entryOf(id).peek().counted) void fetchCount(where);
+  for (const [id, where] of stale)
+    if (overtaken.has(id) || !isReadAtOnce(id) || entryOf(id).peek().counted) void fetchCount(where);
   stale.clear();
+  overtaken.clear();
 }
 
 function recount(where: Conversation) {
@@ -173,6 +178,13 @@ function recount(where: Conversation) {
 
 /** Whether a count is on its way that may lack the event that has just arrived. */
 const isCounting = (id: string) => counting.has(id) || !allCounts.isCurrent;
+
+/** Call it when the user's read position has changed on the server. */
+function recountIfOvertaken(where: Conversation) {
+  if (!isCounting(where.id)) return;
+  overtaken.add(where.id);
+  recount(where);
+}
 
 /**
  * Lets the next count decide whether a channel is unread. Call it only if the server will announce the channel again.
@@ -283,9 +295,10 @@ on("newNotification", (notice) => {
 });
 
 on("unreadUpdated", (count) => {
-  const { id } = conversationOf(count);
-  sent.delete(id);
-  setCount(id, count);
+  const where = conversationOf(count);
+  sent.delete(where.id);
+  setCount(where.id, count);
+  recountIfOvertaken(where);
 });
 
 on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
@@ -295,6 +308,7 @@ on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   const { counted, lastRead } = entryOf(id).peek();
   const isKnown = sent.get(id) === lastReadMessageId || (lastRead === lastReadMessageId && !counted);
   sent.delete(id);
+  if (!counting.has(id)) recountIfOvertaken(where); // fetchCount notices the marks of this page itself
   if (!endAnnouncement(id) && isKnown) return;
   endMarkedUnread(id);
   recount(where);

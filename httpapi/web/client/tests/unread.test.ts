@@ -4,7 +4,7 @@ import "./browser";
 import { followInbox, notifications } from "../notice/list";
 import { muteOf } from "../state/mute";
 import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
-import { peekUnread } from "../state/unread";
+import { markRead, peekUnread } from "../state/unread";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
 import { FakeSocket } from "./server";
@@ -86,6 +86,29 @@ test("counts that are older than the only unread event don't make a channel read
   announce("quay");
   await start("quay"); // it was read while the client was away
   assert.equal(peekUnread("quay").messages, 0);
+});
+
+test("counts that are older than a mark as unread don't undo it", async () => {
+  await start("ferry");
+  emit("blockUpdated", { userId: "oskar", blocked: true });
+  emit("unreadUpdated", count("ferry", 2));
+  await answer("receipt.counts", [count("ferry", 0)]);
+  await waitForCounts();
+  await answer("receipt.count", count("ferry", 2));
+  assert.equal(peekUnread("ferry").messages, 2);
+});
+
+test("counts that are older than a mark as read don't undo it", async () => {
+  await start("jetty", undefined, 2);
+  emit("blockUpdated", { userId: "oskar", blocked: true });
+  markRead({ kind: "channel", id: "jetty" }, "m3");
+  await waitForCounts();
+  emit("readReceiptUpdated", { channelId: "jetty", lastReadMessageId: "m3" });
+  await answer("receipt.mark", {});
+  await answer("receipt.counts", [count("jetty", 2)]);
+  await waitForCounts();
+  await answer("receipt.count", count("jetty", 0));
+  assert.equal(peekUnread("jetty").messages, 0);
 });
 
 test("mentions count once, also on a server that ignores the option and sends counts", async () => {

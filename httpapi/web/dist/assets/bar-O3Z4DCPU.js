@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-IUFNVTYD.js";import"/assets/chunk-HWCYXQ4U.js";import"/assets/chunk-TKOZM4GJ.js";import"/assets/chunk-R5TFEZ54.js";import{Cf as e}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as CallBar,b as CallState,d as CallStrip,c as Clock,e as shell};

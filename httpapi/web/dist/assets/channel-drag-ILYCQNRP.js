@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ELLDJRZQ.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-2MEI2NXR.js";import"/assets/chunk-QRP7QNJU.js";import{Cf as b}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-OCV632P4.js";import{b as t}from"/assets/chunk-H42MDGJ5.js";import{b as n}from"/assets/chunk-LR5KCKYO.js";import{ya as e}from"/assets/chunk-PPZ6XP5E.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,1 +1,0 @@
-import{Df as a,Ef as t}from"/assets/chunk-PPZ6XP5E.js";var{managing:m}=await(t==="de"?import("/assets/managing-BGBQZ2SL.js"):import("/assets/managing-ZM4B7QDU.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-3U5CIVXT.js";import"/assets/chunk-PKIPVI5R.js";import"/assets/chunk-NWNIYFSV.js";import"/assets/chunk-CXBDRI6J.js";import"/assets/chunk-LIX5PXUI.js";import"/assets/chunk-JNNYC3RS.js";import"/assets/chunk-ESUPXO5W.js";import{Cf as c}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Join,b as default,c as shell};

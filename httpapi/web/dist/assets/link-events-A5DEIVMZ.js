@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-XO5QFZSR.js";import"/assets/chunk-UCB6UO5E.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-OCV632P4.js";import"/assets/chunk-LR5KCKYO.js";import{Cf as d}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6APUCQFW.js";import"/assets/chunk-JCVEZ2XE.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-3TWUINXL.js";import"/assets/chunk-P4O3GG5Y.js";import"/assets/chunk-ESUPXO5W.js";import{Cf as c}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-6JBJUJCD.js";import"/assets/chunk-TSIEGTTZ.js";import"/assets/chunk-MOA24PBS.js";import"/assets/chunk-OCV632P4.js";import"/assets/chunk-ESUPXO5W.js";import{Cf as b}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

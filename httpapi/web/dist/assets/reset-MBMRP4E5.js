@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-UQ3BTAXL.js";import"/assets/chunk-NWNIYFSV.js";import"/assets/chunk-CXBDRI6J.js";import"/assets/chunk-LIX5PXUI.js";import"/assets/chunk-OCV632P4.js";import"/assets/chunk-JNNYC3RS.js";import"/assets/chunk-ESUPXO5W.js";import{Cf as b}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

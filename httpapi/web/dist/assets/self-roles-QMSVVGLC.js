@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-26LJZCCJ.js";import"/assets/chunk-LEXWPLAV.js";import"/assets/chunk-D54IOGRR.js";import"/assets/chunk-H42MDGJ5.js";import"/assets/chunk-LR5KCKYO.js";import"/assets/chunk-6XIOMXTR.js";import{Cf as c}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-OQUGMXHI.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-4QAG63TB.js";import"/assets/chunk-PJN4CRYV.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-ESUPXO5W.js";import{Cf as d}from"/assets/chunk-PPZ6XP5E.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
