@@ -1,5 +1,5 @@
 import { Bell, BellOff, Reply, X } from "lucide";
-import { useEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -104,7 +104,7 @@ export function ReplyBar({ draftId, target }: { draftId: string; target: ReplyTa
     if (bar.current?.contains(document.activeElement)) dock()?.querySelector("textarea")?.focus();
     setReplyTarget(draftId, undefined);
   };
-  useEffect(() => {
+  useLayoutEffect(() => {
     const element = dock();
     const handleKey = onKeys({ Escape: cancel });
     element?.addEventListener("keydown", handleKey);

@@ -1,6 +1,6 @@
 import { ArrowLeft, ChevronDown, LogOut } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
@@ -31,7 +31,7 @@ interface Props extends Group {
 export function Frame({ here, wide, children, ...group }: Props) {
   const [isListOpen, setIsListOpen] = useState(false);
   useEffect(() => setIsListOpen(false), [here, group.base]);
-  useEffect(() => onPageKeys({ Escape: leaveByEscape }), []);
+  useLayoutEffect(() => onPageKeys({ Escape: leaveByEscape }), []);
   const currentRoute = route.value;
   // All pages show the same links, so that they do not move when the user goes from page to page.
   const communityId = currentRoute.at === "manage" ? currentRoute.communityId : originCommunity();

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-P2UIXI3C.js";import"/assets/chunk-KCIX5MX5.js";import"/assets/chunk-TKOZM4GJ.js";import"/assets/chunk-ZQOPZTFV.js";import{Cf as e}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as CallBar,b as CallState,d as CallStrip,c as Clock,e as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-TTEMIBLT.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-Z4WQKM2P.js";import"/assets/chunk-7WURPKI3.js";import{Cf as b}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

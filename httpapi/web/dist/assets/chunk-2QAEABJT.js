@@ -1,1 +1,0 @@
-import{Df as a,Ef as t}from"/assets/chunk-CEAQ3IWI.js";var{managing:m}=await(t==="de"?import("/assets/managing-VC5W2BIM.js"):import("/assets/managing-2FTTGUZT.js")),o={...a.manage,...m};export{o as a};

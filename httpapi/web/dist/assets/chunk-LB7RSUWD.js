@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-WJQDBZGM.js";import{b as t}from"/assets/chunk-NWOKHZ45.js";import{b as n}from"/assets/chunk-GYVEUU6S.js";import{ya as e}from"/assets/chunk-CEAQ3IWI.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-HOI6EBNA.js";import"/assets/chunk-NNCN7ADH.js";import"/assets/chunk-6LPX6WUS.js";import"/assets/chunk-H35WPOKG.js";import"/assets/chunk-5TUDDZ4R.js";import"/assets/chunk-S4XNUHP7.js";import"/assets/chunk-DL4UI5KQ.js";import{Cf as c}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-3YYAV2VS.js";import"/assets/chunk-AVV7UR7Z.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-WJQDBZGM.js";import"/assets/chunk-GYVEUU6S.js";import{Cf as d}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

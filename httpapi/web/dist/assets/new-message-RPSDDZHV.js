@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-LYVCG47T.js";import"/assets/chunk-DG3MKOL2.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-QXH3JI4Z.js";import"/assets/chunk-XSVGM7XT.js";import"/assets/chunk-DL4UI5KQ.js";import{Cf as c}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-LHSYSICZ.js";import"/assets/chunk-UQOBG2W3.js";import"/assets/chunk-OEH5KJMW.js";import"/assets/chunk-WJQDBZGM.js";import"/assets/chunk-DL4UI5KQ.js";import{Cf as b}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

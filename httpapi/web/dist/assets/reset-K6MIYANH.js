@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-EOXXZW4K.js";import"/assets/chunk-6LPX6WUS.js";import"/assets/chunk-H35WPOKG.js";import"/assets/chunk-5TUDDZ4R.js";import"/assets/chunk-WJQDBZGM.js";import"/assets/chunk-S4XNUHP7.js";import"/assets/chunk-DL4UI5KQ.js";import{Cf as b}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

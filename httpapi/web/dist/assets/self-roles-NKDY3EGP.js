@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-M6OCTBMF.js";import"/assets/chunk-K3JVPRKQ.js";import"/assets/chunk-RRMIJ6LI.js";import"/assets/chunk-NWOKHZ45.js";import"/assets/chunk-GYVEUU6S.js";import"/assets/chunk-6XIOMXTR.js";import{Cf as c}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

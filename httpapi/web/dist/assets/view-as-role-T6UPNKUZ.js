@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-X23EC626.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-Q3LRBN4I.js";import"/assets/chunk-QMUZU2SB.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-DL4UI5KQ.js";import{Cf as d}from"/assets/chunk-CEAQ3IWI.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
