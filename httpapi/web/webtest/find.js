@@ -62,6 +62,16 @@
     };
     addEventListener(type, guard, { capture: true });
   }
+  /**
+   * Resolves when the effects of what the page shows have run, such as those that move the focus. Preact runs them in a
+   * task after the next frame, or after 35 ms if there is none. No person is faster than that, but a test can be.
+   */
+  globalThis.afterEffects = () =>
+    new Promise((resolve) => {
+      const inNextTask = () => setTimeout(() => resolve(true));
+      requestAnimationFrame(inNextTask);
+      setTimeout(inNextTask, 40);
+    });
   /** Focuses a field and selects its text. */
   globalThis.select = (e) => {
     e?.focus();

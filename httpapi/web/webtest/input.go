@@ -9,6 +9,7 @@ import (
 // Type types a text wherever the focus is.
 func (p *Person) Type(text string) {
 	p.t.Helper()
+	p.Until("afterEffects()")
 	p.do(chromedp.KeyEvent(text))
 }
 

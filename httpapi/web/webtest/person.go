@@ -277,7 +277,8 @@ func element(kind, name string) string {
 // Fill replaces the content of the field with this label.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()
-	p.Until("select(" + element("field", label) + ")") // focuses the field and selects its text, so that typing replaces it
+	// select focuses the field and selects its text, so that typing replaces it.
+	p.Until(fmt.Sprintf("%[1]s && await afterEffects() && select(%[1]s)", element("field", label)))
 	if value == "" {
 		p.Press("Backspace")
 		return
@@ -323,6 +324,7 @@ func (p *Person) Press(key string) {
 		options = append(options, chromedp.KeyModifiers(modifiers[m]))
 	}
 	typed := cmp.Or(keys[last], strings.ToLower(last)) // a named key, or else a character such as the k of "Ctrl+K"
+	p.Until("afterEffects()")
 	p.do(chromedp.KeyEvent(typed, options...))
 }
 
