@@ -222,7 +222,7 @@ func shapeOfValue(v any) any {
 	case map[string]any:
 		out := map[string]any{}
 		for _, k := range slices.Sorted(maps.Keys(v)) {
-			if k == "placeholder" { // most users lack it, and other tests add users at the same time
+			if k == "placeholder" || k == "bot" { // most users lack them, and other tests add users at the same time
 				continue
 			}
 			name := k
