@@ -29,7 +29,7 @@ func (s *State) forwardMessage(t turn.Turn, req protocol.ForwardMessage) (turn.O
 	return s.sendDraft(t, forward)
 }
 
-// allowAll lets the author attach all of the files, whoever has uploaded them. A forward shares those of its original.
+// allowAll lets the author attach all of the files, even those of other users. A forward shares those of its original.
 func (f loadedFiles) allowAll() {
 	for i := range f {
 		f[i].Attachable = true
