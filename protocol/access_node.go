@@ -16,6 +16,7 @@ type Access struct {
 	Mentionable  *[]RoleID       `json:"r"` // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
 	Member       bool            `json:"m"` // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"` // a moderator forbids the user to write until this time; 0: no timeout
+	WatchedUntil Instant         `json:"w"` // until this time, the channel sends MessageSeen for the user's messages
 	Settings     ChannelSettings `json:"s"`
 	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
 

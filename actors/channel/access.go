@@ -215,6 +215,12 @@ func (s *State) Members() []protocol.UserID { return nil }
 // HasBots implements conversation.Rules.
 func (s *State) HasBots() bool { return s.settings.HasBots }
 
+// IsWatched implements conversation.Rules.
+func (s *State) IsWatched(t turn.Turn) bool {
+	a := s.access.users[t.Caller.UserID]
+	return a != nil && t.Now < a.WatchedUntil
+}
+
 // ActionsOf returns the permissions of a caller whom authorize has allowed.
 func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 	if c.Webhook != nil {

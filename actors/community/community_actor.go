@@ -167,6 +167,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.FileForCommunity, grant[protocol.UploadForCommunity, protocol.None])
 
 	turn.OnMessage(k, (*State).answerAccess)   // from channel actors
+	turn.OnMessage(k, (*State).messageSeen)    // likewise
 	turn.OnMessage(k, (*State).recordPresence) // from user actors
 	turn.OnMessage(k, (*State).answerOnlineCount)
 	turn.OnMessage(k, (*State).checkPresence) // a timer

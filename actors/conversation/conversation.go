@@ -31,6 +31,8 @@ type Rules interface {
 	Members() []protocol.UserID
 	// HasBots reports whether a bot may be among the readers.
 	HasBots() bool
+	// IsWatched reports whether the community wants a protocol.MessageSeen for the caller's messages.
+	IsWatched(t turn.Turn) bool
 }
 
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the

@@ -85,6 +85,8 @@ func (r *testRules) Forum() *protocol.Forum { return r.forum }
 
 func (r *testRules) HasBots() bool { return r.hasBots }
 
+func (r *testRules) IsWatched(turn.Turn) bool { return false }
+
 func (r *testRules) Members() []protocol.UserID { return nil }
 
 func (r *testRules) Community() protocol.CommunityID { return r.community }

@@ -184,6 +184,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 		s.addReceipt(m, &out)
 	}
 	s.requestPreviews(t, m, &out)
+	s.reportIfWatched(t, m, &out)
 	return out, nil
 }
 

@@ -95,6 +95,9 @@ func (s *State) Community() protocol.CommunityID { return protocol.CommunityID{}
 // HasBots implements conversation.Rules.
 func (s *State) HasBots() bool { return s.group != nil && s.group.HasBots }
 
+// IsWatched implements conversation.Rules.
+func (s *State) IsWatched(turn.Turn) bool { return false }
+
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID {
 	if s.group == nil {
