@@ -53,6 +53,9 @@ type DB struct {
 	seen     seenUsers // users whose last_seen is not stored yet
 	health   healthChecks
 
+	dataKey     []byte                                                              // set by UnlockSecrets
+	addEmailJob atomic.Pointer[func(context.Context, pgx.Tx, protocol.AnyID) error] // set by EnableEmail
+
 	// Every client needs these values when it connects. A joinedRead reads a value for many callers with one statement.
 	accounts          joinedRead[accountAt, AccountState]
 	users             joinedRead[protocol.UserID, UserRows]

@@ -71,6 +71,15 @@ var exportParts = []exportPart{
 			'directMessagesFrom', dm_privacy, 'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
 			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)},
+	{"emailAddress.jsonl", query(`
+		SELECT json_build_object('address', address, 'language', language, 'confirmedAt', ` + iso("confirmed_at") + `)
+		FROM confirmed_email WHERE user_id = $1`)},
+	{"emails.jsonl", query(`
+		SELECT json_build_object('kind', kind, 'address', address, 'detail', detail, 'state', state, 'createdAt', ` + iso("created_at") + `)
+		FROM outgoing_email WHERE user_id = $1 ORDER BY created_at, id`)},
+	{"knownDevices.jsonl", query(`
+		SELECT json_build_object('deviceName', name, 'network', network, 'usedAt', ` + iso("used_at") + `)
+		FROM known_device WHERE user_id = $1 ORDER BY used_at, name, network`)},
 	{"appearance.jsonl", query(`
 		SELECT json_build_object('themeMode', theme_mode, 'accentColor', accent_color, 'intensity', intensity)
 		FROM user_appearance_settings WHERE user_id = $1`)},

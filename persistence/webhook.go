@@ -12,7 +12,7 @@ import (
 // liveWebhooks selects the fields of StoredWebhook, of the webhooks whose channel exists. It ends in a WHERE clause.
 const liveWebhooks = `
 	SELECT w.id, w.channel_id, c.community_id, w.name, w.avatar_file_id, w.avatar_url, w.style, w.created_by, w.created_at,
-		w.mentions_everyone, w.signing_secret IS NOT NULL, '', '', w.token_hash, w.token_salt, coalesce(w.signing_secret, '')
+		w.mentions_everyone, num_nonnulls(w.signing_secret, w.encrypted_secret) > 0, '', '', w.token_hash, w.token_salt, w.encrypted_secret
 	FROM webhook w JOIN channel c ON c.id = w.channel_id JOIN community co ON co.id = c.community_id
 	WHERE c.deleted_at IS NULL AND co.deleted_at IS NULL`
 
@@ -32,7 +32,7 @@ var (
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10) ON CONFLICT (id) DO NOTHING`)
 	updateWebhook = query(`
 		UPDATE webhook SET name = coalesce($3, name), avatar_file_id = CASE WHEN $4 THEN $5 ELSE avatar_file_id END,
-			mentions_everyone = coalesce($6, mentions_everyone), signing_secret = CASE WHEN $7 THEN $8 ELSE signing_secret END,
+			mentions_everyone = coalesce($6, mentions_everyone), encrypted_secret = CASE WHEN $7 THEN $8 ELSE encrypted_secret END,
 			channel_id = coalesce($9, channel_id)
 		WHERE id = $1 AND channel_id = $2`)
 	renewWebhook = query(`
@@ -51,7 +51,7 @@ var (
 type StoredWebhook struct {
 	protocol.Webhook
 	TokenHash, TokenSalt []byte
-	Secret               string // empty: none
+	EncryptedSecret      []byte // see DB.WebhookSecret
 }
 
 // Webhook reads a webhook. It returns protocol.ErrWebhookNotFound also if its channel was deleted.
@@ -98,8 +98,12 @@ func (db *DB) UpdateWebhook(ctx context.Context, lease Lease, community protocol
 		if err := checkWebhookAvatar(ctx, tx, community, u.AvatarID.Value); err != nil {
 			return err
 		}
+		secret, err := db.encryptWebhookSecret(u.WebhookID, u.Secret.Value)
+		if err != nil {
+			return err
+		}
 		return execOnWebhook(ctx, tx, updateWebhook, u.WebhookID, u.ChannelID, u.Name, u.AvatarID.Given, u.AvatarID.Value,
-			u.MentionsEveryone, u.Secret.Given, u.Secret.Value, u.NewChannelID)
+			u.MentionsEveryone, u.Secret.Given, secret, u.NewChannelID)
 	})
 }
 

@@ -145,6 +145,7 @@ func (c *config) adminSettings() admin.Settings {
 		DatabaseURL: c.databaseURL, Files: absolutePath(c.filesDir), Blobs: c.blobConfig(), PublicURL: c.publicURL,
 		ReplicaURL: c.replicaURL, RefusedTypes: c.refusedTypes, BucketVariables: c.bucketVariables(),
 		Join:     c.seeds(), // the addresses of --join
+		Keys:     c.keySources(),
 		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
 		// The keys for web push notifications.
 		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},

@@ -76,6 +76,9 @@ func writeArchive(ctx context.Context, cfg *config, allowedMissing int64, to io.
 	progress := newProgressLine(os.Stderr)
 	defer progress.clear()
 	source := backup.Source{DB: db.DB, Blobs: blobs, Release: version, Progress: progress.show, AllowedMissing: allowedMissing}
+	if source.EncryptionKey, err = keyFileForBackup(ctx, cfg, db.DB); err != nil {
+		return nil, err
+	}
 	summary, err := backup.Create(ctx, source, to)
 	if lost, ok := errors.AsType[*backup.MissingFilesError](err); ok {
 		storage := cfg.blobConfig().Dir

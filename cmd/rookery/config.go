@@ -40,8 +40,9 @@ type config struct {
 	clusterCA        string
 	join             string // comma-separated gossip addresses of other nodes
 
-	https    httpsConfig
-	outbound outboundConfig
+	https      httpsConfig
+	outbound   outboundConfig
+	encryption encryptionConfig
 
 	rateLimits    string // on or off
 	corsOrigin    string // comma-separated
@@ -148,6 +149,7 @@ func (c *config) define(s *settings.Set) {
 		"`key` that signs refresh tokens (default: generated); changing it logs everyone out")
 	s.Secret(&c.fileSecret, "file-signing-secret", "FILE_SIGNING_SECRET",
 		"`key` that signs file URLs (default: derived from --jwt-secret)")
+	c.encryption.define(s)
 	s.Text(&c.vapidPublic, "vapid-public-key", "VAPID_PUBLIC_KEY", "", "public `key` for Web Push (default: generated)")
 	s.Secret(&c.vapidPrivate, "vapid-private-key", "VAPID_PRIVATE_KEY", "private `key` for Web Push (default: generated)")
 	s.Text(&c.vapidSubject, "vapid-subject", "VAPID_SUBJECT", "",

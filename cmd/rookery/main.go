@@ -72,6 +72,7 @@ func commands() []*cli.Command {
 		}, (*config).findDataDir, postgresURL),
 		backupCommand(),
 		restoreCommand(),
+		resetEncryptionKeyCommand(),
 		importCommand(),
 		loadTestCommand(),
 		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Action: serveMedia},

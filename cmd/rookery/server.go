@@ -88,6 +88,9 @@ type server struct {
 // After an error the process must end.
 func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.DB, addr net.Addr,
 	log *slog.Logger) (_ *server, err error) {
+	if err := unlockSecrets(ctx, cfg, db); err != nil {
+		return nil, err
+	}
 	s := &server{cfg: cfg, log: log, db: db}
 	defer func() {
 		if err != nil {

@@ -34,6 +34,7 @@ func init() {
 type WebhookStore interface {
 	Webhook(ctx context.Context, id protocol.WebhookID) (persistence.StoredWebhook, error)
 	WebhookWithToken(ctx context.Context, token string) (persistence.StoredWebhook, error)
+	WebhookSecret(w *persistence.StoredWebhook) (string, error)
 	WasDelivered(ctx context.Context, id protocol.WebhookID, senderID string) (bool, error)
 	RecordWebhookDelivery(ctx context.Context, id protocol.WebhookID, d protocol.WebhookDelivery, senderID string) error
 }
@@ -267,10 +268,14 @@ func (d *delivery) postGitHub() error {
 	header := d.http.Header
 	event := header.Get("X-GitHub-Event")
 	body, err := d.x.ReadBody(maxGitHubBody)
+	var secret string
+	if err == nil && d.hook.HasSecret {
+		secret, err = d.api.cfg.Webhooks.WebhookSecret(&d.hook)
+	}
 	switch {
 	case err != nil:
 		return err
-	case d.hook.HasSecret && !webhook.IsSignedByGitHub(body, header.Get("X-Hub-Signature-256"), d.hook.Secret):
+	case d.hook.HasSecret && !webhook.IsSignedByGitHub(body, header.Get("X-Hub-Signature-256"), secret):
 		return errUnsigned
 	case event == "":
 		return discord.ErrInvalidForm.Because("The header X-GitHub-Event is missing")

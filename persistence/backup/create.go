@@ -23,7 +23,8 @@ type Source struct {
 	Release  string // version of this program
 	Progress Progress
 
-	AllowedMissing int64 // how many files the operator knows to be lost; see Summary.CheckMissing
+	AllowedMissing int64  // how many files the operator knows to be lost; see Summary.CheckMissing
+	EncryptionKey  string // see Manifest.EncryptionKey
 }
 
 // Summary counts what is in an archive.
@@ -68,6 +69,7 @@ func Create(ctx context.Context, source Source, output io.Writer) (*Summary, err
 		return nil, err
 	}
 	summary := &Summary{Manifest: Manifest{Format: formatVersion, Release: cmp.Or(source.Release, "dev"), Created: now}}
+	summary.EncryptionKey = source.EncryptionKey
 	c := &creator{Source: source, conn: conn, archive: archive, summary: summary}
 	snapshot := pgx.TxOptions{IsoLevel: pgx.RepeatableRead, AccessMode: pgx.ReadOnly}
 	err = pgx.BeginTxFunc(ctx, conn, snapshot, func(tx pgx.Tx) error { return c.addDatabase(ctx, tx) })

@@ -9,7 +9,7 @@
 // An archive is a tar compressed with zstd, so that people can open it without this program. Its entries are, in this
 // order:
 //
-//	manifest.json               the version of the format and of the schema, the tables and their numbers of rows
+//	manifest.json               the versions of format and schema, the tables, and a generated encryption key
 //	database/message/000001.copy rows in the text format of COPY, whole rows in each part
 //	files/ab/cdef...            bytes of uploaded files and thumbnails, under their storage_path
 //	missing/000001.txt          files that the database names, but the storage did not have

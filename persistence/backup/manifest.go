@@ -33,6 +33,9 @@ type Manifest struct {
 	Created time.Time `json:"created"`
 	Tables  []Table   `json:"tables"`
 	Files   int64     `json:"files"` // how many files the database names, even if the storage lacks some
+
+	// EncryptionKey is the content of the server's key file, without which the secrets in the rows can't be read.
+	EncryptionKey string `json:"encryptionKey,omitempty"`
 }
 
 // Table describes a table in an archive.
@@ -84,7 +87,8 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 var omittedTables = []string{
 	"schema_migration",                                             // the migrations write it
 	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
-	"import_task", // an import needs the file that was uploaded for it, which is not backed up
+	"import_task",    // an import needs the file that was uploaded for it, which is not backed up
+	"outgoing_email", // a restore must not revive links that have been used since
 }
 
 // selectTables returns the ordinary tables (relkind 'r') with their columns. It omits the tables in the list $1, tables

@@ -38,6 +38,9 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 		return nil
 	}
 	beforeCommit := func(tx pgx.Tx) error {
+		if err := persistence.RestoreKeyFile(ctx, tx, a.EncryptionKey); err != nil {
+			return err
+		}
 		// The old server may have had another kind of storage. NewFileStorageType is the kind in which this one stores files.
 		const setStorageType = `UPDATE file SET storage_type = $1 WHERE storage_type <> $1`
 		if _, err := tx.Exec(ctx, setStorageType, blobs.NewFileStorageType()); err != nil {

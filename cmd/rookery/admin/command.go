@@ -34,6 +34,7 @@ type Settings struct {
 	HasVoice    bool
 	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string
+	Keys        KeySources
 
 	RefusedTypes    string            // the value of --refuse-files
 	BucketVariables map[string]string // environment variables with the address and the credentials of the bucket

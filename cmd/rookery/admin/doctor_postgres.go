@@ -24,6 +24,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	const subject = "postgres"
 	if e.DatabaseURL == "" { // the server uses its embedded Postgres, and is stopped
 		e.checkStoppedPostgres(ctx)
+		e.checkEncryption(ctx, nil)
 		e.checkPush(e.Push) // the keys that the operator has set, if any
 		return
 	}
@@ -55,6 +56,9 @@ func (e *examination) checkPostgres(ctx context.Context) {
 		keys, _ = db.VAPID(ctx) // a new database has none
 	}
 	e.checkPush(keys)
+	if d.HasTables {
+		e.checkEncryption(ctx, db)
+	}
 	e.checkReplicas(ctx, db)
 }
 

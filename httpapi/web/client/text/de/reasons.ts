@@ -23,6 +23,10 @@ export const reasons: ReasonTexts = {
   ACCOUNT_BANNED: "Dieses Konto ist auf diesem Server gesperrt.",
   ACCOUNT_BEING_DELETED: "Dieses Konto wird schon gelöscht.",
   EMAIL_TAKEN: "Diese E-Mail-Adresse wird schon verwendet.",
+  EMAIL_LINK_INVALID: "Dieser Link ist abgelaufen oder schon benutzt. Einen neuen bekommst du in den Einstellungen.",
+  EMAIL_NOT_CONFIGURED: "Auf diesem Server ist E-Mail nicht eingerichtet.",
+  TOO_MANY_EMAILS: "Es wurden zu viele E-Mails angefordert. Versuche es morgen noch einmal.",
+  SECRET_UNREADABLE: "Der Server kann das Geheimnis nicht entschlüsseln. Nimm eine andere Methode oder frag die Admins.",
   EXPORT_RUNNING: "Deine Daten werden schon exportiert.",
   LAST_OWNER: "Du bist der letzte Eigentümer dieses Servers. Mach zuerst jemand anderen zum Eigentümer.",
   LINK_NEEDS_OWNER:

@@ -23,6 +23,10 @@ export const reasons: ReasonTexts = {
   ACCOUNT_BANNED: "This account has been banned from this server.",
   ACCOUNT_BEING_DELETED: "This account is already being deleted.",
   EMAIL_TAKEN: "This email address is already in use.",
+  EMAIL_LINK_INVALID: "This link has expired or was already used. You can request a new one in your settings.",
+  EMAIL_NOT_CONFIGURED: "Email isn't set up on this server.",
+  TOO_MANY_EMAILS: "Too many emails have been requested. Try again tomorrow.",
+  SECRET_UNREADABLE: "The server can't decrypt the stored secret. Use another method, or ask a server admin.",
   EXPORT_RUNNING: "Your data is already being exported.",
   LAST_OWNER: "You're this server's only owner. Make someone else an owner first.",
   LINK_NEEDS_OWNER:
