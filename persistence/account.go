@@ -17,7 +17,8 @@ var (
 	// Both arrays are wrapped in subqueries (usersArg wraps $1). That hides their length, so Postgres reuses one plan.
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
-			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now), b.owner_id, b.token_hash
+			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now), b.owner_id, b.token_hash,
+			` + lacksFactor + `
 		FROM unnest(` + usersArg + `, (SELECT $2::timestamptz[])) AS k (user_id, now) JOIN app_user u ON u.id = k.user_id
 		LEFT JOIN bot b ON b.user_id = u.id`)
 
@@ -71,8 +72,15 @@ type AccountState struct {
 	Actions  protocol.ActionSet // what the user's instance roles allow; these roles are unrelated to the field Role
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
 
+	LacksFactor bool // the server requires a second factor for privileges, and the account has none
+
 	BotOwner     protocol.UserID // zero for people
 	BotTokenHash []byte          // a protocol.BotTokenHash; nil: none
+}
+
+// Outranks reports whether the account has a permission on the server that the caller lacks.
+func (s *AccountState) Outranks(caller protocol.Caller) bool {
+	return !caller.Owner && (s.Role == protocol.RoleOwner || !s.Actions.Without(caller.Actions).IsEmpty())
 }
 
 // accountAt is a request to DB.accounts, which batches concurrent reads. now decides which revoked tokens have expired.
@@ -100,7 +108,7 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 	var key accountAt
 	var s AccountState
 	var actions []string
-	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked, &s.BotOwner, &s.BotTokenHash}
+	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked, &s.BotOwner, &s.BotTokenHash, &s.LacksFactor}
 	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
 		s.Actions = protocol.ParseActionSet(actions)
 		states[key] = s

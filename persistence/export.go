@@ -108,6 +108,13 @@ var exportParts = []exportPart{
 			'ipAddress', ip_address, 'deviceId', device_id, 'createdAt', ` + iso("created_at") + `,
 			'lastUsedAt', ` + iso("last_used_at") + `, 'expiresAt', ` + iso("expires_at") + `)
 		FROM refresh_token WHERE user_id = $1 AND consumed_at IS NULL ORDER BY last_used_at, id`)},
+	{"twoFactor.jsonl", query(`
+		SELECT json_build_object('authenticatorAddedAt', ` + iso("secret_added_at") + `, 'backupCodesLeft', cardinality(backup_codes),
+			'wrongCodes', failures, 'lastWrongCodeAt', ` + iso("failed_at") + `)
+		FROM two_factor WHERE user_id = $1`)},
+	{"passkeys.jsonl", query(`
+		SELECT json_build_object('name', name, 'domain', domain, 'createdAt', ` + iso("created_at") + `, 'lastUsedAt', ` + iso("last_used_at") + `)
+		FROM passkey WHERE user_id = $1 ORDER BY created_at, id`)},
 	{"networks.jsonl", query(`
 		SELECT json_build_object('network', network, 'usedAt', ` + iso("used_at") + `)
 		FROM login_place WHERE user_id = $1 ORDER BY used_at, network`)},

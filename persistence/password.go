@@ -86,6 +86,7 @@ func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteResets, c.User)
 	b.Queue(deleteNetworks, c.User)
+	b.Queue(deleteChallenges, c.User)
 	b.Queue(deleteSubscriptions, c.User)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return err

@@ -161,16 +161,23 @@ type RefreshToken struct {
 	Session         protocol.SessionID // the new session
 	ReplacedSession protocol.SessionID // the session that the browser had before; zero: none
 	Network         string             // the client's IPv4 address or IPv6 prefix, to remember it (known_network.go)
+	IsMultiFactor   bool               // the login has proved a second factor
 }
 
 // OpenSession stores a new session after a login whose password was checked against hash. The earlier session of t.DeviceID, or
 // else t.ReplacedSession, cannot be refreshed any more.
 // ok is false if the account was banned or deleted, or its password changed, since the check.
+// If the account has a second factor that the login has not proved, the error is protocol.ErrSecondFactorRequired.
 func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok bool, err error) {
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		found, err := tx.Exec(ctx, lockForLogin, t.User, hash)
 		if err != nil || found.RowsAffected() == 0 {
 			return err
+		}
+		if !t.IsMultiFactor { // under the lock, so that adding the first factor either prevents this session or ends it
+			if err := refuseIf(ctx, tx, protocol.ErrSecondFactorRequired, selectHasFactor, t.User); err != nil {
+				return err
+			}
 		}
 		ok = true
 		if !t.DeviceID.IsZero() {
@@ -277,7 +284,10 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 // as long as logs.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
-	for _, sweep := range []string{sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents} {
+	for _, sweep := range []string{
+		sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
+		sweepChallenges, sweepReauthentications,
+	} {
 		b.Queue(sweep, now)
 	}
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "sweep sessions")

@@ -14,6 +14,10 @@ type Caller struct {
 	Address string    // of the client; behind a trusted proxy, the address that the proxy reports
 	Agent   string    // User-Agent
 
+	// LacksFactor is true if FactorPolicy suspends the caller's privileges: the user, or a bot's owner, has no second factor.
+	// Owner and Actions are then empty.
+	LacksFactor bool `cbor:",omitempty"`
+
 	// UsesFlags is true for current clients of Semaphore Chat, which write and read the flags of spans instead of Markdown.
 	UsesFlags bool `cbor:",omitempty"`
 

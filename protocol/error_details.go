@@ -7,6 +7,7 @@ import "time"
 type ErrorDetails struct {
 	BrokenRules []BrokenRule `json:"brokenRules,omitempty"` // ReasonValidationFailed
 	Communities []string     `json:"communities,omitempty"` // ReasonLastAdmin: their names, if the caller may know them
+	SecondStep  *SecondStep  `json:"secondStep,omitempty"`  // ReasonSecondFactorRequired
 	MaxBytes    int64        `json:"maxBytes,omitempty"`    // ReasonFileTooLarge
 	MimeType    string       `json:"mimeType,omitempty"`    // ReasonFileTypeNotAllowed, if the server refuses it everywhere
 	Address     string       `json:"address,omitempty"`     // ReasonImportSourceUnreachable: host and port

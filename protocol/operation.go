@@ -149,6 +149,7 @@ type Operation struct {
 	OwnersOnly bool     // only instance owners may call it; a role with the Permission is not enough
 	PeopleOnly bool     // bots may not call it; AllowsBots knows more such operations
 	BotsOnly   bool     // only bots may call it
+	Reauth     bool     // the session must have reauthenticated recently, see SessionReauthenticate
 
 	Debug  bool // only if the operator has enabled debugging, and only for instance owners
 	Rate   RateClass

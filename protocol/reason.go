@@ -58,6 +58,20 @@ var (
 	ReasonStorageNotShared = defineReason("STORAGE_NOT_SHARED")
 )
 
+// Second factors and reauthentication.
+var (
+	ReasonChallengeExpired         = defineReason("CHALLENGE_EXPIRED")
+	ReasonCodeIncorrect            = defineReason("CODE_INCORRECT")
+	ReasonFactorSetupRequired      = defineReason("FACTOR_SETUP_REQUIRED")
+	ReasonLastLoginMethod          = defineReason("LAST_LOGIN_METHOD")
+	ReasonOwnFactorMissing         = defineReason("OWN_FACTOR_MISSING")
+	ReasonPasskeyRefused           = defineReason("PASSKEY_REFUSED")
+	ReasonReauthenticationRequired = defineReason("REAUTHENTICATION_REQUIRED")
+	ReasonSecondFactorRequired     = defineReason("SECOND_FACTOR_REQUIRED")
+	ReasonTooManyCodes             = defineReason("TOO_MANY_CODES")
+	ReasonTooManyPasskeys          = defineReason("TOO_MANY_PASSKEYS")
+)
+
 // Sessions and accounts.
 var (
 	ReasonAccountBanned         = defineReason("ACCOUNT_BANNED")

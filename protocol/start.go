@@ -27,7 +27,8 @@ type Start struct {
 	ServerTime     Instant            `json:"serverTime"`
 	Version        string             `json:"version"` // of the server
 
-	LastLinkEventAt *Instant `json:"lastLinkEventAt"` // of the newest entry of account.linkEvents; null: there is none
+	LastLinkEventAt *Instant `json:"lastLinkEventAt"`       // of the newest entry of account.linkEvents; null: there is none
+	NeedsFactor     bool     `json:"needsFactor,omitempty"` // the user has privileges that FactorPolicy suspends
 
 	Availability         Availability `json:"availability" enum:"online,idle,dnd,invisible"` // that the user has chosen
 	FriendRequests       int          `json:"friendRequests"`                                // that wait for the user's answer, at most MaxFriends

@@ -95,15 +95,20 @@ func (a *Authenticator) authorize(ctx context.Context, caller protocol.Caller) (
 		return protocol.Caller{}, err
 	}
 	if caller.Bot { // has no rights on the instance
-		if err := a.checkBot(ctx, account, caller.Session); err != nil {
+		owner, err := a.checkBot(ctx, account, caller.Session)
+		if err != nil {
 			return protocol.Caller{}, err
 		}
+		caller.LacksFactor = owner.LacksFactor // whoever gets into the owner's account can reset the bot's token
 		return caller, nil
 	}
 	if err := checkAccount(account, caller.Token, caller.Session); err != nil { // deleted, banned, or token revoked
 		return protocol.Caller{}, err
 	}
 	caller.Owner, caller.Actions = account.Role == protocol.RoleOwner, account.Actions
+	if caller.LacksFactor = account.LacksFactor && !caller.Operator; caller.LacksFactor {
+		caller.Owner, caller.Actions = false, protocol.ActionSet{}
+	}
 	return caller, nil
 }
 

@@ -29,20 +29,20 @@ func (a *Authenticator) authenticateBot(ctx context.Context, bot protocol.UserID
 	return caller, nil
 }
 
-// checkBot returns an error unless the token is the bot's current one, and neither the bot nor its owner is banned. It
+// checkBot returns the bot's owner if the token is the bot's current one, and neither the bot nor its owner is banned. It
 // checks the token first, because anybody can write a token that names an account.
-func (a *Authenticator) checkBot(ctx context.Context, bot *persistence.AccountState, session protocol.SessionID) error {
+func (a *Authenticator) checkBot(ctx context.Context, bot *persistence.AccountState, session protocol.SessionID) (*persistence.AccountState, error) {
 	if bot == nil || bot.BotOwner.IsZero() || bot.BotTokenHash == nil || protocol.BotTokenHash(bot.BotTokenHash).Session() != session {
-		return protocol.ErrUnauthorized
+		return nil, protocol.ErrUnauthorized
 	}
 	owner, err := a.accounts.get(ctx, bot.BotOwner)
 	switch {
 	case err != nil:
-		return err
+		return nil, err
 	case owner == nil:
-		return protocol.ErrUnauthorized
+		return nil, protocol.ErrUnauthorized
 	case bot.Banned || owner.Banned:
-		return ErrBanned
+		return nil, ErrBanned
 	}
-	return nil
+	return owner, nil
 }

@@ -62,12 +62,12 @@ func (s *State) refusal(caller protocol.Caller) *protocol.Error {
 
 // callerActions returns what a request may do in the community itself.
 func (s *State) callerActions(caller protocol.Caller) protocol.ActionSet {
-	return rules.CommunityActions(s.callerAsMember(caller))
+	return caller.Usable(rules.CommunityActions(s.callerAsMember(caller)))
 }
 
 // channelActions returns what a caller may do in a channel as a member. rules.CallerActions can add to it.
 func (s *State) channelActions(caller protocol.Caller, c protocol.Channel) protocol.ActionSet {
-	return rules.ChannelActions(s.callerAsMember(caller), s.channelFor(c, caller.UserID))
+	return caller.Usable(rules.ChannelActions(s.callerAsMember(caller), s.channelFor(c, caller.UserID)))
 }
 
 // canRead reports whether a user's sockets get the events of a channel.

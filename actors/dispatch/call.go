@@ -50,7 +50,23 @@ func (d *Dispatcher) newCall(ctx context.Context, op *protocol.Operation, caller
 // Do carries out an operation for a caller. The reply is a pointer to the reply type of the operation, a
 // json.RawMessage that is already encoded, or nil when the operation has no reply. Every error is a *protocol.Error.
 func (d *Dispatcher) Do(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error) {
+	return d.newCall(ctx, op, caller, in).do()
+}
+
+// DoWith is Do for an edge operation whose handler is run, because it needs more of the request than the
+// *protocol.Command that it gets, such as the cookies.
+func (d *Dispatcher) DoWith(
+	ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input, run func(context.Context, any) error,
+) error {
 	c := d.newCall(ctx, op, caller, in)
+	own := *c.route
+	own.handler = func(ctx context.Context, command, _ any) (any, error) { return nil, run(ctx, command) }
+	c.route = &own
+	_, err := c.do()
+	return err
+}
+
+func (c *call) do() (any, error) {
 	ctx, cancel := context.WithDeadline(c.ctx, c.deadline)
 	defer cancel()
 	reply, err := c.prepareAndAsk(ctx)
@@ -106,17 +122,22 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 		return protocol.ErrUnauthorized
 	case caller.Bot && !op.Public && !op.AllowsBots():
 		return protocol.ErrNotForBots
+	case caller.LacksFactor && op.NeedsFactor():
+		return protocol.ErrFactorSetupRequired
 	case op.Debug && !caller.Owner:
 		return protocol.ErrDebugOwners
 	case op.OwnersOnly && !caller.Owner, op.BotsOnly && !caller.Bot, caller.Webhook != nil && !op.AllowsWebhooks():
 		return protocol.ErrForbidden
-	case c.route.beforeActor != nil && !mayWait:
+	case (c.route.beforeActor != nil || op.Reauth) && !mayWait:
 		return errMustWait
 	}
 	req := c.route.decoder.Decode(caller, c.input)
 	c.command, c.kind = req.Command, op.Home
 	if c.mustWaitForUpgrade() {
 		return protocol.ErrUpgrading
+	}
+	if err = c.checkReauthenticated(ctx, req); err != nil {
+		return err
 	}
 	if op.Home == protocol.KindEdge {
 		return c.checkEdgeOperation(req)
@@ -139,6 +160,17 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 func (c *call) mustWaitForUpgrade() bool {
 	isUpgrading := c.d.cfg.IsUpgrading
 	return isUpgrading != nil && (c.caller.IsProgram() || c.command.(protocol.ReleaseDependent).NeedsCurrentRelease()) && isUpgrading()
+}
+
+// checkReauthenticated enforces Operation.Reauth. It doesn't make users confirm a request that will be refused anyway.
+func (c *call) checkReauthenticated(ctx context.Context, req validate.Result) error {
+	switch op := c.route.op; {
+	case !op.Reauth || req.Invalid != nil:
+		return nil
+	case op.Resource == protocol.ResourceInstance && !permitted(op, c.caller):
+		return protocol.ErrForbidden
+	}
+	return c.d.cfg.DB.CheckReauthenticated(ctx, c.caller, protocol.InstantOf(time.Now()))
 }
 
 // checkEdgeOperation checks what an actor would check, in the same order: first the permission, then the request.

@@ -179,7 +179,7 @@ func CallerActions(caller protocol.Caller, asMember protocol.ActionSet) protocol
 	if caller.Owner {
 		return protocol.EveryAction()
 	}
-	return asMember
+	return caller.Usable(asMember)
 }
 
 // ListsChannel reports whether a channel is in a member's list of channels. Members who manage channels find all of them

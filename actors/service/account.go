@@ -26,13 +26,12 @@ const (
 func (s *Service) createResetLink(c command[protocol.MakeResetLink]) (link protocol.ResetLink, err error) {
 	user, at := c.Req.ID, now()
 	account, err := s.cfg.DB.AccountState(c, user, at)
-	permissionsCallerLacks := account.Actions.Without(c.Caller.Actions)
 	switch {
 	case err != nil:
 		return link, err
 	case user == c.Caller.UserID && !c.Caller.Operator: // Operator: the request comes from the server's command line
 		return link, protocol.Forbidden(protocol.ReasonTargetIsSelf, "Change your own password with the current one")
-	case !c.Caller.Owner && (account.Role == protocol.RoleOwner || !permissionsCallerLacks.IsEmpty()):
+	case account.Outranks(c.Caller):
 		return link, protocol.ErrForbidden
 	}
 	link = protocol.ResetLink{Token: newLinkToken(), ExpiresAt: at + protocol.Instant(resetLinkLifetime.Milliseconds())}

@@ -94,7 +94,7 @@ func (s *Service) verifyOwnPassword(ctx context.Context, caller protocol.Caller,
 	}
 	ok, _, err := s.cfg.Passwords.Verify(ctx, hash, plain) // renew is ignored: the hash will be replaced or deleted
 	if err == nil && !ok {
-		err = protocol.Forbidden(protocol.ReasonPasswordIncorrect, "Current password is incorrect")
+		err = protocol.ErrPasswordIncorrect
 	}
 	return hash, err
 }

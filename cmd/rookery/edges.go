@@ -74,6 +74,7 @@ func (s *server) newOperationService() *operation.Service {
 	}
 	logins := login.New(login.Config{
 		Do: s.dispatcher.Do, Auth: s.authenticator, DB: s.db, Limiter: limiter, Log: s.log,
+		DoWith: s.dispatcher.DoWith, PublicURL: s.cfg.publicURL,
 		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
 			// The user's actor closes the sockets of the ended logins.
 			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)

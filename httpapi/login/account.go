@@ -47,7 +47,7 @@ func (s *Service) startSessionAfterChange(ctx context.Context, r *Request) (*Rep
 	case !isCorrect:
 		return nil, protocol.ErrUnauthorized
 	}
-	return s.startSession(ctx, r, account)
+	return s.finishLogin(ctx, r, account, proof{method: bySession, isMultiFactor: true})
 }
 
 // deleteOwnAccount returns a Handler that performs op, which deletes the caller's account. It also makes the

@@ -5,7 +5,8 @@
 // A session has access tokens, which authenticate requests for an hour, and a refresh token, which the client exchanges
 // for new tokens. Postgres keeps the id of an ended session for an hour, so that its access tokens are refused.
 //
-// Each way to log in has its own file, such as password.go. It proves who the user is, and then calls startSession.
+// Each way to log in has its own file, such as password.go. It proves who the user is, and then calls finishLogin,
+// which asks for a second factor if one is owed. The package also manages these factors, and reauthenticates sessions.
 //
 // # Concurrency
 //

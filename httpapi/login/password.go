@@ -2,9 +2,11 @@ package login
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -28,24 +30,46 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 	if err != nil {
 		return nil, err
 	}
-	isCorrect, isHashOutdated, err := s.cfg.Auth.Verify(ctx, account.Hash, password)
-	switch {
-	case err != nil:
-		return nil, err
-	case !isCorrect:
-		return nil, protocol.ErrUnauthorized
-	case account.Banned:
-		return nil, errBanned
-	}
-	reply, err := s.startSession(ctx, r, account)
+	typed, isHashOutdated, err := s.matchPassword(ctx, account, password)
 	if err != nil {
 		return nil, err
 	}
+	if typed.Code != "" {
+		if err := s.useAppendedCode(ctx, account.ID, typed.Code); err != nil {
+			return nil, err
+		}
+	}
+	reply, err := s.finishLogin(ctx, r, account, proof{method: byPassword, isMultiFactor: typed.Code != ""})
+	if err != nil && !errors.Is(err, protocol.ErrSecondFactorRequired) {
+		return nil, err
+	}
 	if isHashOutdated {
-		s.renewPasswordHash(ctx, r, account, password)
+		s.renewPasswordHash(ctx, r, account, typed.Password)
 	}
 	s.cfg.Limiter.Clear(ctx, attempt.networkKey)
-	return reply, nil
+	return reply, err
+}
+
+// matchPassword finds the account's password in a text that may end with a code, from a client that can't ask for one. It
+// tries the same readings for every account, so that the time doesn't reveal which accounts have a second factor.
+func (s *Service) matchPassword(ctx context.Context, account persistence.LoginRow, text string) (_ otp.Reading, isHashOutdated bool, _ error) {
+	for _, reading := range otp.Readings(text) {
+		if isCorrect, isOutdated, err := s.cfg.Auth.Verify(ctx, account.Hash, reading.Password); isCorrect || err != nil {
+			return reading, isOutdated, err
+		}
+	}
+	return otp.Reading{}, false, protocol.ErrUnauthorized
+}
+
+func (s *Service) useAppendedCode(ctx context.Context, user protocol.UserID, code string) error {
+	hasFactor, err := s.cfg.DB.HasFactor(ctx, user)
+	if err != nil {
+		return err
+	}
+	if !hasFactor { // then the text was just a wrong password
+		return protocol.ErrUnauthorized
+	}
+	return s.useCode(ctx, user, code)
 }
 
 // renewPasswordHash replaces a password hash that was made by an older method. If this fails, the next login tries it

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/rookery-chat/rookery/httpapi/login/passkey"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -15,6 +16,8 @@ import (
 type Config struct {
 	// Do passes an operation to the dispatcher. It returns a *protocol.Error for every failure that the client may see.
 	Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
+	// DoWith is Do for an operation of this package: the dispatcher checks the request, and passes its *protocol.Command to run.
+	DoWith func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input, run func(context.Context, any) error) error
 	// EndSockets closes the sockets of ended sessions.
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
 
@@ -23,6 +26,8 @@ type Config struct {
 	Limiter *ratelimit.Limiter // nil: no rate limits
 	Log     *slog.Logger       // nil: no logs
 	Now     func() time.Time   // nil: time.Now
+
+	PublicURL string // the origin at which browsers reach the server; may be empty
 }
 
 // Authenticator issues and checks tokens and passwords. *auth.Authenticator implements it and documents
@@ -46,6 +51,7 @@ type Authenticator interface {
 type Service struct {
 	cfg      Config
 	handlers map[string]Handler // by name of the operation
+	passkeys *passkey.Verifier
 }
 
 // New returns a Service.
@@ -55,6 +61,7 @@ func New(cfg Config) *Service {
 		cfg.Now = time.Now
 	}
 	s := &Service{cfg: cfg}
+	s.passkeys = &passkey.Verifier{PublicURL: cfg.PublicURL, DB: cfg.DB, Log: cfg.Log, Now: cfg.Now}
 	s.handlers = map[string]Handler{
 		protocol.SessionLogin.Name:        s.logInWithPassword,
 		protocol.SessionRefresh.Name:      s.refresh,
@@ -65,6 +72,9 @@ func New(cfg Config) *Service {
 		protocol.AccountPassword.Name:     s.changePassword,
 		protocol.AccountDelete.Name:       s.deleteOwnAccount(&protocol.AccountDelete.Operation),
 		protocol.AccountErase.Name:        s.deleteOwnAccount(&protocol.AccountErase.Operation),
+	}
+	for name, newHandler := range registered {
+		s.handlers[name] = newHandler(s)
 	}
 	return s
 }

@@ -24,11 +24,11 @@ var (
 // maxAgent is how many bytes of a User-Agent are stored.
 const maxAgent = 512
 
-// startSession starts a session for an account whose password was checked against account.Hash. If the request has a
+// startSession is the last step of finishLogin. It fails if the password has changed since the account was read. If the request has a
 // refresh token of this account, the new session replaces the session of that token. Only the token or the ID of a device can
 // identify the client's previous session, because many clients share a device name and an IP address.
 func (s *Service) startSession(
-	ctx context.Context, r *Request, account persistence.LoginRow,
+	ctx context.Context, r *Request, account persistence.LoginRow, p proof,
 ) (*Reply, error) {
 	row, refreshToken, err := s.newRefreshToken(r, account.ID)
 	if err != nil {
@@ -39,6 +39,7 @@ func (s *Service) startSession(
 		return nil, err
 	}
 	row.Session = protocol.NewRandomID[protocol.SessionID]()
+	row.IsMultiFactor = p.isMultiFactor
 	// The client's network is stored, because later logins of this user from there have less strict rate limits.
 	row.Network = r.Caller.Network()
 	if len(previous) > 0 {
@@ -51,6 +52,7 @@ func (s *Service) startSession(
 	case !isStored: // the account was banned, or its password changed, since the check
 		return nil, protocol.ErrUnauthorized
 	}
+	s.cfg.DB.QueueLoginNotice(ctx, account.ID, row.DeviceName, row.Network)
 	return s.tokenReply(r, account.ID, account.Username, account.Role, row.Session, refreshToken)
 }
 

@@ -33,6 +33,7 @@ func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Comma
 		withUser("delete", "delete a user; their messages stay, with no name attached", deleteUser, yesFlag()),
 		withUser("reset-password", "create a password reset link for a user, and log them out", resetPassword,
 			&cli.BoolFlag{Name: "set", Usage: "ask for the new password on this terminal instead"}, jsonFlag()),
+		withUser("rescue", "remove a locked-out user's second factors, and create a password reset link", rescue, yesFlag(), jsonFlag()),
 		withUser("sessions", "list a user's sessions", sessions,
 			&cli.BoolFlag{Name: "end", Usage: "log out all of their sessions"}, yesFlag(), jsonFlag()),
 	}
@@ -227,6 +228,21 @@ func resetPassword(ctx context.Context, c *client, u protocol.AdminUser, command
 			link.URL, u.Username, localMinute(link.ExpiresAt))
 		c.warnIfLocalURL(out)
 	})
+}
+
+// rescue gets a user in who has lost every way to log in. An owner's password also works if the server allows only SSO.
+func rescue(ctx context.Context, c *client, u protocol.AdminUser, command *cli.Command) error {
+	if err := confirm(command, "Remove "+u.Username+"'s authenticator app, passkeys and backup codes, and log them out?"); err != nil {
+		return err
+	}
+	_, err := call(ctx, c, protocol.AccountRemoveFactors, protocol.RemoveUserFactors{ID: u.ID})
+	if err != nil && !isNotFound(err) { // the user may have no factor
+		return err
+	}
+	if !command.Bool("json") {
+		fmt.Fprintf(command.Root().Writer, "%s can log in without a second factor. If they also need a new password:\n\n", u.Username)
+	}
+	return resetPassword(ctx, c, u, command)
 }
 
 // askAndSetPassword asks for the user's new password on the terminal, and sets it.

@@ -114,6 +114,8 @@ func (s *scene) addUsers(t *testing.T) {
 	family := newID()
 	s.setVar("session", s.insertNew("refresh_token", "user_id,family_id,token_hash,expires_at", me, family, randomHash(), later))
 	s.setVar("otherSession", s.insertNew("refresh_token", "user_id,family_id,token_hash,expires_at", me, newID(), randomHash(), later))
+	s.insert("reauthentication", "user_id,session_id,expires_at", me, family, later)
+	s.insert("two_factor", "user_id,backup_codes", s.id("blocked"), [][]byte{})
 	if s.caller != anonymous && !s.caller.bot {
 		s.token = s.stage.token(t, me, family)
 	}

@@ -17,16 +17,19 @@ import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
 import { changePassword } from "./credentials";
+import { SecondFactors } from "./factors";
 import * as css from "./security.module.css";
 
-/** The page on which the user changes his password and ends logins on other devices. */
+/** The page on which users choose how they log in, and log out other devices. */
 export function Security() {
-  const [passwordVersion, setPasswordVersion] = useState(0);
+  const [devicesVersion, setDevicesVersion] = useState(0);
+  const reloadDevices = () => setDevicesVersion((version) => version + 1);
   return (
     <>
       <OwnLinkEvents />
-      <PasswordForm onChanged={() => setPasswordVersion(passwordVersion + 1)} />
-      <Devices key={passwordVersion} />
+      <PasswordForm onChanged={reloadDevices} />
+      <SecondFactors onChanged={reloadDevices} />
+      <Devices key={devicesVersion} />
     </>
   );
 }

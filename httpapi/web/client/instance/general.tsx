@@ -17,6 +17,7 @@ import { gigabyte, megabyte } from "../text/format";
 import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { InstanceSettings } from "../wire/types";
+import { FactorPolicy } from "./factors";
 
 const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;
 
@@ -27,6 +28,7 @@ export function General() {
     <>
       <PageHead title={texts.instance.settings} />
       {settings.value ? <SettingsForm settings={settings.value} /> : <LoadError of={settings} />}
+      {settings.value && <FactorPolicy />}
     </>
   );
 }

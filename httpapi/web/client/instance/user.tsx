@@ -19,6 +19,7 @@ import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./delete-user";
+import { UserFactors } from "./factors";
 import * as css from "./user.module.css";
 
 interface Props {
@@ -81,7 +82,12 @@ export function UserDialog({ user, onChange, onClose }: Props) {
         {!isServerOwner(user) && hasLogin && mayOnServer("UPDATE_USER") && mayOnServer("READ_INSTANCE_SETTINGS") && (
           <UserRoles user={id} />
         )}
-        {mayOnServer("UPDATE_USER") && !own && hasLogin && (isOwner || !isServerOwner(user)) && <Reset user={id} />}
+        {mayOnServer("UPDATE_USER") && !own && hasLogin && (isOwner || !isServerOwner(user)) && (
+          <>
+            <Reset user={id} />
+            <UserFactors id={id} name={name} />
+          </>
+        )}
         {mayOnServer("BAN_USER") && !own && !user.placeholder && !isServerOwner(user) && !user.deletingSince && (
           <SwitchRow
             label={texts.instance.isBanned}

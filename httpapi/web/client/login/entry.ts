@@ -1,9 +1,9 @@
 import { toast } from "../parts/toast";
-import { login } from "../state/me";
 import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { OnboardingStatus, SetupInstance } from "../wire/types";
+import { logInWithPassword } from "./finish";
 
 /**
  * Logs in after a request to create an account. The request may be the repetition of one that got no answer, but has
@@ -16,9 +16,11 @@ async function logInAfter(created: Promise<unknown>, username: string, password:
     (reason) => reason,
   );
   if (refusal?.temporary || refusal?.status === 400) throw refusal;
-  await login(username, password, () => setDisplayName(displayName.trim() || username, username)).catch((reason) => {
-    throw refusal ?? reason;
-  });
+  await logInWithPassword(username, password, () => setDisplayName(displayName.trim() || username, username)).catch(
+    (reason) => {
+      throw refusal ?? reason;
+    },
+  );
   return !refusal;
 }
 

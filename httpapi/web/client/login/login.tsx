@@ -3,12 +3,14 @@ import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
-import { instance, login, loginEnded } from "../state/me";
+import { instance, loginEnded } from "../state/me";
 import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
 import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";
+import { logInWithPassword } from "./finish";
+import { PasskeyLogin } from "./passkey";
 
 /** The login page. Where everybody may join, it also lets visitors create an account. */
 export function Login() {
@@ -44,8 +46,19 @@ export function Login() {
 const explainLogin = ({ status, errorCode }: Failure): Values =>
   status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: start.wrongLogin } : {};
 
+/** All ways to log in. */
 export const LoginForm = () => (
-  <Form submit={({ username = "", password = "" }) => login(username.trim(), password)} explainFields={explainLogin}>
+  <>
+    <PasswordLogin />
+    <PasskeyLogin />
+  </>
+);
+
+const PasswordLogin = () => (
+  <Form
+    submit={({ username = "", password = "" }) => logInWithPassword(username.trim(), password)}
+    explainFields={explainLogin}
+  >
     {({ errors, busy }) => (
       <>
         <TextField

@@ -6,7 +6,7 @@ import * as css from "./invite.module.css";
 const finderSize = 7;
 
 /** A QR code of a text. The squares in the corners have rounded edges; all other modules are one path. */
-export default function Qr({ of }: { of: string }) {
+export default function Qr({ of, label = manage.qr }: { of: string; label?: string }) {
   const { data, size } = encode(of, { ecc: "M", border: 0 });
   const farCorner = size - finderSize;
   const isInFinder = (x: number, y: number) =>
@@ -23,7 +23,7 @@ export default function Qr({ of }: { of: string }) {
     [0, farCorner],
   ] as const;
   return (
-    <svg class={css.qr} viewBox={`-2 -2 ${size + 4} ${size + 4}`} role="img" aria-label={manage.qr}>
+    <svg class={css.qr} viewBox={`-2 -2 ${size + 4} ${size + 4}`} role="img" aria-label={label}>
       <path d={path} />
       {finders.map(([x, y]) => (
         <g key={`${x} ${y}`}>

@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { explain } from "../text/failure";
 import { loadReasonTexts } from "../text/reasons";
-import { Failure } from "../wire/failure";
+import { Failure, isCanceled } from "../wire/failure";
 import * as css from "./form.module.css";
 import { invalidFieldsOf, refusedFieldsOf } from "./validity";
 
@@ -48,6 +48,7 @@ export function Form({ submit, explainFields, children }: Props) {
     try {
       await submit(valuesOf(element));
     } catch (reason) {
+      if (isCanceled(reason)) return;
       const fieldErrors = reason instanceof Failure ? await errorsAtFields(reason, element, explainFields) : {};
       setErrors(Object.keys(fieldErrors).length > 0 ? fieldErrors : { form: explain(reason) });
     } finally {

@@ -3,6 +3,7 @@ import { X } from "lucide";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { text } from "../text";
 import { explain } from "../text/failure";
+import { isCanceled } from "../wire/failure";
 import { IconButton } from "./button";
 import * as css from "./toast.module.css";
 
@@ -28,7 +29,9 @@ export function toast(message: string, kind: "info" | "error" = "info") {
 }
 
 /** Shows why something did not work. Use it as `.catch(toastFailure)`. */
-export const toastFailure = (reason: unknown) => toast(explain(reason), "error");
+export function toastFailure(reason: unknown) {
+  if (!isCanceled(reason)) toast(explain(reason), "error");
+}
 
 /** The messages that are shown now. */
 export function Toasts() {

@@ -14,7 +14,7 @@ import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
-import { phase } from "../state/me";
+import { needsFactor, phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { isSettings, lastCommunity, route } from "../state/route";
@@ -31,6 +31,7 @@ const Drawer = lazily(() => import("./drawer").then((part) => part.Drawer));
 const FoundBar = lazily(() => import("../find/found-bar").then((part) => part.FoundBar));
 const OfferBar = lazily(() => import("../notice/offer-bar").then((part) => part.OfferBar));
 const LinkNewsBar = lazily(() => import("../settings/link-events").then((part) => part.LinkNewsBar));
+const FactorBar = lazily(() => import("../settings/factor-bar").then((part) => part.FactorBar));
 
 const loadStart = () => import("../login/start").then(({ Start }) => ({ default: Start }));
 // A new visitor will see these pages, so they load while the client asks the server who is logged in.
@@ -88,6 +89,7 @@ function LoggedIn() {
         <ConnectionBar />
         <Boundary resetOn={currentRoute}>
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
+          {needsFactor.value && <FactorBar />}
           {offersNotifications.value && <OfferBar />}
           <CallStrip />
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}

@@ -23,6 +23,9 @@ export const instance = signal<PublicSettings | undefined>(undefined);
 /** Whether the login has ended without the user logging out in this browser. */
 export const loginEnded = signal(false);
 
+/** Whether the server suspends the user's privileges until they add a second factor. */
+export const needsFactor = signal(false);
+
 /**
  * The localStorage entry that exists while a user is logged in. It says at the start what to load first.
  */
@@ -78,9 +81,9 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
   phase.value = status.needsSetup ? "setup" : "out";
 }
 
-/** `prepare` runs as the user, before the client loads any data. */
-export async function login(username: string, password: string, prepare?: () => Promise<unknown>) {
-  setAccessToken((await rest<Tokens>("POST", "/api/auth/login", { username, password })).accessToken);
+/** Opens the client after a login. `prepare` runs as the user, before the client loads any data. */
+export async function enter(tokens: Tokens, prepare?: () => Promise<unknown>) {
+  setAccessToken(tokens.accessToken);
   await prepare?.();
   showClient();
 }
@@ -97,8 +100,9 @@ export async function logout() {
   location.assign("/"); // loading the page again drops all data of this user
 }
 
-onInitialData(({ user }) => {
-  me.value = user;
+onInitialData((data) => {
+  me.value = data.user;
+  needsFactor.value = !!data.needsFactor;
 });
 loadable({ subject: "settings", load: () => read("instance.public", {}) }).follow((settings) => {
   instance.value = settings;

@@ -13,3 +13,8 @@ export const desktopNotifications: typeof Notification | undefined = globalThis.
 
 /** Shows a number on the icon of the installed client. Does nothing if the client is not installed. */
 export const setAppBadge = (count: number) => void available.setAppBadge?.(count).catch(() => undefined);
+
+/** The browser's access to passkeys. */
+export const credentials = "PublicKeyCredential" in globalThis ? available.credentials : undefined;
+
+export type PasskeyCredential = PublicKeyCredential;

@@ -44,6 +44,9 @@ export class Failure extends Error implements FailureFacts {
 
 export const offline = () => new Failure("offline", 0, "There is no connection.");
 
+/** Whether the user has backed out of an action, which needs no explanation. */
+export const isCanceled = (reason: unknown) => reason instanceof Failure && reason.code === "canceled";
+
 /** The kinds of failure that the native protocol names, for the statuses of REST. */
 const codeByStatus: Record<number, string> = {
   401: "unauthorized",

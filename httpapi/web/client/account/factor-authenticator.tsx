@@ -1,0 +1,69 @@
+import Qr from "../manage/qr";
+import { Button } from "../parts/button";
+import { copyText } from "../parts/clipboard";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { Form, type Values } from "../parts/form";
+import { type PromptProps, prompt } from "../parts/prompt";
+import { Row } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { CodeField, explainCode } from "../settings/code-field";
+import { confirmed } from "../settings/reauthenticate";
+import { text } from "../text";
+import { factors } from "../text/factors";
+import { date } from "../text/format";
+import { command } from "../wire/connection";
+import type { AuthenticatorSetup, BackupCodes } from "../wire/types";
+import { showBackupCodes } from "./factor-backup";
+import { askToRemove, type FactorProps } from "./factor-change";
+import * as css from "./factors.module.css";
+
+export function Authenticator(props: FactorProps) {
+  const addedAt = props.account.authenticatorAddedAt;
+  const add = async () => {
+    const setup = await confirmed(() => command("account.beginAuthenticator", {}));
+    const codes = await prompt<BackupCodes>((dialog) => <Setup {...setup} {...dialog} />);
+    props.onChanged();
+    toast(factors.appAdded);
+    await showBackupCodes(codes);
+  };
+  const remove = () => askToRemove(props, factors.removeAppTitle, () => command("account.removeAuthenticator", {}));
+  return (
+    <Row title={factors.app} hint={addedAt ? factors.added(date(addedAt)) : factors.appHint}>
+      <Button size="small" onClick={() => add().catch(toastFailure)}>
+        {addedAt ? factors.replaceApp : factors.addApp}
+      </Button>
+      {addedAt && (
+        <Button size="small" onClick={remove}>
+          {factors.removeApp}
+        </Button>
+      )}
+    </Row>
+  );
+}
+
+function Setup({ secret, uri, onDone, onClose }: AuthenticatorSetup & PromptProps<BackupCodes>) {
+  const submit = ({ code = "" }: Values) => confirmed(() => command("account.addAuthenticator", { code })).then(onDone);
+  const copy = async () => (await copyText(secret)) && toast(text.common.copied);
+  return (
+    <Dialog title={factors.addAppTitle} onClose={onClose}>
+      <p>{factors.scan}</p>
+      <div class={css.setup}>
+        <Qr of={uri} label={factors.qr} />
+        <div>
+          <code translate={false}>{secret.replace(/.{4}(?!$)/g, "$& ")}</code>
+          <Button size="small" onClick={copy}>
+            {factors.copyKey}
+          </Button>
+        </div>
+      </div>
+      <Form submit={submit} explainFields={explainCode}>
+        {({ errors, busy }) => (
+          <>
+            <CodeField error={errors.code} />
+            <SubmitActions label={factors.verify} disabled={busy} onCancel={onClose} />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

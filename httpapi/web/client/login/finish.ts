@@ -1,0 +1,20 @@
+import { enter } from "../state/me";
+import type { Failure } from "../wire/failure";
+import { rest } from "../wire/rest";
+import type { Tokens } from "../wire/types";
+
+/**
+ * Logs in with the request of a first step, and asks for a second factor if the server wants one. `prepare` runs as the
+ * user, before the client loads any data.
+ */
+export async function logInBy(firstStep: () => Promise<Tokens>, prepare?: () => Promise<unknown>) {
+  const tokens = await firstStep().catch(async (reason: Failure) => {
+    const step = reason.details?.secondStep;
+    if (!step) throw reason;
+    return (await import("./second-step")).askForSecondFactor(step);
+  });
+  await enter(tokens, prepare);
+}
+
+export const logInWithPassword = (username: string, password: string, prepare?: () => Promise<unknown>) =>
+  logInBy(() => rest<Tokens>("POST", "/api/auth/login", { username, password }), prepare);

@@ -1,0 +1,25 @@
+import { TextField } from "../parts/field";
+import type { Values } from "../parts/form";
+import { factors } from "../text/factors";
+import { explain } from "../text/failure";
+import type { Failure } from "../wire/failure";
+
+/** The field "code", for a code of an authenticator app or a backup code. */
+export const CodeField = ({ isBackup, error }: { isBackup?: boolean; error?: string }) => (
+  <TextField
+    name="code"
+    label={isBackup ? factors.backupCode : factors.code}
+    hint={isBackup ? factors.backupCodeHint : factors.codeHint}
+    error={error}
+    inputMode={isBackup ? "text" : "numeric"}
+    autocomplete="one-time-code"
+    spellcheck={false}
+    required
+  />
+);
+
+export function explainCode(failure: Failure): Values {
+  if (failure.errorCode === "TOO_MANY_CODES" && failure.retryAfterMs)
+    return { code: factors.tooManyCodes(Math.ceil(failure.retryAfterMs / 60_000)) };
+  return failure.errorCode === "CODE_INCORRECT" ? { code: explain(failure) } : {};
+}

@@ -1,0 +1,59 @@
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { Form, type Values } from "../parts/form";
+import { PasswordField } from "../parts/password";
+import { type PromptProps, prompt } from "../parts/prompt";
+import { me } from "../state/me";
+import { factors } from "../text/factors";
+import { explain } from "../text/failure";
+import { command, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
+import type { Factors } from "../wire/types";
+import { signWithPasskey } from "./passkey";
+import { PasskeyButton } from "./passkey-button";
+
+/** Sends a request. If the server wants the user to reauthenticate, it asks them to, and sends the request again. */
+export async function confirmed<T>(request: () => Promise<T>): Promise<T> {
+  try {
+    return await request();
+  } catch (reason) {
+    if ((reason as Failure).errorCode !== "REAUTHENTICATION_REQUIRED") throw reason;
+  }
+  const account = await read("account.factors", {});
+  await prompt((props) => <Reauthenticate account={account} {...props} />);
+  return request();
+}
+
+function Reauthenticate({ account, onDone, onClose }: PromptProps<void> & { account: Factors }) {
+  const withPasskey = async () => {
+    const passkey = await signWithPasskey(await command("session.reauthChallenge", {}));
+    await command("session.reauthenticate", { passkey });
+    onDone();
+  };
+  const hasPasskey = account.passkeys.some(({ domain }) => domain === account.passkeyDomain);
+  return (
+    <Dialog title={factors.confirmTitle} onClose={onClose}>
+      <p>{factors.confirmLead}</p>
+      {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} />}
+      {account.hasPassword && <WithPassword onDone={onDone} onClose={onClose} />}
+    </Dialog>
+  );
+}
+
+const explainPassword = (failure: Failure): Values =>
+  failure.errorCode === "PASSWORD_INCORRECT" ? { password: explain(failure) } : {};
+
+const WithPassword = ({ onDone, onClose }: PromptProps<void>) => (
+  <Form
+    submit={({ password }) => command("session.reauthenticate", { password }).then(() => onDone())}
+    explainFields={explainPassword}
+  >
+    {({ errors, busy }) => (
+      <>
+        <PasswordField name="password" label={factors.password} error={errors.password} />
+        {/* Tells password managers which account is meant. It comes second, because the dialog focuses its first input. */}
+        <input hidden name="username" autocomplete="username" value={me.value?.username} readOnly />
+        <SubmitActions label={factors.confirm} disabled={busy} onCancel={onClose} />
+      </>
+    )}
+  </Form>
+);

@@ -1,0 +1,53 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// SQL conditions. In lacksFactor, u is the user.
+const (
+	factorRequired = `EXISTS (SELECT FROM instance_settings WHERE two_factor_required)`
+	lacksFactor    = factorRequired + ` AND (SELECT f.user_id FROM two_factor f WHERE f.user_id = u.id) IS NULL`
+)
+
+var (
+	selectFactorPolicy = query(`SELECT ` + factorRequired)
+	setFactorPolicy    = query(`UPDATE instance_settings SET two_factor_required = $1`)
+
+	selectUserWithBots = query(`SELECT $1::uuid UNION ALL SELECT user_id FROM bot WHERE owner_id = $1`)
+
+	selectHasPrivilegedRole = query(`
+		SELECT u.role = 'OWNER' OR EXISTS (
+			SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
+			WHERE a.user_id = ANY (ARRAY (` + selectUserWithBots + `)) AND r.actions && $2::text[])
+		FROM app_user u WHERE u.id = $1`)
+)
+
+// FactorPolicy reads the server's rule for second factors.
+func (db *DB) FactorPolicy(ctx context.Context) (protocol.FactorPolicy, error) {
+	return readRowOrZero(ctx, db, "read two-factor policy", scanStruct[protocol.FactorPolicy], selectFactorPolicy)
+}
+
+// SetFactorPolicy stores the server's rule for second factors.
+func (db *DB) SetFactorPolicy(ctx context.Context, policy protocol.FactorPolicy) error {
+	err := db.InTx(ctx, func(tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, setFactorPolicy, policy.Required)
+		return err
+	})
+	return TranslateError(err, "store two-factor policy")
+}
+
+// UserWithBots lists a user and the bots that the user owns.
+func (db *DB) UserWithBots(ctx context.Context, user protocol.UserID) ([]protocol.UserID, error) {
+	return listRows(ctx, db, "list bots of user", pgx.RowTo[protocol.UserID], selectUserWithBots, user)
+}
+
+// HasPrivilegedRole reports whether a user or one of their bots has a role that the policy restricts. It only decides who
+// is reminded to add a factor, and ignores overrides.
+func (db *DB) HasPrivilegedRole(ctx context.Context, user protocol.UserID) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "look for privileged role", selectHasPrivilegedRole, user, protocol.ActionsNeedingFactor.Names())
+}
