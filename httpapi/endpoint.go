@@ -64,6 +64,7 @@ func (s *Server) runHandler(x *exchange) (err error) {
 		return protocol.ErrNotForBots
 	}
 	x.Caller.Address, x.Caller.Agent = addressText(x.address), x.r.UserAgent()
+	x.Caller.Reason = protocol.ParseAuditReason(x.r.Header.Get(protocol.AuditReasonHeader))
 	x.Name = x.route.name
 	usage, err := s.cfg.Service.Count(x.r.Context(), &x.Call, x.route.rate) // counts a hit against the rate limits
 	if err != nil {

@@ -183,9 +183,9 @@ func (db *DB) Close() {
 	db.pool.Close()
 }
 
-// InTx runs f in a transaction and commits it when f returns nil.
+// InTx runs f in a transaction and commits it when f returns nil. It also stores the record from WithAudit.
 func (db *DB) InTx(ctx context.Context, f func(pgx.Tx) error) error {
-	return pgx.BeginFunc(ctx, db.pool, f)
+	return pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error { return audited(ctx, tx, AuditOf(ctx), f) })
 }
 
 type lineError struct {

@@ -167,8 +167,14 @@ var exportParts = []exportPart{
 			'voiceMute', metadata->'voiceMute' IS NOT NULL,
 			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
 		FROM moderation_log WHERE target_user_id = $1
-			OR moderator_id = $1 AND (` + isInstanceOwner + ` OR community_id IN (
-				SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", protocol.ActionViewModerationLogs) + `)))
+			OR moderator_id = $1 AND ` + mayReadLog + `
+		ORDER BY created_at, id`)},
+	// Without targets, changes and others' reasons, which can name hidden channels, or be meant only for moderators.
+	{"audit-log.jsonl", query(`
+		SELECT json_build_object('communityId', community_id, 'kind', kind, 'reason', CASE WHEN actor_id = $1 THEN reason END,
+			'asActor', actor_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
+		FROM audit_entry WHERE user_id = $1 AND split_part(kind, '.', 1) NOT IN ('report', 'memberNote')
+			OR actor_id = $1 AND ` + mayReadLog + `
 		ORDER BY created_at, id`)},
 	{"emoji.jsonl", query(`
 		SELECT json_build_object('id', e.id, 'name', e.name, 'communityId', e.community_id, 'fileId', e.file_id,

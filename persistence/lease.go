@@ -74,7 +74,7 @@ func LostLeases(err error) []int {
 }
 
 // Fenced runs f in a transaction that commits only if the lease still holds. It returns ErrFenced or ErrAlreadyDone
-// without calling f, and ErrCommitUnknown if the answer to COMMIT is lost.
+// without calling f, and ErrCommitUnknown if the answer to COMMIT is lost. It also stores the record from WithAudit.
 func (db *DB) Fenced(ctx context.Context, lease Lease, f func(pgx.Tx) error) error {
 	commitSent := false
 	err := pgx.BeginFunc(ctx, db.pool, func(tx pgx.Tx) error {
@@ -103,7 +103,7 @@ func runFenced(ctx context.Context, tx pgx.Tx, lease Lease, f func(pgx.Tx) error
 	if err := storeCommand(ctx, tx, lease); err != nil {
 		return err
 	}
-	if err := f(tx); err != nil {
+	if err := audited(ctx, tx, AuditOf(ctx), f); err != nil {
 		return err
 	}
 	if lease.Change != 0 {

@@ -13,8 +13,8 @@ import (
 
 var (
 	insertModerationEntry = query(`
-		INSERT INTO moderation_log (id, community_id, moderator_id, target_user_id, action, reason, metadata, created_at)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8)`)
+		INSERT INTO moderation_log (id, community_id, moderator_id, target_user_id, action, reason, metadata, created_at, audited)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`)
 
 	putBan = query(`
 		INSERT INTO community_ban (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active, delete_messages_since)
@@ -54,7 +54,7 @@ type ModerationAct struct {
 // moderate runs the statements of b and writes act to the moderation log, in one transaction.
 func (db *DB) moderate(ctx context.Context, lease Lease, act ModerationAct, b *pgx.Batch) error {
 	b.Queue(insertModerationEntry, protocol.NewID[protocol.AnyID]() /* sorted by time */, act.Community, act.Moderator, act.Target,
-		act.Action, act.Reason, act.Metadata, act.At)
+		act.Action, act.Reason, act.Metadata, act.At, AuditOf(ctx) != nil)
 	return db.fencedTx(ctx, lease, "moderate "+act.Action, func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, act.ErrIfOwner, selectIsInstanceOwner, act.Target); err != nil { // only if ErrIfOwner is set
 			return err

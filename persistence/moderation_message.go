@@ -60,7 +60,7 @@ func (*HideMessageRow) Statement() *Statement { return hideMessages }
 // Key implements Keyed.
 func (r *HideMessageRow) Key() any { return r.ID }
 
-// ModerationRow stores an entry of a community's moderation log about a message.
+// ModerationRow stores an entry of a community's moderation log about a message. An AuditRow must accompany it.
 type ModerationRow struct {
 	ID        protocol.AnyID
 	Community protocol.CommunityID
@@ -75,9 +75,9 @@ type ModerationRow struct {
 var insertModeration = newStatement(Statement{
 	Name: "insert moderation log",
 	SQL: `
-	INSERT INTO moderation_log (id, community_id, moderator_id, target_message_id, action, reason, metadata, created_at)
+	INSERT INTO moderation_log (id, community_id, moderator_id, target_message_id, action, reason, metadata, created_at, audited)
 	SELECT n.id, c.id, (SELECT u.id FROM app_user u WHERE u.id = n.moderator_id), (SELECT m.id FROM message m WHERE m.id = n.message_id),
-		n.action, n.reason, n.metadata::jsonb, n.at
+		n.action, n.reason, n.metadata::jsonb, n.at, true
 	FROM unnest($1::uuid[], $2::uuid[], $3::uuid[], $4::uuid[], $5::text[], $6::text[], $7::json[], $8::timestamptz[])
 		AS n (id, community_id, moderator_id, message_id, action, reason, metadata, at)
 	JOIN community c ON c.id = n.community_id

@@ -69,6 +69,7 @@ var purges = []purge{
 			deleteRows("role_assignment", "community_id"),
 			query(`DELETE FROM alias_group_member WHERE id IN (SELECT a.id FROM alias_group g
 				JOIN alias_group_member a ON a.alias_group_id = g.id WHERE g.community_id = $1 LIMIT $2)`),
+			deleteRows("audit_entry", "community_id"),
 			deleteRows("moderation_log", "community_id"),
 			deleteRows("community_ban", "community_id"),
 			deleteRows("community_timeout", "community_id"),

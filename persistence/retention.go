@@ -60,15 +60,23 @@ var (
 		FROM direct_message_group c CROSS JOIN instance_settings i
 		WHERE c.id > coalesce($1, '00000000-0000-0000-0000-000000000000'::uuid) ORDER BY c.id LIMIT $3`)
 
-	// deleteOldModerationLogs deletes up to $2 entries that, at the time $1, are older than their log retention period.
-	deleteOldModerationLogs = query(`
-		DELETE FROM moderation_log WHERE id IN (
+	// Each of deleteOldLogs deletes up to $2 entries that, at the time $1, are older than their log retention period.
+	deleteOldLogs = []string{deleteOldCommunityLogs("moderation_log"), deleteOldCommunityLogs("audit_entry"), query(`
+		DELETE FROM audit_entry WHERE id IN (
+			SELECT id FROM audit_entry WHERE community_id IS NULL
+				AND created_at < $1::timestamptz - make_interval(days => (SELECT log_retention_days FROM instance_settings))
+			ORDER BY created_at LIMIT $2)`)}
+)
+
+func deleteOldCommunityLogs(table string) string {
+	return query(`
+		DELETE FROM ` + table + ` WHERE id IN (
 			SELECT l.id FROM instance_settings i CROSS JOIN community co CROSS JOIN LATERAL (
-				SELECT id FROM moderation_log WHERE community_id = co.id
+				SELECT id FROM ` + table + ` WHERE community_id = co.id
 					AND created_at < $1::timestamptz - make_interval(days => least(i.log_retention_days, co.log_retention_days))
 				ORDER BY created_at LIMIT $2
 			) AS l WHERE least(i.log_retention_days, co.log_retention_days) IS NOT NULL LIMIT $2)`)
-)
+}
 
 // ExpiringPlaces lists a page of all conversations, with or without old messages: first the channels, then the groups.
 func (db *DB) ExpiringPlaces(ctx context.Context, now protocol.Instant, after protocol.Place, limit int) ([]ExpiringPlace, error) {
@@ -120,10 +128,17 @@ type checkedMessage struct {
 	Stays bool // is pinned or has replies
 }
 
-// ExpireModerationLogs deletes up to limit old entries of moderation logs. more reports whether there may be others.
+// ExpireModerationLogs deletes up to limit old entries of each kind of log, audit logs included. more reports
+// whether there may be others.
 func (db *DB) ExpireModerationLogs(ctx context.Context, now protocol.Instant, limit int) (more bool, err error) {
-	tag, err := db.pool.Exec(ctx, deleteOldModerationLogs, now, limit)
-	return tag.RowsAffected() == int64(limit), TranslateError(err, "delete old moderation logs")
+	for _, statement := range deleteOldLogs {
+		tag, err := db.pool.Exec(ctx, statement, now, limit)
+		if err != nil {
+			return false, TranslateError(err, "delete old log entries")
+		}
+		more = more || tag.RowsAffected() == int64(limit)
+	}
+	return more, nil
 }
 
 // ipCutoff returns an SQL expression for the time before which rows with users' IP addresses are deleted: the current time $1

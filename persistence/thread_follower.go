@@ -3,6 +3,8 @@ package persistence
 import (
 	"context"
 
+	"github.com/jackc/pgx/v5"
+
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -27,5 +29,12 @@ func (db *DB) Followers(ctx context.Context, parent protocol.MessageID) ([]proto
 
 // AddFollower subscribes a user to a thread, unless the user cannot read its channel.
 func (db *DB) AddFollower(ctx context.Context, parent protocol.MessageID, user protocol.UserID, at protocol.Instant) (canRead bool, err error) {
-	return readValueOrZero[bool](ctx, db, "add a follower to "+parent.String(), insertFollower, parent, user, at)
+	err = db.InTx(ctx, func(tx pgx.Tx) error {
+		err := tx.QueryRow(ctx, insertFollower, parent, user, at).Scan(&canRead)
+		if !canRead {
+			AuditOf(ctx).Skip()
+		}
+		return replaceNoRows(err, nil)
+	})
+	return canRead, TranslateError(err, "add a follower to "+parent.String())
 }

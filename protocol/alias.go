@@ -76,6 +76,7 @@ var (
 	AliasCreate = Define[CreateAlias, AliasGroup](Operation{
 		Name: "alias.create", Method: "POST", Path: "/api/alias-groups/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateAliasGroup,
+		Audit: LoggedChange(AuditAlias),
 	})
 	AliasGet = DefineGranted[GetAlias, AliasGrant, AliasGroup](Operation{
 		Name: "alias.get", Method: "GET", Path: "/api/alias-groups/{groupId}",
@@ -84,21 +85,26 @@ var (
 	AliasRename = Define[RenameAlias, AliasGroup](Operation{
 		Name: "alias.rename", Method: "PUT", Path: "/api/alias-groups/{groupId}",
 		Home: KindCommunity, Key: "groupId", Locate: LocateAlias, Permission: ActionUpdateAliasGroup,
+		Audit: LoggedChange(AuditAlias),
 	})
 	AliasDelete = Define[DeleteAlias, None](Operation{
 		Name: "alias.delete", Method: "DELETE", Path: "/api/alias-groups/{groupId}", Status: 204,
 		Home: KindCommunity, Key: "groupId", Locate: LocateAlias, Permission: ActionDeleteAliasGroup,
+		Audit: LoggedChange(AuditAlias),
 	})
 	AliasMemberAdd = Define[AddAliasMember, None](Operation{
 		Name: "alias.addMember", Method: "POST", Path: "/api/alias-groups/{groupId}/members", Status: 204,
 		Home: KindCommunity, Key: "groupId", Locate: LocateAlias, Permission: ActionCreateAliasGroupMember,
+		Audit: LoggedChange(AuditAlias),
 	})
 	AliasMemberRemove = Define[RemoveAliasMember, None](Operation{
 		Name: "alias.removeMember", Method: "DELETE", Path: "/api/alias-groups/{groupId}/members/{userId}", Status: 204,
 		Home: KindCommunity, Key: "groupId", Locate: LocateAlias, Permission: ActionDeleteAliasGroupMember,
+		Audit: LoggedChange(AuditAlias),
 	})
 	AliasMembersSet = Define[SetAliasMembers, None](Operation{
 		Name: "alias.setMembers", Method: "PUT", Path: "/api/alias-groups/{groupId}/members", Status: 204,
 		Home: KindCommunity, Key: "groupId", Locate: LocateAlias, Permission: ActionUpdateAliasGroupMember,
+		Audit: LoggedChange(AuditAlias),
 	})
 )

@@ -116,6 +116,7 @@ var (
 	BotAdd = Define[AddBot, CommunityBot](Operation{
 		Name: "bot.add", Method: "POST", Path: "/api/community/{communityId}/bots",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, PeopleOnly: true,
+		Audit: LoggedChange(AuditMember),
 	})
 	BotListInCommunity = DefineGranted[ListCommunityBots, MembersGrant, []CommunityBot](Operation{
 		Name: "bot.listInCommunity", Method: "GET", Path: "/api/community/{communityId}/bots",
@@ -124,6 +125,7 @@ var (
 	BotRemove = Define[RemoveBot, None](Operation{
 		Name: "bot.remove", Method: "DELETE", Path: "/api/community/{communityId}/bots/{botId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, PeopleOnly: true,
+		Audit: LoggedChange(AuditMember),
 	})
 )
 

@@ -31,8 +31,11 @@ type Caller struct {
 	Webhook *WebhookAuthor `cbor:",omitempty"`
 
 	// Operator is true for requests from the command line on the server's machine, such as "rookery user". They use the
-	// account of an instance owner, and may reset its password without knowing it. Only the edge uses this field.
-	Operator bool `cbor:"-"`
+	// account of an instance owner, and may reset its password without knowing it.
+	Operator bool `cbor:",omitempty"`
+
+	// Reason is the request's AuditReasonHeader.
+	Reason string `cbor:",omitempty"`
 }
 
 // Anonymous reports whether nobody is logged in.

@@ -55,18 +55,22 @@ var (
 	CategoryCreate = Define[CreateCategory, Category](Operation{
 		Name: "category.create", Method: "POST", Path: "/api/categories/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditCategory),
 	})
 	CategoryRename = Define[RenameCategory, Category](Operation{
 		Name: "category.rename", Method: "PATCH", Path: "/api/categories/community/{communityId}/{id}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditCategory),
 	})
 	CategoryDelete = Define[DeleteCategory, None](Operation{
 		Name: "category.delete", Method: "DELETE", Path: "/api/categories/community/{communityId}/{id}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditCategory),
 	})
 	CategoryMove = Define[MoveCategory, []Category](Operation{
 		Name: "category.move", Method: "POST", Path: "/api/categories/community/{communityId}/{id}/move", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditCategory),
 	})
 )
 

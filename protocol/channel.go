@@ -120,6 +120,7 @@ var (
 	ChannelCreate = Define[CreateChannel, Channel](Operation{
 		Name: "channel.create", Method: "POST", Path: "/api/channels",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ChannelList = Define[ListChannels, []Channel](Operation{
 		Name: "channel.list", Method: "GET", Path: "/api/channels/community/{communityId}",
@@ -136,22 +137,27 @@ var (
 	ChannelUpdate = Define[UpdateChannel, Channel](Operation{
 		Name: "channel.update", Method: "PATCH", Path: "/api/channels/{id}",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ChannelDelete = Define[DeleteChannel, None](Operation{
 		Name: "channel.delete", Method: "DELETE", Path: "/api/channels/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionDeleteChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ChannelMove = Define[MoveChannel, []Channel](Operation{
 		Name: "channel.move", Method: "POST", Path: "/api/channels/{id}/move", Status: 200,
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ChannelMoveUp = Define[MoveChannelUp, []Channel](Operation{
 		Name: "channel.moveUp", Method: "POST", Path: "/api/channels/{id}/move-up", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ChannelMoveDown = Define[MoveChannelDown, []Channel](Operation{
 		Name: "channel.moveDown", Method: "POST", Path: "/api/channels/{id}/move-down", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 )
 

@@ -51,6 +51,7 @@ var (
 	ChannelMemberAdd = Define[AddChannelMember, ChannelMembership](Operation{
 		Name: "channelmember.add", Method: "POST", Path: "/api/channel-membership",
 		Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionCreateMember,
+		Audit: Logged(),
 	})
 	ChannelMemberList = DefineGranted[ListChannelMembers, ChannelMembersGrant, []ChannelMembership](Operation{
 		Name: "channelmember.list", Method: "GET", Path: "/api/channel-membership/channel/{channelId}",
@@ -69,6 +70,7 @@ var (
 	ChannelMemberRemove = Define[RemoveChannelMember, None](Operation{
 		Name: "channelmember.remove", Method: "DELETE", Path: "/api/channel-membership/channel/{channelId}/user/{userId}",
 		Status: 204, Home: KindCommunity, Key: "channelId", Locate: LocateChannel, Permission: ActionDeleteMember,
+		Audit: Logged(),
 	})
 	ChannelMemberLeave = Define[LeaveChannel, None](Operation{
 		Name: "channelmember.leave", Method: "DELETE", Path: "/api/channel-membership/leave/{channelId}", Status: 204,

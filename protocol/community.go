@@ -94,6 +94,7 @@ var (
 	CommunityCreate = Define[CreateCommunity, Community](Operation{
 		Name: "community.create", Method: "POST", Path: "/api/community",
 		Home: KindCommunity, Key: KeyNew, Permission: ActionCreateCommunity, Resource: ResourceInstance,
+		Audit: LoggedChange(AuditCommunity),
 	})
 	CommunityMine = Define[None, []Community](Operation{
 		Name: "community.mine", Method: "GET", Path: "/api/community/mine", Home: KindEdge,
@@ -105,10 +106,12 @@ var (
 	CommunityUpdate = Define[UpdateCommunity, Community](Operation{
 		Name: "community.update", Method: "PATCH", Path: "/api/community/{id}",
 		Home: KindCommunity, Key: "id", Permission: ActionUpdateCommunity,
+		Audit: LoggedChange(AuditCommunity),
 	})
 	CommunityDelete = Define[DeleteCommunity, None](Operation{
 		Name: "community.delete", Method: "DELETE", Path: "/api/community/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity, PeopleOnly: true,
+		Audit: &Audit{Subject: AuditCommunity, OnServer: true},
 	})
 	// CommunityList returns only the oldest communities, at most MaxCommunities.
 	CommunityList = Define[None, []Community](Operation{
@@ -126,6 +129,7 @@ var (
 	CommunityDeleteByAdmin = Define[RemoveCommunity, None](Operation{
 		Name: "community.remove", Method: "DELETE", Path: "/api/community/admin/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity, Resource: ResourceInstance,
+		Audit: LoggedChange(AuditCommunity),
 	})
 )
 

@@ -83,14 +83,17 @@ var (
 	EmojiCreate = Define[CreateEmoji, CustomEmoji](Operation{
 		Name: "emoji.create", Method: "POST", Path: "/api/custom-emoji/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+		Audit: LoggedChange(AuditEmoji),
 	})
 	EmojiRename = Define[RenameEmoji, CustomEmoji](Operation{
 		Name: "emoji.rename", Method: "PATCH", Path: "/api/custom-emoji/community/{communityId}/{emojiId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+		Audit: LoggedChange(AuditEmoji),
 	})
 	EmojiDelete = Define[DeleteEmoji, None](Operation{
 		Name: "emoji.delete", Method: "DELETE", Path: "/api/custom-emoji/community/{communityId}/{emojiId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageEmojis,
+		Audit: LoggedChange(AuditEmoji),
 	})
 	FileForEmoji = Define[UploadForEmoji, None](Operation{
 		Name: "file.forEmoji", Method: "GET", Path: "/api/file-upload/emoji/{communityId}", Status: 204,

@@ -48,9 +48,11 @@ var (
 	ForumCreate = Define[CreateForum, Channel](Operation{
 		Name: "forum.create", Method: "POST", Path: "/api/forums",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 	ForumUpdate = Define[UpdateForum, Channel](Operation{
 		Name: "forum.update", Method: "PATCH", Path: "/api/forums/{id}",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateChannel,
+		Audit: LoggedChange(AuditChannel),
 	})
 )

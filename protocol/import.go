@@ -145,22 +145,27 @@ var (
 	ImportCreate = Define[CreateImport, Import](Operation{
 		Name: "import.create", Method: "POST", Path: "/api/instance/imports",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
+		Audit: LoggedChange(AuditImport),
 	})
 	ImportSemaphore = Define[CreateSemaphoreImport, Import](Operation{
 		Name: "import.semaphore", Method: "POST", Path: "/api/instance/imports/semaphore",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
+		Audit: LoggedChange(AuditImport),
 	})
 	ImportPart = DefineGranted[SendImportPart, ImportPartGrant, Import](Operation{
 		Name: "import.part", Method: "PUT", Path: "/api/instance/imports/{id}/parts", RESTOnly: true, Rate: RateBurst,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
 		Receives: "application/octet-stream",
+		Audit:    NotLogged, // import.create stands for the whole upload
 	})
 	ImportStart = Define[StartImport, Import](Operation{
 		Name: "import.start", Method: "POST", Path: "/api/instance/imports/{id}/start", Status: 200,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
+		Audit: LoggedChange(AuditImport),
 	})
 	ImportDelete = Define[DeleteImport, Success](Operation{
 		Name: "import.delete", Method: "DELETE", Path: "/api/instance/imports/{id}",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
+		Audit: LoggedChange(AuditImport),
 	})
 )

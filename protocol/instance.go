@@ -62,6 +62,7 @@ var (
 	InstanceUpdate = Define[UpdateInstanceSettings, InstanceSettings](Operation{
 		Name: "instance.update", Method: "PATCH", Path: "/api/instance/settings",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
+		Audit: LoggedChange(AuditServer),
 	})
 	InstanceStatsGet = Define[None, InstanceStats](Operation{
 		Name: "instance.stats", Method: "GET", Path: "/api/instance/stats",

@@ -128,6 +128,7 @@ var (
 	InviteCreate = Define[CreateInvite, Invite](Operation{
 		Name: "invite.create", Method: "POST", Path: "/api/invite",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionCreateInstanceInvite,
+		Audit: LoggedChange(AuditInvite),
 	})
 	InviteList = Define[ListInvites, []Invite](Operation{
 		Name: "invite.list", Method: "GET", Path: "/api/invite", Home: KindEdge, Permission: ActionReadInstanceInvite,
@@ -138,6 +139,7 @@ var (
 	InviteDelete = Define[DeleteInvite, None](Operation{
 		Name: "invite.delete", Method: "DELETE", Path: "/api/invite/{code}", Status: 204,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteInstanceInvite,
+		Audit: LoggedChange(AuditInvite),
 	})
 	InvitePublic = Define[GetInvite, Invite](Operation{
 		Name: "invite.public", Method: "GET", Path: "/api/invite/public/{code}",
@@ -149,6 +151,7 @@ var (
 	CommunityInviteCreate = Define[CreateCommunityInvite, Invite](Operation{
 		Name: "communityInvite.create", Method: "POST", Path: "/api/invite/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateInvite,
+		Audit: LoggedChange(AuditInvite),
 	})
 	CommunityInviteList = DefineGranted[ListCommunityInvites, InvitesGrant, []Invite](Operation{
 		Name: "communityInvite.list", Method: "GET", Path: "/api/invite/community/{communityId}",
@@ -157,5 +160,6 @@ var (
 	CommunityInviteDelete = Define[DeleteCommunityInvite, None](Operation{
 		Name: "communityInvite.delete", Method: "DELETE", Path: "/api/invite/community/{communityId}/{code}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateInvite,
+		Audit: LoggedChange(AuditInvite),
 	})
 )

@@ -43,6 +43,7 @@ var (
 	JoiningUpdate = Define[UpdateJoining, Joining](Operation{
 		Name: "joining.update", Method: "PATCH", Path: "/api/membership/community/{communityId}/joining",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
+		Audit: LoggedChange(AuditCommunity),
 	})
 	JoiningAccept = Define[AcceptRules, None](Operation{
 		Name: "joining.accept", Method: "POST", Path: "/api/membership/community/{communityId}/accept", Status: 204,
@@ -51,6 +52,7 @@ var (
 	JoiningApprove = Define[ApproveMember, None](Operation{
 		Name: "joining.approve", Method: "POST", Path: "/api/membership/community/{communityId}/user/{userId}/approve", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateMember,
+		Audit: LoggedChange(AuditMember),
 	})
 )
 

@@ -115,6 +115,7 @@ var (
 	MemberAdd = Define[AddMember, Membership](Operation{
 		Name: "member.add", Method: "POST", Path: "/api/membership",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateMember,
+		Audit: LoggedChange(AuditMember),
 	})
 	MemberList = DefineGranted[ListMembers, MembersGrant, []Membership](Operation{
 		Name: "member.list", Method: "GET", Path: "/api/membership/community/{communityId}",
@@ -137,6 +138,7 @@ var (
 	MemberRemove = Define[RemoveMember, None](Operation{
 		Name: "member.remove", Method: "DELETE", Path: "/api/membership/community/{communityId}/user/{userId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteMember,
+		Audit: LoggedChange(AuditMember),
 	})
 	MemberLeave = Define[LeaveCommunity, None](Operation{
 		Name: "member.leave", Method: "DELETE", Path: "/api/membership/leave/{communityId}", Status: 204,

@@ -188,6 +188,7 @@ var (
 	MessageDelete = Define[DeleteMessage, None](Operation{
 		Name: "message.delete", Method: "DELETE", Path: "/api/messages/{id}", Status: 204,
 		Home: KindChannel, Key: "id", Locate: LocateMessage, Permission: ActionReadMessage,
+		Audit: Logged(),
 	})
 	ReactionAdd = Define[AddReaction, ReactedMessage](Operation{
 		Name: "reaction.add", Method: "POST", Path: "/api/messages/reactions", Event: "addReaction",

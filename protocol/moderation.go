@@ -173,22 +173,27 @@ var (
 	ModerationBan = Define[BanMember, Moderated](Operation{
 		Name: "moderation.ban", Method: "POST", Path: "/api/moderation/ban/{communityId}/{userId}", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser,
+		Audit: Logged("expiresAt", "deleteMessageSeconds"),
 	})
 	ModerationUnban = Define[UnbanMember, Moderated](Operation{
 		Name: "moderation.unban", Method: "DELETE", Path: "/api/moderation/ban/{communityId}/{userId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUnbanUser,
+		Audit: Logged(),
 	})
 	ModerationKick = Define[KickMember, Moderated](Operation{
 		Name: "moderation.kick", Method: "POST", Path: "/api/moderation/kick/{communityId}/{userId}", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+		Audit: LoggedChange(AuditMember),
 	})
 	ModerationTimeout = Define[TimeoutMember, Moderated](Operation{
 		Name: "moderation.timeout", Method: "POST", Path: "/api/moderation/timeout/{communityId}/{userId}", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser,
+		Audit: LoggedChange(AuditMember, "durationSeconds"),
 	})
 	ModerationRemoveTimeout = Define[RemoveTimeout, Moderated](Operation{
 		Name: "moderation.removeTimeout", Method: "DELETE", Path: "/api/moderation/timeout/{communityId}/{userId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionTimeoutUser,
+		Audit: LoggedChange(AuditMember),
 	})
 	ModerationBans = DefineGranted[ListBans, TimedGrant, []Ban](Operation{
 		Name: "moderation.bans", Method: "GET", Path: "/api/moderation/bans/{communityId}",

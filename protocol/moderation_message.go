@@ -10,6 +10,7 @@ type RemoveMessage struct {
 var MessageDeleteByModerator = Define[RemoveMessage, Moderated](Operation{
 	Name: "message.remove", Method: "DELETE", Path: "/api/moderation/message/{messageId}",
 	Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionDeleteAnyMessage,
+	Audit: Logged(),
 })
 
 // RemoveMessages is RemoveMessage for up to 100 messages and thread replies of one channel, with one entry in the
@@ -33,9 +34,11 @@ var (
 	MessageDeleteMany = Define[RemoveMessages, Moderated](Operation{
 		Name: "message.removeMany", Method: "POST", Path: "/api/moderation/delete-messages/{channelId}", Status: 200,
 		Home: KindChannel, Key: "channelId", Permission: ActionDeleteAnyMessage,
+		Audit: Logged(),
 	})
 	ReactionClear = Define[ClearReactions, Moderated](Operation{
 		Name: "reaction.clear", Method: "POST", Path: "/api/moderation/remove-reactions/{messageId}", Status: 200,
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionDeleteAnyMessage,
+		Audit: Logged("emoji", "userId"),
 	})
 )

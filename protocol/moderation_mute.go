@@ -28,6 +28,7 @@ var (
 	ModerationUnmute = Define[UnmuteMember, Moderated](Operation{
 		Name: "moderation.unmute", Method: "DELETE", Path: "/api/moderation/mute/{communityId}/{userId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionMuteParticipant,
+		Audit: LoggedChange(AuditMember),
 	})
 	ModerationMutes = DefineGranted[ListMemberMutes, TimedGrant, []MemberMute](Operation{
 		Name: "moderation.mutes", Method: "GET", Path: "/api/moderation/mutes/{communityId}",

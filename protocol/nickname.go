@@ -50,6 +50,7 @@ var (
 	NicknameSet = Define[SetNickname, NicknameChanged](Operation{
 		Name: "nickname.set", Method: "PUT", Path: "/api/membership/community/{communityId}/user/{userId}/nickname",
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageNicknames,
+		Audit: LoggedChange(AuditMember),
 	})
 )
 

@@ -37,5 +37,6 @@ var (
 	NodeDrain = Define[DrainNode, Success](Operation{
 		Name: "node.drain", Method: "POST", Path: "/api/instance/nodes/{id}/drain", Status: 200,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, OwnersOnly: true,
+		Audit: Logged("id"),
 	})
 )

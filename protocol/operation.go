@@ -151,6 +151,8 @@ type Operation struct {
 	BotsOnly   bool     // only bots may call it
 	Reauth     bool     // the session must have reauthenticated recently, see SessionReauthenticate
 
+	Audit *Audit // what the audit log records; required for every change that needs a privilege
+
 	Debug  bool // only if the operator has enabled debugging, and only for instance owners
 	Rate   RateClass
 	Status int // HTTP status of a success; 0: 201 for POST, 200 otherwise

@@ -120,14 +120,17 @@ var (
 	OverrideSet = Define[SetOverrides, ChannelOverrides](Operation{
 		Name: "override.set", Method: "PUT", Path: "/api/channels/{id}/overwrites",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+		Audit: LoggedChange(AuditChannel),
 	})
 	OverrideChange = Define[ChangeOverrides, ChannelOverrides](Operation{
 		Name: "override.change", Method: "PATCH", Path: "/api/channels/{id}/overwrites",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+		Audit: LoggedChange(AuditChannel),
 	})
 	OverrideSync = Define[SyncOverrides, ChannelOverrides](Operation{
 		Name: "override.sync", Method: "POST", Path: "/api/channels/{id}/sync-permissions", Status: 200,
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionManageChannelPermissions,
+		Audit: LoggedChange(AuditChannel),
 	})
 	OverrideGetOfCategory = Define[GetCategoryOverrides, CategoryOverrides](Operation{
 		Name: "override.getOfCategory", Method: "GET", Path: "/api/categories/community/{communityId}/{id}/overwrites",
@@ -136,10 +139,12 @@ var (
 	OverrideChangeOfCategory = Define[ChangeCategoryOverrides, CategoryOverrides](Operation{
 		Name: "override.changeOfCategory", Method: "PATCH", Path: "/api/categories/community/{communityId}/{id}/overwrites",
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+		Audit: LoggedChange(AuditCategory),
 	})
 	OverrideSetOfCategory = Define[SetCategoryOverrides, CategoryOverrides](Operation{
 		Name: "override.setOfCategory", Method: "PUT", Path: "/api/categories/community/{communityId}/{id}/overwrites",
 		Home: KindCommunity, Key: "communityId", Permission: ActionManageChannelPermissions,
+		Audit: LoggedChange(AuditCategory),
 	})
 )
 

@@ -35,10 +35,12 @@ var (
 	MessagePin = Define[PinMessage, Moderated](Operation{
 		Name: "message.pin", Method: "POST", Path: "/api/moderation/pin/{messageId}", Status: 200,
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionPinMessage,
+		Audit: Logged(),
 	})
 	MessageUnpin = Define[UnpinMessage, Moderated](Operation{
 		Name: "message.unpin", Method: "DELETE", Path: "/api/moderation/pin/{messageId}",
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionUnpinMessage,
+		Audit: Logged(),
 	})
 	// PinList uses its TimedGrant only as the permission to read the pins.
 	PinList = DefineGranted[ListPins, TimedGrant, []PinnedMessage](Operation{

@@ -113,6 +113,7 @@ var (
 	PollEnd = Define[EndPoll, PollState](Operation{
 		Name: "poll.end", Method: "POST", Path: "/api/polls/{messageId}/end", Status: 200,
 		Home: KindChannel, Key: "messageId", Locate: LocateMessage, Permission: ActionReadMessage,
+		Audit: Logged(),
 	})
 	PollVoters = DefineGranted[ListVoters, TimedGrant, VoterPage](Operation{
 		Name: "poll.voters", Method: "GET", Path: "/api/polls/{messageId}/voters",

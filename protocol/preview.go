@@ -87,4 +87,5 @@ type RemovePreview struct {
 var PreviewRemove = Define[RemovePreview, None](Operation{
 	Name: "preview.remove", Method: "DELETE", Path: "/api/messages/{id}/link-previews", Status: 204,
 	Home: KindChannel, Key: "id", Locate: LocateMessage, Permission: ActionReadMessage,
+	Audit: Logged(),
 })

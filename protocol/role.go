@@ -260,26 +260,32 @@ var (
 	RoleCreate = Define[CreateRole, Role](Operation{
 		Name: "role.create", Method: "POST", Path: "/api/roles/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateRole,
+		Audit: LoggedChange(AuditRole),
 	})
 	RoleUpdate = Define[UpdateRole, Role](Operation{
 		Name: "role.update", Method: "PUT", Path: "/api/roles/community/{communityId}/{roleId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateRole,
+		Audit: LoggedChange(AuditRole),
 	})
 	RoleDelete = Define[DeleteRole, None](Operation{
 		Name: "role.delete", Method: "DELETE", Path: "/api/roles/community/{communityId}/{roleId}", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteRole,
+		Audit: LoggedChange(AuditRole),
 	})
 	RoleReset = Define[ResetRoles, CommunityRoles](Operation{
 		Name: "role.reset", Method: "POST", Path: "/api/roles/community/{communityId}/reset-defaults", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateRole,
+		Audit: LoggedChange(AuditRoles),
 	})
 	RoleAssign = Define[AssignRole, None](Operation{
 		Name: "role.assign", Method: "POST", Path: "/api/roles/community/{communityId}/assign", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember,
+		Audit: LoggedChange(AuditMember),
 	})
 	RoleUnassign = Define[UnassignRole, None](Operation{
 		Name: "role.unassign", Method: "DELETE", Path: "/api/roles/community/{communityId}/users/{userId}/roles/{roleId}",
 		Status: 204, Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember,
+		Audit: LoggedChange(AuditMember),
 	})
 )
 
@@ -288,22 +294,27 @@ var (
 	InstanceRoleCreate = Define[CreateInstanceRole, Role](Operation{
 		Name: "instanceRole.create", Method: "POST", Path: "/api/roles/instance",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
+		Audit: LoggedChange(AuditRole),
 	})
 	InstanceRoleUpdate = Define[UpdateInstanceRole, Role](Operation{
 		Name: "instanceRole.update", Method: "PUT", Path: "/api/roles/instance/{roleId}",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
+		Audit: LoggedChange(AuditRole),
 	})
 	InstanceRoleDelete = Define[DeleteInstanceRole, None](Operation{
 		Name: "instanceRole.delete", Method: "DELETE", Path: "/api/roles/instance/{roleId}", Status: 204,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
+		Audit: LoggedChange(AuditRole),
 	})
 	InstanceRoleAssign = Define[AssignInstanceRole, None](Operation{
 		Name: "instanceRole.assign", Method: "POST", Path: "/api/roles/instance/{roleId}/assign", Status: 204,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
+		Audit: LoggedChange(AuditUser),
 	})
 	InstanceRoleUnassign = Define[UnassignInstanceRole, None](Operation{
 		Name: "instanceRole.unassign", Method: "DELETE", Path: "/api/roles/instance/{roleId}/users/{userId}", Status: 204,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
+		Audit: LoggedChange(AuditUser),
 	})
 )
 

@@ -18,10 +18,12 @@ var (
 	RoleSetOfMember = Define[SetMemberRoles, None](Operation{
 		Name: "role.setOfMember", Method: "PUT", Path: "/api/roles/community/{communityId}/users/{userId}/roles", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateMember,
+		Audit: LoggedChange(AuditMember),
 	})
 	RoleForceDelete = Define[ForceDeleteRole, None](Operation{
 		Name: "role.forceDelete", Method: "POST", Path: "/api/roles/community/{communityId}/{roleId}/force-delete", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionDeleteRole,
+		Audit: LoggedChange(AuditRole),
 	})
 )
 

@@ -20,4 +20,5 @@ type ReorderRoles struct {
 var RoleReorder = Define[ReorderRoles, []Role](Operation{
 	Name: "role.reorder", Method: "PATCH", Path: "/api/roles/community/{communityId}/reorder",
 	Home: KindCommunity, Key: "communityId", Permission: ActionUpdateRole,
+	Audit: LoggedChange(AuditRoles),
 })

@@ -96,6 +96,7 @@ var (
 	SessionRevokeAll = Define[RevokeUserSessions, RevokedSessions](Operation{
 		Name: "session.revokeAll", Method: "DELETE", Path: "/api/users/admin/{id}/sessions",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser, OwnersOnly: true,
+		Audit: Logged(),
 	})
 )
 

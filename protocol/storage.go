@@ -112,13 +112,16 @@ var (
 	StorageQuota = Define[SetUserQuota, UserStorage](Operation{
 		Name: "storage.quota", Method: "PATCH", Path: "/api/storage/users/{userId}/quota",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionManageUserStorage,
+		Audit: LoggedChange(AuditUser),
 	})
 	StorageRecount = Define[RecountUserStorage, UserStorage](Operation{
 		Name: "storage.recount", Method: "POST", Path: "/api/storage/users/{userId}/recalculate",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionManageUserStorage,
+		Audit: Logged(),
 	})
 	StorageSettings = Define[UpdateStorageSettings, Success](Operation{
 		Name: "storage.settings", Method: "PATCH", Path: "/api/storage/settings",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateInstanceSettings,
+		Audit: LoggedChange(AuditServer),
 	})
 )

@@ -29,13 +29,15 @@ var (
 		Name: "thread.followers", Method: "GET", Path: "/api/threads/{parentMessageId}/followers",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReadMessage,
 	})
-	ThreadAddFollower = DefineGranted[AddFollower, TimedGrant, None](Operation{
+	ThreadAddFollower = DefineGranted[AddFollower, FollowerGrant, None](Operation{
 		Name: "thread.addFollower", Method: "PUT", Path: "/api/threads/{parentMessageId}/followers/{userId}", Status: 204,
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+		Audit: Logged(),
 	})
 	ThreadRemoveFollower = Define[RemoveFollower, None](Operation{
 		Name: "thread.removeFollower", Method: "DELETE", Path: "/api/threads/{parentMessageId}/followers/{userId}", Status: 204,
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+		Audit: Logged(),
 	})
 )
 

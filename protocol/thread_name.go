@@ -49,9 +49,11 @@ var (
 	ThreadUpdate = Define[UpdateThread, Message](Operation{
 		Name: "thread.update", Method: "PATCH", Path: "/api/threads/{parentMessageId}",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+		Audit: Logged(),
 	})
 	ThreadRemove = Define[RemoveThread, Moderated](Operation{
 		Name: "thread.remove", Method: "DELETE", Path: "/api/threads/{parentMessageId}",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionManageThreads,
+		Audit: Logged(),
 	})
 )

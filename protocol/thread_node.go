@@ -16,3 +16,9 @@ type ThreadGrant struct {
 	// A continuation token contains either a seq, which becomes Cursor, or the id of a reply, which becomes CursorID.
 	CursorID MessageID `json:"a"` // if set, the edge looks up the seq of this reply and uses it as Cursor
 }
+
+// FollowerGrant means that the caller may add a follower to a thread.
+type FollowerGrant struct {
+	Now         Instant `json:"n"`
+	IsOwnThread bool    `json:"o"` // false: the caller uses a privilege
+}

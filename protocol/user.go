@@ -112,22 +112,27 @@ var (
 	UserDelete = Define[DeleteUser, Success](Operation{
 		Name: "user.delete", Method: "DELETE", Path: "/api/users/admin/{id}",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser,
+		Audit: Logged(),
 	})
 	UserErase = Define[EraseUser, Success](Operation{
 		Name: "user.erase", Method: "POST", Path: "/api/users/admin/{id}/erase", Status: 202,
 		Home: KindInstance, Key: KeySingleton, Permission: ActionDeleteUser,
+		Audit: Logged(),
 	})
 	UserRole = Define[SetUserRole, AdminUser](Operation{
 		Name: "user.role", Method: "PATCH", Path: "/api/users/admin/{id}/role",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionUpdateUser,
+		Audit: LoggedChange(AuditUser),
 	})
 	AccountSetPassword = Define[SetPassword, AdminUser](Operation{
 		Name: "account.setPassword", Method: "PATCH", Path: "/api/users/admin/{id}/password", Rate: RatePassword,
 		Home: KindEdge, Permission: ActionUpdateUser,
+		Audit: Logged(),
 	})
 	UserBan = Define[SetUserBan, AdminUser](Operation{
 		Name: "user.ban", Method: "PATCH", Path: "/api/users/admin/{id}/ban",
 		Home: KindInstance, Key: KeySingleton, Permission: ActionBanUser,
+		Audit: LoggedChange(AuditUser),
 	})
 )
 

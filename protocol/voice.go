@@ -198,6 +198,7 @@ var (
 	VoiceMute = Define[MuteVoice, VoiceMuted](Operation{
 		Name: "voice.mute", Method: "POST", Path: "/api/livekit/channels/{channelId}/mute-participant",
 		Home: KindChannel, Key: "channelId", Permission: ActionMuteParticipant,
+		Audit: LoggedChange(AuditMember),
 	})
 	VoiceList = Define[ListVoice, ChannelVoiceUsers](Operation{
 		Name: "voice.list", Method: "GET", Path: "/api/channels/{channelId}/voice-presence", Rate: RatePerItem,

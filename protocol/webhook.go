@@ -143,18 +143,22 @@ var (
 	WebhookCreate = Define[CreateWebhook, Webhook](Operation{
 		Name: "webhook.create", Method: "POST", Path: "/api/channels/{channelId}/webhooks",
 		Home: KindChannel, Key: "channelId", Permission: ActionManageWebhooks,
+		Audit: LoggedChange(AuditWebhook),
 	})
 	WebhookUpdate = Define[UpdateWebhook, Webhook](Operation{
 		Name: "webhook.update", Method: "PATCH", Path: "/api/channels/{channelId}/webhooks/{webhookId}",
 		Home: KindChannel, Key: "channelId", Permission: ActionManageWebhooks,
+		Audit: LoggedChange(AuditWebhook),
 	})
 	WebhookRenew = Define[RenewWebhook, Webhook](Operation{
 		Name: "webhook.renew", Method: "POST", Path: "/api/channels/{channelId}/webhooks/{webhookId}/token",
 		Home: KindChannel, Key: "channelId", Permission: ActionManageWebhooks,
+		Audit: LoggedChange(AuditWebhook),
 	})
 	WebhookDelete = Define[DeleteWebhook, None](Operation{
 		Name: "webhook.delete", Method: "DELETE", Path: "/api/channels/{channelId}/webhooks/{webhookId}", Status: 204,
 		Home: KindChannel, Key: "channelId", Permission: ActionManageWebhooks,
+		Audit: LoggedChange(AuditWebhook),
 	})
 	WebhookDeliveries = DefineGranted[ListWebhookDeliveries, WebhookGrant, []WebhookDelivery](Operation{
 		Name: "webhook.deliveries", Method: "GET", Path: "/api/channels/{channelId}/webhooks/{webhookId}/deliveries",
@@ -163,6 +167,7 @@ var (
 	WebhookTest = DefineGranted[TestWebhook, WebhookGrant, None](Operation{
 		Name: "webhook.test", Method: "POST", Path: "/api/channels/{channelId}/webhooks/{webhookId}/test", Status: 204,
 		Home: KindChannel, Key: "channelId", Permission: ActionManageWebhooks,
+		Audit: Logged(),
 	})
 )
 

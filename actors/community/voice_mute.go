@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -25,12 +26,15 @@ func (s *State) setMemberMuted(t turn.Turn, m *protocol.SetMemberMuted) (turn.Ou
 	}
 	t.Caller = m.Moderator
 	entry, store := s.logEntry(t, m.User, protocol.LogRemoveTimeout, nil /* reason */), s.db.UnmuteMember
+	record := protocol.NewAuditRecord(protocol.ModerationUnmute.Name, m.Moderator) // a channel's message has none of its own
+	record.Community, record.User, record.Subject = s.id, m.User, protocol.AuditMember
 	if m.Mute {
+		record.Kind = protocol.VoiceMute.Name
 		entry.Action, entry.ErrIfOwner, store = protocol.LogTimeout, errMuteRank, s.db.MuteMember
 	}
 	entry.Metadata, entry.ErrIfUnchanged = protocol.LogDetails{VoiceMute: true}.JSON(), errMuteUnchanged
 	return turn.Await(func(ctx context.Context) error {
-		if err := store(ctx, t.Lease, entry); !errors.Is(err, errMuteUnchanged) {
+		if err := store(persistence.WithAudit(ctx, record), t.Lease, entry); !errors.Is(err, errMuteUnchanged) {
 			return err
 		}
 		return nil

@@ -138,6 +138,7 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 		if !rules.CanDelete(t.Caller.UserID, senderOf(e.msg), s.rules.ActionsOf(t.Caller)) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
+		auditUnlessOwn(t, e.msg.AuthorID)
 		if rules.OutlivesFirstMessage(e.msg) {
 			return s.emptyFirstMessage(t, e, false /* not erased */), nil
 		}

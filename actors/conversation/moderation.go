@@ -38,6 +38,7 @@ func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn
 }
 
 func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Outcome {
+	auditAuthor(t, e.msg.AuthorID)
 	s.removeWithReplies(e, t.Now) // HideMessageRow hides the replies too
 	metadata := encode(struct {
 		AuthorID *protocol.UserID `json:"authorId"`

@@ -53,6 +53,8 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 	if len(hidden) == 0 {
 		return turn.Outcome{}, errNoMessage
 	}
+	auditAuthor(t, details.AuthorID)
+	t.Audit.Add("messageCount", nil, details.MessageCount)
 	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
 	out.Rows = append(out.Rows, hidden...) // after all notices, so that each kind of row takes one statement
 	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))

@@ -31,6 +31,8 @@ func (s *State) clearReactions(t turn.Turn, req protocol.ClearReactions) (turn.O
 		// The entry has no target message: programs would conclude that the message was deleted.
 		logged := s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, nil, /* reason */
 			protocol.LogDetails{AuthorID: e.msg.AuthorID, ReactionCount: len(e.reactions) - len(remaining)}.JSON())
+		auditAuthor(t, e.msg.AuthorID)
+		t.Audit.Add("reactionCount", nil, len(e.reactions)-len(remaining))
 		s.setReactions(e, remaining)
 		rows, events := []persistence.Row{logged}, []protocol.Event(nil)
 		for _, emoji := range removedEmoji {

@@ -20,6 +20,7 @@ func (s *State) pinMessage(t turn.Turn, req protocol.PinMessage) (turn.Outcome, 
 			return turn.Outcome{}, errPinned
 		}
 		at, by := t.Now, t.Caller.UserID
+		auditAuthor(t, e.msg.AuthorID)
 		m := *e.msg
 		m.Pinned, m.PinnedAt, m.PinnedBy = true, new(at), new(by)
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)
@@ -39,6 +40,7 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 		case !e.msg.Pinned:
 			return turn.Outcome{}, errNotPinned
 		}
+		auditAuthor(t, e.msg.AuthorID)
 		m := *e.msg
 		m.Pinned, m.PinnedAt, m.PinnedBy = false, nil, nil
 		s.replaceMessage(e, &m, e.reactions /* unchanged */)

@@ -20,6 +20,7 @@ func (s *State) endPoll(t turn.Turn, req protocol.EndPoll) (turn.Outcome, error)
 		if err := s.rules.CheckChange(t); err != nil {
 			return turn.Outcome{}, err
 		}
+		auditUnlessOwn(t, p.author)
 		out := s.closePoll(t, p, parent)
 		out.Reply = p.stateFor(caller.UserID)
 		return out, nil

@@ -62,6 +62,7 @@ func (s *State) removePreview(t turn.Turn, req protocol.RemovePreview) (turn.Out
 		if !rules.CanDelete(t.Caller.UserID, e.msg.AuthorID, s.rules.ActionsOf(t.Caller)) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
+		auditUnlessOwn(t, e.msg.AuthorID)
 		out := s.changePreviews(t, e, rules.RemovePreview(e.msg, req.Link))
 		out.Reply, out.ReplyWhenStored = &protocol.None{}, true
 		return out, nil

@@ -17,6 +17,7 @@ func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outco
 		if err != nil {
 			return turn.Outcome{}, err
 		}
+		s.auditThread(t, e.msg, req, thread)
 		m, isNew := rules.WithThread(*e.msg, thread), !e.msg.Ref().HasThread
 		s.replaceMessage(e, &m, e.reactions)
 		return turn.Outcome{

@@ -223,7 +223,7 @@ func (c *call) finish(ctx context.Context, reply any) (_ any, err error) {
 		}
 	}
 	if handle != nil {
-		reply, err = handle(ctx, c.command, reply)
+		reply, err = c.runHandler(ctx, reply)
 		if c.clientNonce != "" && protocol.HasCode(err, protocol.CodeNotFound) { // the handler has looked for the first message
 			return nil, protocol.ErrSentAndDeleted
 		}

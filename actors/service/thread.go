@@ -78,7 +78,10 @@ func (s *Service) listFollowers(c command[protocol.ListFollowers], _ *protocol.T
 
 var errFollowerCannotRead = protocol.NotFound(protocol.ReasonMemberNotFound, "The user is not a member who can read this channel")
 
-func (s *Service) addFollower(c command[protocol.AddFollower], g *protocol.TimedGrant) (*protocol.None, error) {
+func (s *Service) addFollower(c command[protocol.AddFollower], g *protocol.FollowerGrant) (*protocol.None, error) {
+	if g.IsOwnThread {
+		persistence.AuditOf(c).Skip()
+	}
 	canRead, err := s.cfg.DB.AddFollower(c, c.Req.ParentMessageID, c.Req.UserID, g.Now)
 	if err == nil && !canRead {
 		err = errFollowerCannotRead

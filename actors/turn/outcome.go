@@ -19,6 +19,9 @@ type Turn struct {
 	Self   protocol.Origin   // the actor
 	Lease  persistence.Lease // identifies the activation and the command in writes to Postgres
 	Node   string            // id of the node that runs the turn
+
+	// The command's entry in the audit log, to which the handler can add what the request doesn't say; nil: it has none.
+	Audit *protocol.AuditRecord
 }
 
 // Outcome describes what a handler has decided. The zero value replies with success and does nothing else.

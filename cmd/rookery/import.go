@@ -22,6 +22,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/importdb"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // importSource is an open source of an import.
@@ -154,6 +155,13 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 	job, err := source.newJob(terminal)
 	if err != nil {
 		return err
+	}
+	if !terminal.DryRun { // logged first, because an import has many transactions and can be interrupted
+		record := &protocol.AuditRecord{Kind: protocol.ImportStart.Name, Source: protocol.AuditByCommandLine}
+		record.Add("source", nil, command.Name)
+		if err := target.DB.StoreAudit(ctx, record); err != nil {
+			return err
+		}
 	}
 	return terminal.Run(ctx, target, job)
 }

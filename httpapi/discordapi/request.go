@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"mime"
 	"net/http"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
@@ -136,16 +135,10 @@ func (r *request) pageSize(byDefault, most int) (int, error) {
 
 // reason returns the reason for the moderation log, or nil.
 func (r *request) reason() *string {
-	const maxLength = 500
-	text := r.http.Header.Get("X-Audit-Log-Reason")
-	if decoded, err := url.PathUnescape(text); err == nil {
-		text = decoded
-	}
-	if text == "" {
+	if r.Caller.Reason == "" {
 		return nil
 	}
-	runes := []rune(text)
-	return new(string(runes[:min(len(runes), maxLength)]))
+	return new(r.Caller.Reason)
 }
 
 // rawBody reads the body as it is.

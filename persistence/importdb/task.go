@@ -90,16 +90,21 @@ func Tasks(ctx context.Context, db *persistence.DB) ([]protocol.Import, error) {
 
 // FindTask reads an import. It returns ErrNoTask if there is none with this ID.
 func FindTask(ctx context.Context, db *persistence.DB, id protocol.AnyID) (protocol.Import, error) {
-	return readTask(ctx, db, "read import", ErrNoTask, selectImport, id)
-}
-
-// readTask runs a statement that returns one import, and returns errNone if it returns none.
-func readTask(ctx context.Context, db *persistence.DB, operation string, errNone error, sql string, args ...any) (protocol.Import, error) {
-	list, err := persistence.Collect(ctx, db.Pool(), scanImport, sql, args...)
+	list, err := persistence.Collect(ctx, db.Pool(), scanImport, selectImport, id)
 	if err != nil || len(list) == 0 {
-		return protocol.Import{}, cmp.Or(persistence.TranslateError(err, operation), errNone)
+		return protocol.Import{}, cmp.Or[error](persistence.TranslateError(err, "read import"), ErrNoTask)
 	}
 	return list[0], nil
+}
+
+// changeTask runs a statement in a transaction, which also writes to the audit log, and reports whether it has changed a row.
+func changeTask(ctx context.Context, db *persistence.DB, operation, sql string, args ...any) (isChanged bool, err error) {
+	err = db.InTx(ctx, func(tx pgx.Tx) error {
+		tag, err := tx.Exec(ctx, sql, args...)
+		isChanged = tag.RowsAffected() > 0
+		return err
+	})
+	return isChanged, persistence.TranslateError(err, operation)
 }
 
 // CreateTask stores a new import, whose upload can begin.
@@ -116,8 +121,17 @@ func CreateSemaphoreTask(ctx context.Context, db *persistence.DB, id protocol.An
 }
 
 func createTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c protocol.CreateImport, databaseURL, refreshSecret string) (protocol.Import, error) {
-	return readTask(ctx, db, "create import", errManyImports, insertImport,
-		id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports, databaseURL, refreshSecret)
+	var created []protocol.Import
+	persistence.AuditOf(ctx).SetTarget(id)
+	err := db.InTx(ctx, func(tx pgx.Tx) (err error) {
+		created, err = persistence.Collect(ctx, tx, scanImport, insertImport,
+			id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports, databaseURL, refreshSecret)
+		return err
+	})
+	if err != nil || len(created) == 0 {
+		return protocol.Import{}, cmp.Or[error](persistence.TranslateError(err, "create import"), errManyImports)
+	}
+	return created[0], nil
 }
 
 // CountPart records that a part is in the storage, and returns the import. It counts each part only once.
@@ -130,12 +144,12 @@ func CountPart(ctx context.Context, db *persistence.DB, id protocol.AnyID, numbe
 
 // StartTask hands a READY or FAILED import to the workers. It changes nothing if the import was started already.
 func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) (protocol.Import, error) {
-	started, err := db.Pool().Exec(ctx, startImport, c.ID, c.DatabaseURL, c.RefreshSecret)
+	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret)
 	if err != nil {
-		return protocol.Import{}, persistence.TranslateError(err, "start import")
+		return protocol.Import{}, err
 	}
 	i, err := FindTask(ctx, db, c.ID)
-	if err != nil || started.RowsAffected() > 0 {
+	if err != nil || isStarted {
 		return i, err
 	}
 	switch { // the statement changed nothing: find out why
@@ -153,9 +167,8 @@ func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) 
 
 // DeleteTask deletes an import that does not run. SweepTasks deletes its parts later.
 func DeleteTask(ctx context.Context, db *persistence.DB, id protocol.AnyID) error {
-	deleted, err := db.Pool().Exec(ctx, deleteImport, id)
-	if err != nil || deleted.RowsAffected() > 0 {
-		return persistence.TranslateError(err, "delete import")
+	if isDeleted, err := changeTask(ctx, db, "delete import", deleteImport, id); err != nil || isDeleted {
+		return err
 	}
 	if _, err := FindTask(ctx, db, id); err != nil {
 		return err

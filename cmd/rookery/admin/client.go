@@ -24,6 +24,8 @@ type client struct {
 	State        // reported by the server: its URL for browsers, and the Token of an owner (empty if there is none)
 	host  string // the Host header; a server without a public URL uses it in the links that it creates
 	http  *http.Client
+
+	reason string // for the audit log
 }
 
 // connect connects to the server whose socket is in dir, and fetches its State. It returns errNoServer if no server
@@ -111,6 +113,7 @@ func (c *client) send(ctx context.Context, method, path string, body []byte) ([]
 		return nil, fmt.Errorf("make request: %w", err)
 	}
 	req.Header.Set("Content-Type", "application/json")
+	req.Header.Set(protocol.AuditReasonHeader, url.PathEscape(c.reason))
 	if c.Token != "" {
 		req.Header.Set("Authorization", "Bearer "+c.Token)
 	}

@@ -16,6 +16,7 @@ import (
 // command, and sets its action.
 func userCommands(configure func(cli.Command, Action) *cli.Command) []*cli.Command {
 	withUser := func(name, usage string, run userAction, flags ...cli.Flag) *cli.Command {
+		flags = append(flags, &cli.StringFlag{Name: "reason", Usage: "`text` for the audit log"})
 		return configure(cli.Command{Name: name, Usage: usage, ArgsUsage: "USER", Flags: flags}, onUser(run))
 	}
 	return []*cli.Command{
@@ -58,6 +59,7 @@ func onUser(run userAction) Action {
 		if err != nil {
 			return err
 		}
+		c.reason = command.String("reason")
 		return run(ctx, c, u, command)
 	}
 }

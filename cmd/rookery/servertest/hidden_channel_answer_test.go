@@ -59,6 +59,10 @@ var storedSurfaces = []surface{
 	{path: "/api/file/$file/metadata", text: "$secret", allowed: mayRead},
 	{path: "/api/file/$file/signed-url", text: "$file", allowed: mayRead},
 
+	{path: "/api/audit-log/community/$community?limit=100", text: "$channel", allowed: mayList, in: anyChannel, onlyLeaks: true},
+	{path: "/api/audit-log/community/$community?limit=100", text: "$name", allowed: mayList, in: anyChannel, onlyLeaks: true},
+	{path: "/api/audit-log/community/$community?limit=100", text: "$message", allowed: mayRead, onlyLeaks: true},
+
 	{path: "/api/notifications?limit=100", text: "$secret", allowed: mayRead, onlyLeaks: true},
 	{path: "/api/read-receipts/unread-counts", text: "$channel", allowed: mayRead, onlyLeaks: true},
 

@@ -223,9 +223,11 @@ func TestMatrix(t *testing.T) {
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
+	var performed []row // fewer than all if subtests are selected
 	t.Run("rows", func(t *testing.T) {
 		for _, r := range rows {
 			t.Run(r.name, func(t *testing.T) {
+				performed = append(performed, r)
 				t.Parallel()
 				var all sync.WaitGroup
 				for i := range personas {
@@ -235,6 +237,7 @@ func TestMatrix(t *testing.T) {
 			})
 		}
 	})
+	scenes.checkAuditLog(t, performed)
 	expectCleanLogs(t, n)
 }
 

@@ -47,6 +47,7 @@ func clientTypes() string {
 	for _, name := range slices.Sorted(maps.Keys(payloads)) {
 		fmt.Fprintf(&events, "  %q: %s;\n", name, w.reference(payloads[name], inReply))
 	}
+	w.declarations["AuditKind"] = "export type AuditKind = " + unionOf(protocol.AuditKinds()) + ";\n"
 	w.declarations["Reason"] = "export type Reason = " + unionOf(protocol.Reasons()) + ";\n"
 	w.reference(reflect.TypeFor[protocol.ErrorDetails](), inReply)
 	var declarations strings.Builder

@@ -1,0 +1,25 @@
+package community
+
+import (
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// grantAudit lets the edge read the audit log, with details only about the channels and categories that the caller can see.
+func (s *State) grantAudit(t turn.Turn, _ protocol.ListAudit) (turn.Outcome, error) {
+	if s.notFound {
+		return turn.Outcome{}, errNoCommunity
+	}
+	grant := &protocol.AuditGrant{ListsAll: rules.ListsChannel(s.callerAsMember(t.Caller), rules.Channel{Private: true})}
+	for _, c := range s.listedChannels(t.Caller) {
+		grant.Listed = append(grant.Listed, protocol.AnyID(c.ID))
+		if s.channelActions(t.Caller, c).Has(protocol.ActionReadMessage) {
+			grant.Readable = append(grant.Readable, c.ID)
+		}
+	}
+	for _, k := range s.listedCategories(t.Caller) {
+		grant.Listed = append(grant.Listed, protocol.AnyID(k.ID))
+	}
+	return turn.Outcome{Reply: grant}, nil
+}
