@@ -150,6 +150,9 @@ var exportParts = []exportPart{
 		ORDER BY r.last_read_at, r.id`)},
 	{"readPosts.jsonl", exportPostReads},
 	{"threadNames.jsonl", exportThreadNames},
+	{"joins.jsonl", exportJoins},
+	{"reports.jsonl", exportComplaints},
+	{"memberNotes.jsonl", exportMemberNotes},
 	{"receivedNotifications.jsonl", query(`
 		SELECT json_build_object('type', type, 'messageId', message_id, 'channelId', channel_id,
 			'directMessageGroupId', direct_message_group_id, 'authorId', author_id, 'read', read,

@@ -130,6 +130,7 @@ type NewMember struct {
 	CreateRole bool               // the community does not have this role any more, so AddMember must create it
 	Channel    protocol.ChannelID // zero: none
 	AddedBy    protocol.UserID    // stored as the user who has added the member to Channel
+	Invite     string             // the code with which the user joins; empty: none
 
 	BotRole    *protocol.Role  // the new role of a bot; nil: the member must be a person
 	MovedRoles []protocol.Role // that make room for BotRole
@@ -157,6 +158,7 @@ func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added Ad
 		}
 		b := &pgx.Batch{}
 		queueRowOrZero(b, &added.IsPending, insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot)
+		b.Queue(recordJoin, m.UserID, m.CommunityID, n.Invite, n.AddedBy)
 		if n.CreateRole {
 			b.Queue(insertRole, roleArgs(m.CommunityID, n.Role)...)
 		}

@@ -87,6 +87,8 @@ func (db *DB) FirstScreen(
 	})
 	queueList(b, &s.Mutes, scanStruct[protocol.Mute], selectMutes, user)
 	queueList(b, &s.ClosedDirectMessages, pgx.RowTo[protocol.GroupID], selectClosedGroups, user)
+	var mayReview bool
+	queueRowOrZero(b, &mayReview, selectMayReview, user)
 	if err := db.pool.SendBatch(ctx, b).Close(); err != nil {
 		return nil, TranslateError(err, "read first screen of "+user.String())
 	}
@@ -104,7 +106,11 @@ func (db *DB) FirstScreen(
 			DirectGroup: g, Unread: u.UnreadCount, Mentions: u.MentionCount, LastReadMessageID: u.LastReadMessageID,
 		})
 	}
-	return s, nil
+	var err error
+	if mayReview {
+		s.OpenReports, err = db.ReportCounts(ctx, user)
+	}
+	return s, err
 }
 
 // fillCommunities adds the communities with their channels and unread counts to s. If there are more channels than

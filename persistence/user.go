@@ -209,6 +209,7 @@ func register(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quota int6
 	b := &pgx.Batch{}
 	b.Queue(insertInviteUsage, protocol.NewRandomID[protocol.AnyID](), invite, n.ID, n.At)
 	b.Queue(joinInvitedCommunities, invite, n.ID, n.At)
+	b.Queue(recordJoin, n.ID, nil /* all communities */, n.InviteCode, nil /* added by */)
 	b.Queue(insertMissingMemberRoles, n.ID, n.MemberRole.Name, protocol.WithoutSplits(n.MemberRole.Actions), n.At)
 	b.Queue(assignInvitedRoles, n.ID)
 	b.Queue(enterInvitedChannels, n.ID, n.At, n.ChannelName)

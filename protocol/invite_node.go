@@ -7,4 +7,6 @@ type InvitesGrant struct{}
 type AdmitMember struct {
 	ID   AnyID  `json:"i"` // of the new membership, chosen by the sender and the same for every retry
 	User UserID `json:"u"`
+
+	Invite string `json:"c,omitempty"` // its code
 }

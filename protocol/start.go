@@ -36,6 +36,7 @@ type Start struct {
 	ClosedDirectMessages []GroupID    `json:"closedDirectMessages"`                          // see CloseDirect
 
 	PendingCommunities []CommunityID `json:"pendingCommunities,omitempty"` // whose rules the user has yet to accept
+	OpenReports        []ReportCount `json:"openReports,omitempty"`        // as in report.counts
 }
 
 // StartCommunity is a community of the user. Unread and Mentions are the sums for its channels that are not archived.

@@ -138,6 +138,15 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).setMemberMuted, turn.Structural, turn.NeedsAcknowledgement) // from channel actors
 
+	turn.On(k, protocol.MemberRecordGet, grantWithCurrentTime[protocol.GetMemberRecord])
+	turn.On(k, protocol.MemberNoteCreate, (*State).addMemberNote, turn.Structural)
+	turn.On(k, protocol.MemberNoteDelete, (*State).deleteMemberNote, turn.Structural)
+	turn.On(k, protocol.ReportList, grantWithCurrentTime[protocol.ListReports])
+	turn.On(k, protocol.ReportClose, (*State).closeReports, turn.Structural)
+	turn.OnMessage(k, (*State).queueAlert)
+	turn.OnMessage(k, (*State).queueClosedRaid)
+	turn.OnMessage(k, (*State).storeNextAlerts) // a timer
+
 	turn.On(k, protocol.AliasList, grant[protocol.ListAliases, protocol.AliasGrant])
 	turn.On(k, protocol.AliasGet, grant[protocol.GetAlias, protocol.AliasGrant])
 	turn.On(k, protocol.AliasCreate, (*State).createAlias, turn.Structural)

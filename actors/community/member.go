@@ -23,6 +23,10 @@ var (
 // addMember adds a user with the role Member, and recreates that role if it is missing. If the channel general is
 // public, the user is also stored as its member, in order to keep access if the channel becomes private later.
 func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, error) {
+	return s.addMemberWith(t, req, "" /* no invite */)
+}
+
+func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string) (turn.Outcome, error) {
 	switch {
 	case s.notFound: // the community does not exist
 		return turn.Outcome{}, errNoUserOrCommunity
@@ -30,6 +34,7 @@ func (s *State) addMember(t turn.Turn, req protocol.AddMember) (turn.Outcome, er
 		return s.addExistingMember(req)
 	}
 	added := s.newMember(t, req.ID, req.UserID)
+	added.Invite = invite
 	return turn.AwaitResult(func(ctx context.Context) (persistence.AddedMember, error) {
 		s.expectSocketsOf(ctx, req.UserID)
 		return s.db.AddMember(ctx, t.Lease, added)
@@ -62,7 +67,7 @@ func (s *State) newMember(t turn.Turn, id protocol.AnyID, user protocol.UserID) 
 
 // admitMember adds a user who accepted an invite.
 func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome, error) {
-	return s.addMember(t, protocol.AddMember{ID: m.ID, UserID: m.User, CommunityID: s.id})
+	return s.addMemberWith(t, protocol.AddMember{ID: m.ID, UserID: m.User, CommunityID: s.id}, m.Invite)
 }
 
 // addExistingMember fails with errAlreadyMember, unless the request is a retry. For a retry it publishes the member

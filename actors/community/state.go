@@ -41,6 +41,7 @@ type State struct {
 	nicknames      map[protocol.UserID]string // only of members who have one
 
 	announced []announcement // the joins of the last announcementWindow, the oldest first
+	alerts    alertQueue
 
 	// Channels cache what users may do; see invalidateAccess. Each change of rights increments accessVersion. Answers
 	// to channels carry the version, so that a channel can ignore an answer from before the change.

@@ -10,7 +10,13 @@ import (
 // New describes the actor for package turn, with handlers for clients (On) and for actors and timers (OnMessage).
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{Name: protocol.KindInstance, Leased: true} // Leased: only the node that took over last may write
-	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) { return load(ctx, env.DB, t) }
+	k.Load = func(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
+		s, err := load(ctx, env.DB, t)
+		if err == nil {
+			s.pushReport = env.PushReport
+		}
+		return s, err
+	}
 	k.FirstTurn = func(*State, turn.Turn) turn.Outcome {
 		return turn.Outcome{Timers: []turn.Timer{ // these fire at once, in case the actor's previous node has failed
 			{Msg: &findDeletions{}},     // resumes unfinished deletions of accounts
@@ -44,6 +50,10 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AccountErase, (*State).eraseOwnAccount, turn.Structural)
 	turn.OnMessage(k, (*State).messagesErased) // deletes the account once a job has deleted its messages
 	turn.On(k, protocol.PlaceholderClaim, (*State).claimPlaceholder, turn.Structural)
+
+	turn.On(k, protocol.ReportCloseOnServer, (*State).closeReports, turn.Structural)
+	turn.On(k, protocol.ReportDeleteMessage, (*State).deleteReportedMessage, turn.Structural)
+	turn.OnMessage(k, (*State).announceReports)
 
 	// Timers that finish a ban, a deletion of an account, or a merge.
 	turn.OnMessage(k, (*State).closeReconnectedSockets)

@@ -20,6 +20,8 @@ type State struct {
 
 	progressAt   map[protocol.UserID]protocol.Instant // when the deletion or merge of an account last made progress
 	stepDuration time.Duration                        // how long one step of a deletion or merge may run
+
+	pushReport func(persistence.ReportAudience) // may be nil
 }
 
 // load reads the state from Postgres. At the first start it creates the settings and the default roles.

@@ -34,6 +34,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "message.expire", Schedule: everyHour, Do: w.expireMessages},
 		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
+		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
 		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
 		{Name: "forward.clear", Schedule: everyMinute, Do: forwards.Continue},
 	}

@@ -66,6 +66,9 @@ type Sender struct {
 	limits  *deliveryLimits
 	ringing errgroup.Group // the goroutines of Ring
 
+	reporting errgroup.Group                   // the goroutines of Report
+	reported  *expirable.LRU[string, struct{}] // see reportPause
+
 	// The refusals that were logged in the last hour. A key is the host of the push service and the HTTP status.
 	refusals *expirable.LRU[string, struct{}]
 }
@@ -97,8 +100,10 @@ func New(cfg Config) (*Sender, error) {
 	s := &Sender{
 		cfg: cfg, client: cfg.Guard.Client(requestTimeout, 0 /* redirects */), limits: newDeliveryLimits(),
 		refusals: expirable.NewLRU[string, struct{}](maxRefusals, nil /* onEvict */, time.Hour),
+		reported: expirable.NewLRU[string, struct{}](maxReported, nil /* onEvict */, reportPause),
 	}
 	s.ringing.SetLimit(maxRingingCalls)
+	s.reporting.SetLimit(maxReporting)
 	return s, nil
 }
 

@@ -111,6 +111,9 @@ func (s *Service) readableFile(ctx context.Context, user protocol.UserID, id pro
 			err = checkFileAccess(&access, user)
 		}
 		grant = access.FileGrant
+		if protocol.HasCode(err, protocol.CodeNotFound) || protocol.HasCode(err, protocol.CodeForbidden) {
+			grant, err = s.evidenceOr(ctx, err, user, id)
+		}
 		return err != protocol.ErrFileDenied //nolint:errorlint // errors.Is would match every "forbidden" error
 	})
 	return grant, err

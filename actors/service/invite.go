@@ -82,7 +82,7 @@ func (s *Service) acceptInvite(c command[protocol.AcceptInvite]) (protocol.Accep
 			continue
 		default:
 			accepted.Joined = append(accepted.Joined, outcome)
-			if err := s.admit(c, community.ID, c.Caller.UserID); err != nil {
+			if err := s.admit(c, community.ID, c.Caller.UserID, c.Req.Code); err != nil {
 				return accepted, err
 			}
 		}
@@ -92,9 +92,9 @@ func (s *Service) acceptInvite(c command[protocol.AcceptInvite]) (protocol.Accep
 }
 
 // admit makes a user a member of a community. It succeeds when the user already is one.
-func (s *Service) admit(ctx context.Context, community protocol.CommunityID, user protocol.UserID) error {
+func (s *Service) admit(ctx context.Context, community protocol.CommunityID, user protocol.UserID, invite string) error {
 	_, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindCommunity), community.String(), &protocol.AdmitMember{
-		ID: protocol.NewID[protocol.AnyID](), User: user, // ID: of the new membership
+		ID: protocol.NewID[protocol.AnyID](), User: user, Invite: invite, // ID: of the new membership
 	})
 	if protocol.HasCode(err, protocol.CodeConflict) { // the user is already a member
 		return nil

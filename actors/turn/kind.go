@@ -24,6 +24,8 @@ type Env struct {
 	WakeNotice func()
 	// Queues the links of a message for package preview. Must not block. May be nil.
 	FetchPreviews func(protocol.PreviewRequest)
+	// Sends push notifications about a new report or alert. Must not block. May be nil.
+	PushReport func(persistence.ReportAudience)
 
 	Observer Observer // may be nil
 }

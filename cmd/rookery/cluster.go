@@ -40,7 +40,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 	// env holds what all actors on this node share. After storing messages, actors wake the notice service.
 	env := &turn.Env{
 		DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity,
-		FetchPreviews: s.fetchPreviews,
+		FetchPreviews: s.fetchPreviews, PushReport: s.pushReport,
 	}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,

@@ -44,3 +44,10 @@ func (s *server) ringByPush(call protocol.CallStarted) {
 		s.push.Ring(call)
 	}
 }
+
+// pushReport is ringByPush for a new report or alert.
+func (s *server) pushReport(a persistence.ReportAudience) {
+	if s.noticeService.Load() != nil {
+		s.push.Report(a)
+	}
+}

@@ -16,12 +16,12 @@ import (
 type storedFile struct{ StorageType, Path string }
 
 // selectFiles returns the uploaded files and thumbnails that the database names, each path once. Smaller versions of
-// pictures are not among them: the server makes them on demand.
+// pictures are not among them: the server makes them on demand. The placeholder is for keptFiles.
 const selectFiles = `
 	SELECT storage_type, path, max(size) AS size FROM (
-		SELECT storage_type, storage_path AS path, size FROM file WHERE deleted_at IS NULL
+		SELECT storage_type, storage_path AS path, size FROM file WHERE (%[1]s)
 		UNION ALL
-		SELECT storage_type, thumbnail_path, 0 /* not known */ FROM file WHERE deleted_at IS NULL AND thumbnail_path <> ''
+		SELECT storage_type, thumbnail_path, 0 /* not known */ FROM file WHERE (%[1]s) AND thumbnail_path <> ''
 	) AS stored GROUP BY storage_type, path ORDER BY storage_type, path`
 
 // The list of files may be too long for the memory of this process, and copying the files takes longer than a
@@ -32,11 +32,19 @@ const (
 	countFiles   = `SELECT storage_type, count(*), sum(size)::bigint FROM (` + selectFiles + `) AS f GROUP BY storage_type`
 )
 
+// keptFiles returns the condition for the files whose bytes are kept. A database that is not upgraded yet has no reports.
+func (c *creator) keptFiles() string {
+	if slices.ContainsFunc(c.summary.Tables, func(t Table) bool { return t.Name == "report_file" }) {
+		return `deleted_at IS NULL OR id IN (SELECT file_id FROM report_file)`
+	}
+	return `deleted_at IS NULL`
+}
+
 // listFiles adds up the number and size of the files, and opens the cursor from which addFiles reads their paths.
 func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	var storageType string
 	var count, size int64
-	rows, _ := tx.Query(ctx, countFiles) // ForEachRow returns the error
+	rows, _ := tx.Query(ctx, fmt.Sprintf(countFiles, c.keptFiles())) // ForEachRow returns the error
 	_, err := pgx.ForEachRow(rows, []any{&storageType, &count, &size}, func() error {
 		if !slices.Contains(c.Blobs.StorageTypes(), storageType) {
 			return fmt.Errorf("some files are in a storage of type %s: give its --blob-url", storageType)
@@ -48,7 +56,7 @@ func (c *creator) listFiles(ctx context.Context, tx pgx.Tx) error {
 	if err != nil {
 		return err
 	}
-	_, err = tx.Exec(ctx, declareFiles)
+	_, err = tx.Exec(ctx, fmt.Sprintf(declareFiles, c.keptFiles()))
 	return err
 }
 

@@ -53,7 +53,7 @@ func (s schedule) lastDue(now time.Time) (last time.Time) {
 // purgeLimit is the largest number of rows that one step of a purge deletes. That takes much less than a second.
 const purgeLimit = 2000
 
-// DatabaseTasks returns the scheduled work on the database. singleStep and walk adapt methods of db that are not a stepFunc.
+// DatabaseTasks returns the scheduled work on the database. singleStep and Walk adapt methods of db that are not a stepFunc.
 func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 	return []ScheduledTask{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
@@ -66,12 +66,13 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		}},
 		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
 		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
+		{"report.expire", "5 * * * *", db.ExpireReports},
 		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
-		{"notification.sweep", "45 * * * *", walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
+		{"notification.sweep", "45 * * * *", Walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended
-		{"upload.sweep", "40 3 * * *", walk(db.SweepUploads)},                   // uploads that nothing uses
-		{"file.expire", "50 * * * *", walk(db.ExpireFiles)},                     // files past their retention period
+		{"upload.sweep", "40 3 * * *", Walk(db.SweepUploads)},                   // uploads that nothing uses
+		{"file.expire", "50 * * * *", Walk(db.ExpireFiles)},                     // files past their retention period
 		{"moderation.expire", "55 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) {
 			return db.ExpireModerationLogs(ctx, now, purgeLimit)
 		}},
@@ -101,9 +102,9 @@ func FileTasks(db *persistence.DB, blobs *blob.Store) []ScheduledTask {
 	}
 }
 
-// walk returns a ScheduledTask.Do that goes through a table in batches. step processes the rows after the given ID and returns the
+// Walk returns a ScheduledTask.Do that goes through a table in batches. step processes the rows after the given ID and returns the
 // last ID it saw, or the zero ID at the end. The position is only in memory, so another node starts from the top.
-func walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
+func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
 	var mu sync.Mutex
 	var position, zeroID ID
 	return func(ctx context.Context, now protocol.Instant) (bool, error) {

@@ -181,6 +181,13 @@ func TestPush(t *testing.T) {
 	mentionBob("first ||secret||")
 	browser.checkMentionPush(browser.awaitPush("first"), setup)
 
+	db := connectPool(t, database)
+	if _, err := db.Exec(ctx, `INSERT INTO role_assignment (id, user_id, role_id) SELECT $1, $1, id FROM role WHERE name = 'User Manager'`, id); err != nil {
+		t.Fatal(err)
+	}
+	bob.call("POST", "/api/reports/user/"+owner.id, map[string]string{"category": "spam"}, nil)
+	browser.awaitPush("A user was reported")
+
 	// With doNotDisturb the user has the notification, but gets no push.
 	bob.call("PUT", "/api/notifications/settings", map[string]any{"doNotDisturb": true}, nil)
 	mentionBob("second")
@@ -189,7 +196,6 @@ func TestPush(t *testing.T) {
 		bob.call("GET", "/api/notifications", nil, &page)
 		return page.UnreadCount == 2
 	})
-	db := connectPool(t, database)
 	awaitPushJobs := func(state string) {
 		t.Helper()
 		await(t, "all push jobs are completed or "+state, func() bool {

@@ -147,6 +147,7 @@ func (s *stage) newScene(t *testing.T, p persona) *scene {
 	scene.addClip("foreignClip", "target", "confided", true)
 	scene.addAttachments()
 	scene.addNotifications()
+	scene.addReports()
 	scene.insertRows(t)
 	return scene
 }
@@ -217,7 +218,7 @@ func (s *stage) newDeletedScene(t *testing.T, rows []row) *scene {
 			ids = append(ids, id)
 		}
 	}
-	for _, table := range []string{"direct_message_group", "role", "app_user", "file"} { // the server keeps some rows of these
+	for _, table := range []string{"direct_message_group", "role", "app_user", "file", "report"} { // the server keeps some rows of these
 		if _, err := s.db.Exec(within(t), "DELETE FROM "+table+" WHERE id = ANY ($1)", ids); err != nil {
 			t.Fatal(err)
 		}

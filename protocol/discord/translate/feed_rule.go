@@ -134,6 +134,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventReplayBufferFailed.Name:      isNotOnDiscord,
 	protocol.EventFriendshipUpdated.Name:       isNotOnDiscord,
 	protocol.EventBlockUpdated.Name:            isNotOnDiscord,
+	protocol.EventReportsChanged.Name:          isNotOnDiscord,
 	protocol.EventLinkEventAdded.Name:          isNotOnDiscord,
 
 	protocol.EventAvailabilityUpdated.Name:         isForClients,

@@ -83,6 +83,12 @@ export const reasons: ReasonTexts = {
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
   NOT_BANNED: "Diese Person ist nicht gesperrt.",
+  REPORT_NOT_FOUND: "Die Meldung ist schon geschlossen oder ihre Nachricht wurde gelöscht.",
+  TOO_MANY_REPORTS: "Du hast zu viele Meldungen gesendet. Versuche es später noch einmal.",
+  NO_REVIEWER:
+    "Die Meldung wurde nicht gesendet, weil sie auf diesem Server niemand sonst prüfen kann. Du kannst die Person blockieren.",
+  NOTE_NOT_FOUND: "Die Notiz wurde schon gelöscht.",
+  TOO_MANY_NOTES: "Zu dieser Person gibt es zu viele Notizen. Lösche zuerst einige.",
   NOT_TIMED_OUT: "Dieses Mitglied hat keine Auszeit.",
   OUTRANKED: "Das geht nicht: Es betrifft ein Mitglied oder eine Rolle, die nicht unter deiner höchsten Rolle steht.",
   PERMISSION_NOT_FOR_SERVER: "Einige dieser Rechte gibt es für Rollen des Servers nicht.",

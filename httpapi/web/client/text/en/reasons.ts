@@ -82,6 +82,12 @@ export const reasons: ReasonTexts = {
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
   NOT_BANNED: "This user isn't banned.",
+  REPORT_NOT_FOUND: "This report is already closed, or its message was deleted.",
+  TOO_MANY_REPORTS: "You've sent too many reports. Try again later.",
+  NO_REVIEWER:
+    "Couldn't send the report, because this server has no one else to review it. You can block the user instead.",
+  NOTE_NOT_FOUND: "This note was already deleted.",
+  TOO_MANY_NOTES: "This user has too many notes. Delete some first.",
   NOT_TIMED_OUT: "This member isn't timed out.",
   OUTRANKED: "You can't do that: it affects a member or role at or above your highest role.",
   PERMISSION_NOT_FOR_SERVER: "Server roles can't have some of these permissions.",

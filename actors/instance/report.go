@@ -1,0 +1,55 @@
+package instance
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// announceReports notifies those who see changed entries. This actor does that for all queues, because an entry can be in
+// two, and because one node then knows which pushes were sent.
+func (s *State) announceReports(_ turn.Turn, m *protocol.AnnounceReports) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) ([]persistence.ReportAudience, error) {
+		return s.db.ReportAudiences(ctx, *m)
+	}, func(_ turn.Turn, audiences []persistence.ReportAudience) (turn.Outcome, error) {
+		var out turn.Outcome
+		for _, a := range audiences {
+			event := protocol.EventReportsChanged.With(a.ReportsChanged)
+			for _, user := range a.Users {
+				event.Topics = append(event.Topics, protocol.UserTopic(user))
+			}
+			out.Events = append(out.Events, event)
+			if a.Opened != "" && s.pushReport != nil {
+				s.pushReport(a)
+			}
+		}
+		return out, nil
+	})
+}
+
+func (s *State) closeReports(t turn.Turn, req protocol.CloseServerReports) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.AnnounceReports, error) {
+		return s.db.CloseReports(ctx, t.Lease, persistence.ReportQueue{Viewer: t.Caller.UserID}, req.ReportIDs, req.Status, t.Now)
+	}, func(t turn.Turn, changes protocol.AnnounceReports) (turn.Outcome, error) {
+		return s.announceReports(t, &changes)
+	})
+}
+
+// deleteReportedMessage is the only way for an admin to change a conversation that they can't read.
+func (s *State) deleteReportedMessage(t turn.Turn, req protocol.DeleteReportedMessage) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.PlacedMessage, error) {
+		return s.db.ReportedMessage(ctx, t.Lease, t.Caller.UserID, req.ReportID)
+	}, func(_ turn.Turn, m persistence.PlacedMessage) (turn.Outcome, error) {
+		return turn.Outcome{
+			Asks: []turn.Ask{{Kind: m.Kind(), ID: m.Place.ID().String(), Msg: &protocol.EraseMessages{Messages: []protocol.MessageID{m.ID}}}},
+			OnAnswers: func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+				if err := answers[0].Err; err != nil {
+					return turn.Outcome{}, err
+				}
+				return s.announceReports(t, &protocol.AnnounceReports{Changed: []protocol.AnyID{req.ReportID}})
+			},
+		}, nil
+	})
+}

@@ -1,0 +1,86 @@
+package push
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	webpush "github.com/SherClockHolmes/webpush-go"
+	"golang.org/x/sync/errgroup"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
+)
+
+const (
+	reportPause   = 5 * time.Minute // between two pushes to a browser about one kind of entry in one queue
+	reportTimeout = time.Minute
+	maxReporting  = 64     // audiences that a node notifies at the same time
+	maxReported   = 10_000 // pauses that a node remembers
+)
+
+// Report notifies the reviewers of a queue that it has a new entry. Like Ring, it returns immediately and does not retry.
+func (s *Sender) Report(a persistence.ReportAudience) {
+	started := s.reporting.TryGo(func() error {
+		defer panics.Log(s.cfg.Log, "find the recipients of a report")
+		ctx, cancel := context.WithTimeout(context.Background(), reportTimeout)
+		defer cancel()
+		if err := s.report(ctx, a); err != nil {
+			s.cfg.Log.Info("some moderators did not get a push notification about a report", "error", err)
+		}
+		return nil
+	})
+	if !started {
+		s.cfg.Log.Warn("too many reports are arriving at once; one of them gets no push notifications")
+	}
+}
+
+func (s *Sender) report(ctx context.Context, a persistence.ReportAudience) error {
+	recipients, err := s.cfg.DB.ReportRecipients(ctx, a)
+	if err != nil {
+		return err
+	}
+	var sends errgroup.Group
+	sends.SetLimit(maxSendsPerCall)
+	for _, to := range recipients {
+		sends.Go(func() error { return s.reportTo(ctx, &to.Recipient, reportPayload(a.ReportsChanged, to.CommunityName)) })
+	}
+	return sends.Wait()
+}
+
+func (s *Sender) reportTo(ctx context.Context, to *persistence.Recipient, p payload) error {
+	defer panics.Log(s.cfg.Log, "send the push for a report")
+	if doNotDisturb(to, time.Now()) || s.isActive(ctx, to.Subscription.UserID) {
+		return nil
+	}
+	key := to.Subscription.ID.String() + p.Tag
+	if _, isPaused := s.reported.Get(key); isPaused {
+		return nil
+	}
+	s.reported.Add(key, struct{}{})
+	p.Tag += "-" + time.Now().Format("150405") // browsers replace a notification that has the same tag without a sound
+	_, err := s.send(ctx, &to.Subscription, p)
+	return err
+}
+
+var bodyByReportKind = map[string]string{
+	protocol.ReportOfMessage: "A message was reported", protocol.ReportOfUser: "A user was reported",
+	protocol.ReportOfAutoMod: "New AutoMod alert", protocol.ReportOfRaid: "Possible raid",
+}
+
+// reportPayload names no user and quotes nothing, because a locked screen may show it.
+func reportPayload(change protocol.ReportsChanged, communityName string) payload {
+	data := map[string]string{"type": "REPORT"}
+	if change.CommunityID != nil {
+		data["communityId"] = change.CommunityID.String()
+	}
+	p := payload{
+		Title: shorten(cmp.Or(communityName, "Server reports"), maxName), Body: bodyByReportKind[change.Opened],
+		Tag: "report-" + change.Opened + "-" + data["communityId"], Data: data,
+	}
+	if change.Opened == protocol.ReportOfRaid {
+		p.urgency = webpush.UrgencyHigh
+	}
+	return p
+}

@@ -1,0 +1,146 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// ReportQueue is a queue as one user sees it. The caller has checked that the user may open it.
+type ReportQueue struct {
+	Viewer    protocol.UserID
+	Community protocol.CommunityID // zero: the server's queue
+}
+
+// queueStatements are the two forms of a statement about the entries r of a ReportQueue, whose fields are $1 and $2.
+type queueStatements struct{ community, server string }
+
+func forQueues(sql func(isInQueue string) string) queueStatements {
+	return queueStatements{
+		community: query(sql(`r.community_id = $2 AND ` + seesInCommunity("$1"))),
+		server:    query(sql(`$2::uuid IS NULL AND ` + seesOnServer("$1"))),
+	}
+}
+
+func (s queueStatements) forQueue(q ReportQueue) string {
+	if q.Community.IsZero() {
+		return s.server
+	}
+	return s.community
+}
+
+// isEvidence is an SQL condition: the row of the table file must keep its bytes, even if it is marked as deleted.
+const isEvidence = `EXISTS (SELECT FROM report_file kept WHERE kept.file_id = file.id)`
+
+var (
+	selectReports = forQueues(func(isInQueue string) string {
+		return `
+		SELECT r.id, r.kind, r.status, r.community_id, CASE WHEN $2::uuid IS NOT NULL THEN r.channel_id END,
+			(SELECT m.id FROM message m WHERE m.id = r.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `),
+			r.user_id, r.count, r.evidence,
+			to_json(ARRAY (SELECT json_build_object('reporterId', CASE WHEN NOT r.anonymous THEN c.reporter_id END,
+					'category', c.category, 'comment', c.comment, 'createdAt', ` + iso("c.created_at") + `)
+				FROM report_complaint c WHERE c.report_id = r.id ORDER BY c.created_at DESC, c.id DESC LIMIT $7)),
+			r.automod, r.raid, r.created_at, r.updated_at, r.closed_by
+		FROM report r WHERE ` + isInQueue + ` AND ($3 = '' OR r.status = $3) AND ($4::uuid IS NULL OR r.user_id = $4)
+			AND ($5::uuid IS NULL OR r.id < $5) ORDER BY r.id DESC LIMIT $6`
+	})
+
+	closeReports = forQueues(func(isInQueue string) string {
+		return `UPDATE report r SET status = $4, closed_by = $1, updated_at = $5
+			WHERE ` + isInQueue + ` AND r.id = ANY ($3) AND r.status = 'open' RETURNING r.id`
+	})
+
+	countReports = query(`
+		SELECT * FROM (
+			SELECT queue.community_id, (SELECT count(*) FROM (SELECT FROM report r
+				WHERE r.community_id = queue.community_id AND r.status = 'open' AND ` + seesInCommunity("$1") + ` LIMIT $2) AS entry) AS open
+			FROM (` + reviewedCommunities("$1") + `) AS queue
+			UNION ALL SELECT NULL, count(*) FROM (SELECT FROM report r
+				WHERE r.status = 'open' AND ` + seesOnServer("$1") + ` AND $1 IN (` + serverAdmins + `) LIMIT $2) AS entry
+			OFFSET 0
+		) AS counted WHERE open > 0`)
+
+	// selectMayReview is a cheap test that spares most users countReports.
+	selectMayReview = query(`SELECT NOT u.bot AND (u.role = 'OWNER' OR EXISTS (
+		SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id WHERE a.user_id = $1
+			AND r.actions && '{` + protocol.ActionReviewReports.String() + `,` + protocol.ActionReviewServerReports.String() + `}'))
+		FROM app_user u WHERE u.id = $1`)
+
+	selectReportedMessage = query(`
+		SELECT m.id, m.channel_id, m.direct_message_group_id FROM report r JOIN message m ON m.id = r.message_id
+		WHERE r.id = $2 AND r.status = 'open' AND ` + seesOnServer("$1"))
+
+	deleteOldReports = query(`
+		DELETE FROM report WHERE id IN (
+			SELECT r.id FROM report r LEFT JOIN community co ON co.id = r.community_id
+			WHERE r.updated_at < $1::timestamptz - make_interval(days => least(90, CASE WHEN r.status <> 'open' THEN
+				least((SELECT log_retention_days FROM instance_settings), CASE WHEN NOT r.on_server THEN co.log_retention_days END) END))
+			LIMIT $2)`)
+
+	// Deleting an account or a community doesn't get rid of what members have reported and no one has reviewed.
+	deleteReportsOfUser      = deleteReportsExcept("user_id", `status = 'open' AND kind IN ('message', 'user')`)
+	deleteReportsOfCommunity = deleteReportsExcept("community_id", `status = 'open' AND kind IN ('message', 'user') OR on_server`)
+
+	exportComplaints = query(`
+		SELECT json_build_object('kind', r.kind, 'category', c.category, 'createdAt', ` + iso("c.created_at") + `, 'comment', c.comment)
+		FROM report_complaint c JOIN report r ON r.id = c.report_id WHERE c.reporter_id = $1 ORDER BY c.created_at, c.id`)
+)
+
+func deleteReportsExcept(column, stays string) string {
+	return query(`DELETE FROM report WHERE id = ANY (ARRAY (SELECT id FROM report WHERE ` + column + ` = $1 AND NOT (` + stays + `) LIMIT $2))`)
+}
+
+var errNoOpenReport = protocol.NotFound(protocol.ReasonReportNotFound, "Report not found, or already closed")
+
+// ReportFilter selects entries of a queue. The zero value selects the newest of all.
+type ReportFilter struct {
+	Status  string
+	Accused *protocol.UserID
+	Before  protocol.AnyID
+}
+
+// Reports returns a page of a queue.
+func (db *DB) Reports(ctx context.Context, q ReportQueue, f ReportFilter) (protocol.ReportPage, error) {
+	const size = protocol.ReportPageSize
+	list, err := listRows(ctx, db, "list reports", scanStruct[protocol.Report], selectReports.forQueue(q),
+		q.Viewer, q.Community, f.Status, f.Accused, f.Before, size+1, protocol.MaxShownComplaints)
+	if len(list) > size {
+		return protocol.ReportPage{Reports: list[:size], ContinuationToken: list[size-1].ID.String()}, err
+	}
+	return protocol.ReportPage{Reports: list}, err
+}
+
+// ReportCounts returns a user's queues that have open entries.
+func (db *DB) ReportCounts(ctx context.Context, user protocol.UserID) ([]protocol.ReportCount, error) {
+	return listRows(ctx, db, "count reports", scanStruct[protocol.ReportCount], countReports, user, protocol.MaxReportCount)
+}
+
+// CloseReports gives open entries a status. It returns NotFound if the viewer sees none of them.
+func (db *DB) CloseReports(ctx context.Context, lease Lease, q ReportQueue, ids []protocol.AnyID, status string,
+	at protocol.Instant) (changes protocol.AnnounceReports, err error) {
+	err = db.fencedTx(ctx, lease, "close reports", func(tx pgx.Tx) error {
+		changes.Changed, err = Collect(ctx, tx, pgx.RowTo[protocol.AnyID], closeReports.forQueue(q), q.Viewer, q.Community, ids, status, at)
+		if err == nil && len(changes.Changed) == 0 {
+			return errNoOpenReport
+		}
+		return err
+	})
+	return changes, err
+}
+
+// ReportedMessage returns the message of an open entry in the server's queue, for an admin who is about to delete it.
+func (db *DB) ReportedMessage(ctx context.Context, lease Lease, admin protocol.UserID, report protocol.AnyID) (m PlacedMessage, err error) {
+	err = db.fencedTx(ctx, lease, "find reported message", func(tx pgx.Tx) error {
+		return replaceNoRows(tx.QueryRow(ctx, selectReportedMessage, admin, report).Scan(fieldPointers(&m)...), errNoOpenReport)
+	})
+	return m, err
+}
+
+// ExpireReports deletes entries 90 days after their last change, and closed ones after the log retention period if that
+// is shorter. more reports whether there may be others.
+func (db *DB) ExpireReports(ctx context.Context, now protocol.Instant) (more bool, err error) {
+	return db.execAndReportChange(ctx, "delete old reports", deleteOldReports, now, rowsPerBatch)
+}
