@@ -78,11 +78,11 @@ var (
 	})
 	MemberNoteCreate = Define[CreateMemberNote, MemberNote](Operation{
 		Name: "moderation.addNote", Method: "POST", Path: "/api/moderation/member/{communityId}/{userId}/notes", PeopleOnly: true,
-		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
+		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList, Audit: Logged(),
 	})
 	MemberNoteDelete = Define[DeleteMemberNote, Done](Operation{
 		Name: "moderation.deleteNote", Method: "DELETE", Path: "/api/moderation/note/{communityId}/{noteId}", Status: 204, PeopleOnly: true,
-		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
+		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList, Audit: Logged(),
 	})
 )
 

@@ -167,7 +167,7 @@ var (
 	})
 	ReportClose = Define[CloseReports, Done](Operation{
 		Name: "report.close", Method: "POST", Path: "/api/reports/community/{communityId}/close", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports,
+		Home: KindCommunity, Key: "communityId", Permission: ActionReviewReports, Audit: Logged("status"),
 	})
 	ReportListOnServer = Define[ListServerReports, ReportPage](Operation{
 		Name: "report.listOnServer", Method: "GET", Path: "/api/reports/server", Rate: RateBurst,
@@ -175,11 +175,11 @@ var (
 	})
 	ReportCloseOnServer = Define[CloseServerReports, Done](Operation{
 		Name: "report.closeOnServer", Method: "POST", Path: "/api/reports/server/close", Status: 204,
-		Home: KindInstance, Key: KeySingleton, Permission: ActionReviewServerReports,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionReviewServerReports, Audit: Logged("status"),
 	})
 	ReportDeleteMessage = Define[DeleteReportedMessage, Done](Operation{
 		Name: "report.deleteMessage", Method: "DELETE", Path: "/api/reports/server/{reportId}/message", Status: 204,
-		Home: KindInstance, Key: KeySingleton, Permission: ActionReviewServerReports,
+		Home: KindInstance, Key: KeySingleton, Permission: ActionReviewServerReports, Audit: Logged(),
 	})
 )
 

@@ -13,6 +13,7 @@ func (s *State) addMemberNote(t turn.Turn, req protocol.CreateMemberNote) (turn.
 	if req.UserID == t.Caller.UserID {
 		return turn.Outcome{}, errOwnNote
 	}
+	t.Audit.SetUser(protocol.UserID{}) // the user could find the entry in the log or in their export
 	note := protocol.MemberNote{ID: req.ID, AuthorID: t.Caller.UserID.Ptr(), Text: req.Text, CreatedAt: t.Now}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.AddMemberNote(ctx, t.Lease, s.id, req.UserID, note)
