@@ -72,6 +72,7 @@ type CommunityRows struct {
 	Timeouts        []Timeout         // that have not expired
 	Joining         JoiningRows
 	Emoji           []protocol.CustomEmoji
+	AutoMod         []protocol.AutoModRule // oldest first
 }
 
 // MemberGroup lists the members of a community who have the same roles.
@@ -109,6 +110,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	queueList(b, &r.Timeouts, scanStruct[Timeout], selectTimeouts, id, now)
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
+	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)
 	err := db.pool.SendBatch(ctx, b).Close()
 	if r.Community == nil { // the other queries also find rows of a community that is marked as deleted
 		r = CommunityRows{}

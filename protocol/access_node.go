@@ -11,12 +11,13 @@ type AskAccess struct {
 // Access says what a user may do in a channel.
 type Access struct {
 	User         UserID          `json:"u"`
-	Actions      ActionSet       `json:"a"` // what the user may do; empty when the user cannot see the channel
-	HasSplits    bool            `json:"h"` // false: the community's node knows no splits, so Actions lacks them
-	Mentionable  *[]RoleID       `json:"r"` // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
-	Member       bool            `json:"m"` // the user is a member of the community
-	TimeoutUntil Instant         `json:"t"` // a moderator forbids the user to write until this time; 0: no timeout
-	WatchedUntil Instant         `json:"w"` // until this time, the channel sends MessageSeen for the user's messages
+	Actions      ActionSet       `json:"a"`  // what the user may do; empty when the user cannot see the channel
+	HasSplits    bool            `json:"h"`  // false: the community's node knows no splits, so Actions lacks them
+	Mentionable  *[]RoleID       `json:"r"`  // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
+	Member       bool            `json:"m"`  // the user is a member of the community
+	TimeoutUntil Instant         `json:"t"`  // a moderator forbids the user to write until this time; 0: no timeout
+	WatchedUntil Instant         `json:"w"`  // until this time, the channel sends MessageSeen for the user's messages
+	Screened     bool            `json:"am"` // the community has AutoMod rules; see AskScreening
 	Settings     ChannelSettings `json:"s"`
 	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
 

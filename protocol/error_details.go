@@ -12,6 +12,9 @@ type ErrorDetails struct {
 	MimeType    string       `json:"mimeType,omitempty"`    // ReasonFileTypeNotAllowed, if the server refuses it everywhere
 	Address     string       `json:"address,omitempty"`     // ReasonImportSourceUnreachable: host and port
 	Diagnosis   string       `json:"diagnosis,omitempty"`   // ReasonImportSourceUnreadable: the words of Postgres or its driver
+
+	Entry   string        `json:"entry,omitempty"`   // ReasonValidationFailed: the bad element of a list
+	AutoMod *AutoModBlock `json:"autoMod,omitempty"` // ReasonAutoModBlocked
 }
 
 // BrokenRule is a FieldError without its text.

@@ -11,11 +11,12 @@ const (
 	MaxMessageRequestSize = 512 << 10
 )
 
-// hasMessage has the names of the operations that send or edit a message, and of the equally large ones for commands.
+// hasMessage has the names of the operations that send or edit a message, and of the equally large ones for commands and rules.
 var hasMessage = map[string]bool{
 	MessageSend.Name: true, MessageEdit.Name: true, DirectSend.Name: true, ThreadReply.Name: true, PostCreate.Name: true,
 	InteractionAnswer.Name: true, InteractionFollowUp.Name: true, InteractionEditAnswer.Name: true,
 	CommandSet.Name: true, CommandSave.Name: true,
+	AutoModCreate.Name: true, AutoModUpdate.Name: true, AutoModDryRun.Name: true,
 }
 
 // MaxBody returns the size limit, in bytes, for the JSON or form of a REST request to the named operation.

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -18,12 +19,14 @@ const (
 type cachedAccess struct {
 	protocol.Access
 	receivedAt protocol.Instant
+	screen     *automod.Screen // nil until the user writes in a community with AutoMod rules
 }
 
 type accessCache struct {
 	users       map[protocol.UserID]*cachedAccess
 	minVersion  int64             // answers with a lower version are out of date
 	mentionable []protocol.RoleID // of the last answer; it is the same for all users
+	isScreened  bool              // likewise
 }
 
 // get returns the answer about a user, or nil when the community must be asked, for example because a refusal expired.
@@ -46,12 +49,13 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 			break
 		}
 	}
-	cached := &cachedAccess{*a, now}
+	cached := &cachedAccess{Access: *a, receivedAt: now}
 	cached.Settings.Forum = nil // State.settings has it once for all users
 	if !a.HasSplits {
 		cached.Actions = a.Actions.WithSplits()
 	}
 	c.users[user], c.mentionable, cached.Mentionable = cached, protocol.ValueOr(a.Mentionable, nil), nil
+	c.isScreened = a.Screened
 	return true
 }
 
@@ -79,6 +83,9 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		return turn.Deny
 	}
 	if a := s.access.get(user, t.Now); a != nil {
+		if a.lacksScreen() && showsText[op.Name] && !s.ActionsOf(t.Caller).IsEmpty() {
+			return s.askForScreen(t.Caller, a)
+		}
 		if t.Caller.Webhook != nil { // the community has no permissions for it, but has sent the roles that it may mention
 			return turn.Verdict{Allowed: s.ActionsOf(t.Caller).Has(op.Permission)}
 		}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/conversation"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
@@ -17,6 +18,7 @@ type State struct {
 	conversation *conversation.State
 	settings     protocol.ChannelSettings
 	access       accessCache       // what users may do in the channel
+	filter       *automod.Filter   // the AutoMod rules that the community has sent last; may be nil
 	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
 	db           *persistence.DB
 	isUpgrading  func() bool // reports whether some nodes run an older release

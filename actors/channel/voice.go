@@ -176,6 +176,8 @@ func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continua
 			return turn.Outcome{}, protocol.ErrClipPrivate
 		case !user.Owner && !access.Actions.Has(protocol.MessageSend.Permission):
 			return turn.Outcome{}, protocol.ErrForbidden
+		case access.lacksScreen():
+			return s.fetchScreen(user, access, func(t turn.Turn) (turn.Outcome, error) { return s.runAsPoster(t, user, run) }), nil
 		}
 		return run(t)
 	})

@@ -146,6 +146,7 @@ func New() *turn.Kind[State] {
 	turn.OnMessage(k, (*State).queueAlert)
 	turn.OnMessage(k, (*State).queueClosedRaid)
 	turn.OnMessage(k, (*State).storeNextAlerts) // a timer
+	registerAutoMod(k)
 
 	turn.On(k, protocol.AliasList, grant[protocol.ListAliases, protocol.AliasGrant])
 	turn.On(k, protocol.AliasGet, grant[protocol.GetAlias, protocol.AliasGrant])

@@ -7,7 +7,7 @@ import (
 
 // messageSeen compares a new message with those in other channels. Its author may be waiting for the reply.
 func (s *State) messageSeen(t turn.Turn, m *protocol.MessageSeen) (turn.Outcome, error) {
-	out := turn.Outcome{Reply: &protocol.Repeats{}}
+	out := turn.Outcome{Reply: &protocol.Repeats{Channels: s.autoMod.repeats.Add(m, t.Now)}}
 
 	return out, nil
 }

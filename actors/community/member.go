@@ -45,7 +45,7 @@ func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string
 		s.recordPending(req.UserID, stored.IsPending)
 		added.Membership.Pending = stored.IsPending
 		out, err := s.publishMember(t, req.UserID, &added.Membership)
-		out.Messages = append(out.Messages, s.announceJoin(req.UserID, t.Now)...)
+		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
 		return out, err
 	})
 }
@@ -189,6 +189,7 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
 	out.Events = append(out.Events, renamed...)
+	out.Messages = append(out.Messages, s.requestNameScreening(user)...)
 	if m.Registered {
 		out.Messages = append(out.Messages, s.announceJoin(user, t.Now)...)
 	}

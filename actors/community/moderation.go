@@ -112,6 +112,11 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 	if !s.roster.has(req.UserID) {
 		return s.refuseToModerateNonMember(req.UserID, errTimeoutRank)
 	}
+	return s.startTimeout(t, req, moderationReply("User timed out successfully"))
+}
+
+// startTimeout stores and publishes a timeout that is allowed.
+func (s *State) startTimeout(t turn.Turn, req protocol.TimeoutMember, reply any) (turn.Outcome, error) {
 	until := t.Now + protocol.Instant(req.DurationSeconds)*1000 // an Instant counts milliseconds
 	entry := s.logEntry(t, req.UserID, protocol.LogTimeout, req.Reason)
 	entry.ErrIfOwner = errTimeoutRank
@@ -124,7 +129,7 @@ func (s *State) timeoutMember(t turn.Turn, req protocol.TimeoutMember) (turn.Out
 			CommunityID: s.id, UserID: entry.Target, ModeratorID: entry.Moderator, Reason: entry.Reason,
 			DurationSeconds: req.DurationSeconds, ExpiresAt: until,
 		}))
-		success := turn.Outcome{Reply: moderationReply("User timed out successfully")}
+		success := turn.Outcome{Reply: reply}
 		return s.invalidateAccess(t, []protocol.UserID{entry.Target}, replyIfAcknowledged(success), s.withMemberUpdate(t.Now, entry.Target, event)...)
 	})
 }

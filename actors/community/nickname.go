@@ -49,12 +49,17 @@ func (s *State) setNickname(t turn.Turn, req protocol.SetNickname) (turn.Outcome
 	if err := rules.CheckTimeout(s.timeouts[t.Caller.UserID], t.Now); err != nil && !t.Caller.Owner {
 		return turn.Outcome{}, err
 	}
+	return s.screenNickname(t, user, nickname)
+}
+
+// storeNickname stores and publishes a nickname that is allowed, and then sends the alerts about it.
+func (s *State) storeNickname(t turn.Turn, user protocol.UserID, nickname string, alerts ...turn.Message) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetNickname(ctx, t.Lease, s.id, user, nickname)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.changeNickname(user, nickname)
 		// Also if it is unchanged: an earlier activation may have stored it, and failed before it published it.
-		return turn.Outcome{Reply: new(s.nicknameOf(user)), Events: s.withMemberUpdate(t.Now, user, s.nicknameEvent(user))}, nil
+		return turn.Outcome{Reply: new(s.nicknameOf(user)), Events: s.withMemberUpdate(t.Now, user, s.nicknameEvent(user)), Messages: alerts}, nil
 	})
 }
 

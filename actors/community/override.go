@@ -109,6 +109,9 @@ func (s *State) allowedByOverrides(role protocol.RoleID) (allowed protocol.Actio
 // actionsAtStake returns the actions that a member has gained or lost with a change of their roles, here or in any channel.
 func (s *State) actionsAtStake(before, after rules.Member) protocol.ActionSet {
 	changed := before.RoleActions.SymmetricDifference(after.RoleActions)
+	if s.changesExemptions(before.Roles, after.Roles) { // AutoMod limits what the member can send
+		changed = changed.Union(protocol.NewActionSet(protocol.ActionCreateMessage))
+	}
 	for _, o := range s.overrides {
 		c := rules.Channel{Overrides: o}
 		changed = changed.Union(rules.ChannelActions(before, c).SymmetricDifference(rules.ChannelActions(after, c))).

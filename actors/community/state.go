@@ -36,6 +36,7 @@ type State struct {
 	instanceOwners map[protocol.UserID]bool                        // members who are instance owners
 	timeouts       map[protocol.UserID]protocol.Instant            // when each timeout ends
 	emoji          emojiList
+	autoMod        autoMod
 	joining        protocol.JoiningSettings
 	pending        map[protocol.UserID]bool   // members who have yet to accept the rules
 	nicknames      map[protocol.UserID]string // only of members who have one
@@ -104,6 +105,7 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	s.loadOverrides(rows.Overrides)
 	s.setJoiningRows(rows.Joining)
 	s.emoji = newEmojiList(rows.Emoji)
+	s.autoMod = newAutoMod(rows.AutoMod)
 	s.privateMembers = map[protocol.ChannelID]map[protocol.UserID]bool{}
 	for _, p := range rows.PrivateChannels {
 		for _, u := range p.Users {

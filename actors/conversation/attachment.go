@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -72,10 +73,16 @@ func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files 
 		changed.Attachments = append(slices.Clone(changed.Attachments), added...)
 		rows = append(rows, &persistence.AttachedRow{ID: newRowID(), Message: changed.ID, File: *req.FileID})
 	}
+	actions, err := s.screen(t, changed.ID, &automod.Content{Files: changed.Attachments[len(e.msg.Attachments):]})
+	if err != nil {
+		return turn.RefuseAfter(actions, err)
+	}
 	if pending := protocol.ValueOr(changed.PendingAttachments, 0); pending > 0 {
 		rows = append(rows, s.setPendingUploads(t, &changed, pending-1))
 	}
-	return s.attachmentsChanged(t, e, &changed, rows), nil
+	out := s.attachmentsChanged(t, e, &changed, rows)
+	out.MessagesWhenStored = actions
+	return out, nil
 }
 
 // attachmentsChanged replaces e's message by m, whose attachments differ. Its outcome publishes m and stores the rows.

@@ -34,7 +34,9 @@ func (s *State) PostClip(t turn.Turn, m *protocol.PostClip) (turn.Outcome, error
 			clipDraft := &draft{id: m.Message, spans: spans, files: []protocol.FileID{clip.File.ID}, automatic: m.Caption == nil}
 			files := loadedFiles{{Attachment: clip.File, Attachable: true}}     // the author may attach their own clip
 			out, err := s.acceptDraft(t, clipDraft, nil /* no parent */, files) // checks the message and adds it
-			out.Reply = &protocol.ClipPosted{Message: m.Message}
+			if isAccepted := out.Reply != nil; isAccepted {
+				out.Reply = &protocol.ClipPosted{Message: m.Message}
+			}
 			return out, err
 		},
 	}), nil

@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -33,6 +34,8 @@ type Rules interface {
 	HasBots() bool
 	// IsWatched reports whether the community wants a protocol.MessageSeen for the caller's messages.
 	IsWatched(t turn.Turn) bool
+	// Screen returns the AutoMod rules that apply to the caller.
+	Screen(c protocol.Caller) (automod.Screen, error)
 }
 
 // Register registers the handlers that all conversations have. S is the state of the actor, and stateOf returns the

@@ -79,12 +79,16 @@ func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files load
 	if err != nil {
 		return turn.Outcome{}, err
 	}
+	actions, err := s.screenEdit(t, e.msg, &edited, &req)
+	if err != nil {
+		return turn.RefuseAfter(actions, err)
+	}
 	rows = append(rows, attachmentRows...)
 	if len(rows) > 0 {
 		s.replaceMessage(e, &edited, e.reactions)
 	}
 	out := turn.Outcome{
-		Reply: e.msg, Rows: rows, ReplyWhenStored: true,
+		Reply: e.msg, Rows: rows, ReplyWhenStored: true, MessagesWhenStored: actions,
 		OnStored:  s.storage.wakeNotice, // package notice withdraws notifications for removed mentions
 		Events:    s.updateEvents(t, e), // even if the request changes nothing
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(edited.ID) },

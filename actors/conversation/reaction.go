@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -33,6 +34,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		}
 		added := protocol.Reacted{Emoji: shownForm(e, req.Emoji), User: t.Caller.UserID}
 		var rows []persistence.Row
+		var actions []turn.Message
 		if !slices.ContainsFunc(e.reactions, added.Same) { // e.reactions has one element per user and emoji
 			isNewEmoji := indexEmoji(e.msg.Reactions, req.Emoji) < 0 // e.msg.Reactions has one element per emoji
 			if isNewEmoji && !emoji.mayReactWith(req.Emoji) {
@@ -41,12 +43,19 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			if isNewEmoji && len(e.msg.Reactions) >= rules.MaxReactionKinds {
 				return turn.Outcome{}, errTooManyEmoji
 			}
+			if isNewEmoji { // a reaction can be any text
+				var err error
+				if actions, err = s.screenLabel(t, automod.ReactionText(req.Emoji)); err != nil {
+					return turn.RefuseAfter(actions, err)
+				}
+			}
 			rows = append(rows, &persistence.ReactionRow{
 				ID: newRowID(), Message: e.msg.ID, Emoji: added.Emoji, User: added.User, At: t.Now,
 			})
 			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip forces a copy: the old list must not change
 		}
 		out, isThrottled := s.reactionOutcome(e, rows, added.Emoji)
+		out.MessagesWhenStored = actions
 		if !isThrottled { // recordEvent creates the event, and also keeps it for clients that reconnect
 			out.Events = []protocol.Event{s.recordEvent(t, protocol.EventReactionAdded.With(protocol.ReactionAdded{
 				MessageID: e.msg.ID, Reaction: e.msg.Reactions[indexEmoji(e.msg.Reactions, req.Emoji)],

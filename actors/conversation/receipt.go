@@ -25,9 +25,9 @@ func (s *State) addReceipt(m *protocol.Message, out *turn.Outcome) {
 		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
 	}
 	s.pendingReceipts[*m.AuthorID] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
-	out.MessagesWhenStored = []turn.Message{{Kind: protocol.KindUser, ID: m.AuthorID.String(), Msg: &protocol.AuthorHasRead{
+	out.MessagesWhenStored = append(out.MessagesWhenStored, turn.Message{Kind: protocol.KindUser, ID: m.AuthorID.String(), Msg: &protocol.AuthorHasRead{
 		In: s.place, Message: m.ID, Seq: m.Seq, At: m.SentAt,
-	}}}
+	}})
 }
 
 // storeReceipts stores all pending receipts. After that, markNotificationsRead runs for their users.

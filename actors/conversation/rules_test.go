@@ -2,6 +2,7 @@ package conversation
 
 import (
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -86,6 +87,8 @@ func (r *testRules) Forum() *protocol.Forum { return r.forum }
 func (r *testRules) HasBots() bool { return r.hasBots }
 
 func (r *testRules) IsWatched(turn.Turn) bool { return false }
+
+func (r *testRules) Screen(protocol.Caller) (automod.Screen, error) { return automod.Screen{}, nil }
 
 func (r *testRules) Members() []protocol.UserID { return nil }
 

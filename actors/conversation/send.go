@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -14,7 +15,7 @@ import (
 //	sendMessage, sendReply   turn the request into a draft
 //	sendDraft                waits for earlier messages of the author, and loads the files and the original of an inline reply
 //	loadParentAndAccept      loads the first message of the thread, if the draft is a reply
-//	acceptDraft              checks the draft; a repeated request gets the message that was already sent
+//	acceptDraft              checks the draft, last with AutoMod; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, and returns its event and its rows
 //
 // If Postgres refuses the rows, withdrawMessage removes the message again.
@@ -36,6 +37,7 @@ type draft struct {
 	forwardOf      protocol.MessageID // zero unless it is a forward
 	spans          []protocol.SpanInput
 	emoji          emojiCheck             // of the spans; set by sendDraft
+	repeats        repeatCheck            // likewise
 	extra          *protocol.MessageExtra // may be nil
 	rich           *protocol.RichContent  // may be nil
 	files          []protocol.FileID
@@ -61,6 +63,7 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
 	author := t.Caller.UserID
 	draft.emoji = s.newEmojiCheck(emojiOfSpans(draft.spans)...)
+	draft.repeats = s.newRepeatCheck(t)
 	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
 	if !s.mustLoad(draft) && !earlierDraftWaits {
 		return s.loadParentAndAccept(t, draft, nil /* no files */)
@@ -81,6 +84,9 @@ func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
 			if err == nil {
 				err = s.storage.checkEmoji(ctx, &draft.emoji)
 			}
+			if err == nil && draft.repeats.mustAsk() {
+				s.storage.countRepeats(ctx, author, draft, files)
+			}
 			return err
 		},
 		run: func(t turn.Turn) (turn.Outcome, error) {
@@ -95,7 +101,7 @@ func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
 }
 
 func (s *State) mustLoad(d *draft) bool {
-	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk()
+	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.repeats.mustAsk()
 }
 
 func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
@@ -167,7 +173,14 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	if err := s.addQuote(t.Caller, m, draft.reply); err != nil {
 		return turn.Outcome{}, err
 	}
+	content := automod.ContentOf(m)
+	content.RepeatedIn = draft.repeats.channels
+	actions, err := s.screen(t, m.ID, &content)
+	if err != nil {
+		return turn.RefuseAfter(actions, err)
+	}
 	out := s.addMessage(t, m, parent)
+	out.MessagesWhenStored = actions
 	if !draft.forwardOf.IsZero() {
 		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: draft.forwardOf})
 	}
@@ -184,7 +197,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 		s.addReceipt(m, &out)
 	}
 	s.requestPreviews(t, m, &out)
-	s.reportIfWatched(t, m, &out)
+	s.reportIfWatched(t, m.ID, &content, &out)
 	return out, nil
 }
 

@@ -18,10 +18,14 @@ func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outco
 			return turn.Outcome{}, err
 		}
 		s.auditThread(t, e.msg, req, thread)
+		actions, err := s.screenLabel(t, protocol.ValueOr(req.Name, ""))
+		if err != nil {
+			return turn.RefuseAfter(actions, err)
+		}
 		m, isNew := rules.WithThread(*e.msg, thread), !e.msg.Ref().HasThread
 		s.replaceMessage(e, &m, e.reactions)
 		return turn.Outcome{
-			Reply: &m, Rows: []persistence.Row{&persistence.ThreadRow{Message: &m}},
+			Reply: &m, Rows: []persistence.Row{&persistence.ThreadRow{Message: &m}}, MessagesWhenStored: actions,
 			Events:    append(s.updateEventsForAll(t, e), s.threadChangedEvents(e, isNew)...),
 			OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
 		}, nil

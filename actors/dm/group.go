@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -97,6 +98,9 @@ func (s *State) HasBots() bool { return s.group != nil && s.group.HasBots }
 
 // IsWatched implements conversation.Rules.
 func (s *State) IsWatched(turn.Turn) bool { return false }
+
+// Screen implements conversation.Rules. AutoMod doesn't read direct messages.
+func (s *State) Screen(protocol.Caller) (automod.Screen, error) { return automod.Screen{}, nil }
 
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID {

@@ -132,6 +132,18 @@ func AskThen(asks []Ask, next Outcome) Outcome {
 	return Outcome{Asks: asks, OnAnswers: func(Turn, []Answer) (Outcome, error) { return next, nil }}
 }
 
+// RefuseAfter returns an outcome that fails with refusal once other actors have handled the messages, or have failed to.
+func RefuseAfter(messages []Message, refusal error) (Outcome, error) {
+	if len(messages) == 0 {
+		return Outcome{}, refusal
+	}
+	out := Outcome{OnAnswers: func(Turn, []Answer) (Outcome, error) { return Outcome{}, refusal }}
+	for _, m := range messages { // the short timeout lets the refusal reach the caller before the request's deadline
+		out.Asks = append(out.Asks, Ask{Kind: m.Kind, ID: m.ID, Msg: m.Msg, Timeout: askTimeout / 2})
+	}
+	return out, nil
+}
+
 // ReplyWith returns a function that only replies. nil means *protocol.Done.
 func ReplyWith(value any) Continuation {
 	return func(Turn) (Outcome, error) { return Outcome{Reply: value}, nil }

@@ -26,9 +26,22 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 	if name := change.DisplayName.Value; name != nil { // package validate has already refused an empty name
 		*name = strings.TrimSpace(*name)
 	}
-	return turn.AwaitResult(func(ctx context.Context) (persistence.Profile, error) {
+	var screening []protocol.CommunityID // those whose AutoMod must check the name
+	isRenamed := protocol.ValueOr(change.DisplayName.Or(s.user.DisplayName), "") != protocol.ValueOr(s.user.DisplayName, "")
+	return turn.AwaitResult(func(ctx context.Context) (_ persistence.Profile, err error) {
+		if isRenamed {
+			if screening, err = s.db.ScreeningCommunities(ctx, s.id); err != nil {
+				return persistence.Profile{}, err
+			}
+		}
 		return s.db.ChangeProfile(ctx, s.id, change)
-	}, s.publishProfile)
+	}, func(t turn.Turn, p persistence.Profile) (turn.Outcome, error) {
+		out, err := s.publishProfile(t, p)
+		for _, c := range screening {
+			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ScreenName{User: s.id}})
+		}
+		return out, err
+	})
 }
 
 func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome, error) {

@@ -32,6 +32,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"failover":       measure("failover", failover),            // one of three nodes is killed
 	"drain":          measure("drain", drain),                  // one of three nodes shuts down gracefully
 	"sends":          measure("sends", sends),                  // messages stored per second
+	"automod":        measure("automod", autoMod),              // what blocked words add to a send
 	"history":        measure("history", history),              // pages of a long channel
 	"search":         measure("search", searches),
 	"notices":        measure("notices", notices), // a mention of everybody
@@ -53,7 +54,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
-		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|history|search|"+
+		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
 			"notices|sizes|permissions|memberships|messages|recording|import|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}

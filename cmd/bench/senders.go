@@ -25,6 +25,7 @@ type senderClients struct {
 
 	channels       []string // ids, by the index of the client
 	size           int      // bytes of a message's text
+	texts          []string // of the current order
 	until          int64    // end of the measurement, as monotonic returns it
 	sentAt         []int64  // by the index of the client: when it sent its last message; 0: it awaits no reply
 	unacknowledged int      // number of messages that are not acknowledged
@@ -46,7 +47,8 @@ type ackReport struct {
 
 // sendOrder orders the process to send messages for some time.
 type sendOrder struct {
-	Seconds float64 `json:"seconds"`
+	Seconds float64  `json:"seconds"`
+	Texts   []string `json:"texts"` // sent in turn; empty: a filler
 }
 
 // runSenders is the command senders.
@@ -75,6 +77,7 @@ func readLines(name string) []string { return strings.Fields(string(must(os.Read
 // sendMessages carries out an order. Messages that are acknowledged after o.Seconds do not count.
 func (s *senderClients) sendMessages(ctx context.Context, o sendOrder) {
 	s.report = ackReport{Event: "acked", Seconds: o.Seconds}
+	s.texts = o.Texts
 	cpuBefore := cpuSeconds()
 	s.until = monotonic() + int64(o.Seconds*1e9)
 	for _, c := range s.byFD { // all clients
@@ -102,6 +105,9 @@ func (s *senderClients) sendNext(c *subscriber) {
 	s.unacknowledged++
 	s.sentAt[c.index] = monotonic()
 	text := messageText(number, s.size, 0) // the marker needs no time, because latency is measured from sentAt
+	if len(s.texts) > 0 {
+		text = []byte(s.texts[(c.index+number)%len(s.texts)])
+	}
 	body := must(json.Marshal([]any{"sendMessage", client.MessageBody(s.channels[c.index], string(text))}))
 	// In Socket.IO, 42 begins an event. The number after it asks for an acknowledgement.
 	// So message 7 is sent as 427["sendMessage",{...}].

@@ -49,9 +49,7 @@ func sends(ctx context.Context, s *setup) {
 
 // measureSends runs the child process "senders", and checks that Postgres contains all acknowledged messages.
 func (s *setup) measureSends(ctx context.Context, server *server) (report ackReport, spent cpuUsage) {
-	channels := filepath.Join(s.dataDir, "channels")
-	check(os.WriteFile(channels, []byte(strings.Join(s.senderChannels, "\n")), 0o600))
-	child := spawn(ctx, "senders", "--addr", server.addr, "--tokens", s.tokenFile(), "--channels", channels)
+	child := s.startSenders(ctx, server)
 	defer child.stop()
 	child.readResult("ready", nil)
 	check(server.waitUntilIdle(ctx))
@@ -68,6 +66,12 @@ func (s *setup) measureSends(ctx context.Context, server *server) (report ackRep
 	}
 	waitForProfile()
 	return report, spent
+}
+
+func (s *setup) startSenders(ctx context.Context, server *server) *process {
+	channels := filepath.Join(s.dataDir, "channels")
+	check(os.WriteFile(channels, []byte(strings.Join(s.senderChannels, "\n")), 0o600))
+	return spawn(ctx, "senders", "--addr", server.addr, "--tokens", s.tokenFile(), "--channels", channels)
 }
 
 // countStored returns the number of messages in the senders' channels.

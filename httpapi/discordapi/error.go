@@ -39,6 +39,7 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonDMNotAccepted:    discord.ErrCannotDM,
 	protocol.ReasonNotPossibleInDM:  discord.ErrNotInDM,
 	protocol.ReasonThreadLocked:     discord.ErrThreadLocked,
+	protocol.ReasonAutoModBlocked:   discord.ErrAutoModBlocked,
 	protocol.ReasonTooManyReactions: discord.ErrTooManyReactions,
 
 	protocol.ReasonManagedRole:     discord.ErrMissingPermissions,

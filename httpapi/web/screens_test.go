@@ -124,6 +124,8 @@ var screens = []screen{
 	{"new members", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/joining", "Rules")(p) }, pane},
 	{"members of the community", openPath("C/settings/members", "oskar"), pane},
 	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
+	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},
+	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
 	{"alias groups", openPath("C/settings/groups", "crew"), pane},
 	{"invites of the community", openPath("C/settings/invites", "Invite links you've created"), pane},
 	{"bans", openPath("C/settings/bans", "noor"), pane},

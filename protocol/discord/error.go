@@ -62,6 +62,7 @@ var (
 	ErrCannotDM           = NewError(http.StatusForbidden, 50007, "Cannot send messages to this user")
 	ErrMissingPermissions = NewError(http.StatusForbidden, 50013, "Missing Permissions")
 	ErrThreadLocked       = NewError(http.StatusForbidden, 160005, "Thread is locked")
+	ErrAutoModBlocked     = NewError(http.StatusBadRequest, 200000, "Message was blocked by automatic moderation")
 
 	ErrTooManyReactions = NewError(http.StatusBadRequest, 30010, "Maximum number of reactions reached (20)")
 	ErrTooLarge         = NewError(http.StatusRequestEntityTooLarge, 40005, "Request entity too large")

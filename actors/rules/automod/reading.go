@@ -194,8 +194,8 @@ func isWordPart(r rune) bool {
 func isUnspaced(r rune) bool {
 	const firstThai = 0xE00
 	if r < firstThai {
- return false
-}
+		return false
+	}
 	return r == 'ー' || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar)
 }
 

@@ -358,6 +358,7 @@ func (s *scene) addAttachments() {
 	s.setVar("emoji", s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,community_id",
 		"emoji.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), "CUSTOM_EMOJI", newID().String(), s.id("community")))
 	s.setVar("customEmoji", s.insertNew("custom_emoji", "name,community_id,file_id", "rook", s.id("community"), s.id("emoji")))
+	s.setVar("autoModRule", s.insertNew("automod_rule", "community_id,settings", s.id("community"), `{"name":"Links","kind":"LINKS","block":true}`))
 	for name, channel := range map[string]string{"webhook": "general", "hiddenWebhook": "hidden"} {
 		s.setVar(name, s.insertNew("webhook", "name,channel_id,style,token_hash", name, s.id(channel), protocol.WebhookDiscord, randomHash()))
 	}

@@ -22,7 +22,7 @@ const OutgoingQuote = lazily(() => import("./reply").then((part) => part.Outgoin
 
 /** Why the server has refused a message. */
 const explainRefusal = (reason: FailureFacts) =>
-  reason.code === "forbidden" ? text.trouble.noWriting : explainFacts(reason);
+  reason.code === "forbidden" && !reason.details?.autoMod ? text.trouble.noWriting : explainFacts(reason);
 
 /** A message that the server has not confirmed yet, or has refused. */
 export function OutgoingRow({ message, follows }: { message: Outgoing; follows: boolean }) {

@@ -94,5 +94,6 @@ const byModerator = ({ moderator }: Ban | Timeout | MemberMute) =>
 /** When a ban or timeout ends, who has imposed it, and why. */
 function SanctionDetails({ of: sanction }: { of: Ban | Timeout }) {
   const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.permanent;
-  return <>{[until, byModerator(sanction), sanction.reason].filter(Boolean).join(" · ")}</>;
+  const isAutomatic = !sanction.moderator && sanction.reason?.startsWith("AutoMod: ");
+  return <>{[until, !isAutomatic && byModerator(sanction), sanction.reason].filter(Boolean).join(" · ")}</>;
 }

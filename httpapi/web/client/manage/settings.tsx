@@ -27,6 +27,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   emoji: EmojiSettings,
   bots: lazily(() => import("./bots").then((part) => part.CommunityBots)),
   invites: Invites,
+  automod: lazily(() => import("./automod").then((part) => part.AutoMod)),
   bans: Bans,
   log: Log,
 };

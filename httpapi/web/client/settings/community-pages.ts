@@ -13,6 +13,7 @@ const permissionsByPage = {
   emoji: ["MANAGE_EMOJIS"],
   bots: ["UPDATE_COMMUNITY"],
   invites: ["CREATE_INVITE"],
+  automod: ["UPDATE_COMMUNITY"],
   bans: ["VIEW_BAN_LIST"],
   log: ["VIEW_MODERATION_LOGS"],
 } satisfies Record<string, Action[]>;

@@ -7,6 +7,7 @@ import {
   type IconNode,
   MessageSquareText,
   ScrollText,
+  ShieldCheck,
   Smile,
   Tags,
   Ticket,
@@ -26,6 +27,7 @@ const icons: Record<ManagePage, IconNode> = {
   emoji: Smile,
   bots: Bot,
   invites: Ticket,
+  automod: ShieldCheck,
   bans: Ban,
   log: ScrollText,
 };

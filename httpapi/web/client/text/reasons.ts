@@ -28,6 +28,7 @@ type ExplainedByKind =
   // "This doesn't exist" and "You don't have permission".
   | "ALIAS_GROUP_NOT_FOUND"
   | "ATTACH_NOT_ALLOWED"
+  | "AUTOMOD_RULE_NOT_FOUND"
   | "CATEGORY_NOT_FOUND"
   | "CHANNEL_NOT_FOUND"
   | "CLIP_NOT_FOUND"

@@ -19,6 +19,7 @@ export const manage: Texts["manage"] = {
     roles: "Rollen",
     members: "Mitglieder",
     joining: "Neue Mitglieder",
+    automod: "AutoMod",
     groups: "Gruppen",
     emoji: "Emojis",
     bots: "Bots",

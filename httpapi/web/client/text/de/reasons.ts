@@ -1,6 +1,16 @@
 import { bytes } from "../format";
 import type { ReasonTexts } from "../reasons";
 
+const autoModCauses = {
+  WORDS: "Das enthält Wörter, die diese Community nicht erlaubt.",
+  LINKS: "Das enthält einen Link, den diese Community nicht erlaubt.",
+  INVITES: "Diese Community erlaubt keine Einladungslinks.",
+  MENTIONS: "Das enthält zu viele Erwähnungen.",
+  REPEATS: "Das hast du gerade schon in anderen Kanälen gesendet.",
+  NEW_ACCOUNTS: "Dein Konto ist zu neu, um hier Nachrichten zu senden.",
+  LENGTH: "Das ist zu lang für die Prüfung. Sende es in kürzeren Teilen.",
+};
+
 export const reasons: ReasonTexts = {
   // The server
   BOT_OFFLINE: "Dieser Bot ist offline. Versuche es später noch einmal.",
@@ -60,6 +70,9 @@ export const reasons: ReasonTexts = {
   DENIED_IN_CHANNEL: "Dafür fehlt dir in diesem Kanal die Berechtigung.",
   LOCKS_OUT: "Nach dieser Änderung könntest du den Kanal nicht mehr sehen.",
   RULES_NOT_ACCEPTED: "Akzeptiere zuerst die Regeln der Community.",
+  AUTOMOD_BLOCKED: ({ autoMod }) =>
+    `Von AutoMod blockiert: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
+  TOO_MANY_AUTOMOD_RULES: "Eine Community kann bis zu 20 AutoMod-Regeln haben.",
   UPGRADE_IN_PROGRESS: "Der Server wird gerade aktualisiert. Versuche es danach noch einmal.",
   CHANNEL_NAME_TAKEN:
     "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",

@@ -18,6 +18,7 @@ export const manage = {
     roles: "Roles",
     members: "Members",
     joining: "New members",
+    automod: "AutoMod",
     groups: "Mention groups",
     emoji: "Emoji",
     bots: "Bots",

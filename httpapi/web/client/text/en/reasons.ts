@@ -1,6 +1,16 @@
 import { bytes } from "../format";
 import type { ReasonTexts } from "../reasons";
 
+const autoModCauses = {
+  WORDS: "This has words that this community doesn't allow.",
+  LINKS: "This has a link that this community doesn't allow.",
+  INVITES: "This community doesn't allow invite links.",
+  MENTIONS: "This has too many mentions.",
+  REPEATS: "You just sent this in other channels.",
+  NEW_ACCOUNTS: "Your account is too new to send messages here.",
+  LENGTH: "This is too long to check. Send it in shorter parts.",
+};
+
 /** Why the server has refused a request, by the errorCode. */
 export const reasons: ReasonTexts = {
   // The server
@@ -60,6 +70,9 @@ export const reasons: ReasonTexts = {
   DENIED_IN_CHANNEL: "You don't have permission to do that in this channel.",
   LOCKS_OUT: "This change would hide the channel from you.",
   RULES_NOT_ACCEPTED: "Accept the community's rules first.",
+  AUTOMOD_BLOCKED: ({ autoMod }) =>
+    `Blocked by AutoMod: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
+  TOO_MANY_AUTOMOD_RULES: "A community can have up to 20 AutoMod rules.",
   UPGRADE_IN_PROGRESS: "The server is being upgraded. Try again when the upgrade is complete.",
   CHANNEL_NAME_TAKEN:
     "A channel with this name already exists. Names must be unique across all categories, including archived channels.",

@@ -1,0 +1,57 @@
+package conversation
+
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/rules/automod"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// screen checks content against the AutoMod rules, and returns the alert and the timeout for the community. Call it after
+// all other checks and before any change. Pass an error to turn.RefuseAfter. message is zero if it isn't the caller's.
+func (s *State) screen(t turn.Turn, message protocol.MessageID, content *automod.Content) (actions []turn.Message, refusal error) {
+	screen, err := s.rules.Screen(t.Caller)
+	hits := screen.Check(content, t.Now)
+	if hits == nil {
+		return nil, err
+	}
+	if refusal = hits.Refusal(); refusal != nil {
+		message = protocol.MessageID{}
+	}
+	timeoutSeconds := 0
+	if timeout := hits.Timeout(t.Caller.UserID); timeout != nil && !t.Caller.IsProgram() { // a bridge speaks for many
+		actions, timeoutSeconds = append(actions, s.toCommunity(timeout)), timeout.Seconds
+	}
+	if alert := hits.Alert(content); alert != nil {
+		alert.TimeoutSeconds = timeoutSeconds
+		actions = append(actions, s.toCommunity(&protocol.RaiseAlert{
+			User: authorOf(t.Caller), Channel: s.place.Channel, Message: message, AutoMod: alert,
+		}))
+	}
+	return actions, refusal
+}
+
+// screenLabel is screen for a text that the caller adds to anyone's message.
+func (s *State) screenLabel(t turn.Turn, label string) ([]turn.Message, error) {
+	return s.screen(t, protocol.MessageID{}, &automod.Content{Label: label})
+}
+
+// screenEdit is screen for what an edit brings, so that the author of a message that is older than a rule can still
+// remove its files.
+func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *protocol.EditMessage) ([]turn.Message, error) {
+	isOld := func(a protocol.Attachment) bool { return hasFile(old, a.ID) }
+	content := automod.Content{Files: slices.DeleteFunc(slices.Clone(edited.Attachments), isOld)}
+	if req.Spans != nil {
+		content.Spans = rules.OwnSpans(edited)
+	}
+	if req.Rich != nil {
+		content.Extra = edited.Extra
+	}
+	return s.screen(t, old.ID, &content)
+}
+
+func (s *State) toCommunity(msg any) turn.Message {
+	return turn.Message{Kind: protocol.KindCommunity, ID: s.rules.Community().String(), Msg: msg}
+}

@@ -1,0 +1,217 @@
+package automod
+
+import (
+	"strconv"
+	"strings"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
+)
+
+// Content is what a request would show to readers. For a change, it has only what is new.
+type Content struct {
+	Spans []protocol.Span
+	Extra *protocol.MessageExtra
+	Files []protocol.Attachment
+	Label string // a plain text that is no message: the name of a member or thread, or a reaction
+
+	RepeatedIn int // channels in which the author has recently sent the message; 0: not counted
+}
+
+// ContentOf returns the content of a whole message.
+func ContentOf(m *protocol.Message) Content {
+	return Content{Spans: rules.OwnSpans(m), Extra: m.Extra, Files: m.Attachments}
+}
+
+// Text returns what readers see, without formats, for a moderator.
+func (c *Content) Text() string {
+	var s shown
+	s.add(c)
+	return strings.TrimSpace(strings.Join(s.texts, "\n"))
+}
+
+// shown is content as readers see it. Each text is matched by itself.
+type shown struct {
+	texts      []string
+	targets    []string // of links that readers can click
+	needsLinks bool     // otherwise targets may lack the links that the texts spell out
+}
+
+func (s *shown) add(c *Content) {
+	s.addSpans(c.Spans)
+	s.addTexts(c.Label)
+	if c.Extra != nil {
+		s.addExtra(c.Extra)
+	}
+	for i := range c.Files {
+		s.addTexts(c.Files[i].Filename)
+	}
+}
+
+func (s *shown) addTexts(texts ...string) {
+	for _, text := range texts {
+		if text != "" {
+			s.texts = append(s.texts, text)
+		}
+	}
+}
+
+// addTargets adds addresses that readers see when they point at a link.
+func (s *shown) addTargets(addresses ...string) {
+	for _, address := range addresses {
+		if address != "" {
+			s.texts, s.targets = append(s.texts, address), append(s.targets, address)
+		}
+	}
+}
+
+func (s *shown) addSpans(spans []protocol.Span) {
+	switch {
+	case len(spans) == 0:
+	case len(spans) == 1 && !s.mustParse(protocol.ValueOr(spans[0].Text, "")):
+		s.addTexts(protocol.ValueOr(spans[0].Text, ""))
+	default:
+		s.addTree(protocol.ParseSpans(spans))
+	}
+	for i := range spans {
+		if spans[i].Text == nil { // clients then show the kind
+			s.addTexts(protocol.ValueOr(spans[i].SpecialKind, ""))
+		}
+	}
+}
+
+// mustParse reports whether a text may have Markdown that matters. Parsing costs more than all the matching.
+func (s *shown) mustParse(text string) bool {
+	mayHaveEmoji := strings.Count(text, ":") > 1
+	return mayHaveEmoji || strings.ContainsAny(text, "*_~|`[\\#>") ||
+		(s.needsLinks && (strings.Contains(text, "://") || strings.Contains(text, "w.") || strings.Contains(text, "W.")))
+}
+
+func (s *shown) addTree(tree []markdown.Node) {
+	var b strings.Builder
+	first := len(s.texts)
+	s.texts = append(s.texts, "") // before the addresses that write adds
+	s.write(&b, tree)
+	s.texts[first] = b.String()
+}
+
+func (s *shown) write(b *strings.Builder, nodes []markdown.Node) {
+	for i, n := range nodes {
+		switch n.Type {
+		case markdown.Text, markdown.Code, markdown.Mention:
+			b.WriteString(n.Text)
+		case markdown.Emoji:
+			b.WriteString(markdown.Line(nodes[i : i+1]))
+		case markdown.Time:
+			b.WriteByte(' ')
+		case markdown.Bold, markdown.Italic, markdown.Underline, markdown.Strike, markdown.Spoiler:
+			s.write(b, n.Children)
+		case markdown.Link:
+			if s.write(b, n.Children); strings.HasSuffix(b.String(), n.Detail) {
+				s.targets = append(s.targets, n.Detail)
+			} else {
+				s.addTargets(n.Detail)
+			}
+		case markdown.CodeBlock:
+			b.WriteString("\n" + n.Detail + "\n" + n.Text + "\n")
+		default:
+			s.write(b, n.Children)
+			b.WriteByte('\n')
+		}
+	}
+}
+
+func (s *shown) addExtra(extra *protocol.MessageExtra) {
+	s.addTexts(extra.Name)
+	if extra.Thread != nil && !extra.Thread.Automatic {
+		s.addTexts(extra.Thread.Name)
+	}
+	if extra.Forwarded != nil {
+		s.addTexts(extra.Forwarded.Title)
+	}
+	if extra.Poll != nil {
+		s.addTexts(extra.Poll.Question)
+		for _, answer := range extra.Poll.Answers {
+			s.addTexts(answer.Text, ReactionText(answer.Emoji))
+		}
+	}
+	for _, sticker := range extra.Stickers {
+		s.addTexts(sticker.Name)
+	}
+	for i := range extra.Embeds {
+		if isPreview := extra.Embeds[i].Link != ""; !isPreview {
+			s.addEmbed(&extra.Embeds[i])
+		}
+	}
+	for _, row := range extra.Components {
+		for _, c := range row.Components {
+			s.addTexts(c.Label, c.Placeholder)
+			s.addTargets(c.URL)
+			for _, option := range c.Options {
+				s.addTexts(option.Label, option.Description)
+			}
+		}
+	}
+}
+
+func (s *shown) addEmbed(e *protocol.Embed) {
+	s.addTexts(e.Author, e.Title, e.Footer)
+	s.addSpans([]protocol.Span{{Type: protocol.SpanPlaintext, Text: &e.Description}})
+	for _, field := range e.Fields {
+		s.addTexts(field.Name)
+		s.addSpans([]protocol.Span{{Type: protocol.SpanPlaintext, Text: &field.Value}})
+	}
+	s.addTargets(e.URL, e.AuthorURL)
+	for _, picture := range []*protocol.EmbedPicture{e.Image, e.Thumbnail} {
+		if picture != nil && picture.FileID == nil {
+			s.addTargets(picture.URL)
+		}
+	}
+}
+
+// ReactionText returns the text that a reaction shows. It is empty for a custom emoji.
+func ReactionText(emoji string) string {
+	if _, isCustom := protocol.ParseCustomReaction(emoji); isCustom {
+		return ""
+	}
+	return emoji
+}
+
+// percentDecoded decodes a text as a browser shows an address. Unlike url.PathUnescape, it skips a stray %.
+func percentDecoded(text string) string {
+	if !strings.Contains(text, "%") {
+		return text
+	}
+	const hexDigits = "0123456789abcdefABCDEF"
+	decoded := make([]byte, 0, len(text))
+	for i := 0; i < len(text); i++ {
+		c := text[i]
+		if c == '%' && i+2 < len(text) && strings.Trim(text[i+1:i+3], hexDigits) == "" {
+			value, _ := strconv.ParseUint(text[i+1:i+3], 16, 8)
+			c, i = byte(value), i+2
+		}
+		decoded = append(decoded, c)
+	}
+	return string(decoded)
+}
+
+// mentionCount counts the distinct users, roles and groups that a message notifies, and one for @everyone or @here.
+func (c *Content) mentionCount() int {
+	if c.Extra != nil && c.Extra.Forwarded != nil {
+		return 0
+	}
+	distinct := map[protocol.AnyID]bool{}
+	for i := range c.Spans {
+		s := &c.Spans[i]
+		for _, id := range [...]*protocol.AnyID{(*protocol.AnyID)(s.UserID), (*protocol.AnyID)(s.RoleID), s.AliasID} {
+			if id != nil {
+				distinct[*id] = true
+			}
+		}
+		if s.SpecialKind != nil {
+			distinct[protocol.AnyID{}] = true
+		}
+	}
+	return len(distinct)
+}

@@ -1,0 +1,195 @@
+package automod
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"runtime"
+	"slices"
+	"sync"
+	"weak"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Filter is the compiled rules of a community.
+type Filter struct {
+	Digest string
+	Rules  []protocol.AutoModRule
+
+	// The matchers of each rule; nil for rules of another kind.
+	words    [protocol.MaxAutoModRules]*wordMatcher
+	links    [protocol.MaxAutoModRules]*linkMatcher
+	hasLinks bool
+}
+
+// Compile compiles at most protocol.MaxAutoModRules rules, whether they are enabled or not.
+func Compile(rules ...protocol.AutoModRule) *Filter {
+	f := &Filter{Rules: rules}
+	for i := range rules {
+		switch settings := &rules[i].AutoModSettings; settings.Kind {
+		case protocol.AutoModWords:
+			f.words[i] = newWordMatcher(settings)
+		case protocol.AutoModLinks, protocol.AutoModInvites:
+			f.links[i], f.hasLinks = newLinkMatcher(settings), true
+		}
+	}
+	return f
+}
+
+// Digest identifies a list of rules.
+func Digest(rules []protocol.AutoModRule) string {
+	encoded, _ := json.Marshal(rules) // has only texts, numbers and ids
+	sum := sha256.Sum256(encoded)
+	return hex.EncodeToString(sum[:16])
+}
+
+// inUse has a weak.Pointer[Filter] for each digest, so a filter lives only as long as an actor has it.
+var inUse sync.Map
+
+// Shared is like Compile, but returns the filter that another actor of this node already has for the same rules.
+func Shared(digest string, rules []protocol.AutoModRule) *Filter {
+	if entry, exists := inUse.Load(digest); exists {
+		if f := entry.(weak.Pointer[Filter]).Value(); f != nil {
+			return f
+		}
+	}
+	f := Compile(rules...)
+	f.Digest = digest
+	entry := weak.Make(f)
+	inUse.Store(digest, entry)
+	runtime.AddCleanup(f, func(digest string) { inUse.CompareAndDelete(digest, entry) }, digest)
+	return f
+}
+
+// Screen is a filter as it applies to one author in one place. The zero Screen lets everything pass.
+type Screen struct {
+	Filter       *Filter
+	Applying     uint32           // bit n is set if rule n applies
+	RegisteredAt protocol.Instant // of the author's account
+}
+
+// Where returns the screen with only those of its rules for which keep returns true.
+func (s Screen) Where(keep func(*protocol.AutoModRule) bool) Screen {
+	for i := 0; s.Applying>>i != 0; i++ {
+		if !keep(&s.Filter.Rules[i]) {
+			s.Applying &^= 1 << i
+		}
+	}
+	return s
+}
+
+// All returns the screen with all rules of a filter, which may be nil.
+func (f *Filter) All() Screen {
+	if f == nil {
+		return Screen{}
+	}
+	return Screen{Filter: f, Applying: 1<<len(f.Rules) - 1}
+}
+
+// IsEmpty reports whether no rule applies.
+func (s Screen) IsEmpty() bool { return s.Applying == 0 }
+
+// ForNames returns the screen for the author's name.
+func (s Screen) ForNames() Screen {
+	return s.Where(func(r *protocol.AutoModRule) bool { return readsText(r.Kind) && !r.SkipNames })
+}
+
+func readsText(kind string) bool {
+	return kind == protocol.AutoModWords || kind == protocol.AutoModLinks || kind == protocol.AutoModInvites
+}
+
+// CountsRepeats reports whether Check needs Content.RepeatedIn.
+func (s Screen) CountsRepeats(now protocol.Instant) bool {
+	return !s.at(now).Where(func(r *protocol.AutoModRule) bool { return r.Kind == protocol.AutoModRepeats }).IsEmpty()
+}
+
+// at drops the rules that the account has outgrown.
+func (s Screen) at(now protocol.Instant) Screen {
+	const hour = 60 * 60 * 1000
+	return s.Where(func(r *protocol.AutoModRule) bool {
+		return r.AccountAgeHours == 0 || now-s.RegisteredAt < protocol.Instant(r.AccountAgeHours)*hour
+	})
+}
+
+// worker has the buffers of one check.
+type worker struct {
+	shown
+	normalizer
+	machine
+	matched [protocol.MaxAutoModRules]string // by rule
+}
+
+var workers = sync.Pool{New: func() any { return new(worker) }}
+
+// Check returns the rules that the content breaks.
+func (s Screen) Check(c *Content, now protocol.Instant) (hits Hits) {
+	if s = s.at(now); s.IsEmpty() {
+		return nil
+	}
+	w := workers.Get().(*worker)
+	defer workers.Put(w)
+	w.matchContent(s, c)
+	for i := range s.Filter.Rules {
+		if s.Applying&(1<<i) == 0 {
+			continue
+		}
+		rule := &s.Filter.Rules[i]
+		isUndecided := w.matched[i] == "" && w.steps < 0 && rule.Kind == protocol.AutoModWords
+		if w.matched[i] != "" || isUndecided || exceedsLimit(rule, c) {
+			hits = append(hits, Hit{Rule: rule, Matched: w.matched[i], IsUndecided: isUndecided})
+		}
+	}
+	return hits
+}
+
+func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
+	switch rule.Kind {
+	case protocol.AutoModMentions:
+		return c.mentionCount() > rule.Limit
+	case protocol.AutoModRepeats:
+		return c.RepeatedIn > rule.Limit
+	}
+	return rule.Kind == protocol.AutoModNewAccounts && (len(c.Spans)+len(c.Files) > 0 || c.Extra != nil)
+}
+
+// matchContent fills w.matched.
+func (w *worker) matchContent(s Screen, c *Content) {
+	w.shown, w.steps = shown{texts: w.texts[:0], targets: w.targets[:0], needsLinks: s.Filter.hasLinks}, maxSteps
+	clear(w.matched[:])
+	w.shown.add(c)
+	for _, text := range w.texts {
+		readings := w.read(text)
+		w.matchWords(s, readings)
+		for i, reading := range readings {
+			if w.needsLinks && bytes.Contains(reading, []byte(".")) {
+				w.matchLinks(s, appendAddresses(nil, string(reading)), i > 0)
+			}
+		}
+		if decoded := percentDecoded(text); decoded != text {
+			w.matchWords(s, w.read(decoded))
+		}
+	}
+	if w.needsLinks {
+		for _, target := range slices.Compact(w.targets) {
+			w.matchLinks(s, []address{parseAddress(target)}, false /* as written */)
+		}
+	}
+}
+
+func (w *worker) matchWords(s Screen, readings [][]byte) {
+	for i, m := range s.Filter.words[:len(s.Filter.Rules)] {
+		if m != nil && s.Applying&(1<<i) != 0 && w.matched[i] == "" && w.steps >= 0 {
+			w.matched[i] = m.match(readings, w)
+		}
+	}
+}
+
+func (w *worker) matchLinks(s Screen, addresses []address, areLookAlikes bool) {
+	for i, m := range s.Filter.links[:len(s.Filter.Rules)] {
+		if m != nil && s.Applying&(1<<i) != 0 && w.matched[i] == "" && (m.readsLookAlikes || !areLookAlikes) {
+			w.matched[i] = m.match(addresses)
+		}
+	}
+}

@@ -1,0 +1,70 @@
+package automod
+
+import (
+	"cmp"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Hit is a broken rule.
+type Hit struct {
+	Rule    *protocol.AutoModRule
+	Matched string // normalized; empty for rules that don't look at text
+	// IsUndecided means that the check ran out of steps. The rule blocks and alerts anyway, or padding would get anything
+	// past it, but it times no one out.
+	IsUndecided bool
+}
+
+// Hits are the rules that one message breaks, in the order of the rules. Their actions add up.
+type Hits []Hit
+
+// standardExplanations are for clients that show an error's text.
+var standardExplanations = map[string]string{
+	protocol.AutoModWords:       "This has words that this community doesn't allow",
+	protocol.AutoModLinks:       "This has a link that this community doesn't allow",
+	protocol.AutoModInvites:     "This community doesn't allow invite links",
+	protocol.AutoModMentions:    "This has too many mentions",
+	protocol.AutoModRepeats:     "You just sent this in other channels",
+	protocol.AutoModNewAccounts: "Your account is too new to send messages here",
+	protocol.AutoModLength:      "This is too long to check. Send it in shorter parts",
+}
+
+// Refusal returns the error of the first rule that blocks, or nil.
+func (hits Hits) Refusal() error {
+	for _, h := range hits {
+		if !h.Rule.Block {
+			continue
+		}
+		block := protocol.AutoModBlock{Cause: h.Rule.Kind, Explanation: h.Rule.Explanation}
+		if h.IsUndecided {
+			block = protocol.AutoModBlock{Cause: protocol.AutoModLength}
+		}
+		text := "Blocked by AutoMod: " + cmp.Or(block.Explanation, standardExplanations[block.Cause])
+		return protocol.Forbidden(protocol.ReasonAutoModBlocked, text).With(protocol.ErrorDetails{AutoMod: &block})
+	}
+	return nil
+}
+
+// Timeout returns the longest timeout of the rules, or nil.
+func (hits Hits) Timeout(author protocol.UserID) (longest *protocol.AutoModTimeout) {
+	seconds := 0
+	for _, h := range hits {
+		if !h.IsUndecided && h.Rule.TimeoutSeconds > seconds {
+			seconds = h.Rule.TimeoutSeconds
+			longest = &protocol.AutoModTimeout{User: author, Seconds: seconds, RuleName: h.Rule.Name}
+		}
+	}
+	return longest
+}
+
+// Alert returns the alert of the first rule that alerts, or nil.
+func (hits Hits) Alert(c *Content) *protocol.AutoModAlert {
+	for _, h := range hits {
+		if h.Rule.Alert {
+			return &protocol.AutoModAlert{
+				RuleID: h.Rule.ID, RuleName: h.Rule.Name, Text: c.Text(), Matched: h.Matched, Blocked: hits.Refusal() != nil,
+			}
+		}
+	}
+	return nil
+}

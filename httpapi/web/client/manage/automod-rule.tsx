@@ -1,0 +1,119 @@
+import { ArrowLeft, Trash2 } from "lucide";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toast } from "../parts/toast";
+import { autoMod } from "../text/automod";
+import { explainRule } from "../text/failure";
+import { command } from "../wire/connection";
+import { Failure } from "../wire/failure";
+import type { AutoModRule } from "../wire/types";
+import { DryRunSection } from "./automod-dry-run";
+import { Actions, type FieldsProps, Scope, Trigger } from "./automod-fields";
+import { openDialog } from "./open";
+import * as css from "./page.module.css";
+import { SaveBar } from "./save-bar";
+
+interface Props {
+  communityId: string;
+  /** The id is empty for a new rule. */
+  stored: AutoModRule;
+  onClose: () => Promise<void>;
+}
+
+/** The server omits what is empty, false or 0. */
+const comparable = (value: unknown) => (Array.isArray(value) ? value.join("\n") : value) || "";
+
+/** The form for one AutoMod rule. */
+export function RuleEditor({ communityId, stored, onClose }: Props) {
+  const [rule, setRule] = useState(stored);
+  const [errors, setErrors] = useState<FieldsProps["errors"]>({});
+  const [resets, setResets] = useState(0);
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => root.current?.querySelector<HTMLElement>("[aria-invalid=true]")?.focus(), [errors]);
+
+  const ruleId = stored.id;
+  const keys = Object.keys(rule) as (keyof AutoModRule)[];
+  const changes = keys.filter((key) => comparable(rule[key]) !== comparable(stored[key])).length;
+  const change = (next: Partial<AutoModRule>) => setRule((before) => ({ ...before, ...next }));
+  const showingErrors = <T,>(request: Promise<T>) => {
+    setErrors({});
+    return request.catch((failure) => {
+      if (failure instanceof Failure) setErrors(errorsOf(failure));
+      throw failure;
+    });
+  };
+  const save = async () => {
+    await showingErrors(
+      ruleId
+        ? command("automod.update", { communityId, ruleId, rule })
+        : command("automod.create", { communityId, rule }),
+    );
+    await onClose();
+    toast(autoMod.saved);
+  };
+  const reset = () => {
+    setRule(stored);
+    setErrors({});
+    setResets(resets + 1);
+  };
+  const confirmDelete = () =>
+    openDialog(() => import("./confirm"), {
+      title: autoMod.removeTitle,
+      note: autoMod.removeNote(stored.name),
+      button: autoMod.remove,
+      action: () => command("automod.delete", { communityId, ruleId }).then(onClose),
+    });
+  const fields = { communityId, rule, change, errors };
+  return (
+    <div ref={root} class={css.form}>
+      <p>
+        <Button kind="quiet" icon={ArrowLeft} disabled={changes > 0} onClick={onClose}>
+          {autoMod.allRules}
+        </Button>
+      </p>
+      <TextField
+        name="name"
+        label={autoMod.name}
+        error={errors.name}
+        value={rule.name}
+        maxLength={100}
+        autocomplete="off"
+        onInput={(event) => change({ name: event.currentTarget.value })}
+      />
+      <Rows>
+        <SwitchRow
+          label={autoMod.enabled}
+          hint={autoMod.kinds[rule.kind].hint}
+          checked={rule.enabled}
+          onChange={(enabled) => change({ enabled })}
+        />
+      </Rows>
+      <Trigger key={resets} {...fields} />
+      <DryRunSection rule={rule} run={() => showingErrors(command("automod.dryRun", { communityId, rule }))} />
+      <Actions {...fields} />
+      <Scope {...fields} />
+      {ruleId && (
+        <p>
+          <Button kind="danger" icon={Trash2} onClick={confirmDelete}>
+            {autoMod.remove}
+          </Button>
+        </p>
+      )}
+      <SaveBar changes={ruleId ? changes : Math.max(1, changes)} onUndo={ruleId ? reset : onClose} onSave={save} />
+    </div>
+  );
+}
+
+function errorsOf({ details: { brokenRules: [broken] = [], entry } }: Failure): FieldsProps["errors"] {
+  if (!broken) return {};
+  const { field, rule, limit = 0 } = broken;
+  if (entry) {
+    const explainEntry = autoMod.badEntry[rule as keyof typeof autoMod.badEntry];
+    return { [field]: rule === "maxLength" ? autoMod.entryTooLong(entry, limit) : explainEntry(entry) };
+  }
+  if (rule === "arrayMaxSize") return { [field]: autoMod.tooMany(limit) };
+  return { [field]: { block: autoMod.needsAction, words: autoMod.needsWords }[field] ?? explainRule(broken) };
+}

@@ -1,0 +1,142 @@
+package protocol
+
+// Kinds of AutoMod rules.
+const (
+	AutoModWords       = "WORDS"        // has one of Words, or matches one of Patterns
+	AutoModLinks       = "LINKS"        // has a link to one of Sites, or any link if there are none
+	AutoModInvites     = "INVITES"      // has an invite to a chat
+	AutoModMentions    = "MENTIONS"     // mentions more than Limit users, roles and groups
+	AutoModRepeats     = "REPEATS"      // was sent to more than Limit channels within a minute
+	AutoModNewAccounts = "NEW_ACCOUNTS" // any message; AccountAgeHours says whose
+)
+
+// MaxAutoModRules is the largest number of rules in a community.
+const MaxAutoModRules = 20
+
+// AutoModSettings say what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
+type AutoModSettings struct {
+	Name    string `json:"name"`
+	Kind    string `json:"kind" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS"`
+	Enabled bool   `json:"enabled"`
+
+	Words    []string `json:"words,omitempty"`    // whole words or phrases; a * at either end lets the word continue there
+	Patterns []string `json:"patterns,omitempty"` // regular expressions in the syntax of RE2
+	Sites    []string `json:"sites,omitempty"`    // domains, optionally with the start of a path
+	Allowed  []string `json:"allowed,omitempty"`  // exceptions: words, or sites for LINKS and INVITES
+	Limit    int      `json:"limit,omitempty"`
+
+	Block          bool   `json:"block,omitempty"`
+	Explanation    string `json:"explanation,omitempty"` // for the sender of a blocked message
+	Alert          bool   `json:"alert,omitempty"`
+	TimeoutSeconds int    `json:"timeoutSeconds,omitempty"` // needs TIMEOUT_USER
+
+	AccountAgeHours  int         `json:"accountAgeHours,omitempty"` // only younger accounts are checked; 0: all
+	SkipNames        bool        `json:"skipNames,omitempty"`       // otherwise rules on text also check the names of members
+	CheckBots        bool        `json:"checkBots,omitempty"`       // otherwise bots and webhooks are exempt
+	ExemptRoleIDs    []RoleID    `json:"exemptRoleIds,omitempty"`
+	ExemptChannelIDs []ChannelID `json:"exemptChannelIds,omitempty"` // those outside the caller's list are neither shown nor changed
+}
+
+// AutoModRule is a rule of a community.
+type AutoModRule struct {
+	ID AnyID `json:"id"`
+	AutoModSettings
+}
+
+// ListAutoModRules returns the rules of a community, oldest first.
+type ListAutoModRules struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+}
+
+// CreateAutoModRule adds a rule. All channels apply it by the time of the reply.
+type CreateAutoModRule struct {
+	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Rule        AutoModSettings `json:"rule" rule:"object"`
+
+	ID AnyID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+}
+
+// NeedsCurrentRelease implements ReleaseDependent: the channels of an older node would ignore the rule.
+func (*CreateAutoModRule) NeedsCurrentRelease() bool { return true }
+
+// UpdateAutoModRule replaces all settings of a rule.
+type UpdateAutoModRule struct {
+	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
+	RuleID      AnyID           `path:"ruleId" json:"ruleId" rule:"pathUUID"`
+	Rule        AutoModSettings `json:"rule" rule:"object"`
+}
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*UpdateAutoModRule) NeedsCurrentRelease() bool { return true }
+
+// DeleteAutoModRule deletes a rule.
+type DeleteAutoModRule struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	RuleID      AnyID       `path:"ruleId" json:"ruleId" rule:"pathUUID"`
+}
+
+// TryAutoModRule applies a rule to the newest messages of the channels that the caller can read. It changes nothing.
+type TryAutoModRule struct {
+	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Rule        AutoModSettings `json:"rule" rule:"object"`
+}
+
+// DryRun is what a rule would have caught.
+type DryRun struct {
+	Checked int         `json:"checked"` // messages
+	Caught  int         `json:"caught"`  // of them
+	Exempt  int         `json:"exempt"`  // further ones that match, but whose authors are exempt
+	Hits    []DryRunHit `json:"hits"`    // up to 100 messages and names of their authors, newest first
+}
+
+// DryRunHit is a message or a name that a rule would have caught.
+type DryRunHit struct {
+	Message    *MessageRef `json:"message"` // null: the rule caught AuthorName
+	AuthorName string      `json:"authorName"`
+	Text       string      `json:"text"`    // without formats; shortened
+	Matched    string      `json:"matched"` // in normalized form; empty for rules that don't look at text
+}
+
+// AuditAutoModRule is the subject under which the audit log compares a rule before and after a change.
+const AuditAutoModRule = "automodRule"
+
+// Operations on AutoMod rules.
+var (
+	AutoModList = Define[ListAutoModRules, []AutoModRule](Operation{
+		Name: "automod.list", Method: "GET", Path: "/api/automod/community/{communityId}/rules",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
+	})
+	AutoModCreate = Define[CreateAutoModRule, AutoModRule](Operation{
+		Name: "automod.create", Method: "POST", Path: "/api/automod/community/{communityId}/rules",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Audit: LoggedChange(AuditAutoModRule),
+	})
+	AutoModUpdate = Define[UpdateAutoModRule, AutoModRule](Operation{
+		Name: "automod.update", Method: "PUT", Path: "/api/automod/community/{communityId}/rules/{ruleId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Audit: LoggedChange(AuditAutoModRule),
+	})
+	AutoModDelete = Define[DeleteAutoModRule, None](Operation{
+		Name: "automod.delete", Method: "DELETE", Path: "/api/automod/community/{communityId}/rules/{ruleId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Audit: LoggedChange(AuditAutoModRule),
+	})
+	AutoModDryRun = DefineGranted[TryAutoModRule, DryRunGrant, DryRun](Operation{
+		Name: "automod.dryRun", Method: "POST", Path: "/api/automod/community/{communityId}/dry-run", Status: 200,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Rate: RateDryRun,
+		Audit: NotLogged, // it only reads
+	})
+)
+
+// Errors about AutoMod.
+var (
+	ReasonAutoModBlocked      = defineReason("AUTOMOD_BLOCKED")
+	ReasonAutoModRuleNotFound = defineReason("AUTOMOD_RULE_NOT_FOUND")
+	ReasonTooManyAutoModRules = defineReason("TOO_MANY_AUTOMOD_RULES")
+)
+
+// AutoModBlock says why AutoMod has blocked something. It doesn't reveal what matched.
+type AutoModBlock struct {
+	Cause       string `json:"cause" enum:"WORDS,LINKS,INVITES,MENTIONS,REPEATS,NEW_ACCOUNTS,LENGTH"` // the rule's kind, or AutoModLength
+	Explanation string `json:"explanation,omitempty"`
+}
+
+// AutoModLength means that the patterns would have taken too long on a text.
+const AutoModLength = "LENGTH"
