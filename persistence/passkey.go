@@ -10,9 +10,10 @@ import (
 )
 
 var (
-	selectPasskeys     = query(`SELECT id, name, domain, created_at, last_used_at FROM passkey WHERE user_id = $1 ORDER BY created_at, id`)
-	selectCredentials  = query(`SELECT credential FROM passkey WHERE user_id = $1 AND domain = $2 ORDER BY created_at, id`)
-	selectPasskeysFull = query(`SELECT count(*) >= $2 FROM passkey WHERE user_id = $1`)
+	selectPasskeys       = query(`SELECT id, name, domain, created_at, last_used_at FROM passkey WHERE user_id = $1 ORDER BY created_at, id`)
+	selectCredentials    = query(`SELECT credential FROM passkey WHERE user_id = $1 AND domain = $2 ORDER BY created_at, id`)
+	selectPasskeysFull   = query(`SELECT count(*) >= $2 FROM passkey WHERE user_id = $1`)
+	countPasskeysOutside = query(`SELECT count(*) FROM passkey WHERE domain <> $1`)
 
 	insertPasskey = query(`
 		INSERT INTO passkey (id, user_id, name, domain, credential_id, credential, created_at) VALUES ($1, $2, $3, $4, $5, $6, $7)
@@ -34,6 +35,11 @@ type PasskeyCredential struct {
 // PasskeyRecords lists the PasskeyCredential.Record of each passkey that a user has for a domain.
 func (db *DB) PasskeyRecords(ctx context.Context, user protocol.UserID, domain string) ([][]byte, error) {
 	return listRows(ctx, db, "read passkeys", pgx.RowTo[[]byte], selectCredentials, user, domain)
+}
+
+// CountPasskeysOutside counts the passkeys that were created for other domains.
+func (db *DB) CountPasskeysOutside(ctx context.Context, domain string) (int, error) {
+	return readValueOrZero[int](ctx, db, "count passkeys", countPasskeysOutside, domain)
 }
 
 // AddPasskey stores a passkey, and reports whether it is the first factor.

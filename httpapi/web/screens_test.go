@@ -95,6 +95,11 @@ var screens = []screen{
 	{"appearance", openPath("/settings/appearance", "Dark"), pane},
 	{"notifications", openPath("/settings/notifications", "Quiet hours"), pane},
 	{"security", openPath("/settings/security", "Change password"), pane},
+	{"reauthentication", clickControls("Confirm it's you", "Add app"), dialog},
+	{"authenticator app", func(p *webtest.Person) {
+		fillAndSubmit(p, "Your password", webtest.Password)
+		p.See("Scan the QR code")
+	}, dialog},
 	{"privacy", openPath("/settings/privacy", "Friends only"), pane},
 	{"data", openPath("/settings/data", "Delete"), pane},
 	{"deletion of the account", clickControls("Also delete all messages", "Delete account"), dialog},

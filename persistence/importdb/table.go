@@ -212,11 +212,12 @@ func (c tableColumn) nameIfMissing() string {
 	return `CASE WHEN NOT (` + isValid + `) THEN '` + c.name + `' END`
 }
 
-// importedUnused is an SQL condition: the user with this id was imported, and has not been online here since then.
+// importedUnused is an SQL condition: the user with this id was imported, and has neither been online here nor added a second factor.
 func importedUnused(id string) string {
 	return `EXISTS (
 		SELECT FROM import_row r JOIN import_run run ON run.id = r.run_id JOIN app_user u ON u.id = r.id
-		WHERE r.kind = 'app_user' AND r.id = ` + id + ` AND (u.last_seen IS NULL OR u.last_seen <= run.started_at))`
+		WHERE r.kind = 'app_user' AND r.id = ` + id + ` AND (u.last_seen IS NULL OR u.last_seen <= run.started_at)
+			AND NOT EXISTS (SELECT FROM two_factor f WHERE f.user_id = u.id))`
 }
 
 // Insert stores rows with different IDs and sets their outcomes. An error means that the whole transaction has failed.

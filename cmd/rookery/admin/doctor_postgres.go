@@ -45,6 +45,7 @@ func (e *examination) checkPostgres(ctx context.Context) {
 	e.checkWrites(ctx, db, &d)
 	e.checkRights(ctx, db, &d)
 	e.checkConnections(db.Connections(), &d)
+	e.checkPasskeys(ctx, db)
 	if difference := d.ClockAhead.Abs(); difference > maxClockDifference {
 		e.problem("clock", "let NTP set the clocks of both machines", "the Postgres clock differs by %v from this machine's",
 			difference.Round(time.Millisecond))

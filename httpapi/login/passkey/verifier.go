@@ -29,9 +29,12 @@ type Verifier struct {
 	Now       func() time.Time
 }
 
-// Domain returns the host name that passkeys belong to. It is localhost unless the public URL has a domain name.
-func (v *Verifier) Domain() string {
-	if host := hostOf(v.PublicURL); host != "" && spec.ValidateRPID(host) == nil {
+// Domain returns the host name that passkeys belong to.
+func (v *Verifier) Domain() string { return DomainOf(v.PublicURL) }
+
+// DomainOf returns the domain name in a server's public URL, or localhost if it has none.
+func DomainOf(publicURL string) string {
+	if host := hostOf(publicURL); host != "" && spec.ValidateRPID(host) == nil {
 		return host
 	}
 	return localhost

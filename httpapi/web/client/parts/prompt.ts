@@ -1,4 +1,6 @@
+import { effect } from "@preact/signals";
 import { render, type VNode } from "preact";
+import { route } from "../state/route";
 import { Failure } from "../wire/failure";
 
 export interface PromptProps<T> {
@@ -9,12 +11,22 @@ export interface PromptProps<T> {
 /** What an action fails with when the user backs out of it. Forms and toasts don't show it. */
 export const canceled = () => new Failure("canceled", 400, "The user has canceled.");
 
-/** Shows a dialog in the middle of an action, and waits for its result. It fails with `canceled` if the user closes it. */
+/**
+ * Shows a dialog in the middle of an action, and waits for its result. It fails with `canceled` if the user closes the
+ * dialog or leaves the page.
+ */
 export function prompt<T = void>(dialog: (props: PromptProps<T>) => VNode): Promise<T> {
   const root = document.body.appendChild(document.createElement("div"));
-  return new Promise<T>((onDone, reject) =>
-    render(dialog({ onDone, onClose: () => reject(canceled()) }), root),
-  ).finally(() => {
+  const page = route.peek();
+  let stopWatching: () => void;
+  return new Promise<T>((onDone, reject) => {
+    const onClose = () => reject(canceled());
+    stopWatching = effect(() => {
+      if (route.value !== page) onClose();
+    });
+    render(dialog({ onDone, onClose }), root);
+  }).finally(() => {
+    stopWatching();
     render(null, root);
     root.remove();
   });

@@ -6,7 +6,7 @@ export const account: typeof english = {
   profile: "Profil",
   appearance: "Aussehen",
   notifications: "Benachrichtigungen",
-  security: "Passwort und Geräte",
+  security: "Sicherheit",
   data: "Deine Daten",
 
   preview: "So sehen dich andere",

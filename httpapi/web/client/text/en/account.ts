@@ -4,7 +4,7 @@ export const account = {
   profile: "Profile",
   appearance: "Appearance",
   notifications: "Notifications",
-  security: "Password and devices",
+  security: "Security",
   data: "Your data",
 
   preview: "Profile preview",
