@@ -100,6 +100,6 @@ var (
 	})
 	AccountRemoveFactors = Define[RemoveUserFactors, Success](Operation{
 		Name: "account.removeFactors", Method: "DELETE", Path: "/api/users/admin/{id}/factors",
-		Home: KindEdge, Permission: ActionUpdateUser, Reauth: true,
+		Home: KindEdge, Permission: ActionUpdateUser, Reauth: true, Audit: Logged(),
 	})
 )

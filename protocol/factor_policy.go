@@ -21,7 +21,7 @@ var (
 	})
 	InstanceRequireFactor = Define[FactorPolicy, FactorPolicy](Operation{
 		Name: "instance.requireFactor", Method: "PUT", Path: "/api/instance/two-factor",
-		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Reauth: true,
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Reauth: true, Audit: Logged("required"),
 	})
 )
 

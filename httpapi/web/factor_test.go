@@ -94,10 +94,10 @@ func TestPasskey(t *testing.T) {
 	const policy = "Require 2FA for moderators and admins"
 	const policySwitch = `document.querySelector("[aria-label='` + policy + `']")`
 	bea.Go("/instance/settings")
-	bea.ClickOn(policySwitch)
+	bea.Click(policy)
 	bea.Click("Cancel")
 	bea.Until(`!document.querySelector("dialog[open]") && !` + policySwitch + `.checked`)
-	bea.ClickOn(policySwitch)
+	bea.Click(policy)
 	bea.See("Confirm it's you")
 	bea.Screenshot("passkey-confirm")
 	bea.Click("Use passkey")

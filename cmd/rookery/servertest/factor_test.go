@@ -1,7 +1,10 @@
 package servertest
 
 import (
+	"archive/zip"
+	"io/fs"
 	"maps"
+	"strings"
 	"sync"
 	"testing"
 
@@ -122,4 +125,25 @@ func TestFactorsRemovedByAdmin(t *testing.T) {
 	u.fails(protocol.ReasonTokenRevoked, "account.factors")
 	u.fails(protocol.ReasonPasskeyRefused, "session.passkey", "passkey", key.sign(u.does("session.passkeyChallenge")))
 	u.logIn("", load.Password)
+}
+
+func TestFactorsAreExportedAndDeleted(t *testing.T) {
+	t.Parallel()
+	u := sharedStage(t).newFactorUser(t, 'm')
+	u.addAuthenticator()
+	u.addPasskey()
+	export := call{op: &protocol.AccountExport.Operation}.send(t, u.stage.nodes[0], u.token).body
+	archive, err := zip.NewReader(strings.NewReader(export), int64(len(export)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for file, want := range map[string]string{"twoFactor.jsonl": `"backupCodesLeft" : 10`, "passkeys.jsonl": "Laptop"} {
+		if got, err := fs.ReadFile(archive, file); !strings.Contains(string(got), want) {
+			t.Errorf("%s has %s, want %s: %v", file, got, want, err)
+		}
+	}
+	u.does("account.delete", "currentPassword", load.Password)
+	await(t, "deletion of the factors", func() bool {
+		return u.stage.countRows(t, `SELECT count(*) FROM two_factor FULL JOIN passkey USING (user_id) WHERE user_id = $1`, u.id("me")) == 0
+	})
 }

@@ -23,7 +23,7 @@ function SecondStepDialog({ ticket, hasAuthenticator, hasPasskey, onDone, onClos
   return (
     // The key empties and focuses the field when the user chooses another kind of code.
     <Dialog key={isBackup} title={factors.title} onClose={onClose}>
-      {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} />}
+      {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />}
       <Form submit={prove} explainFields={explainCode}>
         {({ errors, busy }) => (
           <>

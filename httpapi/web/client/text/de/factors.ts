@@ -62,7 +62,7 @@ export const factors: typeof english = {
   unsupported: "Passkeys brauchen HTTPS und einen unterstützten Browser.",
   wrongAddress: (domain) =>
     domain === "localhost"
-      ? "Passkeys gibt es erst, wenn der Betreiber die öffentliche URL dieses Servers festlegt."
+      ? "Passkeys funktionieren nur unter localhost, bis der Betreiber die öffentliche URL dieses Servers festlegt."
       : `Passkeys funktionieren nur unter ${domain}.`,
 
   confirmTitle: "Bestätige deine Identität",

@@ -59,7 +59,7 @@ export const factors = {
   unsupported: "Passkeys require HTTPS and a supported browser.",
   wrongAddress: (domain: string) =>
     domain === "localhost"
-      ? "Passkeys aren't available until the operator sets this server's public URL."
+      ? "Passkeys only work at localhost until the operator sets this server's public URL."
       : `Passkeys only work at ${domain}.`,
 
   confirmTitle: "Confirm it's you",
