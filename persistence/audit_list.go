@@ -20,7 +20,7 @@ type AuditQuery struct {
 	Reader    protocol.Caller
 	Grant     protocol.AuditGrant
 
-	Actor, User protocol.UserID
+	Actor, User *protocol.UserID
 	Kinds       []string
 	Token       string // from the previous page. For a malformed token the page is empty
 	Limit       int

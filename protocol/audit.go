@@ -57,19 +57,19 @@ type (
 	// ListAudit returns a page of a community's audit log.
 	ListAudit struct {
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-		ActorID           UserID      `query:"actorId" json:"actorId" rule:"queryUUID"` // who made the change
-		UserID            UserID      `query:"userId" json:"userId" rule:"queryUUID"`   // whom it affected
+		ActorID           *UserID     `query:"actorId" json:"actorId" rule:"queryUUID"` // who made the change
+		UserID            *UserID     `query:"userId" json:"userId" rule:"queryUUID"`   // whom it affected
 		Kinds             string      `query:"kinds" json:"kinds"`                      // separated by commas
 		Limit             int         `query:"limit" json:"limit" rule:"queryInt=50"`
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
 	}
 	// ListServerAudit returns a page of the server's audit log. Its fields are those of ListAudit.
 	ListServerAudit struct {
-		ActorID           UserID `query:"actorId" json:"actorId" rule:"queryUUID"`
-		UserID            UserID `query:"userId" json:"userId" rule:"queryUUID"`
-		Kinds             string `query:"kinds" json:"kinds"`
-		Limit             int    `query:"limit" json:"limit" rule:"queryInt=50"`
-		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
+		ActorID           *UserID `query:"actorId" json:"actorId" rule:"queryUUID"`
+		UserID            *UserID `query:"userId" json:"userId" rule:"queryUUID"`
+		Kinds             string  `query:"kinds" json:"kinds"`
+		Limit             int     `query:"limit" json:"limit" rule:"queryInt=50"`
+		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
 	}
 )
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -34,6 +35,10 @@ func TestMuteAndTimeoutOutlastMembership(t *testing.T) {
 		wantError(t, setMuted(mod, target, true).err, errMuteRank)
 	}
 	w.mustSucceed(setMuted(admin, peer, true))
+	log, err := w.db.AuditLog(t.Context(), persistence.AuditQuery{Community: w.s.id, Actor: &admin.UserID, User: &peer.UserID, Limit: 2})
+	if err != nil || len(log.Entries) != 1 || log.Entries[0].Kind != protocol.VoiceMute.Name || len(log.Entries[0].Changes) != 1 {
+		t.Errorf("audit log: %+v, %v", log.Entries, err)
+	}
 	wantError(t, setMuted(mod, peer, false).err, errMuteRank)
 	wantError(t, setMuted(peer, peer, false).err, errMuteRank)
 	w.mustSucceed(w.timeout(admin, peer, 60))

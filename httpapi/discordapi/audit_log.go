@@ -14,7 +14,7 @@ import (
 
 func init() { register(route{method: "GET", path: "/guilds/{guild}/audit-logs", handle: getAuditLog}) }
 
-// maxAuditEntries is how many of the newest entries of the moderation log a request can reach.
+// maxAuditEntries is how many of the newest entries of a log a request can reach.
 const maxAuditEntries = 1000
 
 // auditActions has the counterpart of each action of the moderation log.
@@ -73,6 +73,11 @@ func getAuditLog(r *request) (any, error) {
 			break
 		}
 	}
+	settings, err := r.settingEntries(o, q, users)
+	if err != nil {
+		return nil, err
+	}
+	entries = append(entries, settings...)
 	slices.SortFunc(entries, func(a, b discord.AuditEntry) int { return cmp.Compare(b.ID, a.ID) })
 	entries = slices.CompactFunc(entries, func(a, b discord.AuditEntry) bool { return a.ID == b.ID }) // new entries shift the pages
 	if q.isOldestFirst {

@@ -66,8 +66,9 @@ func TestModerateMessages(t *testing.T) {
 	bea.Click("Ban oskar")
 	bea.See("Unban") // without a reload
 	bea.Go(path.Dir(general) + "/settings/log")
-	bea.See("bea banned oskar and deleted 1 hour of their messages")
-	bea.See("bea deleted 3 messages by oskar")
+	bea.See("Member banned: oskar")
+	bea.See("Recent messages deleted: 1 hour")
+	bea.See("Messages deleted: oskar")
 	bea.Go(general)
 	bea.See("The kettle is on")
 	bea.SeeNot("last spam")

@@ -116,6 +116,7 @@ var screens = []screen{
 	{"users", openPath("/instance/users", "oskar"), pane},
 	{"communities", openPath("/instance/communities", "Heron & Hull"), pane},
 	{"invites of the instance", openPath("/instance/invites", "Invite links let"), pane},
+	{"server log", openPath("/instance/log", "Affected user"), pane},
 	{"storage", openPath("/instance/storage", " free."), pane},
 	{"imports", openPath("/instance/import", "New community name"), pane},
 	{"settings of the instance", openPath("/instance/settings", "Who can create an account"), pane},

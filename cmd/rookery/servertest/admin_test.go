@@ -101,7 +101,7 @@ func TestUserCommands(t *testing.T) {
 			t.Errorf("%s: sessions are %+v, %v", state, sessions, err)
 		}
 		n.refuse(2, "--yes", "user", "ban", uma)
-		n.succeed("user", "ban", id, "--yes")
+		n.succeed("user", "ban", id, "--yes", "--reason", "100% spam")
 		n.refuse(1, "owner", "user", "ban", "owner", "--yes")
 		n.refuse(1, "last owner", "user", "make-owner", "--undo", "owner")
 		n.refuse(1, "no user nobody", "user", "unban", "nobody")
@@ -120,6 +120,13 @@ func TestUserCommands(t *testing.T) {
 		}
 		_, err = n.api().Login(ctx, uma)
 		expectError(t, "login of a banned user", "Account has been banned", err)
+		var log protocol.AuditLog
+		if err := n.api().WithToken(owner.Token).Call(ctx, "GET", "/api/audit-log/server?kinds=user.ban&userId="+id, nil, &log); err != nil || len(log.Entries) != 1 {
+			t.Fatalf("%s: audit log is %+v, %v", state, log, err)
+		}
+		if e := log.Entries[0]; e.Source != protocol.AuditByCommandLine || e.ActorID != nil || protocol.ValueOr(e.Reason, "") != "100% spam" {
+			t.Errorf("%s: the ban is logged as %+v", state, e)
+		}
 		n.succeed("user", "unban", uma)
 		if _, err := n.api().Login(ctx, uma); err != nil {
 			t.Errorf("%s: login after the ban: %v", state, err)

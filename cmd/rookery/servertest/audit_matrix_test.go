@@ -10,6 +10,9 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 )
 
+// unchangedByMatrix lists the logged operations that find nothing to change in a scene.
+var unchangedByMatrix = []string{"joining.approve", "moderation.unmute", "preview.remove", "role.reset"}
+
 // checkAuditLog checks what the rows of the matrix have written: an entry for each logged operation that has succeeded,
 // none for a refusal or a read, and no secret.
 func (c personaScenes) checkAuditLog(t *testing.T, performed []row) {
@@ -21,7 +24,7 @@ func (c personaScenes) checkAuditLog(t *testing.T, performed []row) {
 		}
 		return kinds
 	}
-	logged := kindsWhere(`true`)
+	logged := append(kindsWhere(`true`), unchangedByMatrix...)
 	for _, r := range performed {
 		isVariant := strings.Contains(r.name, "/") // may change nothing
 		if r.op.IsLogged() && !isVariant && len(r.allowed()) > 0 && r.status < 300 && !slices.Contains(logged, r.op.Name) {

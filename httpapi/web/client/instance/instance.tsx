@@ -17,18 +17,28 @@ const LiveConsole = lazily(() => import("../console/console").then((module) => m
 
 const Imports = lazily(() => import("../import/imports").then((module) => module.default));
 
+const AuditLog = lazily(() => import("../manage/audit-log").then((module) => module.AuditLog));
+
+const Log = () => (
+  <>
+    <h1>{text.manage.pages.log}</h1>
+    <AuditLog />
+  </>
+);
+
 const pages: Record<string, ComponentType> = {
   overview: Overview,
   users: Users,
   communities: Communities,
   invites: Invites,
+  log: Log,
   storage: Storage,
   import: Imports,
   settings: General,
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["import", "settings"];
+const narrowPages = ["log", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export default function Instance() {

@@ -47,16 +47,20 @@ const usernameIfDifferent = (user: User | undefined) => nameHere(user) !== user?
 
 interface PickerProps {
   label: string;
-  communityId: string;
+  placeholder?: string;
+  /** Names what picking a person does, for screen readers. */
+  action?: (name: string) => string;
+  /** Without it, the picker finds all users of the server. */
+  communityId?: string;
   /** The ids of people who can't be picked, because they are in the list already. */
-  without: ReadonlySet<string>;
+  without?: ReadonlySet<string>;
   onPick: (userId: string) => void;
 }
 
 const maxResults = 6;
 
 /** A search field for members. A click on a result picks the member, and Enter picks the first one. */
-export function PersonPicker({ label, communityId, without, onPick }: PickerProps) {
+export function PersonPicker({ label, placeholder, action = manage.add, communityId, without, onPick }: PickerProps) {
   const [query, setQuery] = useState("");
   /** The text for which Enter was pressed before its results arrived. */
   const entered = useRef("");
@@ -64,12 +68,14 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
   const settled = useSettled(wanted, 150);
   const search = useLoad("members", `${communityId} ${settled}`, async () => {
     if (!settled) return null;
-    const members = await read("member.search", { communityId, query: settled, limit: 20 });
+    const members = communityId
+      ? await read("member.search", { communityId, query: settled, limit: 20 })
+      : (await read("user.search", { q: settled, limit: 20 })).map((user) => ({ user, userId: user.id }));
     keepUsers(members.map(({ user }) => user));
     return { members, query: settled };
   });
   const found = wanted ? search.value : undefined;
-  const results = found?.members.filter(({ userId }) => !without.has(userId)).slice(0, maxResults);
+  const results = found?.members.filter(({ userId }) => !without?.has(userId)).slice(0, maxResults);
   const pick = (userId: string) => {
     onPick(userId);
     setQuery("");
@@ -88,7 +94,7 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
         type="search"
         label={label}
         autocomplete="off"
-        placeholder={manage.findMember}
+        placeholder={placeholder ?? manage.findMember}
         value={query}
         onKeyDown={onKeys({ Enter: pickFirst })}
         onInput={(event) => {
@@ -98,18 +104,24 @@ export function PersonPicker({ label, communityId, without, onPick }: PickerProp
       />
       <LoadError of={search} />
       {results?.map(({ userId }) => (
-        <SearchResult key={userId} userId={userId} onClick={() => pick(userId)} />
+        <SearchResult key={userId} userId={userId} action={action} onClick={() => pick(userId)} />
       ))}
       {results?.length === 0 && <small>{manage.nobodyFound}</small>}
     </div>
   );
 }
 
-function SearchResult({ userId: id, onClick }: { userId: string; onClick: () => void }) {
+interface ResultProps {
+  userId: string;
+  action: (name: string) => string;
+  onClick: () => void;
+}
+
+function SearchResult({ userId: id, action, onClick }: ResultProps) {
   const user = userOf(id);
   if (!user) return null;
   return (
-    <button type="button" aria-label={manage.add(nameHere(user))} onClick={onClick}>
+    <button type="button" aria-label={action(nameHere(user))} onClick={onClick}>
       <Avatar user={user} size="tiny" />
       <span>{nameHere(user)}</span>
       {usernameIfDifferent(user) && <small>{user.username}</small>}

@@ -12,7 +12,6 @@ import { EmojiSettings } from "./emoji";
 import { Groups } from "./groups";
 import { Invites } from "./invites";
 import { Joining } from "./joining";
-import { Log } from "./log";
 import { Members } from "./members";
 import { Overview } from "./overview";
 import { Roles } from "./roles";
@@ -29,7 +28,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   invites: Invites,
   automod: lazily(() => import("./automod").then((part) => part.AutoMod)),
   bans: Bans,
-  log: Log,
+  log: lazily<{ communityId: string }>(() => import("./audit-log").then((part) => part.AuditLog)),
 };
 
 /** The settings pages of a community. */

@@ -10,6 +10,7 @@ import {
   Import,
   Lock,
   Palette,
+  ScrollText,
   Server,
   Shield,
   SlidersHorizontal,
@@ -61,6 +62,7 @@ export const instanceGroup = (): Group => ({
     mayOnServer("READ_ALL_COMMUNITIES") && { page: "communities", name: texts.instance.communities, icon: Blocks },
     mayOnServer("READ_INSTANCE_INVITE") && { page: "invites", name: texts.instance.invites, icon: Ticket },
     mayOnServer("READ_INSTANCE_STATS") && { page: "storage", name: texts.instance.storage, icon: HardDrive },
+    isServerOwner(me.value) && { page: "log", name: text.manage.pages.log, icon: ScrollText },
     isServerOwner(me.value) && { page: "import", name: texts.imports.title, icon: Import },
     mayOnServer("READ_INSTANCE_SETTINGS") && {
       page: "settings",

@@ -53,7 +53,7 @@ export const forum: typeof english = {
   lockedNote: "Diese Unterhaltung ist gesperrt. Nur die Moderation kann antworten.",
   deletePost: "Beitrag löschen",
   deleteThread: "Thread löschen",
-  deleteNote: (name) => `„${name}“ wird mit allen Antworten gelöscht. Das steht danach im Moderationsprotokoll.`,
+  deleteNote: (name) => `„${name}“ wird mit allen Antworten gelöscht. Das steht danach im Audit-Log.`,
 
   guidelinesHint: "Sie stehen über den Beiträgen und beim Schreiben eines neuen.",
   tagsHint: (max) => `Mitglieder wählen Tags für ihre Beiträge und filtern danach. Ein Forum kann ${max} haben.`,

@@ -101,8 +101,8 @@ export const instance: typeof english = {
   withMessages: "So lange wie ihre Nachrichten",
   keepFilesHint:
     "Ältere Dateien werden gelöscht, ihre Nachrichten bleiben. Eine Community oder ein Kanal kann sie kürzer aufbewahren.",
-  keepLogs: "Moderationsprotokolle und Daten früherer Anmeldungen aufbewahren",
-  keepLogsHint: "Eine Community kann ihr Moderationsprotokoll kürzer aufbewahren.",
+  keepLogs: "Audit-Logs und Daten früherer Anmeldungen aufbewahren",
+  keepLogsHint: "Eine Community kann ihr Audit-Log kürzer aufbewahren.",
 
   messages: "Nachrichten",
   running: "Rechner läuft seit",

@@ -25,7 +25,7 @@ export const manage: Texts["manage"] = {
     bots: "Bots",
     invites: "Einladungen",
     bans: "Sperren und Auszeiten",
-    log: "Moderationsprotokoll",
+    log: "Audit-Log",
   },
   channelMenu: (name) => `Aktionen für ${name}`,
   channelSettings: "Einstellungen des Kanals",

@@ -28,13 +28,4 @@ export const moderating: typeof english = {
   mutes: "In Anrufen stummgeschaltet",
   noMutes: "Niemand ist stummgeschaltet.",
   unmute: "Wieder sprechen lassen",
-
-  logged: {
-    mute: (by, whom) => `${by} hat ${whom} in Anrufen stummgeschaltet`,
-    unmute: (by, whom) => `${by} hat die Stummschaltung von ${whom} aufgehoben`,
-    banAndDelete: (by, whom, time) => `${by} hat ${whom} gesperrt und die letzten Nachrichten gelöscht: ${time}`,
-    messages: (by, count, whose) => `${by} hat ${messages(count)}${whose ? ` von ${whose}` : ""} gelöscht`,
-    reactions: (by, count, whose) =>
-      `${by} hat ${count === 1 ? "1 Reaktion" : `${count} Reaktionen`} auf eine Nachricht von ${whose} entfernt`,
-  },
 };

@@ -51,8 +51,7 @@ export const forum = {
   lockedNote: "This conversation is locked. Only moderators can reply.",
   deletePost: "Delete post",
   deleteThread: "Delete thread",
-  deleteNote: (name: string) =>
-    `“${name}” and all its replies will be deleted. This is recorded in the moderation log.`,
+  deleteNote: (name: string) => `“${name}” and all its replies will be deleted. This is recorded in the audit log.`,
 
   guidelinesHint: "Shown above the posts, and to members who write one.",
   tagsHint: (max: number) => `Members can choose tags for their posts and filter by them. A forum can have ${max}.`,

@@ -99,8 +99,8 @@ export const instance = {
   keepFiles: "File retention",
   withMessages: "Same as messages",
   keepFilesHint: "Deletes older files but keeps their messages. A community or channel can set a shorter period.",
-  keepLogs: "Moderation log and login history retention",
-  keepLogsHint: "A community can set a shorter period for its moderation log.",
+  keepLogs: "Audit log and login history retention",
+  keepLogsHint: "A community can set a shorter period for its audit log.",
 
   messages: "Messages",
   running: "Machine uptime",

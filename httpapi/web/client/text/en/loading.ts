@@ -22,7 +22,7 @@ export const loading = {
     imports: "imports",
     invites: "invites",
     linkEvents: "reset and claim links",
-    log: "the moderation log",
+    log: "the audit log",
     members: "members",
     mentionGroups: "mention groups",
     messages: "messages",

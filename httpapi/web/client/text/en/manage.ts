@@ -24,7 +24,7 @@ export const manage = {
     bots: "Bots",
     invites: "Invites",
     bans: "Bans and timeouts",
-    log: "Moderation log",
+    log: "Audit log",
   },
   channelMenu: (name: string) => `Actions for ${name}`,
   channelSettings: "Channel settings",

@@ -26,15 +26,4 @@ export const moderating = {
   mutes: "Muted in calls",
   noMutes: "No one is muted.",
   unmute: "Unmute",
-
-  logged: {
-    mute: (by: string, whom: string) => `${by} muted ${whom} in calls`,
-    unmute: (by: string, whom: string) => `${by} unmuted ${whom}`,
-    banAndDelete: (by: string, whom: string, time: string) =>
-      `${by} banned ${whom} and deleted ${time} of their messages`,
-    messages: (by: string, count: number, whose?: string) =>
-      `${by} deleted ${messages(count)}${whose ? ` by ${whose}` : ""}`,
-    reactions: (by: string, count: number, whose: string) =>
-      `${by} removed ${count === 1 ? "1 reaction" : `${count} reactions`} from ${whose}'s message`,
-  },
 };

@@ -1,0 +1,162 @@
+package discordapi
+
+import (
+	"cmp"
+	"encoding/json"
+	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/discord/translate"
+)
+
+// auditCounterpart is Discord's action for some kinds of entries, and the kind of its target.
+type auditCounterpart struct {
+	action discord.AuditAction
+	target discord.Kind
+	kinds  []string
+}
+
+// auditCounterparts covers what the moderation log lacks.
+var auditCounterparts = []auditCounterpart{
+	{discord.AuditGuildUpdate, discord.KindCommunity, []string{"community.update"}},
+	{discord.AuditChannelCreate, discord.KindChannel, []string{"channel.create", "forum.create"}},
+	{discord.AuditChannelUpdate, discord.KindChannel, []string{"channel.update", "forum.update"}},
+	{discord.AuditChannelDelete, discord.KindChannel, []string{"channel.delete"}},
+	{discord.AuditChannelCreate, discord.KindCategory, []string{"category.create"}},
+	{discord.AuditChannelUpdate, discord.KindCategory, []string{"category.rename"}},
+	{discord.AuditChannelDelete, discord.KindCategory, []string{"category.delete"}},
+	{discord.AuditMemberRoles, discord.KindUser, []string{"role.assign", "role.unassign", "role.setOfMember"}},
+	{discord.AuditBotAdd, discord.KindUser, []string{"bot.add"}},
+	{discord.AuditRoleCreate, discord.KindRole, []string{"role.create"}},
+	{discord.AuditRoleUpdate, discord.KindRole, []string{"role.update"}},
+	{discord.AuditRoleDelete, discord.KindRole, []string{"role.delete", "role.forceDelete"}},
+	{discord.AuditWebhookCreate, discord.KindWebhook, []string{"webhook.create"}},
+	{discord.AuditWebhookUpdate, discord.KindWebhook, []string{"webhook.update"}},
+	{discord.AuditWebhookDelete, discord.KindWebhook, []string{"webhook.delete"}},
+	{discord.AuditEmojiCreate, discord.KindEmoji, []string{"emoji.create"}},
+	{discord.AuditEmojiUpdate, discord.KindEmoji, []string{"emoji.rename"}},
+	{discord.AuditEmojiDelete, discord.KindEmoji, []string{"emoji.delete"}},
+}
+
+// auditKeys has Discord's names of the fields whose values need no translation.
+var auditKeys = map[string]string{
+	"name": "name", "description": "description", "topic": "topic", "slowModeSeconds": "rate_limit_per_user",
+	"hoist": "hoist", "mentionable": "mentionable",
+}
+
+// settingEntries returns the entries of auditCounterparts that a query selects, and adds their users to a map.
+func (r *request) settingEntries(o *translate.Outline, q auditQuery, users map[discord.Snowflake]discord.User) (entries []discord.AuditEntry, err error) {
+	var kinds []string
+	byKind := map[string]auditCounterpart{}
+	for _, c := range auditCounterparts {
+		for _, kind := range c.kinds {
+			if q.action == 0 || q.action == c.action {
+				kinds, byKind[kind] = append(kinds, kind), c
+			}
+		}
+	}
+	fields := translate.Fields{"communityId": r.community, "kinds": strings.Join(kinds, ","), "limit": protocol.MaxPage}
+	for read := 0; len(kinds) > 0 && read < maxAuditEntries && (len(entries) < q.limit || q.isOldestFirst); read += protocol.MaxPage {
+		log, err := translate.Do[protocol.AuditLog](r.View, protocol.AuditList, fields)
+		if err != nil {
+			return nil, err
+		}
+		page, err := r.newAuditPage(o, log, byKind, users)
+		if err != nil {
+			return nil, err
+		}
+		for _, e := range log.Entries {
+			if entry := page.entry(e, byKind[e.Kind]); !e.Hidden && q.selects(entry) {
+				entries = append(entries, entry)
+			}
+		}
+		if fields["continuationToken"] = log.ContinuationToken; log.ContinuationToken == nil {
+			break
+		}
+	}
+	return entries, nil
+}
+
+// auditPage has what the translation of a page of entries needs.
+type auditPage struct {
+	community protocol.CommunityID
+	ids       translate.IDs
+	names     map[string]string
+}
+
+func (r *request) newAuditPage(
+	o *translate.Outline, log protocol.AuditLog, byKind map[string]auditCounterpart, users map[discord.Snowflake]discord.User,
+) (auditPage, error) {
+	page := auditPage{community: r.community, names: log.Names}
+	var named []protocol.UserID
+	for _, u := range log.Users {
+		named = append(named, u.ID)
+	}
+	refs := translate.Refs(discord.KindUser, named...)
+	for _, e := range log.Entries {
+		refs = append(refs, page.target(e, byKind[e.Kind].target))
+		removed, added := changedRoles(e)
+		refs = append(refs, translate.Refs(discord.KindRole, append(removed, added...)...)...)
+	}
+	profiles, errUsers := r.Users(named...)
+	ids, err := r.IDs(refs...)
+	for _, user := range profiles {
+		users[user.ID] = user
+	}
+	for ref, id := range ids {
+		ids[ref] = cmp.Or(o.IDs[ref], id) // only the outline knows @everyone
+	}
+	page.ids = ids
+	return page, cmp.Or(errUsers, err)
+}
+
+func (p auditPage) target(e protocol.AuditEntry, kind discord.Kind) discord.Ref {
+	switch kind {
+	case discord.KindCommunity:
+		return discord.RefTo(kind, p.community)
+	case discord.KindUser:
+		return discord.RefTo(kind, protocol.ValueOr(e.UserID, protocol.UserID{}))
+	default:
+		return discord.RefTo(kind, protocol.ValueOr(e.TargetID, protocol.AnyID{}))
+	}
+}
+
+func (p auditPage) entry(e protocol.AuditEntry, c auditCounterpart) discord.AuditEntry {
+	entry := discord.AuditEntry{
+		ID: discord.NewSnowflake(e.CreatedAt, e.ID), Action: c.action, Reason: e.Reason,
+		UserID: p.ids.Of(discord.KindUser, protocol.ValueOr(e.ActorID, protocol.UserID{})), TargetID: p.ids[p.target(e, c.target)],
+	}
+	for _, change := range e.Changes {
+		if key := auditKeys[change.Field]; key != "" {
+			var after any
+			_ = json.Unmarshal(change.After, &after) // stays nil if it is absent
+			entry.Changes = append(entry.Changes, discord.AuditChange{Key: key, OldValue: change.Before, NewValue: after})
+		}
+	}
+	if c.action == discord.AuditMemberRoles {
+		removed, added := changedRoles(e)
+		entry.Changes = append(p.roleChange("$add", added), p.roleChange("$remove", removed)...)
+	}
+	return entry
+}
+
+func (p auditPage) roleChange(key string, ids []protocol.RoleID) []discord.AuditChange {
+	if len(ids) == 0 {
+		return nil
+	}
+	roles := make([]discord.AuditRole, len(ids))
+	for i, id := range ids {
+		roles[i] = discord.AuditRole{ID: p.ids.Of(discord.KindRole, id), Name: p.names[id.String()]}
+	}
+	return []discord.AuditChange{{Key: key, NewValue: roles}}
+}
+
+func changedRoles(e protocol.AuditEntry) (removed, added []protocol.RoleID) {
+	for _, change := range e.Changes {
+		if change.Field == "roles" {
+			_, _ = json.Unmarshal(change.Before, &removed), json.Unmarshal(change.After, &added) // an absent list stays empty
+		}
+	}
+	return removed, added
+}
