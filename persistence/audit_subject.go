@@ -113,6 +113,6 @@ var (
 
 	_ = auditSubject(protocol.AuditWebhook, `
 		SELECT w.name, w.channel_id AS channel, w.avatar_file_id AS "avatarFile", w.mentions_everyone AS "mentionsEveryone",
-			w.token_hash AS "tokenSecret", w.signing_secret AS "signingSecret"
+			w.token_hash AS "tokenSecret", w.encrypted_secret AS "signingSecret"
 		FROM webhook w WHERE w.id = target.id`)
 )

@@ -176,7 +176,7 @@ var exportParts = []exportPart{
 	{"audit-log.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'kind', kind, 'reason', CASE WHEN actor_id = $1 THEN reason END,
 			'asActor', actor_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
-		FROM audit_entry WHERE user_id = $1 AND split_part(kind, '.', 1) NOT IN ('report', 'memberNote')
+		FROM audit_entry WHERE user_id = $1 AND kind NOT LIKE 'report.%'
 			OR actor_id = $1 AND ` + mayReadLog + `
 		ORDER BY created_at, id`)},
 	{"emoji.jsonl", query(`
