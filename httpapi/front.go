@@ -85,7 +85,7 @@ func isServerPath(path string) bool {
 }
 
 // serverPaths are the first segments of the reserved paths. "rtc" is for setting up calls, and "reset" for resetting a password.
-var serverPaths = []string{"api", "api-docs", "socket.io", "ws", "gateway", "rtc", "healthz", "readyz", "reset"}
+var serverPaths = []string{"api", "api-docs", "socket.io", "ws", "gateway", "rtc", "healthz", "readyz", "reset", "confirm-email"}
 
 // serveWeb serves the web client: one of its files, or its HTML page if a browser opens any other path, such
 // as /channels/123. It returns an error if the request is not for the client.

@@ -17,32 +17,37 @@ var resetHTML string
 
 var resetPage = template.Must(template.New("reset").Parse(resetHTML))
 
-// resetView is the data of reset.html, the page where a user sets a new password.
-type resetView struct {
+// linkView is the data of a page to which a link with a token leads: reset.html or email.html.
+type linkView struct {
 	CSS     template.CSS
-	Token   string // from the reset link; empty: the link no longer works
+	Token   string // from the link; empty: the link no longer works
 	Problem string // why the last attempt failed; empty: no attempt
-	Done    bool   // the password was changed
+	Done    bool   // the link was used
 }
 
-// serveResetPage serves the page to which a reset link leads. It prefers the built-in web client, whose form is
-// translated. If the server has another web client or none, it serves reset.html. A used or expired link redirects to
+// serveResetPage serves the page to which a reset link leads. A used or expired link redirects to
 // the page without a token, which says that the link no longer works.
 func (s *Server) serveResetPage(x *exchange) error {
-	view := resetView{Token: x.r.URL.Query().Get("token")}
-	if view.Token != "" && s.isResetLinkStale(x, view.Token) {
+	if token := x.r.URL.Query().Get("token"); token != "" && s.isResetLinkStale(x, token) {
 		x.w.Header().Set("Cache-Control", "no-store")
 		http.Redirect(x.w, x.r, "/reset", http.StatusSeeOther)
 		return nil
 	}
+	return s.serveLinkPage(x, resetPage)
+}
+
+// serveLinkPage prefers the built-in web client, whose forms are translated. If the server has another web client or
+// none, it serves the template.
+func (s *Server) serveLinkPage(x *exchange, layout *template.Template) error {
+	view := linkView{Token: x.r.URL.Query().Get("token")}
 	if s.cfg.Web == nil || !s.cfg.Web.IsBuiltIn() {
-		return s.writeResetPage(x, http.StatusOK, view)
+		return writeLinkPage(x, layout, http.StatusOK, view)
 	}
 	var form bytes.Buffer
-	if err := resetPage.ExecuteTemplate(&form, "form", view); err != nil {
+	if err := layout.ExecuteTemplate(&form, "form", view); err != nil {
 		return err
 	}
-	noScriptHTML := form.Bytes()          // browsers without scripts show the form of reset.html instead
+	noScriptHTML := form.Bytes()          // browsers without scripts show the form of the template instead
 	allowedAddresses := s.cfg.WebConnects // other servers to which the web client may connect
 	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
 	return nil
@@ -58,9 +63,13 @@ func (s *Server) isResetLinkStale(x *exchange, token string) bool {
 
 // submitResetPage sets the new password from the form of reset.html, and shows the page with the result.
 func (s *Server) submitResetPage(x *exchange) error {
-	_, err := s.performHTTP(x, &protocol.AccountReset.Operation) // runs the operation with the fields of the form
+	return s.submitLinkPage(x, resetPage, &protocol.AccountReset.Operation)
+}
+
+func (s *Server) submitLinkPage(x *exchange, layout *template.Template, op *protocol.Operation) error {
+	_, err := s.performHTTP(x, op) // runs the operation with the fields of the form
 	if err == nil {
-		return s.writeResetPage(x, http.StatusOK, resetView{Done: true})
+		return writeLinkPage(x, layout, http.StatusOK, linkView{Done: true})
 	}
 	clientErr, ok := errors.AsType[*protocol.Error](err)
 	if !ok {
@@ -74,14 +83,14 @@ func (s *Server) submitResetPage(x *exchange) error {
 		}
 	}
 	token, _ := x.Input.BodyFields()["token"].(string)
-	return s.writeResetPage(x, clientErr.Status(), resetView{Token: token, Problem: strings.Join(problems, ", ")})
+	return writeLinkPage(x, layout, clientErr.Status(), linkView{Token: token, Problem: strings.Join(problems, ", ")})
 }
 
-func (s *Server) writeResetPage(x *exchange, status int, view resetView) error {
+func writeLinkPage(x *exchange, layout *template.Template, status int, view linkView) error {
 	// The page has the style of the front page, which is the page at "/" of a server without a web client.
 	view.CSS = template.CSS(frontCSS) // #nosec G203 -- embedded, not input
 	var page bytes.Buffer
-	if err := resetPage.Execute(&page, view); err != nil {
+	if err := layout.Execute(&page, view); err != nil {
 		return err
 	}
 	// Use the Content-Security-Policy of the front page, but allow the form to be submitted to this server.

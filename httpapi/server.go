@@ -126,6 +126,9 @@ func (s *Server) addRoutes() {
 	s.router.add("POST", "/reset", &route{
 		name: "POST /reset", handler: s.submitResetPage, rate: protocol.RateReset, public: true,
 	})
+	s.router.add("POST", "/confirm-email", &route{
+		name: "POST /confirm-email", handler: s.submitConfirmEmailPage, rate: protocol.RateReset, public: true,
+	})
 	addPage := func(path string, rate protocol.RateClass, h handler) {
 		s.router.add("GET", path, &route{name: path, handler: h, rate: rate, public: true})
 	}
@@ -133,6 +136,7 @@ func (s *Server) addRoutes() {
 	const noLimits = protocol.RateExempt // load balancers request some pages every few seconds
 	addPage("/", noLimits, s.serveFront)
 	addPage("/reset", defaultLimits, s.serveResetPage)
+	addPage("/confirm-email", defaultLimits, s.serveConfirmEmailPage)
 	addPage("/healthz", noLimits, s.serveAlive)
 	addPage("/readyz", noLimits, s.serveReady)
 	addPage("/api", defaultLimits, s.serveHello)

@@ -41,7 +41,11 @@ var (
 	trimKnownDevices  = query(`
 		DELETE FROM known_device WHERE user_id = $1 AND (name, network) IN (
 			SELECT name, network FROM known_device WHERE user_id = $1 ORDER BY used_at DESC OFFSET $2)`)
-	sweepKnownDevices = query(`DELETE FROM known_device WHERE used_at < ` + ipCutoff(`90 days`))
+	insertSessionDevices = query(`
+		INSERT INTO known_device (user_id, name, network) SELECT user_id, device_name, ip_address FROM refresh_token
+		WHERE user_id = $1 AND consumed_at IS NULL AND device_name IS NOT NULL AND ip_address IS NOT NULL ON CONFLICT DO NOTHING`)
+	deleteKnownDevices = query(`DELETE FROM known_device WHERE user_id = $1`)
+	sweepKnownDevices  = query(`DELETE FROM known_device WHERE used_at < ` + ipCutoff(`90 days`))
 )
 
 // QueueSecurityNotice emails a user about a change that has been committed. It does nothing if the server has no email or

@@ -27,6 +27,7 @@ var violations = map[string]*protocol.Error{
 	"app_user_placeholder_check":            errPlaceholder,          // placeholders have no password and no role
 	"app_user_bot_check":                    protocol.ErrTargetIsBot, // neither have bots
 	"app_user_email_key":                    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
+	"confirmed_email_folded_address_key":    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
 	"user_appearance_settings_user_id_fkey": protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
 	"role_community_id_name_key":            protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists in this community"),
 	"role_instance_name_key":                protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists"),

@@ -8,6 +8,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const orEmailedReset = ` UNION ALL SELECT user_id FROM outgoing_email e WHERE token_hash = $1 AND kind = 'PASSWORD_RESET' AND ` + emailIsCurrent
+
 var (
 	selectPasswordHash = query(`SELECT password_hash FROM app_user WHERE id = $1`)
 	renewPasswordHash  = query(`UPDATE app_user SET password_hash = $3 WHERE id = $1 AND password_hash = $2`)
@@ -26,9 +28,9 @@ var (
 			by_owner = excluded.by_owner, created_at = excluded.created_at, expires_at = excluded.expires_at, used_at = NULL,
 			from_command_line = excluded.from_command_line`)
 
-	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL`)
+	selectReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL` + orEmailedReset)
 
-	selectCurrentReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL AND expires_at > $2`)
+	selectCurrentReset = query(`SELECT user_id FROM password_reset WHERE token_hash = $1 AND used_at IS NULL AND expires_at > $2` + orEmailedReset)
 
 	// useReset marks a link as used, unless another request has used it. The maker of the link could use it to take over the
 	// account. So the link works only while this maker is not banned and one of these conditions holds:
@@ -76,15 +78,19 @@ func (db *DB) ChangePassword(ctx context.Context, c PasswordChange) (ok bool, er
 		ok = true
 		return revokeOldAccess(ctx, tx, c)
 	})
+	if ok && err == nil {
+		db.QueueSecurityNotice(ctx, c.User, EmailPasswordChanged, "")
+	}
 	return ok, TranslateError(err, "change password")
 }
 
-// revokeOldAccess deletes everything that a thief of the old password may have created: reset links, push subscriptions,
+// revokeOldAccess deletes everything that a thief of the old password may have created: links, push subscriptions,
 // known networks (exempt from the limit on failed logins), and all sessions. The transaction must have
 // locked the row of the user, so that no login with the old password succeeds at the same time.
 func revokeOldAccess(ctx context.Context, tx pgx.Tx, c PasswordChange) error {
 	b := &pgx.Batch{}
 	b.Queue(deleteResets, c.User)
+	b.Queue(revokeEmailLinks, c.User)
 	b.Queue(deleteNetworks, c.User)
 	b.Queue(deleteChallenges, c.User)
 	b.Queue(deleteSubscriptions, c.User)
@@ -148,33 +154,48 @@ func (db *DB) ResetCurrent(ctx context.Context, hash [32]byte, at protocol.Insta
 func (db *DB) ResetPassword(ctx context.Context, lease Lease, tokenHash [32]byte, c PasswordChange) (user protocol.UserID, err error) {
 	event := linkEvent{Type: protocol.ResetLinkUsed, Network: c.Network, At: c.At}
 	err = db.fencedTx(ctx, lease, "reset password", func(tx pgx.Tx) error {
-		if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&c.User); err != nil {
-			return replaceNoRows(err, errBadReset)
+		emailed, err := lockEmailRecipient(ctx, tx, selectEmailLink, tokenHash[:], EmailPasswordReset)
+		if emailed != nil {
+			c.User = emailed.User // revokeOldAccess uses up the link
+		} else if err == nil {
+			err = useAdminReset(ctx, tx, tokenHash, &event)
+			c.User = event.User
 		}
-		if err := tx.QueryRow(ctx, lockAccount, c.User).Scan(nil); err != nil { // only locks the user's row
-			return replaceNoRows(err, errBadReset)
-		}
-		event.User = c.User
-		if err := tx.QueryRow(ctx, useReset, tokenHash[:], c.User, c.At).Scan(&event.Creator, &event.FromCommandLine); err != nil {
-			return replaceNoRows(err, errBadReset)
-		}
-		if err := refuseIfOpensHidden(ctx, tx, errBadReset, event.Creator, c.User); err != nil {
-			return err
-		}
-		if err := event.store(ctx, tx); err != nil {
+		if err != nil {
 			return err
 		}
 		if _, err := tx.Exec(ctx, setPassword, c.User, c.NewHash); err != nil {
 			return err
 		}
-		err := revokeOldAccess(ctx, tx, c)
+		err = revokeOldAccess(ctx, tx, c)
 		if err == nil && c.Network != "" {
 			_, err = tx.Exec(ctx, storeNetwork, c.User, c.Network, c.At)
 		}
 		return err
 	})
-	if err == nil {
+	if err != nil {
+		return c.User, err
+	}
+	if isFromAdmin := !event.User.IsZero(); isFromAdmin {
 		db.logLinkEvent(&event)
 	}
-	return c.User, err
+	db.QueueSecurityNotice(ctx, c.User, EmailPasswordChanged, "")
+	return c.User, nil
+}
+
+// useAdminReset uses a link that an administrator has created. It locks the account, and completes and stores the event.
+func useAdminReset(ctx context.Context, tx pgx.Tx, tokenHash [32]byte, event *linkEvent) error {
+	if err := tx.QueryRow(ctx, selectReset, tokenHash[:]).Scan(&event.User); err != nil {
+		return replaceNoRows(err, errBadReset)
+	}
+	if err := tx.QueryRow(ctx, lockAccount, event.User).Scan(nil); err != nil { // only locks the user's row
+		return replaceNoRows(err, errBadReset)
+	}
+	if err := tx.QueryRow(ctx, useReset, tokenHash[:], event.User, event.At).Scan(&event.Creator, &event.FromCommandLine); err != nil {
+		return replaceNoRows(err, errBadReset)
+	}
+	if err := refuseIfOpensHidden(ctx, tx, errBadReset, event.Creator, event.User); err != nil {
+		return err
+	}
+	return event.store(ctx, tx)
 }

@@ -2,3 +2,107 @@ package protocol
 
 // ErrEmailNotConfigured refuses a request that would send an email.
 var ErrEmailNotConfigured = Conflict(ReasonEmailNotConfigured, "Email is not set up on this server")
+
+// DefaultEmailLanguage applies unless a user's client names a language.
+const DefaultEmailLanguage = "en"
+
+// AccountEmail is the email address of the caller.
+type AccountEmail struct {
+	Address        *string `json:"address"`
+	IsConfirmed    bool    `json:"isConfirmed"` // only a confirmed address gets reset links and notices
+	Language       string  `json:"language" enum:"en,de"`
+	PendingAddress *string `json:"pendingAddress"` // replaces address when the link that was sent to it is used
+	WasRefused     bool    `json:"wasRefused"`     // the mail server has refused the email to pendingAddress
+}
+
+// SetEmail sends a confirmation link to an address. The caller's address changes when the link is used.
+type SetEmail struct {
+	Email    string `json:"email" rule:"trim,email"`
+	Language string `json:"language" rule:"optional,enum=en;de" enum:"en,de"`
+}
+
+// SetEmailLanguage chooses the language of the emails to the caller's confirmed address.
+type SetEmailLanguage struct {
+	Language string `json:"language" rule:"enum=en;de" enum:"en,de"`
+}
+
+// ConfirmEmail uses a confirmation link.
+type ConfirmEmail struct {
+	Token string `json:"token" rule:"trim,max=128,string,nonempty"`
+}
+
+// ForgotPassword sends a reset link, if the address is the confirmed one of an account. The reply is always the same.
+type ForgotPassword struct {
+	Email string `json:"email" rule:"trim,email"`
+}
+
+// NeedsCurrentRelease implements ReleaseDependent: older nodes don't know links that were sent by email.
+func (*ForgotPassword) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*SetEmail) NeedsCurrentRelease() bool { return true }
+
+// EmailDeliveries counts the emails of the last 24 hours.
+type EmailDeliveries struct {
+	Sent      int     `json:"sent"`
+	Queued    int     `json:"queued"`
+	Failed    int     `json:"failed"`
+	LastError *string `json:"lastError"` // of the newest email that wasn't sent
+}
+
+// EmailStatus describes how the server sends email.
+type EmailStatus struct {
+	Server     string          `json:"server"` // host and port; empty: email is not set up
+	From       string          `json:"from"`
+	Deliveries EmailDeliveries `json:"deliveries"`
+}
+
+// SendTestEmail sends an email at once, without retries.
+type SendTestEmail SetEmail
+
+// TestEmailResult answers SendTestEmail.
+type TestEmailResult struct {
+	IsAccepted bool   `json:"isAccepted"`
+	Answer     string `json:"answer"` // of the SMTP server, or why it couldn't be reached
+}
+
+// Operations on email.
+var (
+	EmailGet = Define[None, AccountEmail](Operation{
+		Name: "email.get", Method: "GET", Path: "/api/account/email", Home: KindEdge,
+	})
+	EmailSet = Define[SetEmail, AccountEmail](Operation{
+		Name: "email.set", Method: "PUT", Path: "/api/account/email", Home: KindEdge, Reauth: true, Rate: RateReset,
+	})
+	EmailRemove = Define[None, AccountEmail](Operation{
+		Name: "email.remove", Method: "DELETE", Path: "/api/account/email", Home: KindEdge, Reauth: true,
+	})
+	EmailCancel = Define[None, AccountEmail](Operation{
+		Name: "email.cancel", Method: "DELETE", Path: "/api/account/email/pending", Home: KindEdge,
+	})
+	EmailSetLanguage = Define[SetEmailLanguage, AccountEmail](Operation{
+		Name: "email.setLanguage", Method: "PUT", Path: "/api/account/email/language", Home: KindEdge,
+	})
+	EmailConfirm = Define[ConfirmEmail, Success](Operation{
+		Name: "email.confirm", Method: "POST", Path: "/api/account/email/confirm", Status: 200, Home: KindEdge,
+		Public: true, Rate: RateReset,
+	})
+	EmailForgotPassword = Define[ForgotPassword, Text](Operation{
+		Name: "email.forgotPassword", Method: "POST", Path: "/api/auth/forgot-password", Status: 200, Home: KindEdge,
+		Public: true, Rate: RateReset,
+	})
+	// EmailResetPassword is AccountReset with the route and the reply of Semaphore Chat.
+	EmailResetPassword = Define[ResetPassword, Text](Operation{
+		Name: "email.resetPassword", Method: "POST", Path: "/api/auth/reset-password", Status: 200, Home: KindEdge,
+		Public: true, Rate: RateReset,
+	})
+	// EmailStatusGet is for owners, because the errors of a mail server can name the addresses of users.
+	EmailStatusGet = Define[None, EmailStatus](Operation{
+		Name: "email.status", Method: "GET", Path: "/api/instance/email", Home: KindEdge,
+		Permission: ActionReadInstanceSettings, OwnersOnly: true,
+	})
+	EmailTest = Define[SendTestEmail, TestEmailResult](Operation{
+		Name: "email.test", Method: "POST", Path: "/api/instance/email/test", Status: 200, Home: KindEdge,
+		Permission: ActionUpdateInstanceSettings, OwnersOnly: true, Rate: RatePassword, Audit: Logged(),
+	})
+)

@@ -54,6 +54,7 @@ type PublicSettings struct {
 	MemberInvites        bool `json:"memberInvites,omitempty"`        // as in InstanceSettings
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
 	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs
+	PasswordResetEnabled bool `json:"passwordResetEnabled,omitempty"` // the server sends email
 }
 
 // Operations on onboarding and public settings.

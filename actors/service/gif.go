@@ -32,5 +32,6 @@ func (s *Service) searchGIFs(ctx context.Context, req protocol.SearchGIFs) (prot
 func (s *Service) addGIFSetting(_ command[protocol.GetPublicSettings], stored *protocol.PublicSettings) (protocol.PublicSettings, error) {
 	settings := *stored
 	settings.GIFSearchEnabled = s.cfg.SearchGIFs != nil
+	settings.PasswordResetEnabled = s.cfg.Email != nil
 	return settings, nil
 }

@@ -26,6 +26,7 @@ type Config struct {
 	Voice      Voice                                  // issues tokens for calls
 	Push       Pusher                                 // nil: web push is disabled
 	SearchGIFs GIFSearch                              // nil: the operator has configured no provider
+	Email      Mailer                                 // nil: the operator has configured no SMTP server
 	Recorders  Recorders                              // record the shared screens of calls
 	Nodes      *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
 	Console    func(context.Context) protocol.Console // describes what the cluster does at the moment

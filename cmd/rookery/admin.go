@@ -146,6 +146,7 @@ func (c *config) adminSettings() admin.Settings {
 		ReplicaURL: c.replicaURL, RefusedTypes: c.refusedTypes, BucketVariables: c.bucketVariables(),
 		Join:     c.seeds(), // the addresses of --join
 		Keys:     c.keySources(),
+		SMTP:     c.emailConfig(),
 		HasVoice: c.livekitURL != "" || (c.voice == "on" && sfu.Embedded),
 		// The keys for web push notifications.
 		Push: persistence.VAPID{PublicKey: c.vapidPublic, PrivateKey: c.vapidPrivate, Subject: c.vapidSubject},

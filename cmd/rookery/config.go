@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/web"
@@ -43,6 +44,7 @@ type config struct {
 	https      httpsConfig
 	outbound   outboundConfig
 	encryption encryptionConfig
+	smtp       email.Config // as given; see emailConfig
 
 	rateLimits    string // on or off
 	corsOrigin    string // comma-separated
@@ -130,6 +132,7 @@ func (c *config) define(s *settings.Set) {
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
 	c.outbound.define(s)
+	c.defineEmail(s)
 	c.defineVoice(s)
 	c.defineReplay(s)
 	s.Int(&c.writeQueue, "write-queue", "ROOKERY_WRITE_QUEUE", 100_000,

@@ -37,9 +37,10 @@ func (s *server) openEdges(keys *secrets) error {
 		IsUpgrading: func() bool { return s.node.View().HasOlderRelease() },
 	})
 	searchGIFs, gifRoutes := s.openGIFs(linkKey)
+	mailer, _ := s.newMailer()
 	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
-		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs,
+		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: mailer,
 		WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does

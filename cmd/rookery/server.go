@@ -175,10 +175,12 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		jobs.MeasureFiles(s.db, s.blobs, filecheck.Measure)) // finds the width and height of images and videos
 	tasks = append(tasks, actorJobs.Tasks()...)
 	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs)...)
+	_, sendEmail := s.newMailer()
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
 		DB: s.db, Tasks: tasks, Log: s.log,
 		Deliver:    s.push.Deliver, // for the jobs that send web pushes
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
+		SendEmail:  sendEmail,
 	})
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-// Package jobs runs scheduled work, such as clean-ups, and work that can wait, such as pushes and thumbnails. Each
+// Package jobs runs scheduled work, such as clean-ups, and work that can wait, such as pushes, emails and thumbnails. Each
 // piece of work is done by one node of the cluster.
 //
 // A ScheduledTask has a name, a schedule and a function that does one short step. Start runs the given tasks on a node. The

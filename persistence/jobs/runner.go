@@ -43,6 +43,9 @@ type Config struct {
 
 	// Deliver sends a push. Nil: this node sends no pushes.
 	Deliver func(ctx context.Context, p persistence.Push) error
+
+	// SendEmail makes one attempt at a queued email. Nil: this node neither queues nor sends emails.
+	SendEmail func(ctx context.Context, email protocol.AnyID) error
 }
 
 // Runner runs jobs on this node. While the node is the leader, it also inserts the jobs of tasks that are due.
@@ -79,6 +82,10 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 		river.AddWorker(riverCfg.Workers, &pushWorker{deliver: cfg.Deliver})
 		riverCfg.Queues[pushQueue] = river.QueueConfig{MaxWorkers: pushWorkers}
 	}
+	if cfg.SendEmail != nil {
+		river.AddWorker(riverCfg.Workers, &emailWorker{send: cfg.SendEmail})
+		riverCfg.Queues[emailQueue] = river.QueueConfig{MaxWorkers: emailWorkers}
+	}
 	client, err := river.NewClient(riverpgxv5.New(cfg.DB.Pool()), riverCfg)
 	if err != nil {
 		return nil, fmt.Errorf("configure scheduled work: %w", err)
@@ -86,7 +93,11 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 	if err := client.Start(context.WithoutCancel(ctx)); err != nil {
 		return nil, fmt.Errorf("start scheduled work: %w", err)
 	}
-	return &Runner{client: client, thumbnails: cfg.Thumbnails}, nil
+	r := &Runner{client: client, thumbnails: cfg.Thumbnails}
+	if cfg.SendEmail != nil {
+		cfg.DB.EnableEmail(r.enqueueEmail)
+	}
+	return r, nil
 }
 
 // A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
@@ -214,6 +225,8 @@ func (l errorLogger) HandleError(_ context.Context, job *rivertype.JobRow, err e
 	case job.Queue == pushQueue && job.Attempt < job.MaxAttempts: // not this server's fault: users choose the push servers
 		level = slog.LevelDebug
 	case job.Queue == pushQueue: // the last attempt
+		level = slog.LevelWarn
+	case job.Queue == emailQueue: // mail servers routinely defer emails
 		level = slog.LevelWarn
 	case persistence.IsUnreachable(err): // a retry will succeed when the database is back
 		level = slog.LevelWarn

@@ -8,6 +8,7 @@ import (
 
 	"github.com/urfave/cli/v3"
 
+	"github.com/rookery-chat/rookery/actors/email"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 )
@@ -35,6 +36,7 @@ type Settings struct {
 	Push        persistence.VAPID // keys for web push; if they are empty, the server generates its own
 	PublicURL   string
 	Keys        KeySources
+	SMTP        email.Config
 
 	RefusedTypes    string            // the value of --refuse-files
 	BucketVariables map[string]string // environment variables with the address and the credentials of the bucket

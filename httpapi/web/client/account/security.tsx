@@ -17,6 +17,7 @@ import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
 import { changePassword } from "./credentials";
+import { EmailSection } from "./email";
 import { SecondFactors } from "./factors";
 import * as css from "./security.module.css";
 
@@ -27,6 +28,7 @@ export function Security() {
   return (
     <>
       <OwnLinkEvents />
+      <EmailSection />
       <PasswordForm onChanged={reloadDevices} />
       <SecondFactors onChanged={reloadDevices} />
       <Devices key={devicesVersion} />

@@ -56,6 +56,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
       logRetentionDays,
     });
     instance.value = {
+      ...instance.value,
       name,
       registrationMode,
       memberInvites,

@@ -6,6 +6,7 @@ import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
 import { Communities } from "./communities";
+import { Email } from "./email";
 import { General } from "./general";
 import { Invites } from "./invites";
 import { Overview } from "./overview";
@@ -33,12 +34,13 @@ const pages: Record<string, ComponentType> = {
   invites: Invites,
   log: Log,
   storage: Storage,
+  email: Email,
   import: Imports,
   settings: General,
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["log", "import", "settings"];
+const narrowPages = ["log", "email", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export default function Instance() {

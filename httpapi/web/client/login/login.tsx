@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { lazily } from "../parts/lazily";
 import { PasswordField } from "../parts/password";
 import { instance, loginEnded } from "../state/me";
 import { start } from "../text/start";
@@ -12,10 +13,14 @@ import * as css from "./card.module.css";
 import { logInWithPassword } from "./finish";
 import { PasskeyLogin } from "./passkey";
 
+const ForgotPassword = lazily(() => import("./forgot-password").then((part) => part.ForgotPassword));
+
 /** The login page. Where everybody may join, it also lets visitors create an account. */
 export function Login() {
   const [creating, setCreating] = useState(false);
+  const [resetting, setResetting] = useState(false);
   const { name = "", registrationMode } = instance.value ?? {};
+  if (resetting) return <ForgotPassword onBack={() => setResetting(false)} />;
   if (creating)
     return (
       <Card>
@@ -37,7 +42,11 @@ export function Login() {
       )}
       <small class={css.note}>
         {registrationMode === "INVITE_ONLY" && <p>{start.registerClosed}</p>}
-        <p>{start.forgot}</p>
+        {instance.value?.passwordResetEnabled ? (
+          <Alternative question={start.toReset} answer={start.reset} onClick={() => setResetting(true)} />
+        ) : (
+          <p>{start.forgot}</p>
+        )}
       </small>
     </Card>
   );

@@ -1,3 +1,4 @@
+import { Later } from "../parts/later";
 import { phase } from "../state/me";
 import { route } from "../state/route";
 import { ClaimByNewcomer } from "./claim";
@@ -12,6 +13,7 @@ export function Start() {
   if (phase.value === "setup") return <Setup />;
   if (at.at === "join") return <Join code={at.code} />;
   if (at.at === "reset") return <Reset />;
+  if (at.at === "confirm-email") return <Later key="email" load={() => import("./confirm-email")} />;
   if (at.at === "claim") return <ClaimByNewcomer />;
   return <Login />;
 }

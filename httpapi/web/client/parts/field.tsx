@@ -26,7 +26,7 @@ interface TextProps extends CommonProps {
   type?: "text" | "password" | "email" | "search" | "number";
   role?: "combobox";
   autocomplete?: string;
-  inputMode?: "text" | "numeric";
+  inputMode?: "text" | "numeric" | "email";
   autocapitalize?: string;
   spellcheck?: boolean;
   /** A regular expression for the value. `title` is the error message if the value does not match. */

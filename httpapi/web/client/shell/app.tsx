@@ -76,6 +76,8 @@ function LoggedIn() {
       return <Later key="manage" load={() => import("../manage/settings")} />;
     case "reset":
       return <Later key="reset" load={() => import("../login/reset")} />;
+    case "confirm-email":
+      return <Later key="email" load={() => import("../login/confirm-email")} />;
     case "claim":
       return <Later key="claim" load={() => import("../login/claim")} />;
     case "join":

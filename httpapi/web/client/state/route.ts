@@ -8,6 +8,7 @@ export type Route =
   | { at: "join"; code: string }
   | { at: "login" }
   | { at: "reset" }
+  | { at: "confirm-email" }
   | { at: "claim" }
   /** Pages that load when they are opened: /settings/profile, /instance/users, /c/<id>/settings/roles ... */
   | { at: "settings"; page: string }
@@ -48,7 +49,8 @@ export function parse(address: string): Route {
     case "login":
       return { at: "login" };
     case "reset":
-      return { at: "reset" };
+    case "confirm-email":
+      return { at: first };
     case "claim":
       return { at: "claim" };
     case "c":

@@ -44,6 +44,8 @@ export const start: typeof english = {
   inviteInvalid: "Diese Einladung gilt nicht mehr",
   inviteInvalidHint: "Sie ist abgelaufen oder aufgebraucht. Bitte um eine neue.",
   forgot: "Passwort vergessen? Wer diesen Server betreibt, kann dir einen Link geben.",
+  toReset: "Passwort vergessen?",
+  reset: "Passwort zurücksetzen",
   resetTitle: "Wähle ein neues Passwort",
   resetLead: "Danach sind alle Geräte abgemeldet.",
   resetOver: "Dieser Link gilt nicht mehr. Bitte um einen neuen.",

@@ -42,6 +42,8 @@ export const start = {
   inviteInvalid: "This invite is no longer valid",
   inviteInvalidHint: "It has expired or has no uses left. Ask for a new one.",
   forgot: "Forgot your password? Ask a server admin for a reset link.",
+  toReset: "Forgot your password?",
+  reset: "Reset password",
   resetTitle: "Choose a new password",
   resetLead: "This logs you out on all devices.",
   resetOver: "This link is no longer valid. Ask for a new one.",

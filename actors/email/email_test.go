@@ -1,0 +1,125 @@
+package email
+
+import (
+	"context"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/actors/email/emailtest"
+	"github.com/rookery-chat/rookery/persistence"
+)
+
+var ada = persistence.EmailRecipient{Address: "ada@example.test", Language: "en"}
+
+func start(t *testing.T, tlsMode string) (*emailtest.Server, *Config) {
+	server := emailtest.Start(t, tlsMode)
+	t.Setenv("SSL_CERT_FILE", server.CertFile)
+	return server, &Config{
+		Host: "127.0.0.1", Port: server.Port, TLS: tlsMode, User: emailtest.User, Password: emailtest.Password,
+		From: "Chat <chat@example.test>", PublicURL: "https://chat.example.test",
+	}
+}
+
+func TestTransports(t *testing.T) {
+	for _, mode := range []string{StartTLS, ImplicitTLS, NoTLS} {
+		server, config := start(t, mode)
+		if result := config.SendTest(t.Context(), ada); !result.IsAccepted || !strings.Contains(result.Answer, "queued") {
+			t.Fatalf("%s: %+v", mode, result)
+		}
+		m := server.Next(t, ada.Address)
+		if _, err := m.Header.Date(); err != nil || m.IsEncrypted != (mode != NoTLS) || m.Header.Get("Auto-Submitted") == "" ||
+			!strings.HasSuffix(m.Header.Get("Message-ID"), "@chat.example.test>") {
+			t.Errorf("%s: %+v", mode, m)
+		}
+	}
+}
+
+func TestFailures(t *testing.T) {
+	for name, c := range map[string]struct {
+		serverTLS   string
+		change      func(*emailtest.Server, *Config)
+		want        string
+		isPermanent bool
+	}{
+		"greylisted":         {StartTLS, func(s *emailtest.Server, _ *Config) { s.RefuseNext(ada.Address, 451) }, "451", false},
+		"no such mailbox":    {StartTLS, func(s *emailtest.Server, _ *Config) { s.RefuseNext(ada.Address, 550) }, "550", true},
+		"wrong password":     {StartTLS, func(_ *emailtest.Server, c *Config) { c.Password = "wrong" }, "535", false},
+		"no login":           {StartTLS, func(_ *emailtest.Server, c *Config) { c.User = "" }, "authenticate", false},
+		"STARTTLS stripped":  {NoTLS, func(_ *emailtest.Server, c *Config) { c.TLS = StartTLS }, "does not support STARTTLS", false},
+		"other name":         {StartTLS, func(_ *emailtest.Server, c *Config) { c.Host = "localhost" }, "certificate", false},
+		"other name for TLS": {ImplicitTLS, func(_ *emailtest.Server, c *Config) { c.Host = "localhost" }, "certificate", false},
+	} {
+		server, config := start(t, c.serverTLS)
+		c.change(server, config)
+		_, err := config.deliver(t.Context(), &persistence.Email{EmailRecipient: ada, Kind: testKind}, "")
+		if err == nil || !strings.Contains(err.Error(), c.want) || isPermanent(err) != c.isPermanent {
+			t.Errorf("%s: %v (permanent: %t), want %q", name, err, isPermanent(err), c.want)
+		}
+	}
+}
+
+// With STARTTLS at a port for implicit TLS, each side waits for the other.
+func TestSilentServer(t *testing.T) {
+	_, config := start(t, ImplicitTLS)
+	config.TLS = StartTLS
+	ctx, cancel := context.WithTimeout(t.Context(), 100*time.Millisecond)
+	defer cancel()
+	if err := config.Check(ctx); err == nil || !regexp.MustCompile(`--smtp-tls|dial.*timeout`).MatchString(err.Error()) {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestUnusualAddresses(t *testing.T) {
+	server, config := start(t, NoTLS)
+	for _, address := range []string{"o'neil+chat@example.test", "Zoé@example.test", "ada@bücher.test", "100%s@example.test"} {
+		if result := config.SendTest(t.Context(), persistence.EmailRecipient{Address: address}); !result.IsAccepted {
+			t.Fatalf("%s: %+v", address, result)
+		}
+		server.Next(t, address)
+	}
+}
+
+func TestTextOfUsersStaysText(t *testing.T) {
+	server, config := start(t, NoTLS)
+	const text = "<b>Grüße</b> {time}\r\nBcc: eve@example.test\x00\u202e"
+	e := &persistence.Email{EmailRecipient: ada, Kind: persistence.EmailPasskeyAdded, Detail: text, ServerName: text}
+	if _, err := config.deliver(t.Context(), e, "TOKEN"); err != nil {
+		t.Fatal(err)
+	}
+	const line = "<b>Grüße</b> {time} Bcc: eve@example.test"
+	m := server.Next(t, ada.Address)
+	if m.Subject != line+": Passkey added" || !strings.Contains(m.Text, "“"+line+"”") || strings.Contains(m.HTML, "<b>") ||
+		m.Header.Get("Bcc") != "" || m.Token() != "" {
+		t.Errorf("%+v", m)
+	}
+}
+
+func TestEveryKindHasEveryLanguage(t *testing.T) {
+	kinds := []persistence.EmailKind{testKind}
+	for _, file := range []string{"email_queue.go", "email_notice.go"} {
+		source, err := os.ReadFile("../../persistence/" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, match := range regexp.MustCompile(`EmailKind = "(\w+)"`).FindAllSubmatch(source, -1) {
+			kinds = append(kinds, persistence.EmailKind(match[1]))
+		}
+	}
+	placeholders := func(w wording) []string {
+		return slices.Sorted(slices.Values(regexp.MustCompile(`\{\w+\}`).FindAllString(w.body+w.advice, -1)))
+	}
+	for language, catalog := range catalogs {
+		if len(catalog.texts) != len(kinds) {
+			t.Errorf("%s has %d texts for %d kinds", language, len(catalog.texts), len(kinds))
+		}
+		for _, kind := range kinds {
+			if text := catalog.texts[kind]; text.subject == "" || !slices.Equal(placeholders(text), placeholders(english.texts[kind])) {
+				t.Errorf("%s in %s: %+v", kind, language, text)
+			}
+		}
+	}
+}

@@ -1,0 +1,115 @@
+package email
+
+import (
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"net"
+	"net/url"
+	"strconv"
+	"time"
+
+	"github.com/wneessen/go-mail"
+	"github.com/wneessen/go-mail/smtp"
+)
+
+// Values of Config.TLS. None of them falls back to another.
+const (
+	StartTLS    = "starttls"
+	ImplicitTLS = "tls"
+	NoTLS       = "none"
+)
+
+const sessionTimeout = 30 * time.Second
+
+// Config says how to send email.
+type Config struct {
+	Host      string // empty: the server sends no email
+	Port      int
+	TLS       string
+	User      string // empty: no login
+	Password  string
+	From      string // an address, with or without a name
+	PublicURL string
+}
+
+// Address returns the host and port of the SMTP server.
+func (c *Config) Address() string { return net.JoinHostPort(c.Host, strconv.Itoa(c.Port)) }
+
+// Check connects to the SMTP server and logs in, but sends nothing.
+func (c *Config) Check(ctx context.Context) error {
+	return c.inSession(ctx, func(*mail.Client, *smtp.Client) error { return nil })
+}
+
+func (c *Config) transmit(ctx context.Context, message *mail.Msg) error {
+	return c.inSession(ctx, func(client *mail.Client, session *smtp.Client) error {
+		if err := client.SendWithSMTPClient(session, message); !message.IsDelivered() {
+			return err
+		}
+		return nil // even if the connection has failed afterwards: a retry would send a duplicate
+	})
+}
+
+func (c *Config) inSession(ctx context.Context, use func(*mail.Client, *smtp.Client) error) error {
+	ctx, cancel := context.WithTimeout(ctx, sessionTimeout)
+	defer cancel()
+	conn, err := c.dial(ctx)
+	if err != nil {
+		return err
+	}
+	// go-mail ignores the context once it is connected, and leaves the connection open after some errors.
+	context.AfterFunc(ctx, func() { _ = conn.Close() })
+	client, err := c.newClient(conn)
+	if err != nil {
+		return err
+	}
+	session, err := client.DialToSMTPClientWithContext(ctx)
+	if err == nil {
+		defer func() { _ = client.CloseWithSMTPClient(session) }()
+		err = use(client, session)
+	}
+	if err != nil && ctx.Err() != nil {
+		return fmt.Errorf("%s did not answer in time: check the port and --smtp-tls", c.Address())
+	}
+	return err
+}
+
+func (c *Config) dial(ctx context.Context) (net.Conn, error) {
+	if c.TLS == ImplicitTLS {
+		return new(tls.Dialer).DialContext(ctx, "tcp", c.Address())
+	}
+	return new(net.Dialer).DialContext(ctx, "tcp", c.Address())
+}
+
+func (c *Config) newClient(conn net.Conn) (*mail.Client, error) {
+	options := []mail.Option{
+		mail.WithDialContextFunc(func(context.Context, string, string) (net.Conn, error) { return conn, nil }),
+		mail.WithTimeout(2 * sessionTimeout), mail.WithHELO(c.ownHost()),
+	}
+	if c.TLS != StartTLS {
+		options = append(options, mail.WithTLSPolicy(mail.NoTLS)) // means no STARTTLS
+	}
+	if c.User != "" {
+		// Servers announce mechanisms that their password store can't check, but these two always work. Without TLS,
+		// go-mail uses them only on the same machine.
+		options = append(options, mail.WithOpportunisticSMTPAuth(mail.SMTPAuthPlain, mail.SMTPAuthLogin),
+			mail.WithUsername(c.User), mail.WithPassword(c.Password))
+	}
+	return mail.NewClient(c.Host, options...)
+}
+
+// ownHost returns the name of this server in SMTP. Mail servers distrust the host names of containers.
+func (c *Config) ownHost() string {
+	u, err := url.Parse(c.PublicURL)
+	if err != nil || u.Hostname() == "" || net.ParseIP(u.Hostname()) != nil {
+		return "localhost.localdomain"
+	}
+	return u.Hostname()
+}
+
+// isPermanent reports whether a retry would fail in the same way.
+func isPermanent(err error) bool {
+	refusal, isRefusal := errors.AsType[*mail.SendError](err)
+	return isRefusal && refusal.ErrorCode() >= 500 && refusal.Reason != mail.ErrSMTPMailFrom || errors.Is(err, errBadRecipient)
+}

@@ -1,0 +1,17 @@
+package email
+
+import "github.com/rookery-chat/rookery/persistence"
+
+// wording is the text of one kind of email. The body and the advice can contain {user}, {server}, {detail} and {time}.
+type wording struct {
+	subject, body  string
+	button, advice string // empty: those of a security notice
+}
+
+type catalog struct {
+	timeLayout                 string
+	noticeButton, noticeAdvice string
+	texts                      map[persistence.EmailKind]wording
+}
+
+var catalogs = map[string]*catalog{"en": &english, "de": &german}

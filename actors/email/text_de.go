@@ -1,0 +1,87 @@
+package email
+
+import "github.com/rookery-chat/rookery/persistence"
+
+//nolint:misspell // German
+var german = catalog{
+	timeLayout:   "2.1.2006 um 15:04 MST",
+	noticeButton: "Sicherheitseinstellungen prüfen",
+	noticeAdvice: "Das war am {time}. Wenn du das nicht warst, ändere sofort dein Passwort. Wenn du dich nicht anmelden kannst, frag die Admins.",
+	texts: map[persistence.EmailKind]wording{
+		persistence.EmailConfirmation: {
+			subject: "Bestätige deine E-Mail-Adresse",
+			body:    "Bestätige diese Adresse für das Konto {user} auf {server}. Dann kannst du damit dein Passwort zurücksetzen und bekommst Sicherheitshinweise.",
+			button:  "Adresse bestätigen",
+			advice:  "Der Link gilt 24 Stunden. Wenn das nicht dein Konto ist, ignoriere diese E-Mail.",
+		},
+		persistence.EmailPasswordReset: {
+			subject: "Setze dein Passwort zurück",
+			body:    "Jemand möchte das Passwort deines Kontos {user} auf {server} zurücksetzen.",
+			button:  "Neues Passwort wählen",
+			advice:  "Der Link gilt einmal und für eine Stunde. Wenn du das nicht warst, ignoriere diese E-Mail. Dein Passwort bleibt dann gleich.",
+		},
+		testKind: {
+			subject: "Test-E-Mail",
+			body:    "Dein Server kann E-Mails senden.",
+			button:  "Server öffnen",
+			advice:  "Wenn der Link nicht zu deinem Server führt, korrigiere --public-url.",
+		},
+		persistence.EmailNewDevice: {
+			subject: "Neue Anmeldung bei deinem Konto",
+			body:    "Jemand hat sich von einem neuen Gerät oder Netz bei deinem Konto {user} angemeldet: {detail}.",
+		},
+		persistence.EmailPasswordChanged: {
+			subject: "Dein Passwort wurde geändert",
+			body:    "Das Passwort deines Kontos {user} wurde geändert.",
+		},
+		persistence.EmailAddressChanged: {
+			subject: "Deine E-Mail-Adresse wurde geändert",
+			body:    "Die E-Mail-Adresse deines Kontos {user} ist jetzt {detail}.",
+		},
+		persistence.EmailAddressRemoved: {
+			subject: "Deine E-Mail-Adresse wurde entfernt",
+			body:    "Diese E-Mail-Adresse wurde aus deinem Konto {user} entfernt.",
+		},
+		persistence.EmailAuthenticatorAdded: {
+			subject: "Authenticator-App hinzugefügt",
+			body:    "Zu deinem Konto {user} wurde eine Authenticator-App hinzugefügt.",
+		},
+		persistence.EmailAuthenticatorRemoved: {
+			subject: "Authenticator-App entfernt",
+			body:    "Die Authenticator-App wurde aus deinem Konto {user} entfernt.",
+		},
+		persistence.EmailPasskeyAdded: {
+			subject: "Passkey hinzugefügt",
+			body:    "Der Passkey „{detail}“ wurde zu deinem Konto {user} hinzugefügt.",
+		},
+		persistence.EmailPasskeyRemoved: {
+			subject: "Passkey entfernt",
+			body:    "Der Passkey „{detail}“ wurde aus deinem Konto {user} entfernt.",
+		},
+		persistence.EmailFactorsReset: {
+			subject: "Zwei-Faktor-Authentifizierung ausgeschaltet",
+			body:    "Ein Admin des Servers hat alle zweiten Faktoren aus deinem Konto {user} entfernt.",
+			advice:  "Das war am {time}. Wenn du nicht darum gebeten hast, melde dich sofort bei den Admins des Servers.",
+		},
+		persistence.EmailTooManyWrongCodes: {
+			subject: "Zu viele falsche Codes",
+			body:    "Jemand hat den ersten Anmeldeschritt bei deinem Konto {user} bestanden und dann zu viele falsche Codes eingegeben.",
+		},
+		persistence.EmailBackupCodesReplaced: {
+			subject: "Neue Backup-Codes",
+			body:    "Für dein Konto {user} wurden neue Backup-Codes erstellt. Die alten gelten nicht mehr.",
+		},
+		persistence.EmailBackupCodeUsed: {
+			subject: "Backup-Code benutzt",
+			body:    "Jemand hat sich mit einem Backup-Code bei deinem Konto {user} angemeldet. Übrige Codes: {detail}.",
+		},
+		persistence.EmailProviderLinked: {
+			subject: "Anmeldedienst verknüpft",
+			body:    "Ein Konto bei {detail} kann sich jetzt bei deinem Konto {user} anmelden.",
+		},
+		persistence.EmailProviderUnlinked: {
+			subject: "Anmeldedienst getrennt",
+			body:    "{detail} ist nicht mehr mit deinem Konto {user} verknüpft.",
+		},
+	},
+}

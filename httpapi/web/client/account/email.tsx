@@ -1,0 +1,135 @@
+import { useEffect, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { EmailField } from "../parts/email-field";
+import { Form } from "../parts/form";
+import { LoadError } from "../parts/load-error";
+import { Row, Rows } from "../parts/rows";
+import { Select } from "../parts/select";
+import { toast, toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
+import { Confirm } from "../settings/confirm";
+import { Heading } from "../settings/heading";
+import { confirmed } from "../settings/reauthenticate";
+import { instance } from "../state/me";
+import { text } from "../text";
+import { emailLanguage, emailText } from "../text/email";
+import { command } from "../wire/connection";
+import type { AccountEmail } from "../wire/types";
+
+const languages = [
+  { value: "en", name: "English" },
+  { value: "de", name: "Deutsch" },
+] as const;
+
+const pendingCheckMs = 3000;
+
+const serverSendsEmail = () => !!instance.value?.passwordResetEnabled;
+
+/** The user's email address. On a server without email, it only lets the user remove an address. */
+export function EmailSection() {
+  const source = useRead("settings", "email.get", {});
+  const email = source.value;
+  const awaitsLink = !!email?.pendingAddress && !email.wasRefused;
+  useEffect(() => {
+    if (!awaitsLink) return;
+    const timer = setInterval(() => document.hidden || source.reload(), pendingCheckMs); // the link opens elsewhere
+    return () => clearInterval(timer);
+  }, [awaitsLink]);
+  if (!serverSendsEmail() && !email?.address) return null;
+  return (
+    <>
+      <Heading note={serverSendsEmail() ? emailText.note : emailText.off}>{emailText.address}</Heading>
+      <LoadError of={source} />
+      {email && <Addresses email={email} onChange={(changed) => source.set(changed)} />}
+    </>
+  );
+}
+
+function Addresses({ email, onChange }: { email: AccountEmail; onChange: (changed: AccountEmail) => void }) {
+  const [dialog, setDialog] = useState<"change" | "remove">();
+  const close = () => setDialog(undefined);
+  const { address, isConfirmed, pendingAddress } = email;
+  const changeTitle = address ? emailText.change : emailText.add;
+  const sendLink = async (to: string) => {
+    const language = isConfirmed ? email.language : emailLanguage;
+    onChange(await confirmed(() => command("email.set", { email: to, language })));
+    toast(emailText.sent);
+  };
+  return (
+    <>
+      <Rows>
+        <Row
+          title={address ?? emailText.none}
+          hint={address && (isConfirmed ? emailText.confirmed : emailText.unconfirmed)}
+        >
+          {serverSendsEmail() && address && !isConfirmed && !pendingAddress && (
+            <Button size="small" onClick={() => sendLink(address).catch(toastFailure)}>
+              {emailText.send}
+            </Button>
+          )}
+          {serverSendsEmail() && (
+            <Button size="small" onClick={() => setDialog("change")}>
+              {changeTitle}
+            </Button>
+          )}
+          {address && (
+            <Button size="small" onClick={() => setDialog("remove")}>
+              {emailText.remove}
+            </Button>
+          )}
+        </Row>
+        {pendingAddress && (
+          <Row title={pendingAddress} hint={email.wasRefused ? emailText.refused : emailText.pending}>
+            <Button size="small" onClick={() => sendLink(pendingAddress).catch(toastFailure)}>
+              {emailText.resend}
+            </Button>
+            <Button size="small" onClick={() => command("email.cancel", {}).then(onChange, toastFailure)}>
+              {text.common.cancel}
+            </Button>
+          </Row>
+        )}
+        {isConfirmed && (
+          <Row title={emailText.language}>
+            <Select
+              label={emailText.language}
+              options={languages}
+              value={email.language}
+              onChange={(language) => command("email.setLanguage", { language }).then(onChange, toastFailure)}
+            />
+          </Row>
+        )}
+      </Rows>
+      {dialog === "change" && <AddressDialog title={changeTitle} sendLink={sendLink} onClose={close} />}
+      {dialog === "remove" && (
+        <Confirm
+          title={emailText.removeTitle}
+          button={emailText.remove}
+          action={() => confirmed(() => command("email.remove", {})).then(onChange)}
+          onClose={close}
+        >
+          {emailText.removeNote}
+        </Confirm>
+      )}
+    </>
+  );
+}
+
+interface DialogProps {
+  title: string;
+  sendLink: (to: string) => Promise<void>;
+  onClose: () => void;
+}
+
+const AddressDialog = ({ title, sendLink, onClose }: DialogProps) => (
+  <Dialog title={title} onClose={onClose}>
+    <Form submit={({ email = "" }) => sendLink(email).then(onClose)}>
+      {({ errors, busy }) => (
+        <>
+          <EmailField label={emailText.address} hint={emailText.changeHint} error={errors.email} />
+          <SubmitActions label={emailText.send} disabled={busy} onCancel={onClose} />
+        </>
+      )}
+    </Form>
+  </Dialog>
+);

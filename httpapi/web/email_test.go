@@ -1,0 +1,61 @@
+package web_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/actors/email/emailtest"
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestEmail has the owner test the SMTP server and add an address on a laptop, and then reset her password on a phone.
+func TestEmail(t *testing.T) {
+	t.Parallel()
+	const address = "béa@example.test"
+	smtp := emailtest.Start(t, "none")
+	server := webtest.Start(t, append(smtp.Flags(), "--public-url", "http://localhost")...)
+	bea, phone := server.NewVisitor(t, webtest.Desktop), server.NewVisitor(t, webtest.Phone)
+	bea.SetUp("bea", "Heron & Hull")
+	check := func(p *webtest.Person, name string) {
+		loadAxe(t, p)
+		checkAccessibility(t, p, screen{name, func(*webtest.Person) {}, "main"})
+		p.Screenshot(name)
+	}
+
+	bea.Open("/instance/email")
+	smtp.RefuseNext(address, 550)
+	bea.Fill("Recipient", address)
+	bea.Click("Send test email")
+	bea.See("Mailbox unavailable")
+	check(bea, "email-test")
+	bea.Click("Send test email")
+	bea.See("The SMTP server accepted the email")
+	smtp.Next(t, address)
+
+	bea.Open("/settings/security")
+	bea.Click("Add address")
+	bea.Fill("Email address", address)
+	bea.Press("Enter")
+	bea.See("Confirm it's you")
+	bea.Fill("Password", webtest.Password)
+	bea.Press("Enter")
+	bea.See("Open the link in the confirmation email.")
+	bea.Screenshot("email-pending")
+	phone.Open(smtp.Next(t, address).Link())
+	phone.Click("Confirm address")
+	phone.See("Address confirmed")
+	check(phone, "email-confirmed")
+	bea.See("Email language")
+	bea.Resize(webtest.Phone)
+	check(bea, "email-settings")
+
+	phone.Click("Continue")
+	phone.Click("Reset password")
+	phone.Fill("Email address", address)
+	check(phone, "email-forgot")
+	phone.Press("Enter")
+	phone.See("Check your email")
+	phone.Open(smtp.Next(t, address).Link())
+	phone.Fill("New password", "a new password")
+	phone.Press("Enter")
+	phone.See("Password changed")
+}
