@@ -50,7 +50,7 @@ var (
 		FROM role r JOIN bot b ON b.user_id = r.bot_id JOIN app_user u ON u.id = b.user_id
 		WHERE r.community_id = $1 ORDER BY r.created_at, r.id`)
 
-	deleteBotRole = query(`DELETE FROM role WHERE community_id = $1 AND bot_id = $2`)
+	deleteBotRole = query(`DELETE FROM role WHERE community_id = $1 AND bot_id = ANY ($2)`)
 )
 
 var errTooManyBots = protocol.Conflict(protocol.ReasonTooManyBots, fmt.Sprintf("A user can have at most %d bots", protocol.MaxBotsOfUser))

@@ -70,6 +70,8 @@ type CommunityRows struct {
 	Roles           []protocol.Role   // oldest first
 	Owners          []protocol.UserID // members who are owners of the instance
 	Timeouts        []Timeout         // that have not expired
+	Protection      *RaidProtection   // nil: never changed
+	Newcomers       []Newcomer        // who are still members, the earliest first
 	Joining         JoiningRows
 	Emoji           []protocol.CustomEmoji
 	AutoMod         []protocol.AutoModRule // oldest first
@@ -108,6 +110,8 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRoles, id)
 	queueList(b, &r.Owners, pgx.RowTo[protocol.UserID], selectMemberOwners, id)
 	queueList(b, &r.Timeouts, scanStruct[Timeout], selectTimeouts, id, now)
+	queueRowOrNil(b, &r.Protection, scanStruct[RaidProtection], selectRaidProtection, id)
+	queueList(b, &r.Newcomers, scanStruct[Newcomer], selectNewcomers, id, protocol.NewcomersSince(now))
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
 	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)

@@ -197,7 +197,7 @@ func newMembershipIDs(users []protocol.UserID) []protocol.AnyID {
 }
 
 // lockNewMembers locks the users whom adder wants to make members of a group. It returns NotFound if one of them has no
-// account or is being deleted, ErrForbidden if one of them blocks adder or is blocked by adder, and ErrDMNotAccepted.
+// account or is being deleted, ErrForbidden if one of them blocks adder or is blocked by adder, ErrDMWhileHeld and ErrDMNotAccepted.
 func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users []protocol.UserID) error {
 	tag, err := tx.Exec(ctx, lockFutureMembers, users)
 	if err != nil {
@@ -207,6 +207,9 @@ func lockNewMembers(ctx context.Context, tx pgx.Tx, adder protocol.UserID, users
 		return errNoUser
 	}
 	if err := refuseIf(ctx, tx, protocol.ErrForbidden, selectBlockWithAny, adder, users); err != nil {
+		return err
+	}
+	if err := refuseIf(ctx, tx, protocol.ErrDMWhileHeld, selectHeldFromAny, adder, users); err != nil {
 		return err
 	}
 	return refuseIf(ctx, tx, protocol.ErrDMNotAccepted, selectNotAcceptedByAny, adder, users)

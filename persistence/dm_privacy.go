@@ -68,7 +68,7 @@ var (
 	// selectRefusingGroups needs no excludesByOwnSetting: it implies that the other member is not accepted.
 	selectRefusingGroups = query(`
 		SELECT own.group_id FROM direct_message_group_member own
-		WHERE own.user_id = $1 AND cardinality(` + refusedSenders("own.group_id", notAccepted) + `) > 0
+		WHERE own.user_id = ANY ($1) AND cardinality(` + refusedSenders("own.group_id", notAccepted) + `) > 0
 		ORDER BY (SELECT sent_at FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 1) DESC
 		LIMIT $2`)
 
@@ -93,9 +93,9 @@ func (db *DB) GroupRefusals(ctx context.Context, id protocol.GroupID) (GroupRefu
 	return readRowOrError(ctx, db, "read who may write in a group", errNoGroup, scanStruct[GroupRefusals], selectGroupRefusals, id)
 }
 
-// RefusingGroups lists at most limit groups of a user in which a member is refused, the most recently used first.
-func (db *DB) RefusingGroups(ctx context.Context, user protocol.UserID, limit int) ([]protocol.GroupID, error) {
-	return listRows(ctx, db, "list groups that refuse a member", pgx.RowTo[protocol.GroupID], selectRefusingGroups, user, limit)
+// RefusingGroups lists at most limit groups of the users in which a member is refused, the most recently used first.
+func (db *DB) RefusingGroups(ctx context.Context, users []protocol.UserID, limit int) ([]protocol.GroupID, error) {
+	return listRows(ctx, db, "list groups that refuse a member", pgx.RowTo[protocol.GroupID], selectRefusingGroups, users, limit)
 }
 
 // PrivacySettings reads the settings of a user.

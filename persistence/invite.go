@@ -98,10 +98,11 @@ var (
 		UPDATE instance_invite SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false) WHERE id = $1`)
 
 	// selectInvitedCommunities returns the communities into which the invite $1 leads and its creator may still invite,
-	// and for each whether the user $2 is a member and whether the user is banned there at the time $3.
+	// and for each whether the user $2 is a member, and at the time $3 whether the user is banned and invites are paused.
 	selectInvitedCommunities = query(`
 		SELECT c.id, c.name, ` + isMember("$2") + `, EXISTS (SELECT FROM community_ban b
-			WHERE b.community_id = c.id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3))
+			WHERE b.community_id = c.id AND b.user_id = $2 AND b.active AND (b.expires_at IS NULL OR b.expires_at > $3)),
+			` + invitesPaused("$3") + `
 		FROM instance_invite i JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		JOIN instance_invite_default_community d ON d.invite_id = i.id JOIN community c ON c.id = d.community_id
 		WHERE i.id = $1 AND c.deleted_at IS NULL AND ` + mayInviteInto + ` ORDER BY d.id`)
@@ -118,7 +119,8 @@ var (
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.
 	selectInvitedTo = query(`
-		SELECT d.id, d.invite_id, d.community_id, coalesce(c.name, ''), c.description, c.avatar_file_id, ` + countMembers + `
+		SELECT d.id, d.invite_id, d.community_id, coalesce(c.name, ''), c.description, c.avatar_file_id, ` + countMembers + `,
+			` + invitesPaused("now()") + `
 		FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
 			LEFT JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
 		WHERE i.code = $1 ORDER BY d.id`)
@@ -156,7 +158,7 @@ func scanInvite(row pgx.CollectableRow) (i protocol.Invite, err error) {
 func scanInvitedTo(row pgx.CollectableRow) (protocol.InviteCommunity, error) {
 	var c protocol.InviteCommunity
 	var to protocol.InvitedTo
-	err := row.Scan(&c.ID, &c.InviteID, &c.CommunityID, &to.Name, &to.Description, &to.Avatar, &to.MemberCount)
+	err := row.Scan(&c.ID, &c.InviteID, &c.CommunityID, &to.Name, &to.Description, &to.Avatar, &to.MemberCount, &to.InvitesPaused)
 	if to.Name != "" { // the community was not deleted
 		c.Community = &to
 	}
@@ -306,6 +308,7 @@ type InvitedCommunity struct {
 	Name     string
 	IsMember bool // the user is a member already
 	Banned   bool // the community has banned the user, who may still be a member
+	Paused   bool // the community has paused its invites
 }
 
 // acceptAgainWindow is how long after using an invite the same user can use it again, even if other users have used it
@@ -315,7 +318,7 @@ const acceptAgainWindow protocol.Instant = 10 * 60 * 1000 // milliseconds
 // AcceptInvite returns the communities into which an invite leads a user who has an account. The caller makes the user
 // a member of those that have not banned the user. It
 // counts the use of the invite, unless the user has used it before or is a member of all these communities. It returns
-// NotFound if the code is unknown, expired or used up, and Forbidden if bans exclude all communities.
+// NotFound if the code is unknown, expired or used up, and Forbidden if bans or pauses exclude all communities.
 func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserID,
 	now protocol.Instant) ([]InvitedCommunity, error) {
 	var communities []InvitedCommunity
@@ -335,8 +338,11 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 		}
 		communities = invited
 		isMember := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return c.IsMember })
-		canJoin := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned })
+		canJoin := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned && !c.Paused })
+		mustWait := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned && c.Paused })
 		switch {
+		case mustWait && !canJoin:
+			return protocol.ErrInvitesPaused
 		case len(invited) > 0 && !isMember && !canJoin: // bans exclude all communities
 			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		case !canJoin || usedBefore: // success, but it does not count as a use

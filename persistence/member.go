@@ -62,12 +62,12 @@ var (
 
 	deleteMemberChannels = query(`
 		DELETE FROM channel_membership cm USING channel c
-		WHERE c.id = cm.channel_id AND c.community_id = $1 AND cm.user_id = $2`)
-	deleteMemberRoles   = query(`DELETE FROM role_assignment WHERE community_id = $1 AND user_id = $2`)
+		WHERE c.id = cm.channel_id AND c.community_id = $1 AND cm.user_id = ANY ($2)`)
+	deleteMemberRoles   = query(`DELETE FROM role_assignment WHERE community_id = $1 AND user_id = ANY ($2)`)
 	deleteMemberAliases = query(`
 		DELETE FROM alias_group_member a USING alias_group g
-		WHERE g.id = a.alias_group_id AND g.community_id = $1 AND a.user_id = $2 RETURNING g.id`)
-	deleteMembership = query(`DELETE FROM membership WHERE community_id = $1 AND user_id = $2`)
+		WHERE g.id = a.alias_group_id AND g.community_id = $1 AND a.user_id = ANY ($2) RETURNING g.id`)
+	deleteMembership = query(`DELETE FROM membership WHERE community_id = $1 AND user_id = ANY ($2)`)
 
 	// selectMemberOwners returns the members of a community who are owners of the instance.
 	selectMemberOwners = query(`
@@ -137,7 +137,10 @@ type NewMember struct {
 }
 
 // AddedMember is what Postgres knows about a new member.
-type AddedMember struct{ IsInstanceOwner, IsPending bool }
+type AddedMember struct {
+	IsInstanceOwner, IsPending bool
+	Newcomer                   *Newcomer // nil for a bot
+}
 
 // AddMember stores a membership. It returns NotFound if the
 // user does not exist, Conflict if it is a placeholder, and Forbidden if the user is banned from the community.
@@ -165,6 +168,9 @@ func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added Ad
 		b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), m.UserID, m.CommunityID, n.Role.ID)
 		if bot {
 			queueBotRole(b, n)
+		} else {
+			b.Queue(putNewcomer, m.UserID, m.CommunityID)
+			queueRowOrNil(b, &added.Newcomer, scanStruct[Newcomer], selectNewcomer, m.CommunityID, m.UserID)
 		}
 		if !n.Channel.IsZero() {
 			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), m.JoinedAt, m.UserID, n.Channel, n.AddedBy)
@@ -179,21 +185,21 @@ type LostAccess struct {
 	Aliases []protocol.AliasGroupID
 }
 
-// queueRemoval adds statements to a batch that end a membership with its roles, channels and alias groups. When the
+// queueRemoval adds statements to a batch that end memberships with their roles, channels and alias groups. When the
 // batch runs, the alias groups are stored in lost.
-func queueRemoval(b *pgx.Batch, community protocol.CommunityID, user protocol.UserID, lost *LostAccess) {
-	b.Queue(deleteMemberChannels, community, user)
-	b.Queue(deleteMemberRoles, community, user)
-	b.Queue(deleteBotRole, community, user)
-	queueList(b, &lost.Aliases, pgx.RowTo[protocol.AliasGroupID], deleteMemberAliases, community, user)
-	b.Queue(deleteMembership, community, user)
+func queueRemoval(b *pgx.Batch, community protocol.CommunityID, lost *LostAccess, users ...protocol.UserID) {
+	b.Queue(deleteMemberChannels, community, users)
+	b.Queue(deleteMemberRoles, community, users)
+	b.Queue(deleteBotRole, community, users)
+	queueList(b, &lost.Aliases, pgx.RowTo[protocol.AliasGroupID], deleteMemberAliases, community, users)
+	b.Queue(deleteMembership, community, users)
 }
 
 // RemoveMember ends a membership. If errIfOwner is not nil, it refuses to remove an instance owner and returns that error.
 func (db *DB) RemoveMember(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfOwner error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
-	queueRemoval(b, community, user, &lost)
+	queueRemoval(b, community, &lost, user)
 	err := db.fencedTx(ctx, lease, "remove member", func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, errIfOwner, selectIsInstanceOwner, user); err != nil {
 			return err
@@ -207,7 +213,7 @@ func (db *DB) RemoveMember(ctx context.Context, lease Lease, community protocol.
 func (db *DB) LeaveCommunity(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, errIfLastAdmin error) (LostAccess, error) {
 	var lost LostAccess
 	b := &pgx.Batch{}
-	queueRemoval(b, community, user, &lost)
+	queueRemoval(b, community, &lost, user)
 	err := db.fencedTx(ctx, lease, "leave community", func(tx pgx.Tx) error {
 		if err := refuseLastAdmin(ctx, tx, errIfLastAdmin, user, community); err != nil {
 			return err
@@ -224,6 +230,7 @@ type MemberRows struct {
 	PrivateChannels []protocol.ChannelID // private channels that the member may enter
 	Overrides       []OverrideList       // only the entries for the member
 	IsInstanceOwner bool
+	Newcomer        *Newcomer // nil: the member isn't new
 }
 
 // Member reads one member in one round trip.
@@ -234,6 +241,7 @@ func (db *DB) Member(ctx context.Context, community protocol.CommunityID, user p
 	queueList(b, &r.Roles, scanStruct[protocol.Role], selectRolesInCommunity, user, community)
 	queueList(b, &r.PrivateChannels, pgx.RowTo[protocol.ChannelID], selectPrivateChannelsOfMember, community, user)
 	queueList(b, &r.Overrides, scanStruct[OverrideList], selectOverridesOfMember, community, user)
+	queueRowOrNil(b, &r.Newcomer, scanStruct[Newcomer], selectNewcomer, community, user)
 	queueRowOrZero(b, &r.IsInstanceOwner, selectIsInstanceOwner, user)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "read member "+user.String()+" of "+community.String())

@@ -16,9 +16,9 @@ var (
 		INSERT INTO moderation_log (id, community_id, moderator_id, target_user_id, action, reason, metadata, created_at, audited)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`)
 
-	putBan = query(`
+	putBans = query(`
 		INSERT INTO community_ban (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active, delete_messages_since)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, true, $8)
+		SELECT gen_random_uuid(), $1, target, $3, $4, $5, $6, true, $7 FROM unnest($2::uuid[]) AS target
 		ON CONFLICT (community_id, user_id) DO UPDATE SET active = true, moderator_id = excluded.moderator_id,
 			reason = excluded.reason, created_at = excluded.created_at, expires_at = excluded.expires_at,
 			delete_messages_since = least(community_ban.delete_messages_since, excluded.delete_messages_since)`)
@@ -75,9 +75,9 @@ type BanTerms struct {
 // BanMember stores a ban and ends the membership, if there is one. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, terms BanTerms) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
-	b.Queue(putBan, protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.Reason, act.At,
+	b.Queue(putBans, act.Community, []protocol.UserID{act.Target}, act.Moderator, act.Reason, act.At,
 		terms.Until, terms.DeleteMessagesSince)
-	queueRemoval(b, act.Community, act.Target, &lost)
+	queueRemoval(b, act.Community, &lost, act.Target)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }
@@ -85,7 +85,7 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 // KickMember ends a membership. The user may join the community again.
 func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
-	queueRemoval(b, act.Community, act.Target, &lost)
+	queueRemoval(b, act.Community, &lost, act.Target)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }

@@ -8,28 +8,29 @@ import (
 
 var (
 	selectBanCleanups = query(`
-		SELECT community_id, user_id, moderator_id, reason, created_at, delete_messages_since FROM community_ban
-		WHERE delete_messages_since IS NOT NULL ORDER BY created_at, id LIMIT $1`)
+		SELECT community_id, array_agg(user_id), moderator_id, reason, created_at, delete_messages_since FROM community_ban
+		WHERE delete_messages_since IS NOT NULL
+		GROUP BY community_id, moderator_id, reason, created_at, delete_messages_since ORDER BY created_at LIMIT $1`)
 
 	// selectMessagesOfBanned spares what the user has written after an unban. Messages of deleted channels are left to
 	// PurgeDeleted.
 	selectMessagesOfBanned = query(`
 		SELECT m.id, m.channel_id, m.direct_message_group_id FROM message m
 		JOIN channel c ON c.id = m.channel_id AND c.community_id = $1 AND c.deleted_at IS NULL
-		WHERE m.author_id = $2 AND m.deleted_at IS NULL AND m.sent_at >= $3
-			AND m.sent_at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = $2), 'infinity')
+		WHERE m.author_id = ANY ($2) AND m.deleted_at IS NULL AND m.sent_at >= $3
+			AND m.sent_at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = m.author_id), 'infinity')
 		ORDER BY m.sent_at DESC LIMIT $4`)
 
 	// finishBanCleanup changes nothing if the user was banned again in the meantime.
 	finishBanCleanup = query(`
-		UPDATE community_ban SET delete_messages_since = NULL WHERE community_id = $1 AND user_id = $2 AND created_at = $3`)
+		UPDATE community_ban SET delete_messages_since = NULL WHERE community_id = $1 AND user_id = ANY ($2) AND created_at = $3`)
 )
 
-// BanCleanup is a ban whose user's recent messages are being deleted.
+// BanCleanup is a ban whose users' recent messages are being deleted.
 type BanCleanup struct {
 	Community protocol.CommunityID
-	User      protocol.UserID
-	Moderator protocol.UserID // zero if the account was deleted
+	Users     []protocol.UserID // who were banned together
+	Moderator protocol.UserID   // zero if the account was deleted
 	Reason    *string
 	BannedAt  protocol.Instant
 	Since     protocol.Instant // older messages stay
@@ -43,10 +44,10 @@ func (db *DB) BanCleanups(ctx context.Context, limit int) ([]BanCleanup, error) 
 // MessagesOfBanned lists at most limit messages and thread replies that a cleanup has yet to delete, the newest first.
 func (db *DB) MessagesOfBanned(ctx context.Context, c BanCleanup, limit int) ([]PlacedMessage, error) {
 	return listByIndex(ctx, db, "list messages of a banned user", scanStruct[PlacedMessage], selectMessagesOfBanned,
-		c.Community, c.User, c.Since, limit)
+		c.Community, c.Users, c.Since, limit)
 }
 
 // FinishBanCleanup records that a cleanup has no messages left.
 func (db *DB) FinishBanCleanup(ctx context.Context, c BanCleanup) error {
-	return db.exec(ctx, "finish deleting the messages of a banned user", finishBanCleanup, c.Community, c.User, c.BannedAt)
+	return db.exec(ctx, "finish deleting the messages of a banned user", finishBanCleanup, c.Community, c.Users, c.BannedAt)
 }

@@ -22,8 +22,9 @@ type Access struct {
 	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
 
 	// Why Actions lacks something, so that a refusal can say it.
-	Denied  ActionSet `json:"d"` // by overrides
-	Pending bool      `json:"p"` // the user has not accepted the community's rules
+	Denied  ActionSet `json:"d"`          // by overrides
+	Pending bool      `json:"p"`          // the user has not accepted the community's rules
+	Hold    Hold      `json:"l,omitzero"` // the answer is out of date when it ends
 }
 
 // ChannelSettings is the part of a channel's row that the channel's actor needs. The community owns the row.

@@ -31,6 +31,8 @@ type CommunityPermissions struct {
 	Actions     []string             `json:"actions"` // in the community itself
 	Channels    []ChannelPermissions `json:"channels"`
 	OnlineCount int                  `json:"onlineCount"` // of members; a client can spread its reloads after an event by it
+
+	Hold *Hold `json:"hold,omitempty"` // the permissions change when it ends
 }
 
 // ListMyPermissions returns what the caller may do in a community and its channels.
@@ -64,6 +66,7 @@ const (
 	RuleImplied  PermissionRule = "implied"  // an override denies an action that this one depends on
 	RuleTimeout  PermissionRule = "timeout"
 	RulePending  PermissionRule = "pending" // the member has not accepted the community's rules
+	RuleHold     PermissionRule = "hold"    // see Hold
 	RuleArchived PermissionRule = "archived"
 	RuleHidden   PermissionRule = "hidden"  // an override hides the channel
 	RulePrivate  PermissionRule = "private" // the member is not in the private channel
@@ -73,7 +76,7 @@ const (
 type PermissionDecision struct {
 	Action    string         `json:"action"`
 	Allowed   bool           `json:"allowed"`
-	DecidedBy PermissionRule `json:"decidedBy" enum:"roles,everyone,role,member,owner,implied,timeout,pending,archived,hidden,private"`
+	DecidedBy PermissionRule `json:"decidedBy" enum:"roles,everyone,role,member,owner,implied,timeout,pending,hold,archived,hidden,private"`
 	RoleIDs   []RoleID       `json:"roleIds"` // for roles and role: the roles that decide
 }
 

@@ -43,6 +43,8 @@ type InvitedTo struct {
 	MemberCount int     `json:"memberCount"`
 	AvatarLink  *string `json:"avatarLink"` // a path that works for an hour without a login
 
+	InvitesPaused bool `json:"invitesPaused,omitempty"`
+
 	Avatar *FileID `json:"-"` // the edge makes AvatarLink from it
 }
 
@@ -94,7 +96,7 @@ type AcceptedInvite struct {
 type InviteOutcome struct {
 	ID     CommunityID `json:"id"`
 	Name   string      `json:"name"`
-	Reason string      `json:"reason,omitempty" enum:"already_member,banned"` // why it was skipped
+	Reason string      `json:"reason,omitempty" enum:"already_member,banned,paused"` // why it was skipped
 }
 
 // ListInvites returns the caller's invites, or all invites to an instance owner.

@@ -12,6 +12,7 @@ import (
 const (
 	maxCachedAccess     = 8192   // users
 	refusalExpiryMillis = 10_000 // how long the answer that a user has no permission stays in the cache
+	holdRecheckMillis   = 250    // the least time between two questions about a hold, in case the community's clock is slower
 
 	callCheckTimeout = 4 * time.Second // a media server that does not answer must not make a moderator's request fail
 )
@@ -33,6 +34,9 @@ type accessCache struct {
 func (c *accessCache) get(user protocol.UserID, now protocol.Instant) *cachedAccess {
 	a := c.users[user]
 	if a != nil && a.Actions.IsEmpty() && now-a.receivedAt >= refusalExpiryMillis { // a refusal is an answer without permissions
+		return nil
+	}
+	if a != nil && a.Hold.Until != 0 && now >= max(a.Hold.Until, a.receivedAt+holdRecheckMillis) {
 		return nil
 	}
 	return a
@@ -241,7 +245,7 @@ func (s *State) ActionsOf(c protocol.Caller) protocol.ActionSet {
 }
 
 // CheckChange refuses changes, such as edits and reactions, in an archived channel, before the caller has accepted the
-// community's rules, and while the caller is in a timeout: a temporary ban on writing.
+// community's rules, during a hold, and while the caller is in a timeout: a temporary ban on writing.
 func (s *State) CheckChange(t turn.Turn) error {
 	a := s.access.users[t.Caller.UserID]
 	switch {
@@ -251,6 +255,8 @@ func (s *State) CheckChange(t turn.Turn) error {
 		return nil
 	case a.Pending:
 		return rules.ErrPending
+	case a.Hold.Until > t.Now:
+		return rules.HoldRefusal(a.Hold)
 	}
 	return rules.CheckTimeout(a.TimeoutUntil, t.Now)
 }

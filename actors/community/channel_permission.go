@@ -10,6 +10,7 @@ import (
 type viewer struct {
 	rules.Member
 	timedOutUntil *protocol.Instant
+	hold          *protocol.Hold
 	postingRoles  map[*rules.Overrides][]protocol.Role // those found so far
 }
 
@@ -17,6 +18,9 @@ func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
 	v := viewer{Member: m, postingRoles: map[*rules.Overrides][]protocol.Role{}}
 	if until := s.timeouts[m.User]; until > now && !m.InstanceOwner {
 		v.TimedOut, v.timedOutUntil = true, &until
+	}
+	if hold := s.holdOf(m, now); hold.Until != 0 {
+		v.Held, v.hold = true, &hold
 	}
 	return v
 }
@@ -73,7 +77,7 @@ func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions)
 func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
 	reply := &protocol.CommunityPermissions{
 		CommunityID: s.id, Actions: rules.CommunityActions(v.Member).Names(), Channels: []protocol.ChannelPermissions{},
-		OnlineCount: len(s.online),
+		OnlineCount: len(s.online), Hold: v.hold,
 	}
 	for _, c := range s.channels {
 		if rules.ListsChannel(v.Member, s.channelForViewer(c, v)) {

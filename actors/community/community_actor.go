@@ -28,8 +28,11 @@ func New() *turn.Kind[State] {
 			}
 			return s, err
 		},
-		FirstTurn: func(*State, turn.Turn) turn.Outcome {
-			return turn.Outcome{Timers: []turn.Timer{{After: presenceCheckInterval, Msg: &checkPresenceTimer{}}}}
+		FirstTurn: func(s *State, t turn.Turn) turn.Outcome {
+			return turn.Outcome{
+				Timers:   []turn.Timer{{After: presenceCheckInterval, Msg: &checkPresenceTimer{}}},
+				Messages: s.raidAlert(t.Now), // the previous activation may have failed before it stored the alert
+			}
 		},
 		Authorize: (*State).authorize,
 		Redeliver: (*State).redeliver,
@@ -99,6 +102,15 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.JoiningUpdate, (*State).updateJoining, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.JoiningAccept, (*State).acceptRules, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.JoiningApprove, (*State).approveMember, turn.Structural, turn.NeedsAcknowledgement)
+
+	turn.On(k, protocol.RaidGet, (*State).getRaidProtection)
+	turn.On(k, protocol.RaidUpdateSettings, (*State).updateRaidSettings, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RaidSetLockdown, (*State).setLockdown, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RaidReview, (*State).grantNewcomers)
+	turn.On(k, protocol.RaidRelease, (*State).releaseMembers, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RaidBan, (*State).banRaiders, turn.Structural, turn.NeedsAcknowledgement)
+	turn.OnMessage(k, (*State).respondToRaid, turn.Structural, turn.NeedsAcknowledgement) // a timer
+	turn.OnMessage(k, (*State).updateRaidAlert)                                           // a timer
 
 	turn.On(k, protocol.ChannelMemberAdd, (*State).addChannelMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelMemberList, (*State).listChannelMembers)

@@ -128,7 +128,7 @@ func (s *State) announceJoin(user protocol.UserID, now protocol.Instant) []turn.
 	s.announced = slices.DeleteFunc(s.announced, func(a announcement) bool { return now-a.at >= milliseconds(announcementWindow) })
 	isRepeat := slices.ContainsFunc(s.announced, func(a announcement) bool { return a.user == user })
 	c, exists := s.joinChannel()
-	if !exists || c.ArchivedAt != nil || s.pending[user] || isRepeat || len(s.announced) >= maxAnnouncements {
+	if !exists || c.ArchivedAt != nil || s.pending[user] || s.isLockedDown(user, now) || isRepeat || len(s.announced) >= maxAnnouncements {
 		return nil
 	}
 	s.announced = append(s.announced, announcement{user, now})

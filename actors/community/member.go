@@ -46,6 +46,8 @@ func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string
 		added.Membership.Pending = stored.IsPending
 		out, err := s.publishMember(t, req.UserID, &added.Membership)
 		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
+		out.Timers = append(out.Timers, s.recordNewcomer(stored.Newcomer, t.Now)...)
+		out.Messages = append(out.Messages, s.announceJoin(req.UserID, t.Now)...)
 		return out, err
 	})
 }
@@ -67,6 +69,9 @@ func (s *State) newMember(t turn.Turn, id protocol.AnyID, user protocol.UserID) 
 
 // admitMember adds a user who accepted an invite.
 func (s *State) admitMember(t turn.Turn, m *protocol.AdmitMember) (turn.Outcome, error) {
+	if s.areInvitesPaused(t.Now) && !s.roster.has(m.User) {
+		return turn.Outcome{}, protocol.ErrInvitesPaused
+	}
 	return s.addMemberWith(t, protocol.AddMember{ID: m.ID, UserID: m.User, CommunityID: s.id}, m.Invite)
 }
 
@@ -190,6 +195,9 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
 	out.Events = append(out.Events, renamed...)
 	out.Messages = append(out.Messages, s.requestNameScreening(user)...)
+	if change == protocol.MemberChangeJoined {
+		out.Timers = append(out.Timers, s.recordNewcomer(rows.Newcomer, t.Now)...)
+	}
 	if m.Registered {
 		out.Messages = append(out.Messages, s.announceJoin(user, t.Now)...)
 	}
@@ -235,16 +243,7 @@ func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (t
 func (s *State) memberRemoved(
 	t turn.Turn, user protocol.UserID, aliasGroups []protocol.AliasGroupID, reply any, events ...protocol.Event,
 ) (turn.Outcome, error) {
-	s.roster.remove(user)
-	s.dropOverridesOfMember(user, true /* keepDenials */)
-	for _, members := range s.privateMembers {
-		delete(members, user)
-	}
-	delete(s.online, user)
-	delete(s.instanceOwners, user)
-	delete(s.pending, user)
-	events = slices.Concat(events, s.changeNickname(user, ""), s.dropRoleOfBot(user))
-	events = append(events, s.memberChangedEvents(t.Now, user, protocol.MemberChangeLeft)...)
+	events = slices.Concat(events, s.forgetMember(t.Now, user))
 	out, err := s.invalidateAccess(t, []protocol.UserID{user}, func(_ turn.Turn, err error) (turn.Outcome, error) {
 		if s.roster.has(user) { // the user has joined again in the meantime
 			return turn.Outcome{Reply: reply}, err
@@ -256,6 +255,20 @@ func (s *State) memberRemoved(
 	leave := protocol.MoveSockets{SocketsOf: protocol.UserTopic(user), Leave: s.allTopics(aliasGroups)}
 	out.MoveSockets = append(out.MoveSockets, leave)
 	return out, err
+}
+
+// forgetMember removes a user from the state, and returns the events about what goes with the membership.
+func (s *State) forgetMember(now protocol.Instant, user protocol.UserID) []protocol.Event {
+	s.roster.remove(user)
+	s.dropOverridesOfMember(user, true /* keepDenials */)
+	for _, members := range s.privateMembers {
+		delete(members, user)
+	}
+	delete(s.online, user)
+	delete(s.instanceOwners, user)
+	delete(s.pending, user)
+	delete(s.newcomers, user)
+	return slices.Concat(s.changeNickname(user, ""), s.dropRoleOfBot(user), s.memberChangedEvents(now, user, protocol.MemberChangeLeft))
 }
 
 // allTopics returns the topics of the community, its channels and the given alias groups.

@@ -38,6 +38,9 @@ func (s *State) isSelfAssignable(role protocol.Role) bool {
 }
 
 func (s *State) takeRole(t turn.Turn, req protocol.TakeRole) (turn.Outcome, error) {
+	if err := s.holdRefusal(t); err != nil {
+		return turn.Outcome{}, err
+	}
 	role, has, err := s.roleToChoose(t.Caller.UserID, req.RoleID)
 	if err != nil || has {
 		return turn.Outcome{}, err

@@ -41,6 +41,10 @@ type State struct {
 	pending        map[protocol.UserID]bool   // members who have yet to accept the rules
 	nicknames      map[protocol.UserID]string // only of members who have one
 
+	protection persistence.RaidProtection
+	newcomers  map[protocol.UserID]persistence.Newcomer // only those who are still members
+	detector   raidDetector
+
 	announced []announcement // the joins of the last announcementWindow, the oldest first
 	alerts    alertQueue
 
@@ -104,6 +108,7 @@ func (s *State) setRows(rows persistence.CommunityRows) {
 	s.roster = newRoster(s.roles, rows.Members, rows.Order.ByName)
 	s.loadOverrides(rows.Overrides)
 	s.setJoiningRows(rows.Joining)
+	s.setRaidRows(rows)
 	s.emoji = newEmojiList(rows.Emoji)
 	s.autoMod = newAutoMod(rows.AutoMod)
 	s.privateMembers = map[protocol.ChannelID]map[protocol.UserID]bool{}
@@ -134,6 +139,9 @@ func (s *State) recordPrivateMember(channel protocol.ChannelID, user protocol.Us
 func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	if s.notFound && t.Caller.Owner { // other callers are refused below, and do not learn that the community is missing
 		return turn.Verdict{Err: errNoCommunity}
+	}
+	if err := s.holdRefusal(t); err != nil && rules.HoldForbids(op.Permission) {
+		return turn.Verdict{Err: err}
 	}
 	return turn.Verdict{Allowed: s.mayRequest(t.Caller, op.Permission), Err: s.refusal(t.Caller)}
 }

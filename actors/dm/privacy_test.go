@@ -67,7 +67,7 @@ func TestPrivacyRule(t *testing.T) {
 		if got := out.Reply.(*protocol.VoiceAllowed).Users; (len(got) == 1) != (c.want == nil) {
 			t.Errorf("%s: allowed in the call: %v", c.name, got)
 		}
-		if got, err := db.RefusingGroups(t.Context(), bob, 10); err != nil || slices.Contains(got, pair) != (c.want != nil) {
+		if got, err := db.RefusingGroups(t.Context(), []protocol.UserID{bob}, 10); err != nil || slices.Contains(got, pair) != (c.want != nil) {
 			t.Errorf("%s: refusing groups: %v, %v", c.name, got, err)
 		}
 		open := func(members ...protocol.UserID) error {

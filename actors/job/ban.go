@@ -33,7 +33,7 @@ func (b BanCleanups) Begin(ctx context.Context, c persistence.BanCleanup) {
 	for {
 		found, deleted, err := b.deleteBatch(ctx, c)
 		if err != nil {
-			b.Log.Debug("a background job will delete the remaining messages of a banned user", "user", c.User, "error", err)
+			b.Log.Debug("a background job will delete the remaining messages of banned users", "community", c.Community, "error", err)
 		}
 		if found < protocol.MaxErased || deleted == 0 {
 			return

@@ -20,6 +20,7 @@ type Member struct {
 	// These never take away reading.
 	Pending  bool // the member has not accepted the community's rules
 	TimedOut bool
+	Held     bool // see protocol.Hold
 }
 
 // Channel is what decides about a channel for one user. The zero value is any public channel without overrides.
@@ -52,7 +53,7 @@ var (
 
 // CommunityActions returns what a member may do in the community itself. An instance owner needs no role.
 func CommunityActions(m Member) protocol.ActionSet {
-	if m.Pending && !m.InstanceOwner {
+	if (m.Pending || m.Held) && !m.InstanceOwner {
 		return m.granted().Without(pendingMask)
 	}
 	return m.granted()
@@ -102,6 +103,7 @@ func (d *decision) decide(m Member, c Channel) {
 		d.applyOverrides(m, c.Overrides)
 		d.removeIf(m.TimedOut, protocol.RuleTimeout, timeoutMask)
 		d.removeIf(m.Pending, protocol.RulePending, pendingMask)
+		d.removeIf(m.Held, protocol.RuleHold, pendingMask)
 	}
 	d.removeIf(c.Archived, protocol.RuleArchived, archiveMask)
 	d.removeIf(d.denied.Has(protocol.ActionReadChannel), protocol.RuleHidden, protocol.EveryAction())

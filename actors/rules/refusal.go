@@ -28,6 +28,8 @@ func CheckAccess(a *protocol.Access, action protocol.Action) *protocol.Error {
 		return ErrArchived
 	case a.Pending:
 		return ErrPending
+	case a.Hold.Until != 0:
+		return HoldRefusal(a.Hold)
 	case a.Denied.Has(action):
 		return protocol.Forbidden(protocol.ReasonDeniedInChannel, "You don't have permission to "+activityOf(action)+" in this channel")
 	}

@@ -46,12 +46,12 @@ func thenCloseRefusingGroups[Req, Rep any](op *protocol.Op[Req, Rep], userOf fun
 	})
 }
 
-// closeRefusingGroups makes the user's groups of two read again who may write, where somebody no longer may. It does not
+// closeRefusingGroups makes the users' groups of two read again who may write, where somebody no longer may. It does not
 // fail the request: a group that it misses reads that on its own within minutes (see package dm).
-func (s *Service) closeRefusingGroups(ctx context.Context, user protocol.UserID) {
+func (s *Service) closeRefusingGroups(ctx context.Context, users ...protocol.UserID) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), closeGroupsTimeout)
 	defer cancel()
-	groups, err := s.cfg.DB.RefusingGroups(ctx, user, maxGroupsClosed)
+	groups, err := s.cfg.DB.RefusingGroups(ctx, users, maxGroupsClosed)
 	var asks errgroup.Group
 	asks.SetLimit(groupsClosedAtOnce)
 	for _, id := range groups {
@@ -64,6 +64,6 @@ func (s *Service) closeRefusingGroups(ctx context.Context, user protocol.UserID)
 		err = asks.Wait()
 	}
 	if err != nil {
-		s.cfg.Log.Debug("some direct messages of a user stay open for a few more minutes", "user", user, "error", err)
+		s.cfg.Log.Debug("some direct messages stay open for a few more minutes", "users", len(users), "error", err)
 	}
 }

@@ -63,7 +63,7 @@ func invitesTo(community protocol.CommunityID, list []protocol.Invite) []protoco
 }
 
 // acceptInvite adds the caller to the communities that an invite leads to, and returns their ids. It skips communities
-// that have banned the caller. Repeated requests count as one use of the invite.
+// that have banned the caller or paused their invites. Repeated requests count as one use of the invite.
 func (s *Service) acceptInvite(c command[protocol.AcceptInvite]) (protocol.AcceptedInvite, error) {
 	accepted := protocol.AcceptedInvite{CommunityIDs: []protocol.CommunityID{}, Joined: []protocol.InviteOutcome{}, Skipped: []protocol.InviteOutcome{}}
 	communities, err := s.cfg.DB.AcceptInvite(c, c.Req.Code, c.Caller.UserID, now()) // checks bans, and counts the use
@@ -78,6 +78,10 @@ func (s *Service) acceptInvite(c command[protocol.AcceptInvite]) (protocol.Accep
 			accepted.Skipped = append(accepted.Skipped, outcome)
 		case community.Banned:
 			outcome.Reason = "banned"
+			accepted.Skipped = append(accepted.Skipped, outcome)
+			continue
+		case community.Paused:
+			outcome.Reason = "paused"
 			accepted.Skipped = append(accepted.Skipped, outcome)
 			continue
 		default:

@@ -1,6 +1,8 @@
 package service
 
 import (
+	"context"
+
 	"github.com/rookery-chat/rookery/actors/job"
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence"
@@ -17,16 +19,21 @@ func init() {
 	afterActor(protocol.ModerationLogs, (*Service).moderationLog)
 }
 
-// afterBan stops the user's direct messages to the members, and begins to delete the user's messages.
 func (s *Service) afterBan(c command[protocol.BanMember], reply *protocol.Moderated) (*protocol.Moderated, error) {
-	s.closeRefusingGroups(c, c.Req.UserID)
-	if since := c.Req.DeleteMessagesSince(now()); since != 0 {
-		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(c, persistence.BanCleanup{
-			Community: c.Req.CommunityID, User: c.Req.UserID, Moderator: c.Caller.UserID,
-			Reason: rules.TruncateReason(c.Req.Reason), Since: since,
-		})
-	}
+	s.beginBanCleanup(c, persistence.BanCleanup{
+		Community: c.Req.CommunityID, Users: []protocol.UserID{c.Req.UserID}, Moderator: c.Caller.UserID,
+		Reason: rules.TruncateReason(c.Req.Reason), Since: c.Req.DeleteMessagesSince(now()),
+	})
 	return reply, nil
+}
+
+// beginBanCleanup stops the direct messages of banned users to the members, and begins to delete their messages unless
+// cleanup.Since is 0.
+func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCleanup) {
+	s.closeRefusingGroups(ctx, cleanup.Users...)
+	if cleanup.Since != 0 {
+		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(ctx, cleanup)
+	}
 }
 
 func (s *Service) listMemberMutes(c command[protocol.ListMemberMutes], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {

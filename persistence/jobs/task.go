@@ -67,6 +67,7 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
 		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
 		{"report.expire", "5 * * * *", db.ExpireReports},
+		{"newcomer.sweep", "20 3 * * *", db.SweepNewcomers},
 		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
 		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
 		{"notification.sweep", "45 * * * *", Walk(db.SweepExcessNotifications)}, // all but each user's newest notifications

@@ -125,6 +125,7 @@ var eventRules = map[string]eventRule{
 
 	protocol.EventThreadReplyCountUpdated.Name: isNotOnDiscord,
 	protocol.EventDMGroupUpdated.Name:          isNotOnDiscord,
+	protocol.EventHoldChanged.Name:             isNotOnDiscord,
 	protocol.EventDMVoiceCallStarted.Name:      isNotOnDiscord,
 	protocol.EventDMVoiceCallDeclined.Name:     isNotOnDiscord,
 	protocol.EventDMVoiceUserJoined.Name:       isNotOnDiscord,

@@ -1,0 +1,98 @@
+package community
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const defaultReviewPeriod = time.Hour
+
+func (s *State) grantNewcomers(t turn.Turn, req protocol.ReviewNewcomers) (turn.Outcome, error) {
+	since := t.Now - milliseconds(defaultReviewPeriod)
+	if req.Minutes > 0 {
+		since = t.Now - 60*seconds(req.Minutes)
+	} else if raid := s.protection.LastRaid; raid != nil {
+		since = raid.Since
+	}
+	grant := &protocol.NewcomersGrant{Now: t.Now, Since: max(since, protocol.NewcomersSince(t.Now))}
+	for _, c := range s.channels {
+		if s.channelActions(t.Caller, c).Has(protocol.ActionReadMessage) {
+			grant.Channels = append(grant.Channels, c.ID)
+		}
+	}
+	return turn.Outcome{Reply: grant}, nil
+}
+
+// banRaiders is banMember for many newcomers. The lockdown goes on, because more raiders may be coming.
+func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, error) {
+	ban := persistence.RaidBan{
+		Act:   s.logEntry(t, protocol.UserID{}, protocol.LogBan, req.Reason),
+		Users: slices.DeleteFunc(slices.Clone(req.UserIDs), func(user protocol.UserID) bool { return !s.outranks(t.Caller, user) }),
+
+		DeleteMessagesSince: req.CleanupSince(t.Now),
+	}
+	var details protocol.LogDetails
+	if ban.DeleteMessagesSince != 0 {
+		details.DeleteMessageSeconds = int((t.Now-ban.DeleteMessagesSince)/seconds(60)+1) * 60 // the log shows whole minutes
+	}
+	ban.Act.Metadata = details.JSON()
+	if last := s.protection.LastRaid; last != nil {
+		ban.Raid = new(*last)
+		ban.Raid.UndoneAt = new(protocol.ValueOr(last.UndoneAt, t.Now))
+	}
+	return turn.AwaitResult(func(ctx context.Context) (persistence.BannedRaiders, error) {
+		return s.db.BanRaiders(ctx, t.Lease, ban)
+	}, func(t turn.Turn, banned persistence.BannedRaiders) (turn.Outcome, error) {
+		return s.raidersBanned(t, ban, banned)
+	})
+}
+
+// raidersBanned is memberRemoved for many users, with one request to each channel.
+func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persistence.BannedRaiders) (turn.Outcome, error) {
+	success := turn.Outcome{Reply: &protocol.BannedRaiders{UserIDs: banned.Users}}
+	if len(banned.Users) == 0 {
+		return success, nil
+	}
+	s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil
+	events := s.raidBanEvents(ban.Act, banned.Users)
+	members := slices.DeleteFunc(slices.Clone(banned.Users), func(user protocol.UserID) bool { return !s.roster.has(user) })
+	for _, user := range members {
+		events = append(events, s.forgetMember(t.Now, user)...)
+	}
+	left := s.leaveMessage(rules.Distinct(banned.Lost.Aliases))
+	out, err := s.invalidateAccess(t, banned.Users, replyIfAcknowledged(success), events...)
+	out.MoveSockets = []protocol.MoveSockets{{SocketsOf: protocol.CommunityTopic(s.id), Only: banned.Users, Leave: left.Topics()}}
+	for _, user := range members {
+		out.Messages = append(out.Messages, toUser(user, left))
+	}
+	if ban.Raid != nil {
+		out.Messages = append(out.Messages, s.closeRaidAlert(ban.Raid.ID, ban.Act.Moderator, protocol.ReportResolved))
+	}
+	return out, err
+}
+
+// raidBanEvents reports each ban to its member and to bots. Everyone else gets only the first, because clients reload
+// their lists after each.
+func (s *State) raidBanEvents(act persistence.ModerationAct, users []protocol.UserID) (events []protocol.Event) {
+	hasBots := s.hasBots()
+	for i, user := range users {
+		payload := protocol.UserBanned{CommunityID: s.id, UserID: user, ModeratorID: act.Moderator, Reason: act.Reason}
+		event := protocol.EventUserBanned.With(payload)
+		if s.roster.has(user) {
+			events = append(events, event.To(protocol.UserTopic(user)))
+		}
+		if i == 0 {
+			events = append(events, s.toMembers(event))
+		} else if hasBots {
+			payload.Reason = nil // a thousand long reasons would overflow a bot's queue
+			events = append(events, protocol.EventUserBanned.With(payload).ToBots(protocol.CommunityTopic(s.id)))
+		}
+	}
+	return events
+}

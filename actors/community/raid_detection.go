@@ -1,0 +1,163 @@
+package community
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
+
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	watchPeriod     = time.Hour // how long a newcomer's messages are compared, from when the newcomer can write
+	maxWatchedTexts = 256       // different texts; the one that was seen least recently is dropped
+	minRaidLetters  = 16        // shorter messages are likely to be greetings
+
+	// raidCooldown is the least time between two detections, so that a moderator can end a false alarm. Undoing a raid ends it.
+	raidCooldown   = 10 * time.Minute
+	raidRetryDelay = 5 * time.Second
+	raidCountDelay = 2 * time.Second // between two updates of an alert's number of accounts
+)
+
+// sighting is a newcomer's join or message.
+type sighting struct {
+	user         protocol.UserID
+	joinedAt, at protocol.Instant
+}
+
+func joinOf(n persistence.Newcomer) sighting { return sighting{n.User, n.JoinedAt, n.JoinedAt} }
+
+// wave has the latest sightings of one kind, one for each user.
+type wave []sighting
+
+// with returns the wave with a new sighting, without those before the window, and cut to the last limit.
+func (w wave) with(latest sighting, window protocol.Instant, limit int) wave {
+	w = slices.DeleteFunc(w, func(old sighting) bool { return old.user == latest.user || latest.at-old.at >= window })
+	w = append(w, latest)
+	return w[max(0, len(w)-limit):]
+}
+
+// raidDetector counts across users, because each account of a raid may stay below every limit for one user.
+type raidDetector struct {
+	joins      wave
+	texts      *simplelru.LRU[uint64, wave] // by fingerprint; nil until the first message
+	unstored   *protocol.Raid               // detected, and waiting for respondToRaid
+	isCountDue bool                         // a raidCountTimer is running
+}
+
+type (
+	raidResponseTimer struct{}
+	raidCountTimer    struct{}
+)
+
+// isWatched reports whether channels must report the messages of a newcomer.
+func isWatched(p persistence.RaidProtection, n persistence.Newcomer, now protocol.Instant) bool {
+	writesFrom := max(n.JoinedAt, holdUnder(p, n, n.JoinedAt).Until)
+	return p.Settings.MessageThreshold > 0 && !n.Released && now-writesFrom < milliseconds(watchPeriod)
+}
+
+func (s *State) watches(user protocol.UserID, now protocol.Instant) bool {
+	n, isNew := s.newcomers[user]
+	return isNew && isWatched(s.protection, n, now)
+}
+
+// recordNewcomer counts a join, which may be counted already. n is nil for members who aren't new, such as imported ones.
+func (s *State) recordNewcomer(n *persistence.Newcomer, now protocol.Instant) (timers []turn.Timer) {
+	if n == nil {
+		return nil
+	}
+	s.newcomers[n.User] = *n
+	d, settings := &s.detector, s.protection.Settings
+	if s.isRaidOngoing(now) && !d.isCountDue {
+		d.isCountDue, timers = true, []turn.Timer{{After: raidCountDelay, Msg: &raidCountTimer{}}}
+	}
+	if now-n.JoinedAt >= seconds(settings.WindowSeconds) {
+		return timers
+	}
+	d.joins = d.joins.with(joinOf(*n), seconds(settings.WindowSeconds), settings.JoinThreshold)
+	return append(timers, s.detectRaid(protocol.RaidOfJoins, d.joins, settings.JoinThreshold, now)...)
+}
+
+// recordNewcomerMessage counts a message, if its author is watched.
+func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Instant) []turn.Timer {
+	if isShortText := m.Letters > 0 && m.Letters < minRaidLetters; isShortText || !s.watches(m.Author, now) {
+		return nil
+	}
+	d, settings := &s.detector, s.protection.Settings
+	if d.texts == nil {
+		d.texts, _ = simplelru.NewLRU[uint64, wave](maxWatchedTexts, nil /* onEvict */) // never fails
+	}
+	similar, _ := d.texts.Get(m.Fingerprint)
+	similar = similar.with(sighting{m.Author, s.newcomers[m.Author].JoinedAt, now}, seconds(settings.WindowSeconds), settings.MessageThreshold)
+	d.texts.Add(m.Fingerprint, similar)
+	return s.detectRaid(protocol.RaidOfMessages, similar, settings.MessageThreshold, now)
+}
+
+func (s *State) isRaidOngoing(now protocol.Instant) bool {
+	r := s.protection.LastRaid
+	return r != nil && r.UndoneAt == nil && now-r.DetectedAt < milliseconds(raidCooldown)
+}
+
+// detectRaid returns the timer that starts the response, if a wave has reached its threshold.
+func (s *State) detectRaid(cause string, w wave, threshold int, now protocol.Instant) []turn.Timer {
+	if threshold == 0 || len(w) < threshold || s.detector.unstored != nil || s.isRaidOngoing(now) {
+		return nil
+	}
+	raid := &protocol.Raid{ID: protocol.NewID[protocol.AnyID](), Cause: cause, Since: now, DetectedAt: now}
+	if last := s.protection.LastRaid; last != nil && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(recentRaid) {
+		raid.ID, raid.Since = last.ID, last.Since // it goes on
+	}
+	for _, seen := range w {
+		raid.Since = min(raid.Since, seen.joinedAt)
+	}
+	s.detector = raidDetector{unstored: raid}
+	return []turn.Timer{{Msg: &raidResponseTimer{}}}
+}
+
+// respondToRaid stores a detected raid with its lockdown, and alerts the moderators. It runs again until that succeeds.
+func (s *State) respondToRaid(t turn.Turn, timer *raidResponseTimer) (turn.Outcome, error) {
+	if s.detector.unstored == nil || s.notFound {
+		return turn.Outcome{}, nil
+	}
+	p, until := s.protection, t.Now+seconds(s.protection.Settings.LockdownSeconds)
+	p.LastRaid = s.detector.unstored
+	if p.Settings.PauseInvites {
+		p.InvitesPausedUntil = max(p.InvitesPausedUntil, until)
+	}
+	if p.Settings.HoldNewcomers {
+		p = withHold(p, p.LastRaid.Since, max(p.HoldUntil, until), t.Now)
+	}
+	out, err := turn.Await(func(ctx context.Context) error {
+		return s.db.StoreRaidProtection(ctx, t.Lease, s.id, p)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		s.detector.unstored = nil
+		out, err := s.protectionChanged(t, p)
+		out.Messages = append(out.Messages, s.raidAlert(t.Now)...)
+		return out, err
+	})
+	out.Timers = []turn.Timer{{After: raidRetryDelay, Msg: timer}}
+	return out, err
+}
+
+func (s *State) updateRaidAlert(t turn.Turn, _ *raidCountTimer) (turn.Outcome, error) {
+	s.detector.isCountDue = false
+	return turn.Outcome{Messages: s.raidAlert(t.Now)}, nil
+}
+
+// raidAlert returns the message that raises or updates the alert about an ongoing raid, if there is one.
+func (s *State) raidAlert(now protocol.Instant) []turn.Message {
+	if !s.isRaidOngoing(now) {
+		return nil
+	}
+	alert := &protocol.RaidAlert{RaidID: s.protection.LastRaid.ID}
+	for _, n := range s.newcomers {
+		if n.JoinedAt >= s.protection.LastRaid.Since {
+			alert.Accounts++
+		}
+	}
+	return []turn.Message{s.alert(protocol.RaiseAlert{Raid: alert})}
+}

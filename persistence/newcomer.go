@@ -1,0 +1,111 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// isTrusted and heldUntil repeat holdOf of package community for the newcomer n with the account u. TestHolds compares them.
+var (
+	isTrusted = `(n.released OR u.role = 'OWNER' OR n.community_id IN (` + permittedCommunities("u.id", protocol.ActionKickUser) + `
+		UNION ALL ` + permittedCommunities("u.id", protocol.ActionUpdateCommunity) + `))`
+
+	// heldUntil is null or in the past if there is no hold.
+	heldUntil = `(SELECT greatest(CASE WHEN n.joined_at >= p.hold_since THEN p.hold_until END,
+			u.created_at + make_interval(secs => nullif(p.min_account_seconds, 0)),
+			n.joined_at + make_interval(secs => nullif(p.min_member_seconds, 0)))
+		FROM raid_protection p WHERE p.community_id = n.community_id AND NOT ` + isTrusted + `)`
+)
+
+const (
+	newcomerRows = `SELECT n.user_id, n.joined_at, u.created_at, n.released FROM newcomer n JOIN app_user u ON u.id = n.user_id`
+
+	// unbannedNewcomers are those of the community $1 at the time $2 who have joined since $3.
+	unbannedNewcomers = `FROM newcomer n WHERE n.community_id = $1 AND n.joined_at >= $3
+		AND NOT EXISTS (SELECT FROM community_ban b WHERE b.community_id = $1 AND b.user_id = n.user_id AND ` + isCurrentBan + `)`
+)
+
+var (
+	// putNewcomer records that the user $1 has joined the community $2, or all of their communities if that is null.
+	putNewcomer = query(`
+		INSERT INTO newcomer (community_id, user_id, joined_at)
+		SELECT community_id, user_id, joined_at FROM membership WHERE user_id = $1 AND community_id = coalesce($2, community_id)
+		ON CONFLICT (user_id, community_id) DO UPDATE SET joined_at = excluded.joined_at, released = false`)
+
+	selectNewcomer  = query(newcomerRows + ` WHERE n.community_id = $1 AND n.user_id = $2`)
+	selectNewcomers = query(newcomerRows + ` JOIN membership m USING (community_id, user_id)
+		WHERE n.community_id = $1 AND n.joined_at >= $2 ORDER BY n.joined_at`)
+
+	releaseNewcomers = query(`UPDATE newcomer SET released = true WHERE community_id = $1 AND user_id = ANY ($2)`)
+
+	sweepNewcomers = query(`
+		DELETE FROM newcomer WHERE (user_id, community_id) IN (
+			SELECT user_id, community_id FROM newcomer WHERE joined_at < $1 LIMIT $2 FOR UPDATE SKIP LOCKED)`)
+
+	countNewcomers = query(`SELECT count(*) ` + unbannedNewcomers)
+
+	// selectNewcomerReview looks at the messages in the channels $4.
+	selectNewcomerReview = query(`
+		SELECT ` + publicUserColumns + `, u.created_at, n.joined_at,
+			NOT EXISTS (SELECT FROM membership WHERE community_id = $1 AND user_id = u.id), ` + isTrusted + `,
+			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.search_text, 200)
+		FROM (SELECT * ` + unbannedNewcomers + ` ORDER BY n.joined_at, n.user_id LIMIT $5 OFFSET $6) AS n
+		JOIN app_user u ON u.id = n.user_id
+		LEFT JOIN LATERAL (
+			SELECT m.search_text, count(*) OVER () AS total FROM message m
+			WHERE m.author_id = u.id AND m.channel_id = ANY ($4) AND m.sent_at >= $3 AND m.deleted_at IS NULL AND ` + threadVisible + `
+				AND m.extra->'announces' IS NULL
+			ORDER BY m.sent_at DESC LIMIT 1
+		) AS latest ON true ORDER BY n.joined_at, n.user_id`)
+
+	// selectHeldFromAny returns whether a community of one of the users $2 holds the user $1, who may have left it. Friends
+	// don't count, nor do users who already have a DM with $1 or share another community.
+	selectHeldFromAny = query(`
+		WITH held AS MATERIALIZED (
+			SELECT n.community_id FROM newcomer n JOIN app_user u ON u.id = n.user_id
+			JOIN community c ON c.id = n.community_id AND c.deleted_at IS NULL WHERE n.user_id = $1 AND ` + heldUntil + ` > now())
+		SELECT EXISTS (SELECT FROM held JOIN membership m USING (community_id), app_user sender, app_user recipient
+			WHERE m.user_id = ANY ($2) AND m.user_id <> $1 AND sender.id = $1 AND recipient.id = m.user_id
+				AND NOT ` + areFriends("sender", "recipient") + `
+				AND NOT EXISTS (SELECT FROM direct_message_group_member own JOIN direct_message_group_member other USING (group_id)
+					WHERE own.user_id = $1 AND other.user_id = m.user_id)
+				AND NOT EXISTS (SELECT FROM membership own JOIN membership other USING (community_id)
+					JOIN community c ON c.id = own.community_id AND c.deleted_at IS NULL
+					WHERE own.user_id = $1 AND NOT own.pending AND other.user_id = m.user_id AND c.id NOT IN (TABLE held)))`)
+)
+
+// Newcomer is a person who has joined a community in the last protocol.NewcomerDays.
+type Newcomer struct {
+	User             protocol.UserID
+	JoinedAt         protocol.Instant
+	AccountCreatedAt protocol.Instant
+	Released         bool
+}
+
+// ReleaseNewcomers exempts members from holds.
+func (db *DB) ReleaseNewcomers(ctx context.Context, lease Lease, community protocol.CommunityID, users []protocol.UserID) error {
+	return db.fencedExec(ctx, lease, "release newcomers", releaseNewcomers, community, users)
+}
+
+// ReviewNewcomers reads a page of the answer to protocol.ReviewNewcomers.
+func (db *DB) ReviewNewcomers(
+	ctx context.Context, community protocol.CommunityID, g *protocol.NewcomersGrant, offset int,
+) (protocol.NewcomerReview, error) {
+	review := protocol.NewcomerReview{Since: g.Since}
+	b := &pgx.Batch{}
+	b.Queue(disableTableScans)
+	queueRowOrZero(b, &review.Total, countNewcomers, community, g.Now, g.Since)
+	queueList(b, &review.Newcomers, scanStruct[protocol.Newcomer], selectNewcomerReview, community, g.Now, g.Since, g.Channels,
+		protocol.MaxRaidAccounts, offset)
+	err := db.pool.SendBatch(ctx, b).Close()
+	return review, TranslateError(err, "review newcomers of "+community.String())
+}
+
+// SweepNewcomers deletes a batch of the rows that are too old. more reports whether there may be others.
+func (db *DB) SweepNewcomers(ctx context.Context, now protocol.Instant) (more bool, err error) {
+	tag, err := db.pool.Exec(ctx, sweepNewcomers, protocol.NewcomersSince(now), sweepBatch)
+	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep newcomers")
+}

@@ -1,0 +1,94 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const raidColumns = `join_threshold, message_threshold, window_seconds, pause_invites, hold_newcomers, lockdown_seconds,
+	min_account_seconds, min_member_seconds, invites_paused_until, hold_since, hold_until, last_raid`
+
+// invitesPaused is an SQL condition: the community c has paused its invites at a time, which is an SQL expression.
+func invitesPaused(at string) string {
+	return `EXISTS (SELECT FROM raid_protection p WHERE p.community_id = c.id AND p.invites_paused_until > ` + at + `)`
+}
+
+var (
+	selectRaidProtection = query(`SELECT ` + raidColumns + ` FROM raid_protection WHERE community_id = $1`)
+
+	putRaidProtection = query(`
+		INSERT INTO raid_protection (community_id, ` + raidColumns + `) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)
+		ON CONFLICT (community_id) DO UPDATE SET (` + raidColumns + `) = ($2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`)
+
+	// selectInvitePaused returns whether the invite $1 leads into communities, and all have paused their invites at the time $2.
+	selectInvitePaused = query(`
+		SELECT coalesce(bool_and(` + invitesPaused("$2") + `), false)
+		FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id WHERE d.invite_id = $1`)
+
+	// lockRaiders returns those of the users $2 who can be banned in bulk, and keeps their accounts from being deleted.
+	lockRaiders = query(`
+		SELECT u.id FROM newcomer n JOIN app_user u ON u.id = n.user_id
+		WHERE n.community_id = $1 AND n.user_id = ANY ($2) AND n.joined_at >= $3 AND u.role <> 'OWNER' AND u.leaving_at IS NULL
+		ORDER BY u.id FOR KEY SHARE OF u`)
+
+	// logRaidBans must run before putBans. It skips users who are banned permanently, so that a retry logs nothing.
+	logRaidBans = query(`
+		INSERT INTO moderation_log (id, community_id, target_user_id, moderator_id, action, reason, metadata, created_at)
+		SELECT gen_random_uuid(), $1, target, $3, $4, $5, $6, $7 FROM unnest($2::uuid[]) AS target
+		WHERE NOT EXISTS (SELECT FROM community_ban WHERE community_id = $1 AND user_id = target AND active AND expires_at IS NULL)`)
+
+	markRaidUndone = query(`UPDATE raid_protection SET last_raid = $2 WHERE community_id = $1`)
+)
+
+// RaidProtection is a community's row of the table raid_protection. The times may be in the past.
+type RaidProtection struct {
+	Settings           protocol.RaidSettings
+	InvitesPausedUntil protocol.Instant
+	HoldSince          protocol.Instant // those who joined at this time or later are held
+	HoldUntil          protocol.Instant
+	LastRaid           *protocol.Raid
+}
+
+// StoreRaidProtection replaces the row of a community.
+func (db *DB) StoreRaidProtection(ctx context.Context, lease Lease, community protocol.CommunityID, p RaidProtection) error {
+	s := p.Settings
+	return db.fencedExec(ctx, lease, "store raid protection", putRaidProtection, community, s.JoinThreshold, s.MessageThreshold,
+		s.WindowSeconds, s.PauseInvites, s.HoldNewcomers, s.LockdownSeconds, s.MinAccountSeconds, s.MinMemberSeconds,
+		p.InvitesPausedUntil, p.HoldSince, p.HoldUntil, p.LastRaid)
+}
+
+// RaidBan is the permanent ban of many newcomers.
+type RaidBan struct {
+	Act                 ModerationAct // without a target
+	Users               []protocol.UserID
+	DeleteMessagesSince protocol.Instant // as in BanTerms
+	Raid                *protocol.Raid   // becomes RaidProtection.LastRaid, unless nobody is banned
+}
+
+// BannedRaiders is the result of a RaidBan.
+type BannedRaiders struct {
+	Users []protocol.UserID
+	Lost  LostAccess // by any of them
+}
+
+// BanRaiders does what BanMember does, with the same number of statements for any number of users. It skips instance owners
+// and users who aren't newcomers.
+func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned BannedRaiders, err error) {
+	act := ban.Act
+	err = db.fencedTx(ctx, lease, "ban raiders", func(tx pgx.Tx) (err error) {
+		banned.Users, err = Collect(ctx, tx, pgx.RowTo[protocol.UserID], lockRaiders, act.Community, ban.Users, protocol.NewcomersSince(act.At))
+		if err != nil || len(banned.Users) == 0 {
+			return err
+		}
+		b := &pgx.Batch{}
+		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
+		b.Queue(putBans, act.Community, banned.Users, act.Moderator, act.Reason, act.At, nil /* forever */, ban.DeleteMessagesSince)
+		queueRemoval(b, act.Community, &banned.Lost, banned.Users...)
+		b.Queue(markRaidUndone, act.Community, ban.Raid)
+		return tx.SendBatch(ctx, b).Close()
+	})
+	return banned, err
+}

@@ -1,0 +1,211 @@
+package protocol
+
+// Limits of raid protection.
+const (
+	// NewcomerDays is how long after joining a user counts as a newcomer. Only newcomers can be held, reviewed or banned in bulk.
+	NewcomerDays = 30
+	// MaxRaidAccounts is the page size of ReviewNewcomers, and the largest number of users in BanRaiders and ReleaseMembers.
+	MaxRaidAccounts = 1000
+)
+
+// Refusals by raid protection.
+var (
+	ReasonInvitesPaused    = defineReason("INVITES_PAUSED")
+	ReasonMemberHeld       = defineReason("MEMBER_HELD")
+	ReasonMemberUnverified = defineReason("MEMBER_UNVERIFIED")
+	ReasonDMWhileHeld      = defineReason("DM_WHILE_HELD")
+
+	ErrInvitesPaused = Forbidden(ReasonInvitesPaused, "This community has paused its invites. Try again later")
+	ErrDMWhileHeld   = Forbidden(ReasonDMWhileHeld, "You can message the members of a community once you can take part in it")
+)
+
+// RaidSettings say how a community detects raids, how it responds, and how long new members wait. 0 turns a check off.
+type RaidSettings struct {
+	JoinThreshold    int `json:"joinThreshold"`    // this many users who join within the window are a raid
+	MessageThreshold int `json:"messageThreshold"` // so are this many new members who send similar messages within it
+	WindowSeconds    int `json:"windowSeconds"`
+
+	PauseInvites    bool `json:"pauseInvites"`    // when a raid is detected
+	HoldNewcomers   bool `json:"holdNewcomers"`   // likewise
+	LockdownSeconds int  `json:"lockdownSeconds"` // how long both last
+
+	MinAccountSeconds int `json:"minAccountSeconds"` // newcomers can only read until their account is this old
+	MinMemberSeconds  int `json:"minMemberSeconds"`  // and until they have been a member for this long
+}
+
+// DefaultRaidSettings turn everything off.
+var DefaultRaidSettings = RaidSettings{WindowSeconds: 60, LockdownSeconds: 3600}
+
+// Causes of a Raid.
+const (
+	RaidOfJoins    = "joins"
+	RaidOfMessages = "messages"
+)
+
+// Raid is a wave that a community has detected.
+type Raid struct {
+	ID         AnyID    `json:"id"`
+	Cause      string   `json:"cause" enum:"joins,messages"`
+	Since      Instant  `json:"since"` // when the first of its accounts joined
+	DetectedAt Instant  `json:"detectedAt"`
+	UndoneAt   *Instant `json:"undoneAt"` // when a moderator banned its accounts
+}
+
+// RaidProtection is the state of a community's raid protection.
+type RaidProtection struct {
+	Settings           RaidSettings `json:"settings"`
+	InvitesPausedUntil *Instant     `json:"invitesPausedUntil"` // null: invites work
+	HoldUntil          *Instant     `json:"holdUntil"`          // null: newcomers aren't held
+	LastRaid           *Raid        `json:"lastRaid"`
+}
+
+// Causes of a Hold.
+const (
+	HoldLockdown   = "lockdown"
+	HoldAccountAge = "accountAge"
+	HoldMemberAge  = "memberAge"
+)
+
+// Hold is a time during which a new member can only read. The zero value is no hold.
+type Hold struct {
+	Cause string  `json:"cause" enum:"lockdown,accountAge,memberAge"` // of several, the one that ends last
+	Until Instant `json:"until"`
+}
+
+// GetRaidProtection returns the RaidProtection of a community.
+type GetRaidProtection struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+}
+
+// UpdateRaidSettings changes the RaidSettings. The verification level also applies to newcomers who have already joined.
+type UpdateRaidSettings struct {
+	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	JoinThreshold     *int        `json:"joinThreshold" rule:"optional,max=1000,min=0,int"`
+	MessageThreshold  *int        `json:"messageThreshold" rule:"optional,max=1000,min=0,int"`
+	WindowSeconds     *int        `json:"windowSeconds" rule:"optional,max=3600,min=1,int"`
+	PauseInvites      *bool       `json:"pauseInvites" rule:"optional,bool"`
+	HoldNewcomers     *bool       `json:"holdNewcomers" rule:"optional,bool"`
+	LockdownSeconds   *int        `json:"lockdownSeconds" rule:"optional,max=604800,min=1,int"`
+	MinAccountSeconds *int        `json:"minAccountSeconds" rule:"optional,max=2592000,min=0,int"`
+	MinMemberSeconds  *int        `json:"minMemberSeconds" rule:"optional,max=604800,min=0,int"`
+}
+
+// SetLockdown pauses invites or holds newcomers for a time from now on, at most 7 days. 0 ends the pause or the hold.
+type SetLockdown struct {
+	CommunityID  CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	PauseSeconds *int        `json:"pauseSeconds" rule:"optional,max=604800,min=0,int"`
+	// A new hold includes those who joined in the last 10 minutes, or with a raid that was detected in the last hour.
+	HoldSeconds *int `json:"holdSeconds" rule:"optional,max=604800,min=0,int"`
+}
+
+// ReviewNewcomers lists the users who have joined recently and aren't banned, the earliest first.
+type ReviewNewcomers struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	// Minutes is how far back the list goes. By default it begins with the last raid, or else an hour ago.
+	Minutes int `query:"minutes" json:"minutes" rule:"queryOffset=0"`
+	Offset  int `query:"offset" json:"offset" rule:"queryOffset=0"`
+}
+
+// NewcomerReview is the answer to ReviewNewcomers.
+type NewcomerReview struct {
+	Since     Instant    `json:"since"`
+	Total     int        `json:"total"` // on all pages
+	Newcomers []Newcomer `json:"newcomers"`
+}
+
+// Newcomer is a user who has joined recently. Only messages in channels that the caller can read count.
+type Newcomer struct {
+	User             PublicUser `json:"user"`
+	AccountCreatedAt Instant    `json:"accountCreatedAt"`
+	JoinedAt         Instant    `json:"joinedAt"`
+	HasLeft          bool       `json:"hasLeft"`
+	IsTrusted        bool       `json:"isTrusted"` // a moderator, or released by one
+	HeldUntil        *Instant   `json:"heldUntil"`
+	MessageCount     int        `json:"messageCount"`
+	LastMessage      *string    `json:"lastMessage"` // its first 200 characters, in lower case
+}
+
+// ReleaseMembers ends the holds of members, including those of the verification level, until they join again.
+type ReleaseMembers struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
+}
+
+// BanRaiders bans newcomers permanently, in one transaction.
+type BanRaiders struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
+	Reason      *string     `json:"reason" rule:"optional,string"`
+	// Also deletes what they wrote in any channel since this time, but at most 30 days back.
+	DeleteMessagesSince *Instant `json:"deleteMessagesSince" rule:"optional,isoDate"`
+}
+
+// CleanupSince returns the time of the oldest messages that a ban at the time now deletes, or 0 if it deletes none.
+func (b BanRaiders) CleanupSince(now Instant) Instant {
+	if b.DeleteMessagesSince == nil {
+		return 0
+	}
+	return min(now, max(*b.DeleteMessagesSince, NewcomersSince(now)))
+}
+
+// NewcomersSince returns the earliest time of joining that makes a user a newcomer.
+func NewcomersSince(now Instant) Instant { return InstantOf(now.Time().AddDate(0, 0, -NewcomerDays)) }
+
+// BannedRaiders is the answer to BanRaiders.
+type BannedRaiders struct {
+	UserIDs []UserID `json:"userIds"` // without those who aren't newcomers, or whom the caller doesn't outrank
+}
+
+// Operations on raid protection.
+var (
+	RaidGet = Define[GetRaidProtection, RaidProtection](Operation{
+		Name: "raid.get", Method: "GET", Path: "/api/raid-protection/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+	})
+	RaidUpdateSettings = Define[UpdateRaidSettings, RaidProtection](Operation{
+		Name: "raid.updateSettings", Method: "PATCH", Path: "/api/raid-protection/{communityId}/settings",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
+	})
+	RaidSetLockdown = Define[SetLockdown, RaidProtection](Operation{
+		Name: "raid.setLockdown", Method: "PATCH", Path: "/api/raid-protection/{communityId}/lockdown",
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+	})
+	RaidReview = DefineGranted[ReviewNewcomers, NewcomersGrant, NewcomerReview](Operation{
+		Name: "raid.review", Method: "GET", Path: "/api/raid-protection/{communityId}/newcomers",
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+	})
+	RaidRelease = Define[ReleaseMembers, None](Operation{
+		Name: "raid.release", Method: "POST", Path: "/api/raid-protection/{communityId}/release", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+	})
+	RaidBan = Define[BanRaiders, BannedRaiders](Operation{
+		Name: "raid.ban", Method: "POST", Path: "/api/raid-protection/{communityId}/ban", Status: 200,
+		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser,
+	})
+)
+
+// EventHoldChanged goes to members whose Hold has changed, or to all members if those are many. A hold expires without it.
+var EventHoldChanged = DefineEvent[HoldChanged]("holdChanged")
+
+// HoldChanged is the payload of the event holdChanged.
+type HoldChanged struct {
+	CommunityID CommunityID `json:"communityId"`
+}
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*GetRaidProtection) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*UpdateRaidSettings) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*SetLockdown) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ReviewNewcomers) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*ReleaseMembers) NeedsCurrentRelease() bool { return true }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*BanRaiders) NeedsCurrentRelease() bool { return true }
