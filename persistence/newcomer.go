@@ -96,7 +96,6 @@ func (db *DB) ReviewNewcomers(
 ) (protocol.NewcomerReview, error) {
 	review := protocol.NewcomerReview{Since: g.Since}
 	b := &pgx.Batch{}
-	b.Queue(disableTableScans)
 	queueRowOrZero(b, &review.Total, countNewcomers, community, g.Now, g.Since)
 	queueList(b, &review.Newcomers, scanStruct[protocol.Newcomer], selectNewcomerReview, community, g.Now, g.Since, g.Channels,
 		protocol.MaxRaidAccounts, offset)

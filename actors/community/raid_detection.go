@@ -108,7 +108,7 @@ func (s *State) detectRaid(cause string, w wave, threshold int, now protocol.Ins
 		return nil
 	}
 	raid := &protocol.Raid{ID: protocol.NewID[protocol.AnyID](), Cause: cause, Since: now, DetectedAt: now}
-	if last := s.protection.LastRaid; last != nil && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(recentRaid) {
+	if last := s.protection.LastRaid; last != nil && last.UndoneAt == nil && now-last.DetectedAt < milliseconds(2*raidCooldown) {
 		raid.ID, raid.Since = last.ID, last.Since // it goes on
 	}
 	for _, seen := range w {

@@ -129,6 +129,7 @@ var screens = []screen{
 	{"roles", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/roles", "Assign role to")(p) }, pane},
 	{"role order", clickControls("Always last", "Reorder roles"), dialog},
 	{"new members", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/joining", "Rules")(p) }, pane},
+	{"raid protection", openPath("C/settings/raids", "Account created"), pane},
 	{"members of the community", openPath("C/settings/members", "oskar"), pane},
 	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},

@@ -1,10 +1,11 @@
 import { Composer } from "../composer/composer";
-import { PendingNotice, TimeoutNotice } from "../manage/notice";
+import { HoldNotice, PendingNotice, TimeoutNotice } from "../manage/notice";
 import { openDialog } from "../manage/open";
 import { Boundary } from "../parts/boundary";
 import { lazily } from "../parts/lazily";
 import { isBlocked } from "../state/block";
 import { hasBots } from "../state/bot-answer";
+import { holdIn } from "../state/community-permission";
 import { groupOf, nameOfGroup, othersIn } from "../state/group";
 import { isPendingIn } from "../state/joining";
 import { lacks } from "../state/permission";
@@ -35,6 +36,7 @@ export function Dock({ messages, communityId, name }: Props) {
   const channel = communityId ? { id: where.id, communityId } : undefined;
   if (communityId && isPendingIn(communityId)) return <PendingNotice communityId={communityId} />;
   if (communityId && timeoutIn(communityId)) return <TimeoutNotice communityId={communityId} />;
+  if (communityId && holdIn(communityId)) return <HoldNotice communityId={communityId} />;
   if (channel && lacks("CREATE_MESSAGE", channel)) return <ReadOnlyNote channel={channel} />;
   if (group && !group.isGroup && othersIn(group).some(isBlocked))
     return <Note>{`${text.people.youBlocked(nameOfGroup(where.id))} ${text.trouble.noWriting}`}</Note>;

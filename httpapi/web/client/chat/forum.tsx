@@ -1,6 +1,6 @@
 import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings } from "lucide";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { PendingNotice, TimeoutNotice } from "../manage/notice";
+import { HoldNotice, PendingNotice, TimeoutNotice } from "../manage/notice";
 import { openDialog } from "../manage/open";
 import { Nest } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
@@ -12,6 +12,7 @@ import { Select } from "../parts/select";
 import { toastFailure } from "../parts/toast";
 import { useLoad, useSettled } from "../parts/use-load";
 import { isBlocked } from "../state/block";
+import { holdIn } from "../state/community-permission";
 import { isPendingIn } from "../state/joining";
 import { onKeys } from "../state/key";
 import { panel } from "../state/panel";
@@ -159,6 +160,7 @@ export function Forum({ channel, forum, messages }: Props) {
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys only move between the links inside */}
       <div class={css.scroller} onKeyDown={listKeys}>
         {isPendingIn(communityId) && <PendingNotice communityId={communityId} />}
+        {holdIn(communityId) && <HoldNotice communityId={communityId} />}
         {timeoutIn(communityId) && <TimeoutNotice communityId={communityId} />}
         {forum.guidelines && !q && (
           <details class={css.guidelines}>

@@ -6,6 +6,7 @@ import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { channelOf } from "../state/channel";
+import { holdIn } from "../state/community-permission";
 import { conversationOf } from "../state/conversation";
 import { isPendingIn } from "../state/joining";
 import { me } from "../state/me";
@@ -37,7 +38,15 @@ const withEmoji = (question: string) =>
 /** Whether the user may vote and end polls in a conversation. Voting needs no permission. */
 function mayTakePart({ channelId }: Message): boolean {
   const channel = channelOf(channelId ?? "");
-  return !channel || !(channel.archivedAt || timeoutIn(channel.communityId) || isPendingIn(channel.communityId));
+  return (
+    !channel ||
+    !(
+      channel.archivedAt ||
+      timeoutIn(channel.communityId) ||
+      isPendingIn(channel.communityId) ||
+      holdIn(channel.communityId)
+    )
+  );
 }
 
 function mayEnd(message: Message): boolean {

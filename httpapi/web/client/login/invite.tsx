@@ -34,7 +34,8 @@ export function InviteCard({ code, children }: Props) {
   if (!invite && !failure) return null;
   if (!invite || !isUsable(invite)) return <InvalidInvite failure={failure} />;
   const { createdBy, defaultCommunities } = invite;
-  const first = defaultCommunities.find(({ community }) => community);
+  const open = defaultCommunities.find(({ community }) => community && !community.invitesPaused);
+  const first = open ?? defaultCommunities.find(({ community }) => community);
   const { name = instance.value?.name ?? "", description, memberCount, avatarLink } = first?.community ?? {};
   return (
     <Card>
@@ -52,7 +53,14 @@ export function InviteCard({ code, children }: Props) {
         {description && <p class={css.about}>{description}</p>}
         {memberCount !== undefined && <p class={css.members}>{start.members(memberCount)}</p>}
       </header>
-      {children(name, invite)}
+      {first?.community?.invitesPaused ? (
+        <>
+          <p role="status">{start.invitesPaused}</p>
+          <Alternative question={start.alreadyMember} answer={start.openApp} onClick={() => go("/")} />
+        </>
+      ) : (
+        children(name, invite)
+      )}
     </Card>
   );
 }

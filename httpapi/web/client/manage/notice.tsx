@@ -31,3 +31,6 @@ export const PendingNotice = lazily(() => import("./welcome").then((part) => par
 
 /** Replaces the text box while the user is timed out. */
 export const TimeoutNotice = lazily(() => import("./timeout-notice").then((part) => part.TimeoutNotice));
+
+/** Replaces the text box while the user has to wait as a new member. */
+export const HoldNotice = lazily(() => import("./hold-notice").then((part) => part.HoldNotice));

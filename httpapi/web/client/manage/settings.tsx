@@ -27,6 +27,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   bots: lazily(() => import("./bots").then((part) => part.CommunityBots)),
   invites: Invites,
   automod: lazily(() => import("./automod").then((part) => part.AutoMod)),
+  raids: lazily(() => import("./raids").then((part) => part.Raids)),
   bans: Bans,
   log: lazily<{ communityId: string }>(() => import("./audit-log").then((part) => part.AuditLog)),
 };

@@ -5,6 +5,7 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { communityOf } from "../state/community";
+import { holdIn } from "../state/community-permission";
 import { hasJustJoined, isPendingIn, joiningOf, setPending } from "../state/joining";
 import { roleSummaries, selfAssignableRoles } from "../state/member-role";
 import { joining } from "../text/joining";
@@ -67,7 +68,9 @@ const greeted = new Set<string>();
 
 /** Opens the dialog, unless it would have nothing for the user to do. */
 export function Greeting({ communityId }: Props) {
-  const hasTask = isPendingIn(communityId) || roleSummaries(communityId).value?.some((role) => role.selfAssignable);
+  const hasTask =
+    isPendingIn(communityId) ||
+    roleSummaries(communityId).value?.some((role) => role.selfAssignable && !holdIn(communityId));
   useEffect(() => {
     if (hasTask === undefined) return;
     hasJustJoined.value = false;

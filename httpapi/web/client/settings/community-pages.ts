@@ -14,6 +14,7 @@ const permissionsByPage = {
   bots: ["UPDATE_COMMUNITY"],
   invites: ["CREATE_INVITE"],
   automod: ["UPDATE_COMMUNITY"],
+  raids: ["KICK_USER"],
   bans: ["VIEW_BAN_LIST"],
   log: ["VIEW_MODERATION_LOGS"],
 } satisfies Record<string, Action[]>;

@@ -8,6 +8,7 @@ import {
   MessageSquareText,
   ScrollText,
   ShieldCheck,
+  Siren,
   Smile,
   Tags,
   Ticket,
@@ -28,6 +29,7 @@ const icons: Record<ManagePage, IconNode> = {
   bots: Bot,
   invites: Ticket,
   automod: ShieldCheck,
+  raids: Siren,
   bans: Ban,
   log: ScrollText,
 };

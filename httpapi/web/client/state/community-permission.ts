@@ -9,7 +9,7 @@ import { route } from "./route";
 // The server computes what the user may do in a community and in each of its channels. Only the answers that the page
 // shows are kept up to date; the others load again when they are read.
 
-export interface Permissions extends Pick<CommunityPermissions, "actions" | "onlineCount"> {
+export interface Permissions extends Pick<CommunityPermissions, "actions" | "onlineCount" | "hold"> {
   channels: ReadonlyMap<string, ChannelPermissions>;
 }
 
@@ -18,15 +18,31 @@ const byChannel = (answer: CommunityPermissions): Permissions => ({
   channels: new Map(answer.channels.map((channel) => [channel.channelId, channel])),
 });
 
+const holdTimers = new Map<string, number>();
+
+/** No event reports that a hold has expired. The limits of the delay allow for a wrong clock. */
+function reloadAfterHold(answer: CommunityPermissions) {
+  const { communityId, hold } = answer;
+  clearTimeout(holdTimers.get(communityId));
+  if (hold) {
+    const delay = Math.min(300_000, Math.max(2000, Date.parse(hold.until) - Date.now() + 500));
+    holdTimers.set(communityId, setTimeout(reloadPermissions, delay, communityId));
+  }
+  return answer;
+}
+
 const own = resource<Permissions>({
   subject: "permissions",
   load: (communityId) =>
-    read("permission.mine", { communityId }).then(byChannel, async (failure: Failure) => {
-      if (failure.temporary) throw failure;
-      // A node of an older release knows only roles.
-      const { roles } = await read("role.mine", { communityId });
-      return { actions: roles.flatMap((role) => role.actions), onlineCount: 0, channels: new Map() };
-    }),
+    read("permission.mine", { communityId }).then(
+      (answer) => byChannel(reloadAfterHold(answer)),
+      async (failure: Failure) => {
+        if (failure.temporary) throw failure;
+        // A node of an older release knows only roles.
+        const { roles } = await read("role.mine", { communityId });
+        return { actions: roles.flatMap((role) => role.actions), onlineCount: 0, channels: new Map() };
+      },
+    ),
 });
 
 /** By "<community> <role>". */
@@ -47,6 +63,9 @@ export const isViewedAsRole = (communityId: string) => viewedRole.value?.communi
 /** What the page offers in a community: the user's own permissions, or those of the viewed role. */
 export const permissionsIn = (communityId: string) =>
   isViewedAsRole(communityId) ? ofRoles.at(`${communityId} ${viewedRole.value?.role.id}`) : own.at(communityId);
+
+/** Why the user can only read as a new member of a community, if that is so. */
+export const holdIn = (communityId: string) => permissionsIn(communityId).value?.hold;
 
 /** The channels whose permissions are about to load again, by community; `wholeCommunity` stands for all. */
 const outdated = new Map<string, { ids: Set<string>; timer: number }>();
@@ -119,6 +138,7 @@ on("channelDeleted", ({ communityId, channelId }) => {
     return { ...all, channels };
   });
 });
+on("holdChanged", reloadSoon);
 on("roleUpdated", reloadSoon);
 on("roleDeleted", (event) => {
   if (viewedRole.peek()?.role.id === event.roleId) viewedRole.value = undefined;

@@ -20,6 +20,7 @@ export const manage: Texts["manage"] = {
     members: "Mitglieder",
     joining: "Neue Mitglieder",
     automod: "AutoMod",
+    raids: "Raid-Schutz",
     groups: "Gruppen",
     emoji: "Emojis",
     bots: "Bots",

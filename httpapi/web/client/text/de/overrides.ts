@@ -87,6 +87,7 @@ export const overrides: typeof english = {
     implied: "Braucht ein Recht, das eine Ausnahme verbietet",
     timeout: "Das Mitglied hat eine Auszeit",
     pending: "Das Mitglied hat die Regeln nicht akzeptiert",
+    hold: "Das Mitglied ist neu und muss noch warten",
     archived: "Der Kanal ist archiviert",
     hidden: "Das Mitglied darf den Kanal nicht sehen",
     private: "Das Mitglied ist nicht in diesem privaten Kanal",

@@ -73,6 +73,10 @@ export const reasons: ReasonTexts = {
   AUTOMOD_BLOCKED: ({ autoMod }) =>
     `Von AutoMod blockiert: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
   TOO_MANY_AUTOMOD_RULES: "Eine Community kann bis zu 20 AutoMod-Regeln haben.",
+  INVITES_PAUSED: "Diese Community hat Einladungen pausiert. Behalte deinen Link und versuche es später noch einmal.",
+  MEMBER_HELD: "Neue Mitglieder müssen gerade warten. Vorerst kannst du nur lesen.",
+  MEMBER_UNVERIFIED: "Bis zum Ende der Wartezeit kannst du in dieser Community nur lesen.",
+  DM_WHILE_HELD: "Mitgliedern dieser Community kannst du erst nach deiner Wartezeit schreiben.",
   UPGRADE_IN_PROGRESS: "Der Server wird gerade aktualisiert. Versuche es danach noch einmal.",
   CHANNEL_NAME_TAKEN:
     "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",

@@ -19,6 +19,7 @@ export const manage = {
     members: "Members",
     joining: "New members",
     automod: "AutoMod",
+    raids: "Raid protection",
     groups: "Mention groups",
     emoji: "Emoji",
     bots: "Bots",

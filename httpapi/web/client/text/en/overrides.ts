@@ -85,6 +85,7 @@ export const overrides = {
     implied: "Requires a permission that an override denies",
     timeout: "They're timed out",
     pending: "They haven't accepted the rules",
+    hold: "They have to wait as a new member",
     archived: "The channel is archived",
     hidden: "They can't view the channel",
     private: "They aren't a member of this private channel",

@@ -1,0 +1,65 @@
+import { useState } from "preact/hooks";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toast } from "../parts/toast";
+import { explain } from "../text/failure";
+import { moment } from "../text/format";
+import { manage } from "../text/managing";
+import { raids } from "../text/raids";
+import { command } from "../wire/connection";
+import * as css from "./page.module.css";
+import { inBatches } from "./raid-selection";
+import { ReasonField } from "./reason";
+
+interface Props {
+  communityId: string;
+  userIds: string[];
+  /** The start of the reviewed period. */
+  since: string;
+  onDone: () => void;
+  onClose: () => void;
+}
+
+/** The dialog that bans the selected accounts and deletes their messages. */
+export default function BanRaiders({ communityId, userIds, since, onDone, onClose }: Props) {
+  const [reason, setReason] = useState(raids.banReason);
+  const [deletes, setDeletes] = useState(true);
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    setBusy(true);
+    const terms = { communityId, reason: reason.trim() || undefined, deleteMessagesSince: deletes ? since : undefined };
+    try {
+      let banned = 0;
+      for (const batch of inBatches(userIds))
+        banned += (await command("raid.ban", { ...terms, userIds: batch })).userIds.length;
+      onClose();
+      onDone();
+      const skipped = userIds.length - banned;
+      toast(skipped ? `${raids.banned(banned)} ${raids.skipped(skipped)}` : raids.banned(banned));
+    } catch (failure) {
+      setError(explain(failure));
+      setBusy(false);
+    }
+  };
+  const action = raids.banCount(userIds.length);
+  return (
+    <Dialog title={`${action}?`} onClose={onClose}>
+      <form class={css.form} onSubmit={submit}>
+        <p class={css.lead}>{raids.banNote}</p>
+        <Rows>
+          <SwitchRow
+            label={raids.deleteMessages}
+            hint={raids.deleteHint(moment(since))}
+            checked={deletes}
+            onChange={setDeletes}
+          />
+        </Rows>
+        <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
+        <SubmitActions label={action} kind="danger" disabled={busy} onCancel={onClose} />
+      </form>
+    </Dialog>
+  );
+}

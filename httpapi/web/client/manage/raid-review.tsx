@@ -1,0 +1,156 @@
+import { RefreshCw } from "lucide";
+import { useState } from "preact/hooks";
+import { Avatar } from "../parts/avatar";
+import { Button, IconButton } from "../parts/button";
+import { TextField } from "../parts/field";
+import { LoadError } from "../parts/load-error";
+import { memo } from "../parts/memo";
+import { SelectField } from "../parts/select";
+import { toast, toastFailure } from "../parts/toast";
+import { usePages } from "../parts/use-load";
+import { mayInCommunity } from "../state/permission";
+import { nameOf } from "../state/user";
+import { brief } from "../text/format";
+import { manage } from "../text/managing";
+import { raids } from "../text/raids";
+import { command, read } from "../wire/connection";
+import type { Newcomer, RaidProtection } from "../wire/types";
+import { formatDuration } from "./duration";
+import { reportModerated } from "./moderated";
+import { openDialog } from "./open";
+import * as page from "./page.module.css";
+import * as css from "./raid-review.module.css";
+import { inBatches, openRaid, suspectsOf } from "./raid-selection";
+
+/** In minutes. */
+const periods = [10, 60, 1440, 7 * 1440, 30 * 1440];
+const sinceLastRaid = 0;
+
+/** The recent joins, of which a moderator bans or releases many at once. Only rows that match the search are affected. */
+export function RaidReview({ communityId, protection }: { communityId: string; protection: RaidProtection }) {
+  const { lastRaid, holdUntil, settings } = protection;
+  const raid = openRaid(protection);
+  const [chosenPeriod, setPeriod] = useState<number>();
+  const minutes = chosenPeriod ?? (raid ? sinceLastRaid : 60);
+  const [query, setQuery] = useState("");
+  /** Once the moderator has changed the selection, accounts that appear later aren't added to it. */
+  const [chosen, setChosen] = useState<ReadonlySet<string>>();
+  const key = JSON.stringify([minutes, lastRaid, holdUntil, settings]);
+  const { rows, source, more } = usePages("members", key, async (offset = "0") => {
+    const { newcomers, since, total } = await read("raid.review", { communityId, minutes, offset: Number(offset) });
+    const end = Number(offset) + newcomers.length;
+    return { rows: newcomers.map((row) => ({ ...row, since })), next: end < total ? `${end}` : undefined };
+  });
+  const since = rows?.[0]?.since ?? "";
+  const selection = chosen ?? (rows && raid?.since === since ? suspectsOf(raid, rows) : new Set<string>());
+  const shown = rows?.filter((row) => matches(row, query)) ?? [];
+  const shownIds = shown.map(({ user }) => user.id);
+  const userIds = shownIds.filter((id) => selection.has(id));
+  const select = (ids: string[], isSelected: boolean) => {
+    const next = new Set(selection);
+    for (const id of ids) next[isSelected ? "add" : "delete"](id);
+    setChosen(next);
+  };
+  const onDone = () => {
+    select(userIds, false);
+    setPeriod(minutes);
+    source.invalidate();
+    reportModerated({ communityId });
+  };
+  const release = async () => {
+    for (const batch of inBatches(userIds)) await command("raid.release", { communityId, userIds: batch });
+    toast(raids.released);
+  };
+  const ban = () => openDialog(() => import("./raid-ban"), { communityId, userIds, since, onDone });
+  return (
+    <section class={page.section}>
+      <h2>{raids.review}</h2>
+      <div class={css.filters}>
+        <TextField
+          name="query"
+          type="search"
+          label={raids.filter}
+          value={query}
+          autocomplete="off"
+          onInput={(event) => setQuery(event.currentTarget.value)}
+        />
+        <SelectField
+          label={raids.period}
+          options={(lastRaid ? [sinceLastRaid, ...periods] : periods).map((period) => ({
+            value: `${period}`,
+            name: period ? formatDuration(period * 60) : raids.lastRaid,
+          }))}
+          value={`${minutes}`}
+          onChange={(period) => setPeriod(Number(period))}
+        />
+        <IconButton icon={RefreshCw} label={raids.refresh} onClick={() => source.retry()} />
+      </div>
+      <LoadError of={source} />
+      {rows && shown.length === 0 && <p class={page.note}>{raids.noJoins}</p>}
+      {shown.length > 0 && (
+        <>
+          <div class={css.actions}>
+            <label>
+              <input
+                type="checkbox"
+                aria-label={raids.selectAll}
+                checked={userIds.length === shown.length}
+                onChange={(event) => select(shownIds, event.currentTarget.checked)}
+              />
+              <span role="status">{raids.selected(userIds.length, shown.length)}</span>
+            </label>
+            <Button disabled={userIds.length === 0} onClick={() => release().then(onDone, toastFailure)}>
+              {raids.release}
+            </Button>
+            {mayInCommunity("BAN_USER", communityId) && (
+              <Button kind="danger" disabled={userIds.length === 0} onClick={ban}>
+                {raids.ban}
+              </Button>
+            )}
+          </div>
+          <div class={css.list}>
+            {shown.map((row) => (
+              <label key={row.user.id}>
+                <input
+                  type="checkbox"
+                  aria-label={raids.select(row.user.username)}
+                  checked={selection.has(row.user.id)}
+                  onChange={(event) => select([row.user.id], event.currentTarget.checked)}
+                />
+                <Account of={row} />
+              </label>
+            ))}
+          </div>
+        </>
+      )}
+      {more && <Button onClick={more}>{manage.showMore}</Button>}
+    </section>
+  );
+}
+
+const matches = ({ user, lastMessage }: Newcomer, query: string) =>
+  [user.username, user.displayName, lastMessage].some((text) =>
+    text?.toLowerCase().includes(query.trim().toLowerCase()),
+  );
+
+const Account = memo(({ of: row }: { of: Newcomer }) => {
+  const { user } = row;
+  const status = row.hasLeft ? raids.left : row.isTrusted ? raids.trusted : row.heldUntil && raids.held;
+  const facts = [
+    nameOf(user) !== user.username && user.username,
+    raids.joined(brief(row.joinedAt)),
+    raids.created(brief(row.accountCreatedAt)),
+    raids.messages(row.messageCount),
+  ];
+  return (
+    <>
+      <Avatar user={user} size="small" />
+      <span class={css.account}>
+        <b>{nameOf(user)}</b>
+        <small>{facts.filter(Boolean).join(" · ")}</small>
+        {row.lastMessage && <q>{row.lastMessage}</q>}
+      </span>
+      {status && <span class={page.tag}>{status}</span>}
+    </>
+  );
+});

@@ -1,0 +1,26 @@
+import type { Newcomer, Raid, RaidProtection } from "../wire/types";
+
+/** After this time, in ms, a raid that no one has undone was probably a false alarm. */
+const raidLifetime = 3 * 86_400_000;
+/** A wave has ended when no one has joined for this long, in ms. */
+const longestGap = 120_000;
+
+/** The raid that is waiting for a moderator, if any. */
+export const openRaid = ({ lastRaid: raid }: RaidProtection) =>
+  raid && !raid.undoneAt && Date.now() - Date.parse(raid.detectedAt) < raidLifetime ? raid : undefined;
+
+/** The IDs of those who joined with a raid. The list must begin with the raid, and be in the order of joining. */
+export function suspectsOf(raid: Pick<Raid, "detectedAt">, newcomers: readonly Newcomer[]): Set<string> {
+  const suspects = new Set<string>();
+  let end = Date.parse(raid.detectedAt);
+  for (const { user, joinedAt, isTrusted } of newcomers) {
+    if (Date.parse(joinedAt) - end > longestGap) break;
+    end = Math.max(end, Date.parse(joinedAt));
+    if (!isTrusted) suspects.add(user.id);
+  }
+  return suspects;
+}
+
+/** Splits IDs into lists that fit into one request. */
+export const inBatches = (ids: string[], size = 1000) =>
+  Array.from({ length: Math.ceil(ids.length / size) }, (_, i) => ids.slice(i * size, (i + 1) * size));

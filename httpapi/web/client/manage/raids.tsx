@@ -1,0 +1,96 @@
+import { ShieldAlert } from "lucide";
+import { useEffect, useState } from "preact/hooks";
+import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
+import { mayInCommunity } from "../state/permission";
+import { moment } from "../text/format";
+import { manage } from "../text/managing";
+import { raids } from "../text/raids";
+import { command } from "../wire/connection";
+import type { RaidProtection } from "../wire/types";
+import { useReloadWhenModerated } from "./moderated";
+import * as notice from "./notice.module.css";
+import * as css from "./page.module.css";
+import { RaidReview } from "./raid-review";
+import { openRaid } from "./raid-selection";
+import { lockdownDurations, NumberRow, RaidSettingsForm } from "./raid-settings";
+
+/** No event reports that a lockdown has begun or ended. In ms. */
+const pollInterval = 15_000;
+
+/** The page on which moderators stop a raid, undo it, and prepare for the next. */
+export function Raids({ communityId }: { communityId: string }) {
+  const source = useRead("settings", "raid.get", { communityId });
+  useReloadWhenModerated(communityId, source);
+  useEffect(() => {
+    const timer = setInterval(() => source.invalidate(), pollInterval);
+    return () => clearInterval(timer);
+  }, [source]);
+  const protection = source.value;
+  if (!protection) return <LoadError of={source} />;
+  const raid = openRaid(protection);
+  const props = { communityId, protection, onChange: (changed: RaidProtection) => source.set(changed) };
+  return (
+    <>
+      {raid && (
+        <div class={notice.timeout} role="status">
+          <Icon of={ShieldAlert} />
+          <p>
+            <b>{raids.detected(moment(raid.detectedAt))}</b> {raids.causes[raid.cause]}
+          </p>
+        </div>
+      )}
+      <Lockdown {...props} />
+      <RaidReview communityId={communityId} protection={protection} />
+      {mayInCommunity("UPDATE_COMMUNITY", communityId) && <RaidSettingsForm {...props} />}
+    </>
+  );
+}
+
+export interface ProtectionProps {
+  communityId: string;
+  protection: RaidProtection;
+  onChange: (protection: RaidProtection) => void;
+}
+
+function Lockdown({ communityId, protection, onChange }: ProtectionProps) {
+  const { invitesPausedUntil, holdUntil, settings } = protection;
+  const [duration, setDuration] = useState(settings.lockdownSeconds);
+  const change = (seconds: { pauseSeconds?: number; holdSeconds?: number }) =>
+    command("raid.setLockdown", { communityId, ...seconds }).then(onChange, (failure) => {
+      toastFailure(failure);
+      onChange({ ...protection }); // moves the switch back
+    });
+  const changeDuration = (seconds: number) => {
+    setDuration(seconds);
+    if (invitesPausedUntil || holdUntil)
+      void change({
+        pauseSeconds: invitesPausedUntil ? seconds : undefined,
+        holdSeconds: holdUntil ? seconds : undefined,
+      });
+  };
+  return (
+    <section class={css.section}>
+      <h2>{raids.lockdown}</h2>
+      <Rows>
+        <SwitchRow
+          label={raids.pauseInvites}
+          hint={invitesPausedUntil ? manage.until(moment(invitesPausedUntil)) : raids.pauseHint}
+          checked={!!invitesPausedUntil}
+          onChange={(isOn) => change({ pauseSeconds: isOn ? duration : 0 })}
+        />
+        <SwitchRow
+          label={raids.hold}
+          hint={holdUntil ? manage.until(moment(holdUntil)) : raids.holdHint}
+          checked={!!holdUntil}
+          onChange={(isOn) => change({ holdSeconds: isOn ? duration : 0 })}
+        />
+        <NumberRow label={raids.duration} choices={lockdownDurations} value={duration} onChange={changeDuration} />
+      </Rows>
+    </section>
+  );
+}

@@ -1,0 +1,23 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { inBatches, suspectsOf } from "../manage/raid-selection";
+import type { Newcomer } from "../wire/types";
+
+const at = (minute: number) => new Date(minute * 60_000).toISOString();
+const joined = (id: string, minute: number, isTrusted = false) =>
+  ({ user: { id }, joinedAt: at(minute), isTrusted }) as Newcomer;
+
+test("the suspects of a raid end with its wave, and include no one who is trusted", () => {
+  const list = [
+    joined("early", 0),
+    joined("released", 9, true),
+    joined("next", 11),
+    joined("last", 13),
+    joined("later", 16),
+  ];
+  assert.deepEqual([...suspectsOf({ detectedAt: at(10) }, list)], ["early", "next", "last"]);
+});
+
+test("batches have each ID once", () => {
+  assert.deepEqual(inBatches(["a", "b", "c"], 2), [["a", "b"], ["c"]]);
+});

@@ -1,0 +1,66 @@
+import type { raids as english } from "../en/raids";
+
+const accounts = (n: number) => (n === 1 ? "1 Konto" : `${n} Konten`);
+
+export const raids: typeof english = {
+  heldTitle: (until) => `Bis ${until} kannst du hier nur lesen.`,
+  heldBecause: {
+    lockdown:
+      "Zum Schutz der Community müssen neue Mitglieder gerade warten. Die Moderation kann dich früher freigeben.",
+    accountAge: "In dieser Community gilt eine Wartezeit für neue Konten.",
+    memberAge: "In dieser Community gilt eine Wartezeit für neue Mitglieder.",
+  },
+
+  detected: (when) => `Möglicher Raid: ${when}.`,
+  causes: {
+    joins: "Viele Konten sind in kurzer Zeit beigetreten.",
+    messages: "Neue Mitglieder haben ähnliche Nachrichten gesendet.",
+  },
+  lockdown: "Schutzmodus",
+  duration: "Dauer des Schutzmodus",
+  pauseInvites: "Einladungen pausieren",
+  pauseHint: "Niemand kann mit einer Einladung beitreten.",
+  hold: "Neue Mitglieder warten lassen",
+  holdHint: "Wer gerade beigetreten ist oder jetzt beitritt, kann nur lesen.",
+
+  review: "Letzte Beitritte",
+  period: "Zeitraum",
+  lastRaid: "Letzter Raid",
+  filter: "Namen und Nachrichten suchen",
+  refresh: "Aktualisieren",
+  noJoins: "Keine Beitritte gefunden.",
+  selectAll: "Alle auswählen",
+  select: (name) => `${name} auswählen`,
+  selected: (n, of) => `${n} von ${of} ausgewählt`,
+  joined: (when) => `Beigetreten: ${when}`,
+  created: (when) => `Konto erstellt: ${when}`,
+  messages: (n) => (n === 1 ? "1 Nachricht" : `${n} Nachrichten`),
+  held: "Wartet",
+  left: "Ausgetreten",
+  trusted: "Freigegeben",
+  release: "Mitglieder freigeben",
+  released: "Mitglieder freigegeben",
+  ban: "Konten sperren",
+  banCount: (n) => `${accounts(n)} sperren`,
+  banNote: "Sie werden sofort entfernt und können nicht wieder beitreten. Du kannst die Sperren einzeln aufheben.",
+  deleteMessages: "Ihre Nachrichten löschen",
+  deleteHint: (since) => `Alles, was sie seit ${since} in dieser Community gesendet haben. Das ist endgültig.`,
+  banReason: "Raid",
+  banned: (n) => `${accounts(n)} gesperrt.`,
+  skipped: (n) => `${accounts(n)} kannst du nicht sperren.`,
+
+  detection: "Erkennung",
+  detectionNote: "Wer Mitglieder sperren darf, wird gewarnt, sobald eine der Grenzen erreicht ist.",
+  off: "Aus",
+  accounts,
+  joinThreshold: "Beitritte",
+  messageThreshold: "Ähnliche Nachrichten neuer Mitglieder",
+  windowSeconds: "Zeitfenster",
+  autoPause: "Einladungen automatisch pausieren",
+  autoHold: "Neue Mitglieder automatisch warten lassen",
+  lockdownSeconds: "Dauer des automatischen Schutzmodus",
+  verification: "Verifizierungsstufe",
+  verificationNote: "Wer in den letzten 30 Tagen beigetreten ist, kann nur lesen, bis beide Bedingungen erfüllt sind.",
+  minAccountSeconds: "Mindestalter des Kontos",
+  minMemberSeconds: "Mindestdauer der Mitgliedschaft",
+};
