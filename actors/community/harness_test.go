@@ -174,6 +174,8 @@ type snapshot struct {
 	Joining    protocol.JoiningSettings
 	Pending    map[protocol.UserID]bool
 	Nicknames  map[protocol.UserID]string
+	Protection persistence.RaidProtection
+	Newcomers  map[protocol.UserID]persistence.Newcomer
 }
 
 func (s *State) snapshot() snapshot {
@@ -181,7 +183,7 @@ func (s *State) snapshot() snapshot {
 		Missing: s.notFound, Row: s.row, Channels: slices.Clone(s.channels), Roles: slices.Clone(s.roles),
 		Members: map[protocol.UserID][]protocol.RoleID{}, Actions: map[protocol.UserID]protocol.ActionSet{},
 		Private: map[protocol.ChannelID][]string{}, Owners: s.instanceOwners, Timeouts: s.timeouts,
-		Joining: s.joining, Pending: s.pending, Nicknames: s.nicknames,
+		Joining: s.joining, Pending: s.pending, Nicknames: s.nicknames, Protection: s.protection, Newcomers: s.newcomers,
 		Categories: slices.Clone(s.categories), Emoji: s.emoji.byName,
 	}
 	v.Overrides = map[protocol.AnyID][]protocol.Override{}

@@ -25,6 +25,7 @@ type revocation struct {
 // revocations are all operations that end the right to write.
 var revocations = []revocation{
 	{"ban", &protocol.ModerationBan.Operation, `{"communityId":"$community","userId":"$target"}`, "general", false, false},
+	{"raid undone", &protocol.RaidBan.Operation, `{"communityId":"$community","userIds":["$target"]}`, "general", false, false},
 	{"kick", &protocol.ModerationKick.Operation, `{"communityId":"$community","userId":"$target"}`, "general", false, false},
 	{"timeout", &protocol.ModerationTimeout.Operation, `{"communityId":"$community","userId":"$target","durationSeconds":600}`, "general", true, false},
 	{"member removed", &protocol.MemberRemove.Operation, `{"communityId":"$community","userId":"$target"}`, "general", false, false},

@@ -135,6 +135,7 @@ func (s *stage) newScene(t *testing.T, p persona) *scene {
 	t.Helper()
 	scene := s.prepareCommunity(t, p)
 	scene.addPlaceholder()
+	scene.insert("newcomer", "community_id,user_id,joined_at", scene.id("community"), scene.id("target"), time.Now().Add(-30*time.Minute))
 	scene.addBots()
 	scene.addMessages()
 	scene.addDirectMessages()
