@@ -41,6 +41,16 @@ var (
 		WHERE NOT EXISTS (SELECT FROM community_ban WHERE community_id = $1 AND user_id = target AND active AND expires_at IS NULL)`)
 
 	markRaidUndone = query(`UPDATE raid_protection SET last_raid = $2 WHERE community_id = $1`)
+
+	_ = auditSubject(protocol.AuditRaidSettings, `
+		SELECT join_threshold AS "joinThreshold", message_threshold AS "messageThreshold", window_seconds AS "windowSeconds",
+			pause_invites AS "pauseInvites", hold_newcomers AS "holdNewcomers", lockdown_seconds AS "lockdownSeconds",
+			min_account_seconds AS "minAccountSeconds", min_member_seconds AS "minMemberSeconds"
+		FROM raid_protection p WHERE p.community_id = target.community_id`)
+
+	_ = auditSubject(protocol.AuditLockdown, `
+		SELECT invites_paused_until AS "invitesPausedUntil", hold_until AS "holdUntil", (last_raid->>'detectedAt')::timestamptz AS "detectedAt"
+		FROM raid_protection p WHERE p.community_id = target.community_id`)
 )
 
 // RaidProtection is a community's row of the table raid_protection. The times may be in the past.

@@ -156,6 +156,15 @@ type BannedRaiders struct {
 	UserIDs []UserID `json:"userIds"` // without those who aren't newcomers, or whom the caller doesn't outrank
 }
 
+// What the audit log compares.
+const (
+	AuditRaidSettings AuditSubject = "raidSettings"
+	AuditLockdown     AuditSubject = "lockdown"
+)
+
+// AuditRaidDetected is the kind of the entry about a detection and its automatic lockdown.
+var AuditRaidDetected = DefineAuditKind("raid.detect")
+
 // Operations on raid protection.
 var (
 	RaidGet = Define[GetRaidProtection, RaidProtection](Operation{
@@ -164,11 +173,11 @@ var (
 	})
 	RaidUpdateSettings = Define[UpdateRaidSettings, RaidProtection](Operation{
 		Name: "raid.updateSettings", Method: "PATCH", Path: "/api/raid-protection/{communityId}/settings",
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Audit: LoggedChange(AuditRaidSettings),
 	})
 	RaidSetLockdown = Define[SetLockdown, RaidProtection](Operation{
 		Name: "raid.setLockdown", Method: "PATCH", Path: "/api/raid-protection/{communityId}/lockdown",
-		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: LoggedChange(AuditLockdown),
 	})
 	RaidReview = DefineGranted[ReviewNewcomers, NewcomersGrant, NewcomerReview](Operation{
 		Name: "raid.review", Method: "GET", Path: "/api/raid-protection/{communityId}/newcomers",
@@ -176,11 +185,11 @@ var (
 	})
 	RaidRelease = Define[ReleaseMembers, None](Operation{
 		Name: "raid.release", Method: "POST", Path: "/api/raid-protection/{communityId}/release", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged("userIds"),
 	})
 	RaidBan = Define[BanRaiders, BannedRaiders](Operation{
 		Name: "raid.ban", Method: "POST", Path: "/api/raid-protection/{communityId}/ban", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser,
+		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser, Audit: Logged("deleteMessagesSince"),
 	})
 )
 

@@ -50,7 +50,7 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 	// Never as an instance owner: the channel learns that from each request, and its cache would outlast a demotion.
 	// Nor as timed out: a timeout ends without a message to the channel.
 	member, channel := s.callerAsMember(protocol.Caller{UserID: m.User}), s.channelFor(c, m.User)
-	access.Hold, access.Watched = s.holdOf(member, now), s.watches(m.User, now)
+	access.Hold, access.WatchedUntil = s.holdOf(member, now), watchedUntil(s.protection, s.newcomers[m.User], now)
 	member.Held = access.Hold.Until != 0
 	access.Actions, access.Denied, access.Pending = rules.ChannelActions(member, channel), rules.DeniedByOverrides(member, channel), member.Pending
 	return access

@@ -9,5 +9,6 @@ import (
 func (s *State) messageSeen(t turn.Turn, m *protocol.MessageSeen) (turn.Outcome, error) {
 	out := turn.Outcome{Reply: &protocol.Repeats{Channels: s.autoMod.repeats.Add(m, t.Now)}}
 
+	out.Timers = s.recordNewcomerMessage(m, t.Now)
 	return out, nil
 }

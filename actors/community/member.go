@@ -45,9 +45,8 @@ func (s *State) addMemberWith(t turn.Turn, req protocol.AddMember, invite string
 		s.recordPending(req.UserID, stored.IsPending)
 		added.Membership.Pending = stored.IsPending
 		out, err := s.publishMember(t, req.UserID, &added.Membership)
-		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
 		out.Timers = append(out.Timers, s.recordNewcomer(stored.Newcomer, t.Now)...)
-		out.Messages = append(out.Messages, s.announceJoin(req.UserID, t.Now)...)
+		out.Messages = slices.Concat(out.Messages, s.requestNameScreening(req.UserID), s.announceJoin(req.UserID, t.Now))
 		return out, err
 	})
 }

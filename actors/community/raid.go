@@ -103,7 +103,7 @@ func (s *State) changeProtection(t turn.Turn, p persistence.RaidProtection) (tur
 func (s *State) protectionChanged(t turn.Turn, p persistence.RaidProtection) (turn.Outcome, error) {
 	var affected []protocol.UserID
 	for user, n := range s.newcomers {
-		if holdUnder(p, n, t.Now) != holdUnder(s.protection, n, t.Now) || isWatched(p, n, t.Now) != isWatched(s.protection, n, t.Now) {
+		if holdUnder(p, n, t.Now) != holdUnder(s.protection, n, t.Now) || watchedUntil(p, n, t.Now) != watchedUntil(s.protection, n, t.Now) {
 			affected = append(affected, user)
 		}
 	}

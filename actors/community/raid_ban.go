@@ -90,8 +90,7 @@ func (s *State) raidBanEvents(act persistence.ModerationAct, users []protocol.Us
 		if i == 0 {
 			events = append(events, s.toMembers(event))
 		} else if hasBots {
-			payload.Reason = nil // a thousand long reasons would overflow a bot's queue
-			events = append(events, protocol.EventUserBanned.With(payload).ToBots(protocol.CommunityTopic(s.id)))
+			events = append(events, event.ToBots(protocol.CommunityTopic(s.id)))
 		}
 	}
 	return events

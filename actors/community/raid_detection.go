@@ -54,15 +54,13 @@ type (
 	raidCountTimer    struct{}
 )
 
-// isWatched reports whether channels must report the messages of a newcomer.
-func isWatched(p persistence.RaidProtection, n persistence.Newcomer, now protocol.Instant) bool {
-	writesFrom := max(n.JoinedAt, holdUnder(p, n, n.JoinedAt).Until)
-	return p.Settings.MessageThreshold > 0 && !n.Released && now-writesFrom < milliseconds(watchPeriod)
-}
-
-func (s *State) watches(user protocol.UserID, now protocol.Instant) bool {
-	n, isNew := s.newcomers[user]
-	return isNew && isWatched(s.protection, n, now)
+// watchedUntil returns until when channels must report the messages of a newcomer, or 0. n is zero for other members.
+func watchedUntil(p persistence.RaidProtection, n persistence.Newcomer, now protocol.Instant) protocol.Instant {
+	until := max(n.JoinedAt, holdUnder(p, n, n.JoinedAt).Until) + milliseconds(watchPeriod)
+	if p.Settings.MessageThreshold == 0 || n.Released || until <= now {
+		return 0
+	}
+	return until
 }
 
 // recordNewcomer counts a join, which may be counted already. n is nil for members who aren't new, such as imported ones.
@@ -84,7 +82,8 @@ func (s *State) recordNewcomer(n *persistence.Newcomer, now protocol.Instant) (t
 
 // recordNewcomerMessage counts a message, if its author is watched.
 func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Instant) []turn.Timer {
-	if isShortText := m.Letters > 0 && m.Letters < minRaidLetters; isShortText || !s.watches(m.Author, now) {
+	author, isShortText := s.newcomers[m.Author], m.Letters > 0 && m.Letters < minRaidLetters
+	if isShortText || watchedUntil(s.protection, author, now) == 0 {
 		return nil
 	}
 	d, settings := &s.detector, s.protection.Settings
@@ -92,7 +91,7 @@ func (s *State) recordNewcomerMessage(m *protocol.MessageSeen, now protocol.Inst
 		d.texts, _ = simplelru.NewLRU[uint64, wave](maxWatchedTexts, nil /* onEvict */) // never fails
 	}
 	similar, _ := d.texts.Get(m.Fingerprint)
-	similar = similar.with(sighting{m.Author, s.newcomers[m.Author].JoinedAt, now}, seconds(settings.WindowSeconds), settings.MessageThreshold)
+	similar = similar.with(sighting{m.Author, author.JoinedAt, now}, seconds(settings.WindowSeconds), settings.MessageThreshold)
 	d.texts.Add(m.Fingerprint, similar)
 	return s.detectRaid(protocol.RaidOfMessages, similar, settings.MessageThreshold, now)
 }
@@ -131,8 +130,11 @@ func (s *State) respondToRaid(t turn.Turn, timer *raidResponseTimer) (turn.Outco
 	if p.Settings.HoldNewcomers {
 		p = withHold(p, p.LastRaid.Since, max(p.HoldUntil, until), t.Now)
 	}
+	record := &protocol.AuditRecord{
+		Kind: protocol.AuditRaidDetected, Source: protocol.AuditByRaidProtection, Community: s.id, Subject: protocol.AuditLockdown,
+	}
 	out, err := turn.Await(func(ctx context.Context) error {
-		return s.db.StoreRaidProtection(ctx, t.Lease, s.id, p)
+		return s.db.StoreRaidProtection(persistence.WithAudit(ctx, record), t.Lease, s.id, p)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.detector.unstored = nil
 		out, err := s.protectionChanged(t, p)

@@ -28,12 +28,6 @@ func (w *world) rejoin(by, member protocol.Caller) result {
 	return w.mustSucceed(w.add(by, member))
 }
 
-func (w *world) promote(member protocol.Caller, kind protocol.RoleKind) {
-	w.t.Helper()
-	role, _ := w.s.defaultRole(kind)
-	w.mustSucceed(w.run(w.s.addAssignment(w.turn(member), member.UserID, role)))
-}
-
 func (w *world) review(by protocol.Caller) []protocol.Newcomer {
 	w.t.Helper()
 	grant := w.complete(w.s.grantNewcomers(w.turn(by), protocol.ReviewNewcomers{Minutes: 10_000})).reply.(*protocol.NewcomersGrant)
@@ -87,7 +81,7 @@ func TestHolds(t *testing.T) {
 		{"a failover", protocol.HoldLockdown, func() { w.activate(w.s.id) }},
 		{"the hold expires", "", wait(2 * time.Hour)},
 		{"rejoining after it", protocol.HoldMemberAge, rejoin},
-		{"becoming a moderator", "", func() { w.promote(mia, protocol.RoleModerator) }},
+		{"becoming a moderator", "", func() { w.promote(mia, "Moderator") }},
 	} {
 		step.do()
 		a := w.s.access(w.now, &protocol.AskAccess{Channel: w.s.channels[0].ID, User: mia.UserID})
@@ -192,7 +186,7 @@ func TestBanRaiders(t *testing.T) {
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{})
 	raider, gone, peer := w.newMember(admin, "raider"), w.newMember(admin, "gone"), w.newMember(admin, "peer")
-	w.promote(peer, protocol.RoleCommunityAdmin)
+	w.promote(peer, "Community Admin")
 	w.mustSucceed(w.run(w.s.leaveCommunity(w.turn(gone), protocol.LeaveCommunity{})))
 	w.exec(`INSERT INTO message (id, channel_id, seq, author_id, search_text) VALUES (gen_random_uuid(), $1, 1, $2, 'secret')`,
 		w.newChannel(peer, "staff", protocol.ChannelText, private).ID, raider.UserID)

@@ -192,6 +192,7 @@ func TestRaidOnThreeNodes(t *testing.T) {
 	if err := c.join(raider); !isRefusedFor(err, protocol.ReasonBannedFromCommunity) {
 		t.Errorf("rejoining: %v", err)
 	}
+	runJob(t, stage.db, "ban.cleanup") // for what a slow machine has left
 	await(t, "only the spam is deleted, and its text is kept", func() bool {
 		var deleted, kept int
 		err := stage.db.QueryRow(within(t), `SELECT count(*), count(*) FILTER (WHERE spans::text LIKE '%prize%')

@@ -50,7 +50,7 @@ export const raids: typeof english = {
   skipped: (n) => `${accounts(n)} kannst du nicht sperren.`,
 
   detection: "Erkennung",
-  detectionNote: "Wer Mitglieder sperren darf, wird gewarnt, sobald eine der Grenzen erreicht ist.",
+  detectionNote: "Die Moderation wird gewarnt, sobald eine der Grenzen erreicht ist.",
   off: "Aus",
   accounts,
   joinThreshold: "Beitritte",

@@ -44,7 +44,7 @@ export const raids = {
   skipped: (n: number) => `Skipped ${accounts(n)} you can't ban.`,
 
   detection: "Detection",
-  detectionNote: "Moderators who can ban get an alert when either limit is reached.",
+  detectionNote: "Moderators get an alert when either limit is reached.",
   off: "Off",
   accounts,
   joinThreshold: "Joins",
