@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -175,7 +176,7 @@ func (s *State) runAsPoster(t turn.Turn, user protocol.Caller, run turn.Continua
 		case !user.Owner && s.settings.Private && access.Actions.IsEmpty(): // only members of a private channel have actions there
 			return turn.Outcome{}, protocol.ErrClipPrivate
 		case !user.Owner && !access.Actions.Has(protocol.MessageSend.Permission):
-			return turn.Outcome{}, protocol.ErrForbidden
+			return turn.Outcome{}, rules.CheckAccess(&access.Access, protocol.MessageSend.Permission)
 		case access.lacksScreen():
 			return s.fetchScreen(user, access, func(t turn.Turn) (turn.Outcome, error) { return s.runAsPoster(t, user, run) }), nil
 		}
