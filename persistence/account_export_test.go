@@ -36,6 +36,8 @@ func TestExportIsComplete(t *testing.T) {
 		"interaction":           "lasts 15 minutes, and has nothing that the user has entered",
 		"private_answer":        "the messages of others, for at most a day",
 		"account_export":        "this export",
+		"login_challenge":       "secret",
+		"reauthentication":      "lasts ten minutes",
 		"password_reset":        "secret",
 		"placeholder_claim":     "secret",
 		"voice_member":          "who is in a call now",
