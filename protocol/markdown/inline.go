@@ -64,6 +64,9 @@ func parseInline(source string, found atoms, isLabel bool) []Node {
 	for ; s.at < len(source); s.at++ {
 		for _, rule := range rulesByStart[source[s.at]] {
 			rest := source[s.at:]
+			if isOrdinaryLetter(rest) {
+				break
+			}
 			match := rule.pattern.FindStringSubmatch(rest[:min(len(rest), rule.longest)])
 			if match == nil {
 				continue
@@ -79,6 +82,12 @@ func parseInline(source string, found atoms, isLabel bool) []Node {
 	}
 	s.add(textNode(source[position:]))
 	return mergeTexts(s.nodes)
+}
+
+// isOrdinaryLetter reports whether a text begins with an h or w that begins no address. Most do, and patterns are slow.
+func isOrdinaryLetter(text string) bool {
+	start := text[:min(len(text), len("http"))]
+	return strings.IndexByte("hHwW", text[0]) >= 0 && !strings.EqualFold(start, "http") && !strings.EqualFold(start, "www.")
 }
 
 func (s *scan) add(n Node) {

@@ -83,9 +83,20 @@ func (s *shown) addSpans(spans []protocol.Span) {
 
 // mustParse reports whether a text may have Markdown that matters. Parsing costs more than all the matching.
 func (s *shown) mustParse(text string) bool {
-	mayHaveEmoji := strings.Count(text, ":") > 1
-	return mayHaveEmoji || strings.ContainsAny(text, "*_~|`[\\#>") ||
+	return mayHaveEmoji(text) || strings.ContainsAny(text, "*_~|`[\\#>") ||
 		(s.needsLinks && (strings.Contains(text, "://") || strings.Contains(text, "w.") || strings.Contains(text, "W.")))
+}
+
+// mayHaveEmoji reports whether a text has two colons without a space between them.
+func mayHaveEmoji(text string) bool {
+	_, rest, hasColon := strings.Cut(text, ":")
+	for hasColon {
+		var name string
+		if name, rest, hasColon = strings.Cut(rest, ":"); hasColon && !strings.Contains(name, " ") {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *shown) addTree(tree []markdown.Node) {

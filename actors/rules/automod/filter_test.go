@@ -243,6 +243,18 @@ func costlyRule() settings {
 	return rule
 }
 
+// TestLongList has more states than the automaton's table has rows.
+func TestLongList(t *testing.T) {
+	t.Parallel()
+	list := manyWords(maxEntries)
+	screen := screenWith(t, words(list...))
+	for _, word := range list {
+		if screen.Check(message(word+"x "+word), 0) == nil || screen.Check(message(word+word), 0) != nil {
+			t.Fatalf("%q is not matched as a whole word", word)
+		}
+	}
+}
+
 func TestLongestMessage(t *testing.T) {
 	t.Parallel()
 	long := "é sсаn a@ " + strings.Repeat(prose, protocol.MaxMessageText/len(prose))

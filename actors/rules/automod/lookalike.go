@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf8"
 )
 
 // pairs maps each character of from to the one at the same place in to.
@@ -31,32 +30,31 @@ var (
 	fancyLetters = pairs("ᴀʙᴄᴅᴇꜰɢʜɪᴊᴋʟᴍɴᴏᴘʀꜱᴛᴜᴠᴡʏᴢɑɡıɩȷǀ", "abcdefghijklmnoprstuvwyzagiijl")
 )
 
-// rareTwins hardly occur in real Cyrillic text.
-const rareTwins = "ѕЅԁԛԚԝԜѵѴ"
+// isRareTwin reports whether a twin hardly occurs in real Cyrillic text.
+var isRareTwin = tabulated(func(r rune) bool { return strings.ContainsRune("ѕЅԁԛԚԝԜѵѴ", r) })
 
 // script is an alphabet whose words can be disguised with Latin letters.
 type script struct {
-	letters   *unicode.RangeTable
+	has       func(rune) bool
 	fromLatin map[rune]rune
 }
 
 var lookAlikeScripts = [...]script{
-	{unicode.Cyrillic, pairs("aeopcyxikmnurbABEKMHOPCTYXI", "аеорсухікмпигьАВЕКМНОРСТУХІ")},
-	{unicode.Greek, pairs("aeiknoptuvxywABEZHIKMNOPTYX", "αεικηορτυνχγωΑΒΕΖΗΙΚΜΝΟΡΤΥΧ")},
+	{isCyrillic, pairs("aeopcyxikmnurbABEKMHOPCTYXI", "аеорсухікмпигьАВЕКМНОРСТУХІ")},
+	{isGreek, pairs("aeiknoptuvxywABEZHIKMNOPTYX", "αεικηορτυνχγωΑΒΕΖΗΙΚΜΝΟΡΤΥΧ")},
 }
 
 // restore replaces foreign look-alikes in words that have a letter of the script, and reports whether it found any.
 func (s *script) restore(text []rune) (isChanged bool) {
-	isOwn := func(r rune) bool { return r >= utf8.RuneSelf && unicode.Is(s.letters, r) }
-	if !slices.ContainsFunc(text, isOwn) {
+	if !slices.ContainsFunc(text, s.has) {
 		return false
 	}
 	for word := range wordsOf(text) {
-		if !slices.ContainsFunc(word, isOwn) {
+		if !slices.ContainsFunc(word, s.has) {
 			continue
 		}
 		for i, r := range word {
-			if !isOwn(r) {
+			if !s.has(r) {
 				word[i] = cmp.Or(s.fromLatin[asLatin(r)], r)
 				isChanged = isChanged || word[i] != r
 			}
@@ -89,33 +87,25 @@ func restoreLatin(text []rune) (isChanged bool) {
 
 // isDisguised reports whether a word with foreign letters is no real word of their script.
 func isDisguised(word []rune) bool {
-	has := func(letters *unicode.RangeTable) bool {
-		return slices.ContainsFunc(word, func(r rune) bool { return unicode.Is(letters, r) })
-	}
-	isRare := func(r rune) bool { return strings.ContainsRune(rareTwins, r) }
-	return has(unicode.Latin) || (has(unicode.Greek) && has(unicode.Cyrillic)) || slices.ContainsFunc(word, isRare)
+	has := func(is func(rune) bool) bool { return slices.ContainsFunc(word, is) }
+	return has(isLatin) || (has(isGreek) && has(isCyrillic)) || has(isRareTwin)
 }
 
 // passesForL reports whether r is a capital I where readers of a sans-serif font see a small L.
 func passesForL(previous, r rune) bool { return r == 'I' && previous >= 'a' && previous <= 'z' }
 
-func withoutStyle(r rune) rune {
-	if r < utf8.RuneSelf {
-		return r
-	}
+var withoutStyle = tabulated(func(r rune) rune {
 	for _, a := range [...]rune{'⒜', '🄐', '🅐', '🅰', '🇦'} {
 		if r >= a && r <= a+'z'-'a' {
 			return 'a' + r - a
 		}
 	}
 	return replace(fancyLetters, r)
-}
+})
 
-func asLatin(r rune) rune { return cmp.Or(twins[r], similarLetters[r], r) }
+var asLatin = tabulated(func(r rune) rune { return cmp.Or(twins[r], similarLetters[r], r) })
 
-func isLatin(r rune) bool { return unicode.Is(unicode.Latin, r) }
-
-func isForeign(r rune) bool { return r >= utf8.RuneSelf && unicode.IsLetter(r) && !isLatin(r) }
+var isForeign = tabulated(func(r rune) bool { return unicode.IsLetter(r) && !isLatin(r) })
 
 func isClearlyForeign(r rune) bool { return isForeign(r) && twins[r] == 0 }
 

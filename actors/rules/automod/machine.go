@@ -5,9 +5,12 @@ import (
 	"unicode/utf8"
 )
 
-// maxSteps limits the work of all rules on one message. A step is one instruction of a pattern at one character, or one
-// occurrence of a term. Usual patterns take less than five steps per character.
-const maxSteps = 2_000_000
+// maxSteps limits the work of all rules on one message. A step is one instruction of a pattern at one character, one
+// occurrence of a term, or a search through bytesPerStep bytes. Usual patterns take less than five steps per character.
+const (
+	maxSteps     = 2_000_000
+	bytesPerStep = 8
+)
 
 // machine runs patterns, by following all of their paths at once. It keeps its buffers for the next run.
 type machine struct {
@@ -37,7 +40,7 @@ func (m *machine) run(p *pattern, reading []byte, found func(start, end int) boo
 	if len(m.visited) < len(p.program.Inst) {
 		m.visited = make([]uint64, len(p.program.Inst))
 	}
-	m.next = m.next[:0]
+	m.next, m.steps = m.next[:0], m.steps-len(reading)/bytesPerStep
 	for at := 0; at < len(reading) && m.spend(); {
 		if len(m.next) == 0 {
 			for !p.canStart[reading[at]] {

@@ -30,7 +30,7 @@ func TestWordsAgreeWithRegexp(t *testing.T) {
 
 func drawPattern(r *rapid.T, depth int) string {
 	if depth == 0 {
-		return rapid.SampledFrom([]string{"a", "B", "ab", "ca", " ", ".", `\.`, `\d`, "[ab]", "[^a]", `\b`, `\B`, "^", "$"}).Draw(r, "atom")
+		return rapid.SampledFrom([]string{"a", "B", "ab", "c a", `\s`, ".", `\.`, `\d`, "[ab]", "[^a]", `\b`, `\B`, "^", "$"}).Draw(r, "atom")
 	}
 	form := rapid.SampledFrom([]string{"XY", "X", "(X|Y)", "(X)*Y", "(X)+", "X(Y)?", "(X){2}", "(X){0,2}Y", "(X)+?Y"}).Draw(r, "form")
 	return strings.NewReplacer("X", drawPattern(r, depth-1), "Y", drawPattern(r, depth-1)).Replace(form)

@@ -113,7 +113,7 @@ func appendPlain(out []byte, r rune, from string) []byte {
 		return append(out, "ss"...)
 	case r == '’':
 		return append(out, '\'')
-	case r == tatweel, unicode.In(r, unicode.Cc, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point):
+	case r == tatweel, isInvisible(r):
 		return out
 	}
 	plain := norm.NFKC.PropertiesString(from).Decomposition()
@@ -130,7 +130,7 @@ func appendPlain(out []byte, r rune, from string) []byte {
 // scripts that follow Arabic in Unicode, such as Devanagari, the script's own marks are part of the spelling.
 func isDecoration(previous, r rune) bool {
 	const firstMark, afterArabic = 0x300, 0x700
-	return r >= firstMark && unicode.IsMark(r) && (previous < afterArabic || unicode.Is(unicode.Inherited, r))
+	return r >= firstMark && isMark(r) && (previous < afterArabic || unicode.Is(unicode.Inherited, r))
 }
 
 // inDisplayOrder reverses the parts of a text that a right-to-left override shows backward.
@@ -159,19 +159,19 @@ func inDisplayOrder(text string) string {
 // optionalSpellings has letters that writers exchange freely. Greek, for one, drops its accents in capitals.
 var optionalSpellings = pairs("ёѐѝςάέήίόύώϊϋΐΰ", "ееиσαεηιουωιυιυ")
 
-func lower(r rune) rune {
+var lower = tabulated(func(r rune) rune {
 	if r = unicode.ToLower(r); r >= 'ΐ' && r <= 'ѝ' {
 		return replace(optionalSpellings, r)
 	}
 	return r
-}
+})
 
 var strokedLetters = pairs("øłđħŧƀɨƒ", "oldhtbif")
 
 // removeAccents replaces Latin letters by their base letters, and reports whether it found any.
 func removeAccents(text []rune) (isChanged bool) {
 	for i, r := range text {
-		if r < utf8.RuneSelf || !unicode.Is(unicode.Latin, r) {
+		if r < utf8.RuneSelf || !isLatin(r) {
 			continue
 		}
 		if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); len(parts) > 0 {
@@ -184,12 +184,9 @@ func removeAccents(text []rune) (isChanged bool) {
 }
 
 // isWordPart reports whether r continues a word. Scripts without spaces have none such, so their words match anywhere.
-func isWordPart(r rune) bool {
-	if r < utf8.RuneSelf {
-		return (r|0x20 >= 'a' && r|0x20 <= 'z') || (r >= '0' && r <= '9')
-	}
-	return unicode.In(r, unicode.L, unicode.Nd, unicode.M) && !isUnspaced(r)
-}
+var isWordPart = tabulated(func(r rune) bool {
+	return !isUnspaced(r) && unicode.In(r, unicode.L, unicode.Nd, unicode.M)
+})
 
 func isUnspaced(r rune) bool {
 	const firstThai = 0xE00

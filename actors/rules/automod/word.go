@@ -74,6 +74,7 @@ func (m *wordMatcher) match(readings [][]byte, w *worker) (matched string) {
 			return false
 		}
 		candidates := m.alwaysRun
+		w.steps -= len(reading) / bytesPerStep
 		m.terms.find(reading, func(t *term, start, end int) bool {
 			if t.role == patternLiteral {
 				candidates |= 1 << t.pattern
@@ -81,7 +82,7 @@ func (m *wordMatcher) match(readings [][]byte, w *worker) (matched string) {
 			return w.spend() && (t.role != blockedWord || !t.fits(reading, start, end) || isHarmless(start, end))
 		})
 		for i, p := range m.patterns {
-			if matched == "" && candidates&(1<<i) != 0 {
+			if matched == "" && w.steps >= 0 && candidates&(1<<i) != 0 {
 				w.run(p, reading, isHarmless)
 			}
 		}

@@ -7,7 +7,7 @@ import { text } from "../text";
 import { autoMod } from "../text/automod";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import type { AutoModSettings, DryRun, DryRunHit } from "../wire/types";
+import type { AutoModRule, DryRun, DryRunHit } from "../wire/types";
 import * as css from "./page.module.css";
 
 interface Progress {
@@ -15,11 +15,11 @@ interface Progress {
   error?: string;
   result?: DryRun;
   /** The rule as it was at the start. */
-  tried?: AutoModSettings;
+  tried?: AutoModRule;
 }
 
 /** Shows what a rule would have caught. */
-export function DryRunSection({ rule, run }: { rule: AutoModSettings; run: () => Promise<DryRun> }) {
+export function DryRunSection({ rule, run }: { rule: AutoModRule; run: () => Promise<DryRun> }) {
   const [{ busy, error, result, tried }, setProgress] = useState<Progress>({});
   const start = () => {
     if (busy) return; // a disabled button would lose the focus

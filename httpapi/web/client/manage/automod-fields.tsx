@@ -10,15 +10,15 @@ import { channelsIn } from "../state/channel";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { autoMod } from "../text/automod";
-import type { AutoModSettings } from "../wire/types";
+import type { AutoModRule } from "../wire/types";
 import { formatDuration } from "./duration";
 import * as css from "./page.module.css";
 
 export interface FieldsProps {
   communityId: string;
-  rule: AutoModSettings;
-  change: (next: Partial<AutoModSettings>) => void;
-  errors: Partial<Record<keyof AutoModSettings, string>>;
+  rule: AutoModRule;
+  change: (next: Partial<AutoModRule>) => void;
+  errors: Partial<Record<keyof AutoModRule, string>>;
 }
 
 type Labeled = FieldsProps & { label: string; hint: string };

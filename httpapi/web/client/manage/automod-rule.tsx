@@ -54,6 +54,11 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
     await onClose();
     toast(autoMod.saved);
   };
+  /** The bar would go on showing an error that the user has corrected at its field. */
+  const saveFromBar = () =>
+    save().catch((failure: Failure) => {
+      if (!failure.details?.brokenRules) throw failure;
+    });
   const reset = () => {
     setRule(stored);
     setErrors({});
@@ -102,7 +107,11 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
           </Button>
         </p>
       )}
-      <SaveBar changes={ruleId ? changes : Math.max(1, changes)} onUndo={ruleId ? reset : onClose} onSave={save} />
+      <SaveBar
+        changes={ruleId ? changes : Math.max(1, changes)}
+        onUndo={ruleId ? reset : onClose}
+        onSave={saveFromBar}
+      />
     </div>
   );
 }

@@ -9,14 +9,14 @@ import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { autoMod } from "../text/automod";
 import { command } from "../wire/connection";
-import type { AutoModRule, AutoModSettings } from "../wire/types";
+import type { AutoModRule } from "../wire/types";
 import { RuleEditor } from "./automod-rule";
 import { formatDuration } from "./duration";
 import * as css from "./page.module.css";
 
-type Kind = AutoModSettings["kind"];
+type Kind = AutoModRule["kind"];
 
-const kinds: Record<Kind, { icon: IconNode; defaults?: Partial<AutoModSettings> }> = {
+const kinds: Record<Kind, { icon: IconNode; defaults?: Partial<AutoModRule> }> = {
   WORDS: { icon: WholeWord },
   LINKS: { icon: Link, defaults: { allowed: [location.hostname] } },
   INVITES: { icon: Ticket, defaults: { allowed: [location.hostname] } },
