@@ -114,6 +114,7 @@ var screens = []screen{
 		p.See("Started")
 	}, ""},
 	{"users", openPath("/instance/users", "oskar"), pane},
+	{"reports of the instance", openPath("/instance/reports", "No reports"), pane},
 	{"communities", openPath("/instance/communities", "Heron & Hull"), pane},
 	{"invites of the instance", openPath("/instance/invites", "Invite links let"), pane},
 	{"server log", openPath("/instance/log", "Affected user"), pane},
@@ -131,6 +132,18 @@ var screens = []screen{
 	{"new members", func(p *webtest.Person) { closeDialogs(p); openPath("C/settings/joining", "Rules")(p) }, pane},
 	{"raid protection", openPath("C/settings/raids", "Account created"), pane},
 	{"members of the community", openPath("C/settings/members", "oskar"), pane},
+	{"member page", clickControls("Past actions", "oskar"), pane},
+	{"report of a user", func(p *webtest.Person) {
+		openPath("/", "Message #general")(p)
+		p.RightClick("oskar")
+		p.Click("Report user")
+		p.See("Send report")
+	}, dialog},
+	{"reports", func(p *webtest.Person) {
+		p.Click("Send report")
+		p.See("Report sent")
+		openPath("C/settings/reports", "Spam or scam")(p)
+	}, pane},
 	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},

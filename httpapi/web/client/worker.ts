@@ -36,6 +36,7 @@ interface Push {
   body: string;
   tag: string;
   data: {
+    type?: string;
     communityId?: string;
     channelId?: string | null;
     directMessageGroupId?: string | null;
@@ -86,8 +87,9 @@ async function request<T>(method: string, path: string, accessToken?: string, bo
   return response.json();
 }
 
-/** The path of the message that a notification is about. */
-function pathOf({ communityId, channelId, directMessageGroupId, messageId }: Push["data"]): string {
+/** The path of what a notification is about. */
+function pathOf({ type, communityId, channelId, directMessageGroupId, messageId }: Push["data"]): string {
+  if (type === "REPORT") return communityId ? `/c/${communityId}/settings/reports` : "/instance/reports";
   const message = messageId ? `/${messageId}` : "";
   if (communityId && channelId) return `/c/${communityId}/${channelId}${message}`;
   return directMessageGroupId ? `/dm/${directMessageGroupId}${message}` : "/inbox";

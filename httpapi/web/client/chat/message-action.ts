@@ -1,6 +1,7 @@
 import {
   Copy,
   Eraser,
+  Flag,
   Forward,
   type IconNode,
   Link,
@@ -136,6 +137,11 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         key: "X",
         run: () => toggleSelected(listOf(message), message.id),
       },
+    !own && {
+      icon: Flag,
+      label: text.chat.report,
+      run: () => openDialog(() => import("../manage/report-dialog"), { about: { message }, communityId }),
+    },
     (own || mayDelete) && {
       icon: Trash2,
       label: text.chat.deleteMessage,

@@ -30,6 +30,7 @@ const Log = () => (
 const pages: Record<string, ComponentType> = {
   overview: Overview,
   users: Users,
+  reports: lazily<object>(() => import("../manage/reports").then((part) => part.Reports)),
   communities: Communities,
   invites: Invites,
   log: Log,
@@ -40,7 +41,7 @@ const pages: Record<string, ComponentType> = {
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["log", "email", "import", "settings"];
+const narrowPages = ["reports", "log", "email", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export default function Instance() {

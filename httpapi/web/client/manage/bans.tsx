@@ -44,7 +44,7 @@ export function Bans({ communityId }: { communityId: string }) {
         {bans?.length === 0 && <p class={css.note}>{manage.noBans}</p>}
         <Rows>
           {bans?.map((ban) => (
-            <PersonRow key={ban.id} userId={ban.userId} about={<SanctionDetails of={ban} />}>
+            <PersonRow key={ban.id} userId={ban.userId} linkIn={communityId} about={<SanctionDetails of={ban} />}>
               {mayInCommunity("UNBAN_USER", communityId) && (
                 <Button size="small" onClick={() => endSanction("moderation.unban", ban.userId)}>
                   {manage.unban}
@@ -59,7 +59,12 @@ export function Bans({ communityId }: { communityId: string }) {
         {timeouts?.length === 0 && <p class={css.note}>{manage.noTimeouts}</p>}
         <Rows>
           {timeouts?.map((timeout) => (
-            <PersonRow key={timeout.id} userId={timeout.userId} about={<SanctionDetails of={timeout} />}>
+            <PersonRow
+              key={timeout.id}
+              userId={timeout.userId}
+              linkIn={communityId}
+              about={<SanctionDetails of={timeout} />}
+            >
               {mayInCommunity("TIMEOUT_USER", communityId) && (
                 <Button size="small" onClick={() => endSanction("moderation.removeTimeout", timeout.userId)}>
                   {manage.endTimeout}
@@ -74,7 +79,12 @@ export function Bans({ communityId }: { communityId: string }) {
         {mutes?.length === 0 && <p class={css.note}>{moderating.noMutes}</p>}
         <Rows>
           {mutes?.map((mute) => (
-            <PersonRow key={mute.id} userId={mute.userId} about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}>
+            <PersonRow
+              key={mute.id}
+              userId={mute.userId}
+              linkIn={communityId}
+              about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}
+            >
               {mayInCommunity("MUTE_PARTICIPANT", communityId) && (
                 <Button size="small" onClick={() => endSanction("moderation.unmute", mute.userId)}>
                   {moderating.unmute}

@@ -91,7 +91,7 @@ function MemberRow({ communityId, member }: { communityId: string; member: Membe
   const name = nameIn(communityId, userOf(id));
   const roles = rolesOf(communityId, id).filter((role) => !isMemberRole(role));
   return (
-    <PersonRow userId={id} about={manage.since(moment(member.joinedAt))}>
+    <PersonRow userId={id} linkIn={communityId} about={manage.since(moment(member.joinedAt))}>
       {member.pending && <PendingMember communityId={communityId} userId={id} name={name} />}
       <span class={css.tags}>
         {roles.map((role) => (

@@ -1,9 +1,10 @@
-import { Ban, DoorOpen, Pencil, Tags, Timer, Trash2 } from "lucide";
+import { Ban, DoorOpen, Info, Pencil, Tags, Timer, Trash2 } from "lucide";
 import { MenuItem } from "../parts/menu";
 import { me } from "../state/me";
 import type { ChannelRef } from "../state/permission";
 import { may, mayInCommunity, maySanction } from "../state/permission";
 import { mayChangeRolesOf, outranks } from "../state/rank";
+import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import type { Action } from "../wire/types";
@@ -37,6 +38,11 @@ export function ModerationItems({ communityId, userId, message }: Props) {
           onClick={() => openDialog(() => import("./remove-message"), { messageId: message.id, authorId: userId })}
         >
           {manage.removeMessage}
+        </MenuItem>
+      )}
+      {!message && mayInCommunity("VIEW_BAN_LIST", communityId) && (
+        <MenuItem icon={Info} onClick={() => go(pathOf.member(communityId, userId))}>
+          {manage.memberPage}
         </MenuItem>
       )}
       {!message && mayInCommunity("UPDATE_MEMBER", communityId) && mayChangeRolesOf(communityId, userId) && (

@@ -5,7 +5,7 @@ import { on } from "../wire/connection";
 const listeners = new Map<() => void, string>();
 
 /** Call it after an action of the user. Owners of the server get no events from communities that they haven't joined. */
-export function reportModerated({ communityId }: { communityId?: string }) {
+export function reportModerated({ communityId }: { communityId?: string | null }) {
   for (const [listener, community] of listeners) if (!communityId || community === communityId) listener();
 }
 
@@ -14,6 +14,7 @@ on("userUnbanned", reportModerated);
 on("userKicked", reportModerated);
 on("userTimedOut", reportModerated);
 on("timeoutRemoved", reportModerated);
+on("reportsChanged", reportModerated);
 // No event names the actions on messages or mutes that the user takes in another window.
 addEventListener("focus", () => reportModerated({}));
 

@@ -13,18 +13,21 @@ import { keepUsers, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
 import { read } from "../wire/connection";
+import { MemberLink } from "./member-link";
 import * as css from "./person.module.css";
 
 interface RowProps {
   userId: string;
   /** Shown below the name. By default it is the username. */
   about?: ComponentChildren;
+  /** The community whose member page the name leads to. */
+  linkIn?: string;
   /** Buttons at the end of the row. */
   children?: ComponentChildren;
 }
 
 /** A person in a list on a settings page. */
-export function PersonRow({ userId: id, about, children }: RowProps) {
+export function PersonRow({ userId: id, about, linkIn, children }: RowProps) {
   const user = userOf(id);
   const face = <Avatar user={user ?? { id, avatarUrl: null }} size="small" />;
   return (
@@ -32,7 +35,8 @@ export function PersonRow({ userId: id, about, children }: RowProps) {
       start={face}
       title={
         <>
-          {nameHere(user) || text.common.somebody} <BotTag of={user} />
+          {user && linkIn ? <MemberLink communityId={linkIn} userId={id} /> : nameHere(user) || text.common.somebody}{" "}
+          <BotTag of={user} />
         </>
       }
       hint={about ?? usernameIfDifferent(user)}

@@ -26,17 +26,27 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   emoji: EmojiSettings,
   bots: lazily(() => import("./bots").then((part) => part.CommunityBots)),
   invites: Invites,
+  reports: lazily(() => import("./reports").then((part) => part.Reports)),
   automod: lazily(() => import("./automod").then((part) => part.AutoMod)),
   raids: lazily(() => import("./raids").then((part) => part.Raids)),
   bans: Bans,
   log: lazily<{ communityId: string }>(() => import("./audit-log").then((part) => part.AuditLog)),
 };
 
+const MemberPage = lazily(() => import("./member-page").then((part) => part.MemberPage));
+
 /** The settings pages of a community. */
 export default function CommunitySettings() {
   const currentRoute = route.value;
   if (currentRoute.at !== "manage") return null;
   const group = communityGroup(currentRoute.communityId);
+  if (currentRoute.userId)
+    return (
+      <Frame {...group} here="members">
+        <h1>{text.manage.memberPage}</h1>
+        <MemberPage key={currentRoute.userId} communityId={currentRoute.communityId} userId={currentRoute.userId} />
+      </Frame>
+    );
   const here = group.sections.find(({ page }) => page === currentRoute.page);
   const Content = here && components[here.page as ManagePage];
   return (

@@ -13,12 +13,22 @@ import { playSound } from "./sound";
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
-  if (isSilenced(notice.communityId ?? notice.directMessageGroupId)) return;
+  if (!(await soundAlert(notice.notificationId, notice.communityId ?? notice.directMessageGroupId))) return;
+  const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
+  const title = `${author} ${notifying.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
+  const body = excerpt(notice.message?.spans ?? [], notice.communityId);
+  // A push notification for the same event has the same tag, and replaces this one.
+  await showOnDesktop(title, body, notice.notificationId, pathOfNotification(notice));
+}
+
+/** Plays a sound, if the user wants one from this community or group. Returns whether to notify on the desktop too. */
+export async function soundAlert(id: string, from: string | null): Promise<boolean> {
+  if (isSilenced(from)) return false;
   const settings = await preference.settled();
-  if (!settings || isQuiet(settings, timeOfDay(new Date()))) return; // without them, it may be a quiet hour
-  if (!(await isFirst(notice.notificationId))) return;
+  if (!settings || isQuiet(settings, timeOfDay(new Date()))) return false; // without them, it may be a quiet hour
+  if (!(await isFirst(id))) return false;
   if (settings.playSound) playSound(settings.soundType);
-  if (settings.desktopEnabled && !document.hasFocus()) await showOnDesktop(notice);
+  return settings.desktopEnabled && !document.hasFocus();
 }
 
 /** Whether this is the first tab that alerts the user of a notification. The others must stay quiet. */
@@ -44,17 +54,8 @@ async function isFirstByStorage(id: string): Promise<boolean> {
   return (recall("alert") ?? entry) === entry;
 }
 
-async function showOnDesktop(notice: NewNotification) {
+export async function showOnDesktop(title: string, body: string, tag: string, path: string) {
   if (desktopNotifications?.permission !== "granted") return;
   const worker = await serviceWorker?.getRegistration();
-  const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
-  const title = `${author} ${notifying.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
-  // A push notification for the same event has the same tag, and replaces this one.
-  await worker?.showNotification(title, {
-    body: excerpt(notice.message?.spans ?? [], notice.communityId),
-    tag: notice.notificationId,
-    icon: "/icon-192.png",
-    data: { path: pathOfNotification(notice) },
-    silent: true,
-  });
+  await worker?.showNotification(title, { body, tag, icon: "/icon-192.png", data: { path }, silent: true });
 }

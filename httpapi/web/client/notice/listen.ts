@@ -9,6 +9,7 @@ export function listenForNotifications() {
   on("newNotification", (notice) => {
     if (!notice.read && !isBeingRead(notice)) void import("./alert").then(({ alertUser }) => alertUser(notice));
   });
+  on("reportsChanged", (change) => void import("./report").then((module) => module.alertReviewer(change)));
   onResync(() => {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
     if (desktopNotifications?.permission === "granted")

@@ -1,4 +1,4 @@
-import { Ban, Ellipsis, UserMinus } from "lucide";
+import { Ban, Ellipsis, Flag, UserMinus } from "lucide";
 import { useState } from "preact/hooks";
 import { CommandItems } from "../command/menu-items";
 import { ModerationItems } from "../manage/moderate";
@@ -56,6 +56,16 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
     {!isBlocked(user.id) && user.id !== me.value?.id && (
       <MenuItem icon={Ban} danger onClick={() => openDialog(() => import("./block-dialog"), { user })}>
         {contacts.block}
+      </MenuItem>
+    )}
+    {user.id !== me.value?.id && (
+      <MenuItem
+        icon={Flag}
+        onClick={() =>
+          openDialog(() => import("../manage/report-dialog"), { about: { userId: user.id }, communityId: community })
+        }
+      >
+        {contacts.report}
       </MenuItem>
     )}
     {community && <ModerationItems communityId={community} userId={user.id} />}

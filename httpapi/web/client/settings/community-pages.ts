@@ -13,6 +13,7 @@ const permissionsByPage = {
   emoji: ["MANAGE_EMOJIS"],
   bots: ["UPDATE_COMMUNITY"],
   invites: ["CREATE_INVITE"],
+  reports: ["DELETE_ANY_MESSAGE"],
   automod: ["UPDATE_COMMUNITY"],
   raids: ["KICK_USER"],
   bans: ["VIEW_BAN_LIST"],

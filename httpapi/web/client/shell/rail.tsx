@@ -5,21 +5,26 @@ import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { Tile } from "../parts/tile";
 import { communities, communityHere } from "../state/community";
 import { badgeOfDirectMessages, marksOfCommunity } from "../state/marks";
 import { drawer, narrow } from "../state/panel";
+import { reportCounts } from "../state/report";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import type { Community } from "../wire/types";
 import * as css from "./rail.module.css";
+
+const ReportsLink = lazily(() => import("./reports-link").then((part) => part.ReportsLink));
 
 /** The narrow list of communities at the left edge. */
 export function Rail() {
   return (
     <nav class={css.rail} aria-label={text.chat.communities}>
       <DirectMessagesLink />
+      {!!reportCounts.value?.length && <ReportsLink />}
       <hr />
       {communities.value?.map((community) => (
         <CommunityLink key={community.id} community={community} isOpen={communityHere.value === community.id} />

@@ -13,7 +13,7 @@ export type Route =
   /** Pages that load when they are opened: /settings/profile, /instance/users, /c/<id>/settings/roles ... */
   | { at: "settings"; page: string }
   | { at: "instance"; page: string }
-  | { at: "manage"; communityId: string; page: string }
+  | { at: "manage"; communityId: string; page: string; userId?: string }
   | { at: "page"; page: "inbox" | "friends" | "clips" | "call" };
 
 export const route = signal<Route>(parse(location.pathname + location.hash));
@@ -38,7 +38,7 @@ function decode(part: string): string {
 
 /** Finds out what a path names. In links from other clients, the path follows a "#". */
 export function parse(address: string): Route {
-  const [first = "", second = "", third = "", fourth] = address
+  const [first = "", second = "", third = "", fourth, userId] = address
     .replace(/^\/?#|\?.*/g, "")
     .split("/")
     .filter(Boolean)
@@ -54,7 +54,7 @@ export function parse(address: string): Route {
     case "claim":
       return { at: "claim" };
     case "c":
-      if (third === "settings") return { at: "manage", communityId: second, page: fourth ?? "overview" };
+      if (third === "settings") return { at: "manage", communityId: second, page: fourth ?? "overview", userId };
       return { at: "community", communityId: second, channelId: third || undefined, messageId: fourth };
     case "dm":
       return { at: "group", groupId: second, messageId: third || undefined };
@@ -80,6 +80,7 @@ export const pathOf = {
   community: (communityId: string) => `/c/${communityId}`,
   group: (groupId: string, messageId = "") => `/dm/${groupId}${messageId && `/${messageId}`}`,
   manage: (communityId: string, page: string) => `/c/${communityId}/settings/${page}`,
+  member: (communityId: string, userId: string) => `/c/${communityId}/settings/members/${userId}`,
 };
 
 export const isSettings = ({ at }: Route) => at === "settings" || at === "instance" || at === "manage";

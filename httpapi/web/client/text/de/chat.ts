@@ -67,6 +67,7 @@ export const chat: Texts["chat"] = {
   edit: "Bearbeiten",
   copyText: "Text kopieren",
   copyLink: "Link kopieren",
+  report: "Nachricht melden",
   notCopied: "Der Browser erlaubt hier kein Kopieren.",
   selectMessages: "Nachrichten auswählen",
   removeReactions: "Reaktionen entfernen",

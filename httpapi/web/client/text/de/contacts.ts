@@ -49,6 +49,7 @@ export const contacts: typeof english = {
   requestSent: (name) => `Jetzt muss ${name} nur noch annehmen.`,
   block: "Blockieren",
   unblock: "Nicht mehr blockieren",
+  report: "Person melden",
   blockTitle: (name) => `${name} blockieren?`,
   blockText:
     "Ihr könnt euch nicht mehr direkt schreiben, und eine Freundschaft endet. Was die Person in Kanälen schreibt, wird für dich eingeklappt.",

@@ -36,6 +36,7 @@ export const loading: Texts["loading"] = {
     presence: "Statusangaben",
     profiles: "Profile",
     roles: "Rollen",
+    reports: "Meldungen",
     sessions: "deine Geräte",
     settings: "Einstellungen",
     statistics: "Statistiken",

@@ -25,6 +25,7 @@ export const manage: Texts["manage"] = {
     emoji: "Emojis",
     bots: "Bots",
     invites: "Einladungen",
+    reports: "Meldungen",
     bans: "Sperren und Auszeiten",
     log: "Audit-Log",
   },
@@ -45,4 +46,5 @@ export const manage: Texts["manage"] = {
   kick: "Rauswerfen",
   ban: "Sperren",
   removeMessage: "Als Moderator löschen",
+  memberPage: "Mitgliedsdetails",
 };

@@ -65,6 +65,7 @@ export const chat = {
   edit: "Edit",
   copyText: "Copy text",
   copyLink: "Copy link",
+  report: "Report message",
   notCopied: "Couldn't copy to the clipboard. Select the text and copy it manually.",
   selectMessages: "Select messages",
   removeReactions: "Remove reactions",

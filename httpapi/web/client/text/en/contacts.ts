@@ -48,6 +48,7 @@ export const contacts = {
   requestSent: (name: string) => `Friend request sent to ${name}.`,
   block: "Block",
   unblock: "Unblock",
+  report: "Report user",
   blockTitle: (name: string) => `Block ${name}?`,
   blockText:
     "You won't be able to message each other, and they'll be removed from your friends. Their channel messages will be collapsed.",

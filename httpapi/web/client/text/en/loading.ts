@@ -34,6 +34,7 @@ export const loading = {
     presence: "online status",
     profiles: "profiles",
     roles: "roles",
+    reports: "reports",
     sessions: "your devices",
     settings: "settings",
     statistics: "statistics",

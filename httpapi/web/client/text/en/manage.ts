@@ -24,6 +24,7 @@ export const manage = {
     emoji: "Emoji",
     bots: "Bots",
     invites: "Invites",
+    reports: "Reports",
     bans: "Bans and timeouts",
     log: "Audit log",
   },
@@ -44,4 +45,5 @@ export const manage = {
   kick: "Kick",
   ban: "Ban",
   removeMessage: "Delete as moderator",
+  memberPage: "Member details",
 };

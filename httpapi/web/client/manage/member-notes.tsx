@@ -1,0 +1,75 @@
+import { Trash2 } from "lucide";
+import { useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { TextArea } from "../parts/field";
+import { Form, FormActions } from "../parts/form";
+import { me } from "../state/me";
+import { nameHere } from "../state/nickname";
+import { mayInCommunity } from "../state/permission";
+import { authorOf } from "../state/user";
+import { moment } from "../text/format";
+import { reportTexts } from "../text/reports";
+import { command } from "../wire/connection";
+import type { MemberRecord } from "../wire/types";
+import { openDialog } from "./open";
+import { PlainText } from "./report-entry";
+import * as css from "./reports.module.css";
+
+interface Props {
+  communityId: string;
+  record: MemberRecord;
+  onChange: () => void;
+}
+
+/** What moderators have written about a user, and the form for another note. */
+export function MemberNotes({ communityId, record: { userId, notes }, onChange }: Props) {
+  const [draft, setDraft] = useState("");
+  const add = async () => {
+    await command("moderation.addNote", { communityId, userId, text: draft });
+    setDraft("");
+    onChange();
+  };
+  const confirmDeletion = (noteId: string) =>
+    openDialog(() => import("./confirm"), {
+      title: reportTexts.deleteMemberNoteTitle,
+      note: reportTexts.cannotBeUndone,
+      button: reportTexts.deleteMemberNote,
+      action: () => command("moderation.deleteNote", { communityId, noteId }).finally(onChange),
+    });
+  return (
+    <>
+      {notes.map((note) => (
+        <article key={note.id} class={css.entry}>
+          <header>
+            <b>{nameHere(authorOf(note))}</b>
+            <time dateTime={note.createdAt}>{moment(note.createdAt)}</time>
+            {(note.authorId === me.value?.id || mayInCommunity("UPDATE_COMMUNITY", communityId)) && (
+              <IconButton icon={Trash2} label={reportTexts.deleteMemberNote} onClick={() => confirmDeletion(note.id)} />
+            )}
+          </header>
+          <PlainText>{note.text}</PlainText>
+        </article>
+      ))}
+      <Form submit={add}>
+        {({ errors }) => (
+          <>
+            <TextArea
+              name="text"
+              label={reportTexts.newNote}
+              hint={reportTexts.noteHint}
+              error={errors.text}
+              rows={2}
+              maxLength={2000}
+              required
+              value={draft}
+              onInput={(event) => setDraft(event.currentTarget.value)}
+            />
+            <FormActions>
+              <Button type="submit">{reportTexts.addNote}</Button>
+            </FormActions>
+          </>
+        )}
+      </Form>
+    </>
+  );
+}

@@ -1,0 +1,180 @@
+import { Ellipsis } from "lucide";
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { LoadError } from "../parts/load-error";
+import { Menu } from "../parts/menu";
+import { Row, Rows } from "../parts/rows";
+import { toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
+import { me } from "../state/me";
+import { roleName, rolesOf } from "../state/member-role";
+import { nameHere } from "../state/nickname";
+import { mayInCommunity } from "../state/permission";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { list, moment } from "../text/format";
+import { manage } from "../text/managing";
+import { reportTexts } from "../text/reports";
+import { command } from "../wire/connection";
+import type { MemberRecord, Sanction } from "../wire/types";
+import { AuditEntries } from "./audit-entries";
+import { MemberLink } from "./member-link";
+import { MemberNotes } from "./member-notes";
+import { ModerationItems } from "./moderate";
+import { reportModerated, useReloadWhenModerated } from "./moderated";
+import { openDialog } from "./open";
+import * as page from "./page.module.css";
+import { PersonRow } from "./person";
+import { ReportList } from "./reports";
+import * as css from "./reports.module.css";
+
+/** Everything that moderators know about a user, who may have left the community. */
+export function MemberPage({ communityId, userId }: { communityId: string; userId: string }) {
+  const source = useRead("members", "moderation.member", { communityId, userId });
+  useReloadWhenModerated(communityId, source);
+  const record = source.value;
+  if (!record) return <LoadError of={source} />;
+  const isOwn = userId === me.value?.id;
+  return (
+    <>
+      <LoadError of={source} />
+      <Standing communityId={communityId} record={record} />
+      <Facts communityId={communityId} record={record} />
+      {!isOwn && (
+        <Section title={reportTexts.notes}>
+          <MemberNotes communityId={communityId} record={record} onChange={() => source.invalidate()} />
+        </Section>
+      )}
+      <Section title={reportTexts.pastActions}>
+        {mayInCommunity("VIEW_MODERATION_LOGS", communityId) ? (
+          <AuditEntries communityId={communityId} userId={userId} />
+        ) : (
+          <Sanctions of={record.sanctions} />
+        )}
+      </Section>
+      {!isOwn && mayInCommunity("DELETE_ANY_MESSAGE", communityId) && (
+        <Section title={text.manage.pages.reports}>
+          <ReportList communityId={communityId} userId={userId} />
+        </Section>
+      )}
+    </>
+  );
+}
+
+const Section = ({ title, children }: { title: string; children: ComponentChildren }) => (
+  <section class={page.section}>
+    <h2>{title}</h2>
+    {children}
+  </section>
+);
+
+interface Props {
+  communityId: string;
+  record: MemberRecord;
+}
+
+function standingOf({ isBanned, isMember, timeoutUntil }: MemberRecord) {
+  if (isBanned) return reportTexts.banned;
+  if (!isMember) return reportTexts.notMember;
+  return timeoutUntil ? reportTexts.timedOutUntil(moment(timeoutUntil)) : reportTexts.member;
+}
+
+function Standing({ communityId, record }: Props) {
+  const [anchor, setAnchor] = useState<Element>();
+  const { userId, isBanned, isMember, timeoutUntil } = record;
+  const user = userOf(userId);
+  const end = (op: "moderation.unban" | "moderation.removeTimeout") =>
+    command(op, { communityId, userId }).then(() => reportModerated({ communityId }), toastFailure);
+  return (
+    <Rows>
+      <PersonRow userId={userId} about={[user?.username, standingOf(record)].filter(Boolean).join(" · ")}>
+        {isBanned && mayInCommunity("UNBAN_USER", communityId) && (
+          <Button size="small" onClick={() => end("moderation.unban")}>
+            {manage.unban}
+          </Button>
+        )}
+        {isMember && timeoutUntil && mayInCommunity("TIMEOUT_USER", communityId) && (
+          <Button size="small" onClick={() => end("moderation.removeTimeout")}>
+            {manage.endTimeout}
+          </Button>
+        )}
+        {!isMember && !isBanned && mayInCommunity("BAN_USER", communityId) && (
+          <Button
+            size="small"
+            onClick={() => openDialog(() => import("./sanction"), { communityId, userId, kind: "ban" })}
+          >
+            {text.manage.ban}
+          </Button>
+        )}
+        {isMember && (
+          <IconButton
+            icon={Ellipsis}
+            label={manage.actionsFor(nameHere(user))}
+            aria-haspopup="menu"
+            aria-expanded={!!anchor}
+            onClick={(event) => setAnchor(event.currentTarget)}
+          />
+        )}
+        {anchor && (
+          <Menu anchor={anchor} label={nameHere(user)} onClose={() => setAnchor(undefined)}>
+            <ModerationItems communityId={communityId} userId={userId} />
+          </Menu>
+        )}
+      </PersonRow>
+    </Rows>
+  );
+}
+
+function Facts({ communityId, record }: Props) {
+  const { registeredAt, joinedAt, leftAt, inviteCode, inviterId } = record;
+  const facts: [string, ComponentChildren][] = [
+    [reportTexts.registered, registeredAt && moment(registeredAt)],
+    [reportTexts.joined, joinedAt && moment(joinedAt)],
+    [reportTexts.left, leftAt && moment(leftAt)],
+    [reportTexts.invite, inviteCode ?? (joinedAt && !inviterId && reportTexts.noInvite)],
+    [
+      inviteCode ? reportTexts.invitedBy : reportTexts.addedBy,
+      inviterId && <MemberLink communityId={communityId} userId={inviterId} />,
+    ],
+    [reportTexts.roles, record.isMember && list(rolesOf(communityId, record.userId).map(roleName))],
+  ];
+  return (
+    <dl class={css.facts}>
+      {facts
+        .filter(([, value]) => value)
+        .map(([name, value]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+    </dl>
+  );
+}
+
+function Sanctions({ of: sanctions }: { of: Sanction[] }) {
+  if (sanctions.length === 0) return <p class={page.note}>{reportTexts.noActions}</p>;
+  return (
+    <Rows>
+      {sanctions.map((sanction) => (
+        <Row key={sanction.id} title={titleOf(sanction)} hint={detailsOf(sanction)} />
+      ))}
+    </Rows>
+  );
+}
+
+function titleOf({ action, voiceMute }: Sanction) {
+  if (!voiceMute) return reportTexts.sanctions[action];
+  return action === "TIMEOUT_USER" ? reportTexts.muted : reportTexts.unmuted;
+}
+
+const detailsOf = ({ createdAt, moderatorId, expiresAt, reason }: Sanction) =>
+  [
+    moment(createdAt),
+    moderatorId && manage.by(nameHere(userOf(moderatorId))),
+    expiresAt && manage.until(moment(expiresAt)),
+    reason,
+  ]
+    .filter(Boolean)
+    .join(" · ");

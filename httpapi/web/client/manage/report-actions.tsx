@@ -1,0 +1,126 @@
+import { Button } from "../parts/button";
+import { toast, toastFailure } from "../parts/toast";
+import { isServerOwner, may, mayInCommunity, maySanction } from "../state/permission";
+import { outranks } from "../state/rank";
+import { go, pathOf } from "../state/route";
+import { nameOf, userOf } from "../state/user";
+import { text } from "../text";
+import { reportTexts } from "../text/reports";
+import { command } from "../wire/connection";
+import type { Action, Report } from "../wire/types";
+import { reportModerated } from "./moderated";
+import { openDialog } from "./open";
+import * as css from "./reports.module.css";
+import type { Sanction } from "./sanction";
+
+export interface EntryProps {
+  report: Report;
+  /** Whose queue shows the entry; undefined for the server's. */
+  communityId?: string;
+}
+
+const maxPerRequest = 100;
+
+export async function closeReports(
+  communityId: string | undefined,
+  reports: Report[],
+  status: "resolved" | "dismissed",
+) {
+  try {
+    for (let from = 0; from < reports.length; from += maxPerRequest) {
+      const reportIds = reports.slice(from, from + maxPerRequest).map(({ id }) => id);
+      if (communityId) await command("report.close", { communityId, reportIds, status });
+      else await command("report.closeOnServer", { reportIds, status });
+    }
+  } finally {
+    reportModerated({ communityId });
+  }
+}
+
+/** The buttons of an entry. It stays open after a sanction, because there may be a second one. */
+export function ReportActions({ report, communityId }: EntryProps) {
+  const close = (status: "resolved" | "dismissed") => closeReports(communityId, [report], status).catch(toastFailure);
+  return (
+    <div class={css.actions}>
+      {communityId ? <InCommunity report={report} communityId={communityId} /> : <OnServer report={report} />}
+      {report.status === "open" && (
+        <span class={css.closing}>
+          <Button size="small" kind="quiet" onClick={() => close("dismissed")}>
+            {reportTexts.dismiss}
+          </Button>
+          <Button size="small" kind="primary" onClick={() => close("resolved")}>
+            {reportTexts.resolve}
+          </Button>
+        </span>
+      )}
+    </div>
+  );
+}
+
+function InCommunity({ report: { userId, channelId, messageId, raid }, communityId }: Required<EntryProps>) {
+  const sanctionButton = (kind: Sanction, permission: Action) =>
+    userId &&
+    maySanction(permission, userOf(userId) ?? { id: userId }, communityId) &&
+    outranks(communityId, userId) && (
+      <Button size="small" onClick={() => openDialog(() => import("./sanction"), { communityId, userId, kind })}>
+        {text.manage[kind]}
+      </Button>
+    );
+  const remove = (id: string) =>
+    confirmDeletion(() => command("message.remove", { messageId: id }).finally(() => reportModerated({ communityId })));
+  return (
+    <>
+      {raid && mayInCommunity("KICK_USER", communityId) && (
+        <Button size="small" onClick={() => go(pathOf.manage(communityId, "raids"))}>
+          {reportTexts.reviewRaid}
+        </Button>
+      )}
+      {channelId && messageId && (
+        <Button size="small" onClick={() => go(pathOf.channel(communityId, channelId, messageId))}>
+          {reportTexts.jump}
+        </Button>
+      )}
+      {channelId && messageId && may("DELETE_ANY_MESSAGE", { id: channelId, communityId }) && (
+        <Button size="small" onClick={() => remove(messageId)}>
+          {reportTexts.deleteMessage}
+        </Button>
+      )}
+      {sanctionButton("timeout", "TIMEOUT_USER")}
+      {sanctionButton("ban", "BAN_USER")}
+    </>
+  );
+}
+
+function OnServer({ report: { id, userId, messageId, status } }: EntryProps) {
+  const user = userOf(userId ?? "");
+  return (
+    <>
+      {messageId && status === "open" && (
+        <Button size="small" onClick={() => confirmDeletion(() => command("report.deleteMessage", { reportId: id }))}>
+          {reportTexts.deleteMessage}
+        </Button>
+      )}
+      {user?.id && !isServerOwner(user) && (
+        <Button size="small" onClick={() => confirmBan(user.id, nameOf(user))}>
+          {reportTexts.banFromServer}
+        </Button>
+      )}
+    </>
+  );
+}
+
+const confirmDeletion = (action: () => Promise<unknown>) =>
+  openDialog(() => import("./confirm"), {
+    title: reportTexts.deleteTitle,
+    note: reportTexts.deleteNote,
+    button: reportTexts.deleteMessage,
+    action,
+  });
+
+const confirmBan = (id: string, name: string) =>
+  openDialog(() => import("./confirm"), {
+    title: reportTexts.banTitle(name),
+    note: reportTexts.banNote,
+    button: reportTexts.banFromServer,
+    action: () => command("user.ban", { id, banned: true }).then(() => toast(reportTexts.banned)),
+  });

@@ -1,0 +1,103 @@
+import { Bot, Flag, Siren, UserRound } from "lucide";
+import { Attachments } from "../attachment/attachments";
+import { Markdown } from "../markdown/markdown";
+import { Icon } from "../parts/icon";
+import { channelsIn } from "../state/channel";
+import { communityOf } from "../state/community";
+import { ago, moment } from "../text/format";
+import { reportTexts } from "../text/reports";
+import type { AutoModAlert, Evidence } from "../wire/types";
+import { formatDuration } from "./duration";
+import { MemberLink } from "./member-link";
+import { type EntryProps, ReportActions } from "./report-actions";
+import * as css from "./reports.module.css";
+
+const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren };
+
+/** A report or alert with its evidence, and what a moderator can do about it. */
+export function ReportEntry(props: EntryProps) {
+  const { report, communityId } = props;
+  const { kind, userId, autoMod, raid, closedBy } = report;
+  return (
+    <article class={css.entry} aria-label={reportTexts.kinds[kind]}>
+      <header>
+        <Icon of={icons[kind]} />
+        <b>{reportTexts.kinds[kind]}</b>
+        {userId && <MemberLink communityId={communityId} userId={userId} />}
+        <small>{placeOf(props)}</small>
+        <time dateTime={report.updatedAt} title={moment(report.updatedAt)}>
+          {ago(report.updatedAt)}
+        </time>
+      </header>
+      {report.evidence.map((evidence, index) => (
+        <Copy key={index} of={evidence} />
+      ))}
+      {kind === "message" && !report.messageId && <small>{reportTexts.messageDeleted}</small>}
+      {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
+      {autoMod && report.evidence.length === 0 && <small>{reportTexts.onlyCounted}</small>}
+      {raid && <p>{reportTexts.raidAccounts(raid.accounts)}</p>}
+      {report.complaints.length > 0 && <Complaints {...props} />}
+      {report.status !== "open" && (
+        <small>
+          {reportTexts.statuses[report.status]}
+          {closedBy && " · "}
+          {closedBy && <MemberLink communityId={communityId} userId={closedBy} />}
+        </small>
+      )}
+      <ReportActions {...props} />
+    </article>
+  );
+}
+
+function placeOf({ report, communityId }: EntryProps) {
+  if (communityId) {
+    const channel = channelsIn(communityId).value?.find(({ id }) => id === report.channelId);
+    return channel && `#${channel.name}`;
+  }
+  if (report.communityId) return communityOf(report.communityId)?.name ?? reportTexts.inCommunity;
+  return report.kind === "message" && report.messageId && reportTexts.directMessage;
+}
+
+const describeHits = ({ ruleName, matched, blocked, timeoutSeconds }: AutoModAlert, count: number) =>
+  [
+    reportTexts.rule(ruleName),
+    matched && reportTexts.matched(matched),
+    blocked ? reportTexts.blocked : reportTexts.notBlocked,
+    timeoutSeconds > 0 && reportTexts.timedOutFor(formatDuration(timeoutSeconds)),
+    reportTexts.hits(count),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+
+const Copy = ({ of: { at, name, text, spans, files } }: { of: Evidence }) => (
+  <blockquote class={css.copy}>
+    <small>
+      {name && <bdi>{name} · </bdi>}
+      {moment(at)}
+    </small>
+    {text && <PlainText>{text}</PlainText>}
+    {spans && <Markdown spans={spans} />}
+    {files && <Attachments files={files} />}
+  </blockquote>
+);
+
+/** What a user has typed, with its line breaks and without Markdown. */
+export const PlainText = ({ children }: { children: string }) => (
+  <p class={css.plain} dir="auto">
+    {children}
+  </p>
+);
+
+const Complaints = ({ report: { complaints, count }, communityId }: EntryProps) => (
+  <ul class={css.complaints}>
+    {complaints.map(({ reporterId, category, comment }, index) => (
+      <li key={index}>
+        <b>{reportTexts.categories[category]}</b>
+        {` · ${reporterId ? reportTexts.reportedBy : reportTexts.anonymous} `}
+        {reporterId && <MemberLink communityId={communityId} userId={reporterId} />}
+        {comment && <PlainText>{comment}</PlainText>}
+      </li>
+    ))}
+    {count > complaints.length && <li>{reportTexts.moreComplaints(count - complaints.length)}</li>}
+  </ul>
+);

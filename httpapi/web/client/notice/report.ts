@@ -1,0 +1,20 @@
+import { pathOfQueue } from "../manage/report-link";
+import { communityOf } from "../state/community";
+import { reportTexts } from "../text/reports";
+import type { ReportsChanged } from "../wire/types";
+import { showOnDesktop, soundAlert } from "./alert";
+
+/** The time between two alerts about one kind of entry in one queue, in ms. */
+const pause = 60_000;
+const paused = new Set<string>();
+
+/** Alerts a moderator of a new report, because a user with an open client gets no push. */
+export async function alertReviewer({ communityId, opened }: ReportsChanged) {
+  const tag = `report-${opened}-${communityId}`;
+  if (!opened || paused.has(tag)) return;
+  paused.add(tag);
+  setTimeout(() => paused.delete(tag), pause);
+  if (!(await soundAlert(`${tag}-${Math.floor(Date.now() / pause)}`, communityId))) return;
+  const title = communityOf(communityId ?? "")?.name ?? reportTexts.serverQueue;
+  await showOnDesktop(title, reportTexts.kinds[opened], tag, pathOfQueue(communityId));
+}

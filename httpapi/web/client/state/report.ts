@@ -1,0 +1,21 @@
+import { on, read } from "../wire/connection";
+import type { ReportCount } from "../wire/types";
+import { hasInitialData, onInitialData } from "./initial-data";
+import { loadable } from "./loader";
+import { me } from "./me";
+import { throttled } from "./throttle";
+
+/** The queues in which reports wait for the user. */
+export const reportCounts = loadable<readonly ReportCount[]>({
+  subject: "reports",
+  enabled: hasInitialData,
+  load: () => read("report.counts", {}),
+});
+
+export const recountReports = throttled(() => reportCounts.invalidate(), 100, 1000);
+const recountIfOwn = ({ userId }: { userId: string }) => userId === me.peek()?.id && recountReports();
+
+onInitialData(({ openReports }) => reportCounts.fill(openReports ?? []));
+on("reportsChanged", recountReports);
+on("roleAssigned", recountIfOwn);
+on("roleUnassigned", recountIfOwn);
