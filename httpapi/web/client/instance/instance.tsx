@@ -30,7 +30,7 @@ const Log = () => (
 const pages: Record<string, ComponentType> = {
   overview: Overview,
   users: Users,
-  reports: lazily<object>(() => import("../manage/reports").then((part) => part.Reports)),
+  reports: lazily(() => import("../manage/reports").then((part) => part.ServerReports)),
   communities: Communities,
   invites: Invites,
   log: Log,

@@ -31,7 +31,6 @@ export function Reports({ communityId }: { communityId?: string }) {
   useEffect(recountReports, []); // no event says that reports have expired
   return (
     <>
-      {!communityId && <PageHead title={text.manage.pages.reports} note={reportTexts.serverNote} />}
       <div class={css.filters}>
         <Choice label={reportTexts.status} options={statuses} value={status} onChange={setStatus} />
         {others.length > 0 && <span class={page.note}>{reportTexts.otherQueues}</span>}
@@ -45,6 +44,13 @@ export function Reports({ communityId }: { communityId?: string }) {
     </>
   );
 }
+
+export const ServerReports = () => (
+  <>
+    <PageHead title={text.manage.pages.reports} note={reportTexts.serverNote} />
+    <Reports />
+  </>
+);
 
 interface Filter {
   communityId?: string;
