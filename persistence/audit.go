@@ -51,6 +51,9 @@ func NewAuditRow(r *protocol.AuditRecord) *AuditRow { return newAuditRow(r, "", 
 func newAuditRow(r *protocol.AuditRecord, targetName string, ofSubject []protocol.AuditChange) *AuditRow {
 	changes := append([]protocol.AuditChange{}, ofSubject...)
 	for _, v := range r.Values {
+		if v.Before == nil && v.After == false { // a request that switches something off, which diffValues takes for no value
+			changes = append(changes, protocol.AuditChange{Field: v.Field, After: encodeAuditValue(false)})
+		}
 		changes = append(changes, diffValues(protocol.AuditChange{Field: v.Field}, asJSONValue(v.Before), asJSONValue(v.After))...)
 	}
 	return &AuditRow{

@@ -77,6 +77,15 @@ func TestAuditChanges(t *testing.T) {
 	}
 }
 
+func TestAuditKeepsRequestedFalse(t *testing.T) {
+	t.Parallel()
+	record := &protocol.AuditRecord{}
+	record.Add("required", nil, false)
+	if got := string(persistence.NewAuditRow(record).Changes); got != `[{"field":"required","after":false}]` {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestAuditLogOverTime(t *testing.T) {
 	t.Parallel()
 	db, ctx, now := pgtest.New(t), t.Context(), protocol.InstantOf(time.Now())

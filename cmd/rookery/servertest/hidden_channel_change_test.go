@@ -95,7 +95,7 @@ func (c *watchedCommunity) drawCategoryOverrides(t *rapid.T) accessChange {
 
 func (c *watchedCommunity) drawRoleActions(t *rapid.T) accessChange {
 	role := evenly(t, c.roles)
-	actions := append([]string{"READ_COMMUNITY"}, evenly(t, [][]string{
+	actions := append([]string{"READ_COMMUNITY", "VIEW_MODERATION_LOGS"}, evenly(t, [][]string{
 		{},
 		{"READ_CHANNEL"},
 		{"READ_MESSAGE"},

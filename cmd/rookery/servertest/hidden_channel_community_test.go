@@ -181,7 +181,7 @@ func (c *watchedCommunity) createRoles() {
 	member := list.Roles[slices.IndexFunc(list.Roles, func(r protocol.Role) bool { return r.Name == "Member" })]
 	c.roles = []*watchedRole{{member.ID.String(), member.Name, member.Actions}}
 	for _, name := range []string{"crew", "guests"} {
-		role := &watchedRole{name: name, actions: []string{"READ_COMMUNITY"}}
+		role := &watchedRole{name: name, actions: []string{"READ_COMMUNITY", "VIEW_MODERATION_LOGS"}}
 		var created struct{ ID string }
 		c.manage("POST", c.rolesPath(), map[string]any{"name": name, "actions": role.actions}, &created)
 		role.id, c.roles = created.ID, append(c.roles, role)

@@ -28,7 +28,7 @@ export const audit = {
 
   communityKinds: {
     "community.update": "Community settings changed",
-    "joining.update": "Joining settings changed",
+    "joining.update": "New member settings changed",
     "channel.create": "Channel created",
     "forum.create": "Channel created",
     "channel.update": "Channel changed",
@@ -181,6 +181,7 @@ export const audit = {
     emoji: "Emoji",
     enabled: "Enabled",
     exemptChannelIds: "Exempt channels",
+    exemptChannels: "Exempt channels",
     exemptRoleIds: "Exempt roles",
     expiresAt: "Expires",
     explanation: "Explanation",
