@@ -43,7 +43,10 @@ func TestAutoMod(t *testing.T) {
 	oskar.Click("Edit")
 	oskar.SeeNot("Blocked by AutoMod")
 
+	bea.Resize(webtest.Phone)
 	bea.Click("Edit Blocked words")
+	bea.See("Allowed words")
+	bea.Screenshot("automod-rule-phone")
 	bea.Click("Delete rule")
 	bea.See("Delete rule?")
 	bea.Click("Delete rule")
