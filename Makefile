@@ -48,7 +48,7 @@ run: go postgres build ## install what is missing, build and start the server on
 	@exec bin/rookery serve
 
 .PHONY: test
-test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble chromium firefox nspawn bots build ## install what is missing and run every test
+test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox nspawn bots build ## install what is missing and run every test
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
 		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
@@ -133,6 +133,8 @@ pebble: bin/pebble ## a certificate authority for the tests of HTTPS
 bin/pebble: httpapi/certificate/testdata/pebble/go.mod
 	cd httpapi/certificate/testdata/pebble && go build -o $(CURDIR)/$@ github.com/letsencrypt/pebble/v2/cmd/pebble
 	@touch $@
+.PHONY: oidc-provider
+oidc-provider: actors/sso/ssotest/testdata/provider/node_modules ## an identity provider for the tests of single sign-on
 .PHONY: bots
 bots: $(EXAMPLES)/tickets/node_modules ## discord.js, discord.py and discordgo for the tests of bots
 	$(call need,discord.py,-d /usr/lib/python3/dist-packages/discord,python3-discord)

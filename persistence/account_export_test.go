@@ -40,6 +40,7 @@ func TestExportIsComplete(t *testing.T) {
 		"reauthentication":      "lasts ten minutes",
 		"password_reset":        "secret",
 		"placeholder_claim":     "secret",
+		"desktop_code":          "secret",
 		"voice_member":          "who is in a call now",
 		"voice_mute":            "moderators' choices for the current call",
 		"voice_ticket":          "secret",

@@ -33,7 +33,7 @@ var (
 
 	selectResetRecipient = query(`
 		SELECT c.user_id, c.address, c.language FROM confirmed_email c JOIN app_user u ON u.id = c.user_id
-		WHERE c.folded_address = $1 AND NOT u.banned AND u.password_hash <> ''`)
+		WHERE c.folded_address = $1 AND NOT u.banned AND u.password_hash <> '' AND NOT ` + mustUseSSO)
 
 	selectEmailDeliveries = query(`
 		SELECT count(*) FILTER (WHERE state = 'SENT'), count(*) FILTER (WHERE state = 'QUEUED' AND ` + emailIsCurrent + `),

@@ -27,6 +27,9 @@ var violations = map[string]*protocol.Error{
 	"app_user_placeholder_check":            errPlaceholder,          // placeholders have no password and no role
 	"app_user_bot_check":                    protocol.ErrTargetIsBot, // neither have bots
 	"app_user_email_key":                    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
+	"sso_provider_issuer_key":               protocol.Conflict(protocol.ReasonSSOIssuerTaken, "Another identity provider has this issuer"),
+	"sso_identity_issuer_subject_key":       protocol.Conflict(protocol.ReasonSSOAlreadyLinked, "This account at the identity provider is linked to another user"),
+	"sso_identity_user_id_issuer_key":       protocol.Conflict(protocol.ReasonSSOAlreadyLinked, "You have linked another account at this identity provider"),
 	"confirmed_email_folded_address_key":    protocol.Conflict(protocol.ReasonEmailTaken, "A user with this email already exists."),
 	"user_appearance_settings_user_id_fkey": protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),
 	"role_community_id_name_key":            protocol.Conflict(protocol.ReasonRoleNameTaken, "A role with this name already exists in this community"),

@@ -65,7 +65,7 @@ var (
 			s.created_at, s.updated_at, s.vapid_public_key, s.vapid_subject,
 			s.message_retention_days, s.file_retention_days, s.log_retention_days, s.member_invites,
 			EXISTS (SELECT FROM app_user WHERE NOT placeholder), EXISTS (SELECT FROM instance_invite WHERE NOT disabled),
-			coalesce(t.value, ''), t.expires_at
+			coalesce(t.value, ''), t.expires_at, ` + publicSSOColumns + `
 		FROM instance_settings s LEFT JOIN instance_secret t ON t.name = '` + setupTokenName + `'`)
 
 	putSetupToken = query(`
@@ -106,6 +106,8 @@ type InstanceRows struct {
 	HasInvites        bool   // there is an invite that is not disabled
 	SetupToken        string // empty: none
 	SetupTokenExpires protocol.Instant
+
+	SSO PublicSSO
 }
 
 // LoadOrCreateInstance reads everything that the actor of the instance needs. If the settings or some of the given

@@ -121,6 +121,9 @@ func (db *DB) StoreReset(ctx context.Context, r NewReset) error {
 		if err := refuseBots(ctx, tx, r.User); err != nil {
 			return err
 		}
+		if err := refuseIf(ctx, tx, protocol.ErrSSORequired, selectMustUseSSO, r.User); err != nil {
+			return err
+		}
 		err := execExpectingChange(ctx, tx, errPlaceholder, storeReset, r.TokenHash[:], r.User, r.By, r.ByOwner, r.At, r.Expires, r.FromCommandLine)
 		if err != nil {
 			return err
@@ -162,6 +165,9 @@ func (db *DB) ResetPassword(ctx context.Context, lease Lease, tokenHash [32]byte
 			c.User = event.User
 		}
 		if err != nil {
+			return err
+		}
+		if err := refuseIf(ctx, tx, protocol.ErrSSORequired, selectMustUseSSO, c.User); err != nil {
 			return err
 		}
 		if _, err := tx.Exec(ctx, setPassword, c.User, c.NewHash); err != nil {

@@ -17,13 +17,14 @@ var agreeSecret = query(`
 var sweepSecrets = query(`DELETE FROM instance_secret WHERE expires_at < $1`)
 
 // SweepSecrets deletes expired rows: secrets (such as an unused set-up token), records of completed commands
-// that no client can retry any more, links for claiming a placeholder, the reserved usernames of deleted accounts, emails
+// that no client can retry any more, claim links, desktop codes, the reserved usernames of deleted accounts, emails
 // and known devices.
 func (db *DB) SweepSecrets(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	b.Queue(sweepSecrets, now)
 	b.Queue(sweepDoneCommands, now)
 	b.Queue(sweepClaims, now)
+	b.Queue(sweepDesktopCodes, now)
 	b.Queue(sweepEmails, now)
 	b.Queue(sweepKnownDevices, now)
 	b.Queue(sweepDeletedAccounts, now)

@@ -128,6 +128,8 @@ type NewUser struct {
 	At           protocol.Instant
 	MemberRole   protocol.Role // created in those communities of the invite that lack the default role for members
 	ChannelName  string        // the user becomes a member of the public channels with this name in these communities
+
+	SSO *protocol.SSOProfile // replaces Username, Email and PasswordHash; nil: none
 }
 
 // Registered is the result of a registration.
@@ -160,8 +162,14 @@ func (db *DB) RegisterUser(ctx context.Context, lease Lease, n NewUser) (r Regis
 		case mode == RegistrationClosed:
 			return protocol.Forbidden(protocol.ReasonRegistrationClosed, "Registration is closed")
 		}
+		if err := prepareRegistration(ctx, tx, &n); err != nil {
+			return err
+		}
 		if claimed, err = registerByClaim(ctx, tx, n, mode, quota, &r); claimed == nil && err == nil {
 			err = register(ctx, tx, n, mode, quota, &r)
+		}
+		if err == nil && n.SSO != nil {
+			err = linkNewAccount(ctx, tx, n, &r.User)
 		}
 		if err != nil {
 			return err

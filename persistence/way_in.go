@@ -9,7 +9,8 @@ import (
 )
 
 var selectLockedOut = query(`
-	SELECT NOT (u.password_hash <> '' OR EXISTS (SELECT FROM passkey WHERE user_id = u.id))
+	SELECT NOT ` + hasSSOLogin + `
+		AND (` + mustUseSSO + ` OR u.password_hash = '' AND NOT EXISTS (SELECT FROM passkey WHERE user_id = u.id))
 	FROM app_user u WHERE u.id = $1`)
 
 var errLastWayIn = protocol.Conflict(protocol.ReasonLastLoginMethod, "This is your only way to log in. Add another one first.")

@@ -2,7 +2,7 @@ package protocol
 
 // ChangePassword replaces the caller's password and ends all logins of the caller. The reply has the tokens of a new login.
 type ChangePassword struct {
-	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"`
+	CurrentPassword string `json:"currentPassword"`                             // an account without one needs reauthentication instead
 	NewPassword     string `json:"newPassword" rule:"nfc,max=128,min=8,string"` // nfc normalises the Unicode text
 
 	// The edge checks CurrentPassword and hashes NewPassword. Then it empties both and sets the fields below.
@@ -17,7 +17,7 @@ type ChangePassword struct {
 
 // DeleteOwnAccount deletes the caller's account.
 type DeleteOwnAccount struct {
-	CurrentPassword string `json:"currentPassword" rule:"string,nonempty"` // the edge checks it and empties it
+	CurrentPassword string `json:"currentPassword"` // as in ChangePassword; the edge checks it and empties it
 }
 
 // EraseOwnAccount deletes the caller's account together with its messages.

@@ -85,7 +85,7 @@ type AuditRecord struct {
 	Channel   ChannelID
 	User      UserID
 	Target    AnyID
-	Code      string // finds an invite for the Subject's query, and is never stored
+	Code      string // finds an invite or identity provider for the Subject's query, and is never stored
 
 	Subject   AuditSubject
 	Values    []AuditValue // besides those of the Subject
@@ -184,7 +184,7 @@ func (r *AuditRecord) readField(name string, value reflect.Value) {
 		switch name {
 		case "reason":
 			r.Reason = cmp.Or(v, r.Reason)
-		case "code":
+		case "code", "slug":
 			r.Code = v
 		}
 	default:

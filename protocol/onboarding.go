@@ -51,6 +51,10 @@ type PublicSettings struct {
 	RegistrationMode string `json:"registrationMode" enum:"OPEN,INVITE_ONLY,CLOSED"`
 	MaxFileSizeBytes int64  `json:"maxFileSizeBytes"`
 
+	SSOProviders        []PublicSSOProvider `json:"ssoProviders,omitempty"`
+	SSORequired         bool                `json:"ssoRequired,omitempty"`         // see RequireSSO
+	DesktopBrowserLogin bool                `json:"desktopBrowserLogin,omitempty"` // see AuthorizeDesktop
+
 	MemberInvites        bool `json:"memberInvites,omitempty"`        // as in InstanceSettings
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
 	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs

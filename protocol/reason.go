@@ -50,6 +50,25 @@ var (
 	ReasonUnknownOperation   = defineReason("UNKNOWN_OPERATION")
 )
 
+// Single sign-on.
+var (
+	ReasonSSOAccountExists    = defineReason("SSO_ACCOUNT_EXISTS")
+	ReasonSSOAlreadyLinked    = defineReason("SSO_ALREADY_LINKED")
+	ReasonSSOAttemptInvalid   = defineReason("SSO_ATTEMPT_INVALID")
+	ReasonSSODenied           = defineReason("SSO_DENIED")
+	ReasonSSOIssuerInvalid    = defineReason("SSO_ISSUER_INVALID")
+	ReasonSSOIssuerTaken      = defineReason("SSO_ISSUER_TAKEN")
+	ReasonSSOLoginNotFresh    = defineReason("SSO_LOGIN_NOT_FRESH")
+	ReasonSSONotAllowed       = defineReason("SSO_NOT_ALLOWED")
+	ReasonSSONotLinked        = defineReason("SSO_NOT_LINKED")
+	ReasonSSOOtherAccount     = defineReason("SSO_OTHER_ACCOUNT")
+	ReasonSSOProviderFailed   = defineReason("SSO_PROVIDER_FAILED")
+	ReasonSSOProviderNeeded   = defineReason("SSO_PROVIDER_NEEDED")
+	ReasonSSOProviderNotFound = defineReason("SSO_PROVIDER_NOT_FOUND")
+	ReasonSSORequired         = defineReason("SSO_REQUIRED")
+	ReasonTooManySSOProviders = defineReason("TOO_MANY_SSO_PROVIDERS")
+)
+
 // Nodes.
 var (
 	ReasonDrainIncomplete  = defineReason("DRAIN_INCOMPLETE")

@@ -23,6 +23,7 @@ type Login struct {
 type Tokens struct {
 	AccessToken  string `json:"accessToken"`
 	RefreshToken string `json:"refreshToken,omitempty"` // absent for browsers, which get it as a cookie
+	IsNewAccount bool   `json:"isNewAccount,omitempty"` // single sign-on has just created the account
 }
 
 // Refresh is the request to renew the tokens of a login, or to log out. Browsers send the token as a cookie instead.

@@ -128,6 +128,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.RoleAssign, (*State).assignRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleUnassign, (*State).unassignRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleSetOfMember, (*State).replaceMemberRoles, turn.Structural, turn.NeedsAcknowledgement)
+	turn.OnMessage(k, (*State).setMappedRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleForceDelete, (*State).forceDeleteRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleReorder, (*State).reorderRoles, turn.Structural)
 	turn.On(k, protocol.RoleSummaries, (*State).listRoleSummaries)

@@ -18,6 +18,9 @@ const (
 var slowOperations = map[string]bool{
 	protocol.ReplayCapture.Name: true, protocol.NodeDrain.Name: true,
 	protocol.InstanceStatsGet.Name: true, protocol.StorageInstance.Name: true,
+	// These wait for an identity provider.
+	protocol.SSOStart.Name: true, protocol.SSOLogin.Name: true, protocol.SSOStartOwn.Name: true, protocol.SSOFinishOwn.Name: true,
+	protocol.SSOProviderCheck.Name: true,
 }
 
 // route is what the dispatcher knows about one operation.

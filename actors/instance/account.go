@@ -119,20 +119,23 @@ func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Out
 	})
 }
 
-// registerUser creates an account, and makes the user a member of the communities of the invite: with the role Member,
-// and in the public channel "general". It notifies these communities before the caller gets the reply.
 func (s *State) registerUser(t turn.Turn, req protocol.RegisterUser) (turn.Outcome, error) {
-	newUser := persistence.NewUser{
+	return s.createAccount(t, persistence.NewUser{
 		ID: req.ID, Username: strings.ToLower(req.Username), Email: nilIfEmpty(req.Email), PasswordHash: req.Hash, InviteCode: req.Code,
-		At: t.Now, ChannelName: generalChannel,
-		MemberRole: rules.MemberRole(t.Now), // created in communities that lack the role
-	}
+	})
+}
+
+// createAccount creates an account, and makes the user a member of the communities of the invite: with the role Member,
+// and in the public channel "general". It notifies these communities before the caller gets the reply.
+func (s *State) createAccount(t turn.Turn, newUser persistence.NewUser) (turn.Outcome, error) {
+	newUser.At, newUser.ChannelName = t.Now, generalChannel
+	newUser.MemberRole = rules.MemberRole(t.Now) // created in communities that lack the role
 	return turn.AwaitResult(func(ctx context.Context) (persistence.Registered, error) {
 		return s.db.RegisterUser(ctx, t.Lease, newUser)
 	}, func(_ turn.Turn, registered persistence.Registered) (turn.Outcome, error) {
 		s.rows.HasUsers = true // s.rows is the actor's copy of what Postgres has
 		user := registered.User.ID
-		isClaim := user != req.ID // req.Code let the user claim a placeholder, whose account keeps its id
+		isClaim := user != newUser.ID // the code let the user claim a placeholder, whose account keeps its id
 		reload := &protocol.ReloadMember{User: user, Registered: !isClaim}
 		var asks []turn.Ask
 		for _, c := range registered.Communities { // a community that does not answer loads the membership later

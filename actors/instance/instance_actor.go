@@ -32,6 +32,12 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.InviteCreate, (*State).createInvite, turn.Structural)
 	turn.On(k, protocol.InviteDelete, (*State).deleteInvite, turn.Structural)
 
+	turn.On(k, protocol.SSOProviderSave, (*State).saveSSOProvider, turn.Structural)
+	turn.On(k, protocol.SSOProviderDelete, (*State).deleteSSOProvider, turn.Structural)
+	turn.On(k, protocol.SSORequire, (*State).requireSSO, turn.Structural)
+	turn.OnMessage(k, (*State).registerBySSO, turn.Structural)
+	turn.OnMessage(k, (*State).setMappedRole, turn.Structural)
+
 	turn.On(k, protocol.InstanceGet, (*State).getSettings)
 	turn.On(k, protocol.InstanceUpdate, (*State).updateSettings, turn.Structural)
 	turn.On(k, protocol.StorageSettings, (*State).updateStorageSettings, turn.Structural)

@@ -1,6 +1,7 @@
 package instance
 
 import (
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -117,7 +118,7 @@ func TestSetUp(t *testing.T) {
 		t.Errorf("invites = %+v, %v", invites, err)
 	}
 	settings := w.run(w.s.publicSettings(w.turn(protocol.Caller{}), protocol.GetPublicSettings{})).reply.(*protocol.PublicSettings)
-	if *settings != (protocol.PublicSettings{Name: "Aviary", RegistrationMode: "INVITE_ONLY", MaxFileSizeBytes: 524288000, MemberInvites: true}) {
+	if !reflect.DeepEqual(*settings, protocol.PublicSettings{Name: "Aviary", RegistrationMode: "INVITE_ONLY", MaxFileSizeBytes: 524288000, MemberInvites: true}) {
 		t.Errorf("settings = %+v", settings)
 	}
 	if s := w.status(); s != (protocol.OnboardingStatus{HasUsers: true}) {

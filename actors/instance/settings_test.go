@@ -1,6 +1,7 @@
 package instance
 
 import (
+	"reflect"
 	"testing"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -49,7 +50,7 @@ func TestSettings(t *testing.T) {
 		t.Errorf("result = %+v, settings %+v", r, get())
 	}
 	public := w.run(w.s.publicSettings(w.turn(protocol.Caller{}), protocol.GetPublicSettings{}))
-	if *public.reply.(*protocol.PublicSettings) != (protocol.PublicSettings{Name: name, RegistrationMode: open, MaxFileSizeBytes: size, MemberInvites: true}) {
+	if !reflect.DeepEqual(*public.reply.(*protocol.PublicSettings), protocol.PublicSettings{Name: name, RegistrationMode: open, MaxFileSizeBytes: size, MemberInvites: true}) {
 		t.Errorf("public = %+v", public.reply)
 	}
 	w.newUser("newcomer", "") // the mode OPEN applies at once

@@ -50,6 +50,7 @@ func (s *State) publicSettings(turn.Turn, protocol.GetPublicSettings) (turn.Outc
 	return turn.Outcome{Reply: &protocol.PublicSettings{
 		Name: s.rows.Name, RegistrationMode: s.rows.RegistrationMode, MaxFileSizeBytes: s.rows.MaxFileSize,
 		MessageRetentionDays: s.rows.MessageRetentionDays, MemberInvites: s.rows.MemberInvites,
+		SSOProviders: s.rows.SSO.Providers, SSORequired: s.rows.SSO.Required,
 	}}, nil
 }
 

@@ -31,6 +31,7 @@ func (s *Service) searchGIFs(ctx context.Context, req protocol.SearchGIFs) (prot
 // addGIFSetting adds what the instance actor can't know: the node that the client is connected to runs its searches.
 func (s *Service) addGIFSetting(_ command[protocol.GetPublicSettings], stored *protocol.PublicSettings) (protocol.PublicSettings, error) {
 	settings := *stored
+	settings.DesktopBrowserLogin = s.cfg.HasWebClient
 	settings.GIFSearchEnabled = s.cfg.SearchGIFs != nil
 	settings.PasswordResetEnabled = s.cfg.Email != nil
 	return settings, nil

@@ -19,6 +19,8 @@ func init() {
 	beforeActor(protocol.AccountErase, (*Service).confirmErasure)
 }
 
+var errNoPassword = protocol.Invalid([]protocol.FieldError{{Field: "currentPassword", Rule: "isNotEmpty", Message: "currentPassword should not be empty"}})
+
 // Hasher hashes and verifies passwords. *auth.Passwords is one.
 type Hasher interface {
 	// Hash returns the hash of a new password. It refuses passwords that are too long.
@@ -89,8 +91,13 @@ func (s *Service) verifyOwnPassword(ctx context.Context, caller protocol.Caller,
 		return "", invalid
 	}
 	hash, err := s.cfg.DB.PasswordHash(ctx, caller.UserID)
-	if err != nil {
+	switch {
+	case err != nil:
 		return "", err
+	case hash == "": // the account was created by single sign-on
+		return "", s.cfg.DB.CheckReauthenticated(ctx, caller, now())
+	case plain == "":
+		return "", errNoPassword
 	}
 	ok, _, err := s.cfg.Passwords.Verify(ctx, hash, plain) // renew is ignored: the hash will be replaced or deleted
 	if err == nil && !ok {

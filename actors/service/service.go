@@ -10,6 +10,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/actors/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -39,6 +40,8 @@ type Config struct {
 	WebhookKey []byte // from which the tokens of webhooks are derived
 	PublicURL  string // begins the URLs of webhooks if a request has no origin; may be empty
 
+	HasWebClient bool // this node serves the built-in one, which has the page for desktop logins
+
 	Version string // of the server
 }
 
@@ -47,6 +50,7 @@ type Service struct {
 	cfg           Config
 	dispatcher    *dispatch.Dispatcher
 	fileDeletions job.FileDeletions
+	sso           *sso.Client
 
 	lastMessages *lru.Cache[protocol.Place, protocol.MessageID] // the last delivered message of each place; it may be unstored
 	storeTimeout time.Duration                                  // dispatch.StoreTimeout, except in tests
@@ -56,7 +60,7 @@ type Service struct {
 func New(d *dispatch.Dispatcher, cfg Config) *Service {
 	cfg.Log = cmp.Or(cfg.Log, slog.New(slog.DiscardHandler))
 	s := &Service{
-		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout,
+		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout, sso: sso.NewClient(),
 		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
 	}
 	s.lastMessages, _ = lru.New[protocol.Place, protocol.MessageID](maxRecentPlaces) // fails only for sizes below one

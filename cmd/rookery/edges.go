@@ -41,7 +41,7 @@ func (s *server) openEdges(keys *secrets) error {
 	s.service = service.New(s.dispatcher, service.Config{
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
 		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: mailer,
-		WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
+		HasWebClient: s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        machine,                 // a function that returns the load of this machine
@@ -76,6 +76,7 @@ func (s *server) newOperationService() *operation.Service {
 	logins := login.New(login.Config{
 		Do: s.dispatcher.Do, Auth: s.authenticator, DB: s.db, Limiter: limiter, Log: s.log,
 		DoWith: s.dispatcher.DoWith, PublicURL: s.cfg.publicURL,
+		IdentifyBySSO: s.service.IdentifyBySSO, PublishDesktopSignIn: s.service.PublishDesktopSignIn,
 		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
 			// The user's actor closes the sockets of the ended logins.
 			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)

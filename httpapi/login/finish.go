@@ -37,6 +37,11 @@ func (s *Service) finishLogin(ctx context.Context, r *Request, account persisten
 	if account.Banned {
 		return nil, errBanned
 	}
+	if p.method != bySSO && p.method != bySession {
+		if err := s.cfg.DB.CheckLocalLogin(ctx, account.ID); err != nil {
+			return nil, err
+		}
+	}
 	reply, err := s.startSession(ctx, r, account, p)
 	if errors.Is(err, protocol.ErrSecondFactorRequired) {
 		return nil, s.askForSecondFactor(ctx, account, p.method)

@@ -20,6 +20,10 @@ type Config struct {
 	DoWith func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input, run func(context.Context, any) error) error
 	// EndSockets closes the sockets of ended sessions.
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
+	// IdentifyBySSO returns the account of the user whom an identity provider has sent back. It may create the account.
+	IdentifyBySSO func(ctx context.Context, req protocol.FinishSSO) (user protocol.UserID, isNew bool, err error)
+	// PublishDesktopSignIn sends the event to the user's devices.
+	PublishDesktopSignIn func(ctx context.Context, user protocol.UserID, event protocol.DesktopSignIn)
 
 	Auth    Authenticator
 	DB      *persistence.DB    // stores sessions
@@ -65,6 +69,7 @@ func New(cfg Config) *Service {
 	s.handlers = map[string]Handler{
 		protocol.SessionLogin.Name:        s.logInWithPassword,
 		protocol.SessionRefresh.Name:      s.refresh,
+		protocol.DesktopRedeem.Name:       s.redeemDesktopCode,
 		protocol.SessionLogout.Name:       s.logout,
 		protocol.SessionList.Name:         s.listSessions,
 		protocol.SessionRevoke.Name:       s.revokeSession,

@@ -24,6 +24,7 @@ var ByClass = map[protocol.RateClass][]Limit{
 	protocol.RateRegister:     standardLimits(3, 10),
 	protocol.RateSetup:        standardLimits(2, 5),
 	protocol.RateInvite:       standardLimits(5, 20),
+	protocol.RateSSO:          standardLimits(10, 120),
 	protocol.RatePassword:     standardLimits(2, 5),
 	protocol.RateReset:        standardLimits(3, 10),
 	protocol.RatePerItem:      burstLimits, // differs from RateBurst in that it also limits calls over sockets

@@ -65,6 +65,11 @@ func TestAuthenticatorApp(t *testing.T) {
 	fillAndSubmit(bea, "Backup code", backupCode)
 	bea.See("Welcome to Heron & Hull")
 	bea.SeeNot("Set up 2FA")
+
+	logInToDesktopApp(t, server, bea, func() {
+		bea.Click("Log in to app")
+		fillAndSubmit(bea, "Your password", webtest.Password)
+	})
 }
 
 // TestPasskey uses a passkey as the second step, as the only step, and to reauthenticate.
@@ -89,6 +94,17 @@ func TestPasskey(t *testing.T) {
 	bea.LogOut()
 	bea.Open("/")
 	bea.Click("Continue with passkey")
+	bea.See("Welcome to Heron & Hull")
+
+	bea.LogOut()
+	bea.Open("/login")
+	logInToDesktopApp(t, server, bea, func() {
+		bea.Click("Continue with passkey")
+		bea.Click("Log in to app")
+		bea.Click("Use passkey")
+	})
+	server.ExecSQL(t, `DELETE FROM reauthentication`)
+	bea.Open("/")
 	bea.See("Welcome to Heron & Hull")
 
 	const policy = "Require 2FA for moderators and admins"

@@ -119,6 +119,7 @@ var screens = []screen{
 	{"invites of the instance", openPath("/instance/invites", "Invite links let"), pane},
 	{"server log", openPath("/instance/log", "Affected user"), pane},
 	{"storage", openPath("/instance/storage", " free."), pane},
+	{"single sign-on", openPath("/instance/sso", "No identity providers yet"), pane},
 	{"email", openPath("/instance/email", "--smtp-host"), pane},
 	{"imports", openPath("/instance/import", "New community name"), pane},
 	{"settings of the instance", openPath("/instance/settings", "Who can create an account"), pane},

@@ -18,6 +18,9 @@ func validRequests(w *workload, message string) []validRequest {
 	return []validRequest{
 		{"POST", "/api/auth/login", map[string]any{"username": "owner", "password": load.Password}, ""},
 		{"POST", "/api/auth/refresh", map[string]any{"refreshToken": "x"}, ""},
+		{"POST", "/api/auth/sso/start", map[string]any{"providerId": message, "inviteCode": "x"}, ""},
+		{"POST", "/api/auth/sso/login", map[string]any{"ticket": "x", "callbackUrl": "/sso/x"}, ""},
+		{"POST", "/api/auth/desktop/token", map[string]any{"code": "x", "codeVerifier": desktopVerifier}, ""},
 		{"GET", "/api/auth/sessions", nil, ""},
 		{"PATCH", "/api/account/password", map[string]any{"currentPassword": "wrong", "newPassword": "longenough"}, ""},
 		{"DELETE", "/api/account", map[string]any{"currentPassword": "wrong"}, ""},

@@ -140,6 +140,7 @@ func (s *stage) newScene(t *testing.T, p persona) *scene {
 	scene.addMessages()
 	scene.addDirectMessages()
 	scene.addFriends()
+	scene.addIdentity()
 	scene.addInvites()
 	scene.addInstanceRoles()
 	scene.addFiles()

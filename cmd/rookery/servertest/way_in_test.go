@@ -48,6 +48,13 @@ var waysIn = map[string]func(u *factorUser) factorReply{
 		}
 		return send(&protocol.SessionRefresh.Operation, logIn(load.Password+u.appCode()))
 	},
+	"sso.login": logInWithSSOAndApp,
+	"session.redeemDesktopCode": func(u *factorUser) factorReply {
+		s := ssoStage{T: u.t, nodes: u.stage.nodes}
+		s.refused(protocol.ReasonUnauthenticated, s.authorizeDesktop(u.ticket(), load.Password, nil))
+		code := s.desktopCode(u.logInWithApp(load.Password).AccessToken, load.Password)
+		return u.does("session.redeemDesktopCode", "code", code, "codeVerifier", desktopVerifier)
+	},
 	"account.password": func(u *factorUser) factorReply {
 		const password = "ends like a code 123456"
 		change := []any{"currentPassword", load.Password, "newPassword", password}

@@ -137,6 +137,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventBlockUpdated.Name:            isNotOnDiscord,
 	protocol.EventReportsChanged.Name:          isNotOnDiscord,
 	protocol.EventLinkEventAdded.Name:          isNotOnDiscord,
+	protocol.EventDesktopSignIn.Name:           isNotOnDiscord,
 
 	protocol.EventAvailabilityUpdated.Name:         isForClients,
 	protocol.EventCommandsChanged.Name:             isForClients,

@@ -1,10 +1,15 @@
+import { useLoad } from "../parts/use-load";
 import { wasLoggedInKey } from "../state/me";
 import { remember } from "../state/memory";
 import { deleteStoredData } from "../state/stored-data";
 import { setAccessToken } from "../wire/access";
-import { connect, disconnect } from "../wire/connection";
+import { connect, disconnect, read } from "../wire/connection";
 import { rest } from "../wire/rest";
 import type { Tokens } from "../wire/types";
+
+/** An account that single sign-on has created has no password, and its user reauthenticates instead. */
+export const useHasPassword = () =>
+  useLoad("settings", "", async () => (await read("account.factors", {})).hasPassword);
 
 /** Changes the password. The server ends all logins, and returns the tokens of a new one. */
 export async function changePassword(currentPassword: string, newPassword: string) {

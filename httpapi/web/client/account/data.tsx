@@ -7,17 +7,19 @@ import { PasswordField } from "../parts/password";
 import { Row, Rows } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { EraseMessages } from "../settings/erase";
+import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { texts } from "../text/settings";
 import { start } from "../text/start";
 import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
-import { deleteAccount } from "./credentials";
+import { deleteAccount, useHasPassword } from "./credentials";
 
 /** The page on which the user downloads or deletes all his data. */
 export function Data() {
   const [deleting, setDeleting] = useState(false);
+  const hasPassword = useHasPassword().value ?? true;
   return (
     <Rows>
       <Row title={texts.account.exportTitle} hint={texts.account.exportHint}>
@@ -28,7 +30,7 @@ export function Data() {
       <Row title={texts.account.deleteTitle} hint={texts.account.deleteHint}>
         <Button onClick={() => setDeleting(true)}>{texts.account.delete}</Button>
       </Row>
-      {deleting && <DeleteDialog onClose={() => setDeleting(false)} />}
+      {deleting && <DeleteDialog hasPassword={hasPassword} onClose={() => setDeleting(false)} />}
     </Rows>
   );
 }
@@ -43,16 +45,19 @@ async function download() {
   toast(texts.account.exporting);
 }
 
-function DeleteDialog({ onClose }: { onClose: () => void }) {
+function DeleteDialog({ hasPassword, onClose }: { hasPassword: boolean; onClose: () => void }) {
   const [deletesMessages, setDeletesMessages] = useState(false);
   return (
     <Dialog title={texts.account.deleteTitle} onClose={onClose}>
       <p>{texts.account.deleteWarning}</p>
-      <Form submit={({ password = "" }) => deleteAccount(password, deletesMessages)} explainFields={explainDelete}>
+      <Form
+        submit={({ password = "" }) => confirmed(() => deleteAccount(password, deletesMessages))}
+        explainFields={explainDelete}
+      >
         {({ errors, busy }) => (
           <>
             <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
-            <PasswordField name="password" label={start.password} error={errors.password} />
+            {hasPassword && <PasswordField name="password" label={start.password} error={errors.password} />}
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="danger" disabled={busy}>

@@ -8,18 +8,21 @@ import { toast, toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
+import { confirmed } from "../settings/reauthenticate";
 import { logout, me } from "../state/me";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
 import { texts } from "../text/settings";
+import { ssoText } from "../text/sso";
 import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
-import { changePassword } from "./credentials";
+import { changePassword, useHasPassword } from "./credentials";
 import { EmailSection } from "./email";
 import { SecondFactors } from "./factors";
 import * as css from "./security.module.css";
+import { LinkedAccounts } from "./sso";
 
 /** The page on which users choose how they log in, and log out other devices. */
 export function Security() {
@@ -31,6 +34,7 @@ export function Security() {
       <EmailSection />
       <PasswordForm onChanged={reloadDevices} />
       <SecondFactors onChanged={reloadDevices} />
+      <LinkedAccounts />
       <Devices key={devicesVersion} />
     </>
   );
@@ -43,26 +47,31 @@ function explainPassword(failure: Failure): Values {
 
 function PasswordForm({ onChanged }: { onChanged: () => void }) {
   const [formKey, setFormKey] = useState(0); // a new key empties the form after each change
+  const passwordState = useHasPassword();
+  const hasPassword = passwordState.value ?? true;
   const submit = async ({ currentPassword = "", newPassword = "" }: Values) => {
-    await changePassword(currentPassword, newPassword);
+    await confirmed(() => changePassword(currentPassword, newPassword));
+    passwordState.set(true);
     setFormKey(formKey + 1);
-    toast(texts.account.passwordChanged);
+    toast(hasPassword ? texts.account.passwordChanged : ssoText.passwordSet);
     onChanged();
   };
   return (
     <>
-      <Heading note={texts.account.passwordNote}>{texts.account.password}</Heading>
+      <Heading note={hasPassword ? texts.account.passwordNote : ssoText.noPassword}>{texts.account.password}</Heading>
       <Form key={formKey} submit={submit} explainFields={explainPassword}>
         {({ errors, busy }) => (
           <>
             {/* Shows password managers for which account the password changes. */}
             <input hidden name="username" autocomplete="username" value={me.value?.username} readOnly />
             <div class={css.passwords}>
-              <PasswordField
-                name="currentPassword"
-                label={texts.account.currentPassword}
-                error={errors.currentPassword}
-              />
+              {hasPassword && (
+                <PasswordField
+                  name="currentPassword"
+                  label={texts.account.currentPassword}
+                  error={errors.currentPassword}
+                />
+              )}
               <PasswordField
                 name="newPassword"
                 label={texts.account.newPassword}
@@ -73,7 +82,7 @@ function PasswordForm({ onChanged }: { onChanged: () => void }) {
             </div>
             <FormActions>
               <Button type="submit" disabled={busy}>
-                {texts.account.changePassword}
+                {hasPassword ? texts.account.changePassword : ssoText.setPassword}
               </Button>
             </FormActions>
           </>

@@ -16,6 +16,8 @@ import { Users } from "./users";
 /** It has the whole window for itself. */
 const LiveConsole = lazily(() => import("../console/console").then((module) => module.default));
 
+const SingleSignOn = lazily(() => import("./sso").then((module) => module.default));
+
 const Imports = lazily(() => import("../import/imports").then((module) => module.default));
 
 const AuditLog = lazily(() => import("../manage/audit-log").then((module) => module.AuditLog));
@@ -34,6 +36,7 @@ const pages: Record<string, ComponentType> = {
   communities: Communities,
   invites: Invites,
   log: Log,
+  sso: SingleSignOn,
   storage: Storage,
   email: Email,
   import: Imports,
@@ -41,7 +44,7 @@ const pages: Record<string, ComponentType> = {
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["reports", "log", "email", "import", "settings"];
+const narrowPages = ["reports", "log", "sso", "email", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export default function Instance() {

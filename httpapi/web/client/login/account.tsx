@@ -3,11 +3,13 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { hasJustJoined } from "../state/joining";
-import { go } from "../state/route";
+import { instance } from "../state/me";
+import { go, route } from "../state/route";
 import { explain, explainRule } from "../text/failure";
 import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { register } from "./entry";
+import { ProviderLogin } from "./sso";
 
 /** The error messages for the fields of a new account, from a refused request to register or to set up the server. */
 export function explainAccount(failure: Failure): Values {
@@ -57,13 +59,26 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
   </>
 );
 
-/** The form for a new account. `code` is that of the invite; it is absent if everybody may create an account. */
-export const NewAccount = ({ code, button }: { code?: string; button: string }) => {
+interface Props {
+  /** The code of the invite; it is absent if everybody may create an account. */
+  code?: string;
+  button: string;
+}
+
+/** All ways to create an account. */
+export const NewAccount = (props: Props) => (
+  <>
+    <ProviderLogin inviteCode={props.code} />
+    {!instance.value?.ssoRequired && <AccountWithPassword {...props} />}
+  </>
+);
+
+const AccountWithPassword = ({ code, button }: Props) => {
   const submit = async ({ username = "", password = "", displayName }: Values) => {
     const isNew = await register(username.trim(), password, code, displayName);
     hasJustJoined.value = isNew;
     // If the account existed before, the user still has to accept the invite. The page at this URL lets him do that.
-    if (isNew || !code) go("/", { replace: true });
+    if ((isNew || !code) && route.peek().at !== "desktop-login") go("/", { replace: true });
   };
   return (
     <Form submit={submit} explainFields={explainAccount}>

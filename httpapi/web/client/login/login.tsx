@@ -12,6 +12,7 @@ import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";
 import { logInWithPassword } from "./finish";
 import { PasskeyLogin } from "./passkey";
+import { LocalLogin, ProviderLogin } from "./sso";
 
 const ForgotPassword = lazily(() => import("./forgot-password").then((part) => part.ForgotPassword));
 
@@ -19,7 +20,7 @@ const ForgotPassword = lazily(() => import("./forgot-password").then((part) => p
 export function Login() {
   const [creating, setCreating] = useState(false);
   const [resetting, setResetting] = useState(false);
-  const { name = "", registrationMode } = instance.value ?? {};
+  const { name = "", registrationMode, ssoRequired } = instance.value ?? {};
   if (resetting) return <ForgotPassword onBack={() => setResetting(false)} />;
   if (creating)
     return (
@@ -37,12 +38,12 @@ export function Login() {
         {loginEnded.value && <p class={css.lead}>{start.ended}</p>}
       </header>
       <LoginForm />
-      {registrationMode === "OPEN" && (
+      {registrationMode === "OPEN" && !ssoRequired && (
         <Alternative question={start.toRegister} answer={start.register} onClick={() => setCreating(true)} />
       )}
       <small class={css.note}>
         {registrationMode === "INVITE_ONLY" && <p>{start.registerClosed}</p>}
-        {instance.value?.passwordResetEnabled ? (
+        {ssoRequired ? null : instance.value?.passwordResetEnabled ? (
           <Alternative question={start.toReset} answer={start.reset} onClick={() => setResetting(true)} />
         ) : (
           <p>{start.forgot}</p>
@@ -58,8 +59,11 @@ const explainLogin = ({ status, errorCode }: Failure): Values =>
 /** All ways to log in. */
 export const LoginForm = () => (
   <>
-    <PasswordLogin />
-    <PasskeyLogin />
+    <ProviderLogin />
+    <LocalLogin>
+      <PasswordLogin />
+      <PasskeyLogin />
+    </LocalLogin>
   </>
 );
 

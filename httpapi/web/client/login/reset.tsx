@@ -30,7 +30,7 @@ export default function Reset() {
           <p class={css.lead}>{done ? start.resetDoneHint : texts.account.claimOverHint}</p>
         </header>
         {/* Loads the page again, because the reset has ended the login of this browser. */}
-        <Button kind="primary" size="large" wide onClick={() => location.assign("/login")}>
+        <Button kind="primary" size="large" wide onClick={() => location.assign("/login?password")}>
           {start.login}
         </Button>
       </Card>

@@ -10,6 +10,7 @@ import type { Failure } from "../wire/failure";
 import type { Factors } from "../wire/types";
 import { signWithPasskey } from "./passkey";
 import { PasskeyButton } from "./passkey-button";
+import { ConfirmWithProvider } from "./sso";
 
 /** Sends a request. If the server wants the user to reauthenticate, it asks them to, and sends the request again. */
 export async function confirmed<T>(request: () => Promise<T>): Promise<T> {
@@ -34,6 +35,7 @@ function Reauthenticate({ account, onDone, onClose }: PromptProps<void> & { acco
     <Dialog title={factors.confirmTitle} onClose={onClose}>
       <p>{factors.confirmLead}</p>
       {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} />}
+      <ConfirmWithProvider onConfirmed={onDone} />
       {account.hasPassword && <WithPassword onDone={onDone} onClose={onClose} />}
     </Dialog>
   );

@@ -10,6 +10,7 @@ import {
   type IconNode,
   Import,
   Lock,
+  LogIn,
   Mail,
   Palette,
   ScrollText,
@@ -66,6 +67,7 @@ export const instanceGroup = (): Group => ({
     mayOnServer("READ_INSTANCE_INVITE") && { page: "invites", name: texts.instance.invites, icon: Ticket },
     mayOnServer("READ_INSTANCE_STATS") && { page: "storage", name: texts.instance.storage, icon: HardDrive },
     isServerOwner(me.value) && { page: "log", name: text.manage.pages.log, icon: ScrollText },
+    isServerOwner(me.value) && { page: "sso", name: texts.instance.sso, icon: LogIn },
     isServerOwner(me.value) && { page: "email", name: texts.instance.email, icon: Mail },
     isServerOwner(me.value) && { page: "import", name: texts.imports.title, icon: Import },
     mayOnServer("READ_INSTANCE_SETTINGS") && {

@@ -9,7 +9,8 @@ import type { Role } from "../wire/types";
 type DefaultRole = keyof typeof texts.instance.roles;
 
 /** The name and hint of a role. Only the default roles, which every server has, are translated. */
-const nameOf = ({ name, kind }: Role) => texts.instance.roles[kind as DefaultRole] ?? { name, hint: undefined };
+export const serverRoleText = ({ name, kind }: Role) =>
+  texts.instance.roles[kind as DefaultRole] ?? { name, hint: undefined };
 
 interface Props {
   /** The id of the user. */
@@ -38,8 +39,8 @@ export function UserRoles({ user: userId, only }: Props) {
       {shown.map((role) => (
         <SwitchRow
           key={role.id}
-          label={nameOf(role).name}
-          hint={nameOf(role).hint}
+          label={serverRoleText(role).name}
+          hint={serverRoleText(role).hint}
           checked={userRoles.roles.some(({ id }) => id === role.id)}
           onChange={(on) => change(role.id, on)}
         />

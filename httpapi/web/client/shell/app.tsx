@@ -82,6 +82,10 @@ function LoggedIn() {
       return <Later key="claim" load={() => import("../login/claim")} />;
     case "join":
       return <Later key="join" load={() => import("../login/join")} />;
+    case "sso":
+      return <Later key="sso" load={() => import("../login/sso-callback")} />;
+    case "desktop-login":
+      return <Later key="desktop" load={() => import("../login/desktop")} />;
   }
   return (
     <div class={css.app}>

@@ -10,6 +10,7 @@ export type Route =
   | { at: "reset" }
   | { at: "confirm-email" }
   | { at: "claim" }
+  | { at: "sso" | "desktop-login" }
   /** Pages that load when they are opened: /settings/profile, /instance/users, /c/<id>/settings/roles ... */
   | { at: "settings"; page: string }
   | { at: "instance"; page: string }
@@ -53,6 +54,9 @@ export function parse(address: string): Route {
       return { at: first };
     case "claim":
       return { at: "claim" };
+    case "sso":
+    case "desktop-login":
+      return { at: first };
     case "c":
       if (third === "settings") return { at: "manage", communityId: second, page: fourth ?? "overview", userId };
       return { at: "community", communityId: second, channelId: third || undefined, messageId: fourth };

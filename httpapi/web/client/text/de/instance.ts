@@ -6,6 +6,7 @@ export const instance: typeof english = {
   overview: "Übersicht",
   users: "Leute",
   communities: "Communitys",
+  sso: "Single Sign-on",
   invites: "Einladungen",
   storage: "Speicher",
   settings: "Einstellungen",

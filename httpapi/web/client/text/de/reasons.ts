@@ -23,6 +23,29 @@ export const reasons: ReasonTexts = {
   SERVER_BUSY: "Der Server ist ausgelastet. Versuch es gleich noch einmal.",
   TOO_MANY_CONNECTIONS: "Es gibt zu viele Verbindungen. Schließe andere Tabs, oder versuch es später noch einmal.",
 
+  // Single sign-on
+  SSO_ACCOUNT_EXISTS:
+    "Es gibt schon ein Konto mit deiner E-Mail-Adresse. Melde dich dort an und verknüpfe den Anbieter in den Einstellungen.",
+  SSO_ALREADY_LINKED: "Eines der beiden Konten ist schon mit einem anderen verknüpft. Trenne es zuerst.",
+  SSO_ATTEMPT_INVALID:
+    "Dieser Versuch ist abgelaufen oder wurde in einem anderen Browser oder unter einer anderen Adresse begonnen. Versuch es noch einmal.",
+  SSO_DENIED: "Die Anmeldung wurde abgebrochen oder vom Identitätsanbieter abgelehnt.",
+  SSO_ISSUER_INVALID:
+    "Gib eine URL ein, die mit https:// beginnt und keine Parameter hat. HTTP geht nur für localhost.",
+  SSO_ISSUER_TAKEN: "Ein anderer Anbieter hat schon diese Issuer-URL.",
+  SSO_LOGIN_NOT_FRESH:
+    "Der Identitätsanbieter hat keine neue Anmeldung verlangt. Melde dich dort ab und versuch es noch einmal.",
+  SSO_NOT_ALLOWED: "Dieses Konto hat keinen Zugang zu diesem Server. Wende dich an einen Admin.",
+  SSO_NOT_LINKED:
+    "Dieses Konto ist mit keinem auf diesem Server verknüpft. Melde dich anders an und verknüpfe es in den Einstellungen, oder bitte um eine Einladung.",
+  SSO_OTHER_ACCOUNT: "Du hast beim Identitätsanbieter ein anderes Konto verwendet. Versuch es mit dem verknüpften.",
+  SSO_PROVIDER_FAILED:
+    "Der Identitätsanbieter ist nicht erreichbar oder falsch eingerichtet. Versuch es noch einmal, oder sag einem Admin Bescheid.",
+  SSO_PROVIDER_NEEDED: "Solange Single Sign-on verlangt wird, muss mindestens ein Anbieter Anmeldungen erlauben.",
+  SSO_PROVIDER_NOT_FOUND: "Dieser Identitätsanbieter ist nicht mehr verfügbar.",
+  SSO_REQUIRED: "Dieser Server verlangt Single Sign-on. Nur Eigentümer können sich mit Passwort oder Passkey anmelden.",
+  TOO_MANY_SSO_PROVIDERS: "Ein Server kann höchstens 20 Identitätsanbieter haben.",
+
   // Nodes
   DRAIN_INCOMPLETE:
     "Einige Clients oder Aktoren sind nicht rechtzeitig umgezogen. Sie ziehen um, wenn der Knoten stoppt.",
@@ -36,7 +59,8 @@ export const reasons: ReasonTexts = {
   EMAIL_LINK_INVALID: "Dieser Link ist abgelaufen oder schon benutzt. Einen neuen bekommst du in den Einstellungen.",
   EMAIL_NOT_CONFIGURED: "Auf diesem Server ist E-Mail nicht eingerichtet.",
   TOO_MANY_EMAILS: "Es wurden zu viele E-Mails angefordert. Versuche es morgen noch einmal.",
-  SECRET_UNREADABLE: "Der Server kann das Geheimnis nicht entschlüsseln. Nimm eine andere Methode oder frag die Admins.",
+  SECRET_UNREADABLE:
+    "Der Server kann das Geheimnis nicht entschlüsseln. Nimm eine andere Methode oder frag die Admins.",
   EXPORT_RUNNING: "Deine Daten werden schon exportiert.",
   LAST_OWNER: "Du bist der letzte Eigentümer dieses Servers. Mach zuerst jemand anderen zum Eigentümer.",
   LINK_NEEDS_OWNER:

@@ -5,6 +5,7 @@ export const instance = {
   overview: "Overview",
   users: "Users",
   communities: "Communities",
+  sso: "Single sign-on",
   invites: "Invites",
   storage: "Storage",
   settings: "Settings",

@@ -24,6 +24,26 @@ export const reasons: ReasonTexts = {
   SERVER_BUSY: "The server is busy. Try again in a moment.",
   TOO_MANY_CONNECTIONS: "There are too many connections. Close other tabs, or try again later.",
 
+  // Single sign-on
+  SSO_ACCOUNT_EXISTS:
+    "An account with your email address already exists. Log in to it, then link this provider in your settings.",
+  SSO_ALREADY_LINKED: "One of these two accounts is already linked to another one. Unlink it first.",
+  SSO_ATTEMPT_INVALID: "This attempt has expired, or was started in another browser or at another address. Try again.",
+  SSO_DENIED: "The login was canceled, or the identity provider refused it.",
+  SSO_ISSUER_INVALID: "Enter a URL that starts with https:// and has no query. HTTP works only for localhost.",
+  SSO_ISSUER_TAKEN: "Another provider already has this issuer URL.",
+  SSO_LOGIN_NOT_FRESH: "The identity provider didn't ask you to log in again. Log out there, then try again.",
+  SSO_NOT_ALLOWED: "That account doesn't have access to this server. Ask a server admin.",
+  SSO_NOT_LINKED:
+    "That account isn't linked to one on this server. Log in another way and link it in your settings, or ask for an invite.",
+  SSO_OTHER_ACCOUNT: "You used a different account at the identity provider. Try again with the one you've linked.",
+  SSO_PROVIDER_FAILED:
+    "The identity provider is unreachable or isn't set up correctly. Try again, or tell a server admin.",
+  SSO_PROVIDER_NEEDED: "At least one provider must allow logins while single sign-on is required.",
+  SSO_PROVIDER_NOT_FOUND: "This identity provider isn't available anymore.",
+  SSO_REQUIRED: "This server requires single sign-on. Only its owners can log in with a password or passkey.",
+  TOO_MANY_SSO_PROVIDERS: "A server can have up to 20 identity providers.",
+
   // Nodes
   DRAIN_INCOMPLETE: "Some clients or actors didn't move in time. They will move when the node stops.",
   LAST_NODE: "No other node can take over. Start another node first.",

@@ -1,0 +1,133 @@
+package sso
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/mail"
+	"regexp"
+	"slices"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/names"
+)
+
+// Lengths in characters.
+const (
+	minUsername    = 2
+	maxUsername    = 25 // of 32, which leaves room for a suffix
+	maxDisplayName = 32
+	maxEmail       = 254
+)
+
+// Claims are what a provider says about a user.
+type Claims map[string]any
+
+// UnmarshalJSON keeps numbers as they are written, because the IDs of groups may not fit into a float64.
+func (c *Claims) UnmarshalJSON(data []byte) error {
+	decoder := json.NewDecoder(bytes.NewReader(data))
+	decoder.UseNumber()
+	return decoder.Decode((*map[string]any)(c))
+}
+
+func (c Claims) text(name string) string {
+	text, _ := c[name].(string)
+	return text
+}
+
+// find returns the claim at a path such as realm_access.roles, or nil. Names can contain dots too, as URLs do.
+func (c Claims) find(path string) any {
+	if value, ok := c[path]; ok {
+		return value
+	}
+	for dot := strings.LastIndexByte(path, '.'); dot >= 0; dot = strings.LastIndexByte(path[:dot], '.') {
+		if nested, ok := c[path[:dot]].(map[string]any); ok {
+			if value := Claims(nested).find(path[dot+1:]); value != nil {
+				return value
+			}
+		}
+	}
+	return nil
+}
+
+// Has reports whether a claim is a value, or is a list that contains it, or is an object that has it as a key. The claim
+// email counts only if it is verified, because many providers let users enter any address.
+func (c Claims) Has(path, value string) bool {
+	if path == "email" && !c.Has("email_verified", "true") {
+		return false
+	}
+	matches := func(claim any) bool {
+		switch claim.(type) {
+		case string, bool, json.Number:
+			return fmt.Sprint(claim) == value || (value == protocol.AnyClaimValue && claim != "" && claim != false)
+		default:
+			return false
+		}
+	}
+	switch claim := c.find(path).(type) {
+	case []any:
+		return slices.ContainsFunc(claim, matches)
+	case map[string]any:
+		for key, member := range claim {
+			if matches(key) && member != nil && member != false {
+				return true
+			}
+		}
+		return false
+	default:
+		return matches(claim)
+	}
+}
+
+// Roles returns the roles of the mappings that match. A role may be repeated.
+func (c Claims) Roles(mappings []protocol.RoleMapping) (roles []protocol.RoleID) {
+	for _, m := range mappings {
+		if c.Has(m.Claim, m.Value) {
+			roles = append(roles, m.RoleID)
+		}
+	}
+	return roles
+}
+
+// Profile returns the user's names in the forms that accounts allow.
+func (c Claims) Profile(issuer string) protocol.SSOProfile {
+	email, preferred := c.text("email"), c.text("preferred_username")
+	name, _, _ := strings.Cut(c.text("name"), "@") // some providers fill it with the email address, which isn't public here
+	p := protocol.SSOProfile{
+		Issuer: issuer, Subject: c.text("sub"),
+		AccountName: cleanText(cmp.Or(email, preferred, name), maxEmail),
+		Username:    cmp.Or(toUsername(preferred), toUsername(c.text("nickname")), toUsername(name), toUsername(email), "user"),
+		DisplayName: cleanText(name, maxDisplayName),
+	}
+	if parsed, err := mail.ParseAddress(email); err == nil && parsed.Address == email && len(email) <= maxEmail && c.Has("email", email) {
+		p.Email = email
+	}
+	return p
+}
+
+var (
+	accents       = regexp.MustCompile(`\pM`)
+	notInUsername = regexp.MustCompile(`[^a-z0-9_-]+`)
+	spellInASCII  = strings.NewReplacer("ß", "ss", "æ", "ae", "œ", "oe", "ø", "o", "ł", "l", "đ", "d", "ı", "i")
+)
+
+// toUsername returns "" if too little of the name is left.
+func toUsername(name string) string {
+	name, _, _ = strings.Cut(name, "@")
+	name = spellInASCII.Replace(accents.ReplaceAllString(strings.ToLower(norm.NFKD.String(name)), ""))
+	name = strings.Trim(notInUsername.ReplaceAllString(name, "_"), "_")
+	if len(name) < minUsername {
+		return ""
+	}
+	return name[:min(len(name), maxUsername)]
+}
+
+// cleanText returns one line of at most limit visible characters.
+func cleanText(text string, limit int) string {
+	truncate := func(s string) string { return fmt.Sprintf("%.*s", limit, s) }
+	return names.Clean(truncate(names.Clean(truncate(text)))) // normalizing can make a text longer
+}

@@ -1,0 +1,109 @@
+import { Plus } from "lucide";
+import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
+import type { Values } from "../parts/form";
+import { LoadError } from "../parts/load-error";
+import { SelectField } from "../parts/select";
+import { useLoad, usePages } from "../parts/use-load";
+import { serverRoleText } from "../settings/user-roles";
+import { roleName } from "../state/member-role";
+import { ssoText } from "../text/sso";
+import { read } from "../wire/connection";
+import type { RoleMapping } from "../wire/types";
+import * as css from "./sso.module.css";
+
+/** The attributes of a field whose text must match the provider's exactly. */
+export const verbatim = { autocomplete: "off", autocapitalize: "none", spellcheck: false };
+
+const maxMappings = 100;
+
+/** The roles of a community, or of the server for "", as options. */
+async function loadRoles(communityId: string) {
+  if (!communityId)
+    return (await read("instanceRole.list", {})).map((role) => ({ value: role.id, name: serverRoleText(role).name }));
+  const { roles } = await read("role.list", { communityId });
+  return roles.filter(({ botId }) => !botId).map((role) => ({ value: role.id, name: roleName(role) }));
+}
+
+interface Props {
+  mappings: RoleMapping[];
+  errors: Values;
+  onChange: (mappings: RoleMapping[]) => void;
+}
+
+export function RoleMappings({ mappings, errors, onChange }: Props) {
+  const communities = usePages("communities", "", async (continuationToken) => {
+    const page = await read("community.pages", { continuationToken });
+    return { rows: page.communities.map(({ id, name }) => ({ value: id, name })), next: page.continuationToken };
+  });
+  const places = [...new Set(mappings.map(({ communityId }) => communityId ?? ""))].sort();
+  const roles = useLoad(
+    "roles",
+    JSON.stringify(places),
+    async () => new Map(await Promise.all(places.map(async (id) => [id, await loadRoles(id)] as const))),
+  );
+  const add = () => onChange([...mappings, { claim: "groups", ...mappings.at(-1), value: "", roleId: "" }]);
+  return (
+    <section class={css.group}>
+      <header>
+        <h3>{ssoText.mappings}</h3>
+        <p>{ssoText.mappingsNote}</p>
+      </header>
+      <LoadError of={communities.source} />
+      <LoadError of={roles} />
+      {mappings.map((mapping, index) => {
+        const change = (fields: Partial<RoleMapping>) =>
+          onChange(mappings.map((other) => (other === mapping ? { ...mapping, ...fields } : other)));
+        return (
+          <fieldset key={index} class={css.mapping} aria-label={ssoText.mapping(index + 1)}>
+            <div class={css.pair}>
+              {(["claim", "value"] as const).map((field) => (
+                <TextField
+                  {...verbatim}
+                  key={field}
+                  name={field + index}
+                  label={ssoText[field]}
+                  error={errors[field + index]}
+                  value={mapping[field]}
+                  onInput={({ currentTarget }) => change({ [field]: currentTarget.value })}
+                  required
+                  maxLength={500}
+                />
+              ))}
+              <SelectField
+                label={ssoText.place}
+                options={[{ value: "", name: ssoText.server }, ...(communities.rows ?? [])]}
+                value={mapping.communityId ?? ""}
+                onChange={(id) => change({ communityId: id || undefined, roleId: "" })}
+              />
+              <SelectField
+                label={ssoText.role}
+                options={[
+                  { value: "", name: ssoText.chooseRole },
+                  ...(roles.value?.get(mapping.communityId ?? "") ?? []),
+                ]}
+                value={mapping.roleId ?? ""}
+                onChange={(roleId) => change({ roleId })}
+              />
+            </div>
+            <p>
+              <Button size="small" onClick={() => onChange(mappings.filter((other) => other !== mapping))}>
+                {ssoText.removeMapping}
+              </Button>
+            </p>
+          </fieldset>
+        );
+      })}
+      <p class={css.buttons}>
+        <Button icon={Plus} disabled={mappings.length >= maxMappings} onClick={add}>
+          {ssoText.addMapping}
+        </Button>
+        {communities.more && mappings.length > 0 && (
+          <Button kind="quiet" onClick={communities.more}>
+            {ssoText.moreCommunities}
+          </Button>
+        )}
+      </p>
+    </section>
+  );
+}

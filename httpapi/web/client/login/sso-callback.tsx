@@ -1,0 +1,87 @@
+import { signal } from "@preact/signals";
+import { useEffect } from "preact/hooks";
+import { Button } from "../parts/button";
+import { toast } from "../parts/toast";
+import { hasJustJoined } from "../state/joining";
+import { go, parse } from "../state/route";
+import { type Attempt, reauthenticationChannel, takeAttempt } from "../state/sso";
+import { explain } from "../text/failure";
+import { ssoText } from "../text/sso";
+import { accessTokenReady } from "../wire/access";
+import { Failure } from "../wire/failure";
+import { rest } from "../wire/rest";
+import type { FinishSSO, Tokens } from "../wire/types";
+import { Card } from "./card";
+import * as css from "./card.module.css";
+import { logInBy } from "./finish";
+
+/** It outlasts the component, which the client shows anew when the user logs in. A code works only once. */
+const progress = signal<{ attempt?: Attempt; failure?: unknown; isConfirmed?: boolean }>();
+
+/** The page to which identity providers send the browser. */
+export default function Callback() {
+  useEffect(() => {
+    if (progress.peek()) return;
+    const callbackUrl = location.href;
+    const attempt = takeAttempt(new URLSearchParams(location.search).get("state"));
+    history.replaceState(null, "", location.pathname);
+    progress.value = { attempt };
+    finish(attempt, callbackUrl).catch((failure) => {
+      if (failure.code === "canceled") leave(attempt?.returnTo);
+      else progress.value = { attempt, failure };
+    });
+  }, []);
+  const { attempt, failure, isConfirmed } = progress.value ?? {};
+  if (!failure)
+    return (
+      <Card>
+        <div role="status">
+          <h1>{isConfirmed ? ssoText.confirmed : ssoText.finishing}</h1>
+          {isConfirmed && <p class={css.lead}>{ssoText.closeWindow}</p>}
+        </div>
+      </Card>
+    );
+  return (
+    <Card>
+      <div role="alert">
+        <h1>{ssoText.failed[attempt?.purpose ?? "LOGIN"]}</h1>
+        <p class={css.lead}>{explain(failure)}</p>
+      </div>
+      {attempt?.purpose === "REAUTHENTICATE" ? (
+        <p>{ssoText.closeWindow}</p>
+      ) : (
+        <Button kind="primary" size="large" wide onClick={() => leave(attempt?.returnTo)}>
+          {ssoText.back}
+        </Button>
+      )}
+    </Card>
+  );
+}
+
+const leave = (path = "/") => go(path, { replace: true });
+
+async function finish(attempt: Attempt | undefined, callbackUrl: string) {
+  if (!attempt)
+    throw new Failure("refused", 400, "This browser has no such attempt.", { errorCode: "SSO_ATTEMPT_INVALID" });
+  const request = { ticket: attempt.ticket, callbackUrl };
+  if (attempt.purpose === "LOGIN") return logIn(request, attempt.returnTo);
+  await accessTokenReady();
+  await rest("POST", "/api/account/sso/finish", request);
+  if (attempt.purpose === "LINK") {
+    toast(ssoText.linked);
+    return leave(attempt.returnTo);
+  }
+  reauthenticationChannel().postMessage("confirmed");
+  progress.value = { attempt, isConfirmed: true };
+  close();
+}
+
+async function logIn(request: FinishSSO, returnTo: string) {
+  await logInBy(async () => {
+    const tokens = await rest<Tokens>("POST", "/api/auth/sso/login", request);
+    hasJustJoined.value = !!tokens.isNewAccount;
+    return tokens;
+  });
+  const hasUsedLink = hasJustJoined.value && ["join", "claim"].includes(parse(returnTo).at);
+  leave(hasUsedLink ? "/" : returnTo);
+}

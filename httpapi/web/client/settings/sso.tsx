@@ -1,0 +1,55 @@
+import { useEffect, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Form } from "../parts/form";
+import { LoadError } from "../parts/load-error";
+import { useLoad } from "../parts/use-load";
+import { reauthenticationChannel, startAttempt } from "../state/sso";
+import { ssoText } from "../text/sso";
+import { rest } from "../wire/rest";
+import type { SSOIdentity } from "../wire/types";
+import * as css from "./sso.module.css";
+
+// Sent by REST, because the socket is closed while the password changes.
+export const useIdentities = () =>
+  useLoad("settings", "", () => rest<SSOIdentity[]>("GET", "/api/account/sso/identities"));
+
+export const ProviderButton = (props: { name: string; isPrimary?: boolean; start: () => Promise<unknown> }) => (
+  <Form submit={props.start}>
+    {({ busy }) => (
+      <Button type="submit" kind={props.isPrimary ? "primary" : "plain"} size="large" wide disabled={busy}>
+        <span class={css.label}>{ssoText.continueWith(props.name)}</span>
+      </Button>
+    )}
+  </Form>
+);
+
+/** Lets the user log in again at a linked provider. That happens in another window, so that unsaved forms survive. */
+export function ConfirmWithProvider({ onConfirmed }: { onConfirmed: () => void }) {
+  const identities = useIdentities();
+  const [isBlocked, setIsBlocked] = useState(false);
+  useEffect(() => {
+    const channel = reauthenticationChannel();
+    channel.onmessage = () => onConfirmed();
+    return () => channel.close();
+  }, [onConfirmed]);
+  const start = async (providerId: string) => {
+    const popup = open("", "_blank", "popup,width=520,height=680"); // browsers allow it only right after a click
+    setIsBlocked(!popup);
+    try {
+      popup?.location.replace(await startAttempt("REAUTHENTICATE", providerId));
+    } catch (reason) {
+      popup?.close();
+      throw reason;
+    }
+  };
+  return (
+    <>
+      <LoadError of={identities} />
+      {identities.value?.map(
+        ({ providerId, providerName }) =>
+          providerId && <ProviderButton key={providerId} name={providerName} start={() => start(providerId)} />,
+      )}
+      {isBlocked && <p role="alert">{ssoText.popupBlocked}</p>}
+    </>
+  );
+}
