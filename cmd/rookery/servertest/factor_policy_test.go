@@ -61,6 +61,9 @@ func TestFactorPolicy(t *testing.T) {
 	})
 	t.Run("matrix", func(t *testing.T) { checkMatrixWithoutFactors(t, stage) })
 
+	// The owner has lost everything, and the server allows only single sign-on, without a provider that works.
+	stage.exec(t, `UPDATE instance_settings SET sso_required = true`)
+	stage.exec(t, `UPDATE app_user SET password_hash = '' WHERE id = $1`, owner.id("me"))
 	output := nodes[0].succeed("user", "rescue", "--yes", owner.vars["me.name"])
 	link, err := url.Parse(regexp.MustCompile(`http\S+`).FindString(output))
 	if err != nil {
