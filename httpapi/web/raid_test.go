@@ -55,6 +55,7 @@ func TestRaid(t *testing.T) {
 	webtest.Ask[any](bea, "PATCH", api+"/lockdown", map[string]any{"holdSeconds": 1})
 	oskar.SeeNot("New members are on hold")
 	oskar.Say("Ahoy")
+	bea.Open(page)
 	bea.Click("Hold new members")
 	oskar.See("New members are on hold")
 	bea.Click("Select all")

@@ -49,7 +49,7 @@ func (c *raidedCommunity) awaitAlerts(n int) {
 	await(c.t, fmt.Sprint(n, " open alerts"), func() bool {
 		type entry struct{ Kind string }
 		var queue struct{ Reports []entry }
-		err := c.admin.Call(within(c.t), "GET", "/api/reports/community/"+c.vars["community"], nil, &queue)
+		err := c.admin.Call(within(c.t), "GET", "/api/reports/community/"+c.vars["community"]+"?status=open", nil, &queue)
 		return err == nil && len(slices.DeleteFunc(queue.Reports, func(e entry) bool { return e.Kind != "raid" })) == n
 	})
 }
@@ -167,7 +167,7 @@ func TestRaidOnThreeNodes(t *testing.T) {
 	c.awaitAlerts(1)
 
 	nodes := c.crashItsNode()
-	bystander, raider := nodes[0].api().WithToken(tokens[0]), nodes[1].api().WithToken(tokens[1])
+	bystander, raider := nodes[0].api().WithToken(tokens[0]), nodes[1].api().WithToken(tokens[accounts])
 	if err := c.join(bystander); err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +181,7 @@ func TestRaidOnThreeNodes(t *testing.T) {
 	var review protocol.NewcomerReview
 	var banned protocol.BannedRaiders
 	took = c.whileMembersTalk(nodes, func() {
-		c.moderate("GET", "/newcomers", nil, &review)
+		c.moderate("GET", "/newcomers?minutes=60", nil, &review)
 		c.moderate("POST", "/ban", map[string]any{"userIds": ids[1:], "reason": "Raid", "deleteMessagesSince": review.Since}, &banned)
 	})
 	t.Logf("reviewing and banning them took %v", took)
