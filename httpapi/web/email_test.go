@@ -36,7 +36,7 @@ func TestEmail(t *testing.T) {
 	bea.Fill("Email address", address)
 	bea.Press("Enter")
 	bea.See("Confirm it's you")
-	bea.Fill("Password", webtest.Password)
+	bea.Fill("Your password", webtest.Password)
 	bea.Press("Enter")
 	bea.See("Open the link in the confirmation email.")
 	bea.Screenshot("email-pending")
