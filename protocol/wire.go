@@ -109,6 +109,8 @@ var wireTypes = typesOf(map[string]any{
 	"publishEvent":        PublishEvent{},
 	"raiseAlert":          RaiseAlert{},
 	"re/member.list":      MembersGrant{},
+	"re/moderation.bans":  TimedGrant{},
+	"re/session.logout":   Text{},
 	"readRecording":       ReadRecording{},
 	"readReplay":          ReadReplay{},
 	"receipt":             Receipt{},
