@@ -33,11 +33,8 @@ var (
 		ORDER BY m.sent_at DESC, m.id DESC`)
 )
 
-// The log only counts the exempt channels, because some may be hidden from its readers.
 var _ = auditSubject(protocol.AuditAutoModRule, `
-	SELECT r.settings ->> 'name' AS name, r.settings - 'name' - 'exemptChannelIds' AS settings,
-		jsonb_array_length(r.settings -> 'exemptChannelIds') AS "exemptChannels"
-	FROM automod_rule r WHERE r.id = target.id`)
+	SELECT r.settings ->> 'name' AS name, r.settings - 'name' AS settings FROM automod_rule r WHERE r.id = target.id`)
 
 func scanAutoModRule(row pgx.CollectableRow) (r protocol.AutoModRule, err error) {
 	err = row.Scan(&r.ID, &r.AutoModSettings)

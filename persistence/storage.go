@@ -127,11 +127,14 @@ func (db *DB) changeStorage(
 ) (protocol.UserStorage, error) {
 	var s *protocol.UserStorage
 	queueRowOrNil(b, &s, scanUserStorage, selectUserStorage, user)
-	if err := db.fencedBatch(ctx, lease, operation, b); err != nil {
+	err := db.fencedTx(ctx, lease, operation, func(tx pgx.Tx) error {
+		if err := tx.SendBatch(ctx, b).Close(); err != nil || s != nil {
+			return err
+		}
+		return errNoUser // within the transaction, so that the audit log gets no entry
+	})
+	if err != nil {
 		return protocol.UserStorage{}, err
-	}
-	if s == nil {
-		return protocol.UserStorage{}, errNoUser
 	}
 	return *s, nil
 }

@@ -183,7 +183,6 @@ export const audit: typeof english = {
     emoji: "Emoji",
     enabled: "Aktiviert",
     exemptChannelIds: "Ausgenommene Kanäle",
-    exemptChannels: "Ausgenommene Kanäle",
     exemptRoleIds: "Ausgenommene Rollen",
     expiresAt: "Läuft ab",
     explanation: "Erklärung",

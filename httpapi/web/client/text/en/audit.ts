@@ -181,7 +181,6 @@ export const audit = {
     emoji: "Emoji",
     enabled: "Enabled",
     exemptChannelIds: "Exempt channels",
-    exemptChannels: "Exempt channels",
     exemptRoleIds: "Exempt roles",
     expiresAt: "Expires",
     explanation: "Explanation",
