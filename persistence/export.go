@@ -177,7 +177,7 @@ var exportParts = []exportPart{
 			OR moderator_id = $1 AND ` + mayReadLog + `
 		ORDER BY created_at, id`)},
 	// Without targets, changes and others' reasons, which can name hidden channels, or be meant only for moderators.
-	{"audit-log.jsonl", query(`
+	{"auditLog.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'kind', kind, 'reason', CASE WHEN actor_id = $1 THEN reason END,
 			'asActor', actor_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
 		FROM audit_entry WHERE user_id = $1 AND kind NOT LIKE 'report.%'

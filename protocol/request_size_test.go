@@ -17,6 +17,8 @@ func TestRequestsWithSpansHaveRoomForAMessage(t *testing.T) {
 		switch op.Name {
 		case InteractionAnswer.Name, InteractionFollowUp.Name, InteractionEditAnswer.Name, CommandSet.Name, CommandSave.Name:
 			want = MaxMessageRequestSize // their content has the spans, and commands are as large
+		case AutoModCreate.Name, AutoModUpdate.Name, AutoModDryRun.Name:
+			want = MaxMessageRequestSize // a rule can have a thousand phrases
 		}
 		if got := MaxBody(op.Name); got != want {
 			t.Errorf("%s accepts %d bytes, want %d", op.Name, got, want)

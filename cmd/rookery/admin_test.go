@@ -15,12 +15,12 @@ import (
 func TestAdminHelp(t *testing.T) {
 	for command, flags := range map[string]string{
 		"user list":           "search owners banned json config data",
-		"user make-owner":     "undo json config data",
-		"user ban":            "yes json config data",
-		"user unban":          "json config data",
-		"user delete":         "yes config data",
-		"user reset-password": "set json config data",
-		"user sessions":       "end yes json config data",
+		"user make-owner":     "undo json reason config data",
+		"user ban":            "yes json reason config data",
+		"user unban":          "json reason config data",
+		"user delete":         "yes reason config data",
+		"user reset-password": "set json reason config data",
+		"user sessions":       "end yes json reason config data",
 		"invite":              "community uses days json config data",
 		"cluster":             "yes json config data",
 		"doctor":              "json config data",

@@ -7,7 +7,7 @@ CREATE TABLE audit_entry (
     id           uuid        PRIMARY KEY,
     community_id uuid        REFERENCES community ON DELETE CASCADE, -- null: the server's log
     created_at   timestamptz NOT NULL DEFAULT clock_timestamp(),     -- one clock orders the entries of all nodes
-    kind         text        NOT NULL,
+    kind         text COLLATE "C" NOT NULL,
     source       text        NOT NULL CHECK (source IN ('USER', 'COMMAND_LINE', 'AUTOMOD', 'RAID_PROTECTION', 'SSO')),
     actor_id     uuid        REFERENCES app_user ON DELETE SET NULL,
     user_id      uuid        REFERENCES app_user ON DELETE SET NULL,

@@ -8,7 +8,7 @@ CREATE TABLE report (
     id           uuid           PRIMARY KEY,
     kind         text           NOT NULL CHECK (kind IN ('message', 'user', 'automod', 'raid')),
     subject      text           COLLATE "C" NOT NULL, -- equal for complaints or alerts that share an entry
-    status       text           NOT NULL DEFAULT 'open' CHECK (status IN ('open', 'resolved', 'dismissed')),
+    status       text COLLATE "C" NOT NULL DEFAULT 'open' CHECK (status IN ('open', 'resolved', 'dismissed')),
     community_id uuid           REFERENCES community ON DELETE SET NULL,
     on_server    boolean        NOT NULL DEFAULT false, -- it is in the server's queue
     channel_id   uuid,

@@ -2,11 +2,22 @@
 
 /** What each operation is given, and what it answers. */
 export interface Operations {
+  "account.addAuthenticator": { in: AddAuthenticator; out: BackupCodes };
+  "account.addPasskey": { in: AddPasskey; out: BackupCodes };
+  "account.beginAuthenticator": { in: Record<string, never>; out: AuthenticatorSetup };
+  "account.beginPasskey": { in: BeginPasskey; out: PasskeyChallenge };
   "account.delete": { in: DeleteOwnAccount; out: Success };
   "account.erase": { in: EraseOwnAccount; out: Success };
+  "account.factors": { in: Record<string, never>; out: Factors };
+  "account.factorsOf": { in: GetUserFactors; out: UserFactors };
   "account.linkEvents": { in: Record<string, never>; out: LinkEvent[] };
   "account.linkEventsOf": { in: ListLinkEvents; out: LinkEvent[] };
   "account.password": { in: ChangePassword; out: Tokens };
+  "account.removeAuthenticator": { in: Record<string, never>; out: Success };
+  "account.removeFactors": { in: RemoveUserFactors; out: Success };
+  "account.removePasskey": { in: RemovePasskey; out: Success };
+  "account.renamePasskey": { in: RenamePasskey; out: Success };
+  "account.replaceBackupCodes": { in: Record<string, never>; out: BackupCodes };
   "account.reset": { in: ResetPassword; out: Success };
   "account.resetLink": { in: MakeResetLink; out: ResetLink };
   "account.setPassword": { in: SetPassword; out: AdminUser };
@@ -21,6 +32,13 @@ export interface Operations {
   "appearance.get": { in: Record<string, never>; out: Appearance };
   "appearance.update": { in: UpdateAppearance; out: Appearance };
   "attachment.add": { in: AddAttachment; out: Message };
+  "audit.list": { in: ListAudit; out: AuditLog };
+  "audit.listOfServer": { in: ListServerAudit; out: AuditLog };
+  "automod.create": { in: CreateAutoModRule; out: AutoModRule };
+  "automod.delete": { in: DeleteAutoModRule; out: unknown };
+  "automod.dryRun": { in: TryAutoModRule; out: DryRun };
+  "automod.list": { in: ListAutoModRules; out: AutoModRule[] };
+  "automod.update": { in: UpdateAutoModRule; out: AutoModRule };
   "block.add": { in: BlockUser; out: Success };
   "block.get": { in: GetBlocked; out: Blocked };
   "block.list": { in: Record<string, never>; out: PublicUser[] };
@@ -98,6 +116,16 @@ export interface Operations {
   "dm.send": { in: SendMessage; out: Sent };
   "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
   "dm.update": { in: UpdateDirect; out: DirectGroup };
+  "email.cancel": { in: Record<string, never>; out: AccountEmail };
+  "email.confirm": { in: ConfirmEmail; out: Success };
+  "email.forgotPassword": { in: ForgotPassword; out: Text };
+  "email.get": { in: Record<string, never>; out: AccountEmail };
+  "email.remove": { in: Record<string, never>; out: AccountEmail };
+  "email.resetPassword": { in: ResetPassword; out: Text };
+  "email.set": { in: SetEmail; out: AccountEmail };
+  "email.setLanguage": { in: SetEmailLanguage; out: AccountEmail };
+  "email.status": { in: Record<string, never>; out: EmailStatus };
+  "email.test": { in: SendTestEmail; out: TestEmailResult };
   "emoji.create": { in: CreateEmoji; out: CustomEmoji };
   "emoji.delete": { in: DeleteEmoji; out: unknown };
   "emoji.list": { in: ListEmoji; out: CustomEmoji[] };
@@ -125,7 +153,9 @@ export interface Operations {
   "import.list": { in: Record<string, never>; out: Import[] };
   "import.semaphore": { in: CreateSemaphoreImport; out: Import };
   "import.start": { in: StartImport; out: Import };
+  "instance.factorPolicy": { in: Record<string, never>; out: FactorPolicy };
   "instance.public": { in: GetPublicSettings; out: PublicSettings };
+  "instance.requireFactor": { in: FactorPolicy; out: FactorPolicy };
   "instance.settings": { in: GetInstanceSettings; out: InstanceSettings };
   "instance.stats": { in: Record<string, never>; out: InstanceStats };
   "instance.update": { in: UpdateInstanceSettings; out: InstanceSettings };
@@ -178,11 +208,14 @@ export interface Operations {
   "message.send": { in: SendMessage; out: Sent };
   "message.unpin": { in: UnpinMessage; out: Moderated };
   "modal.submit": { in: SubmitModal; out: InteractionStarted };
+  "moderation.addNote": { in: CreateMemberNote; out: MemberNote };
   "moderation.ban": { in: BanMember; out: Moderated };
   "moderation.bans": { in: ListBans; out: Ban[] };
+  "moderation.deleteNote": { in: DeleteMemberNote; out: unknown };
   "moderation.getBan": { in: GetBan; out: Ban };
   "moderation.kick": { in: KickMember; out: Moderated };
   "moderation.logs": { in: ListModerationLog; out: ModerationLog };
+  "moderation.member": { in: GetMemberRecord; out: MemberRecord };
   "moderation.mutes": { in: ListMemberMutes; out: MemberMute[] };
   "moderation.removeTimeout": { in: RemoveTimeout; out: Moderated };
   "moderation.timeout": { in: TimeoutMember; out: Moderated };
@@ -259,6 +292,12 @@ export interface Operations {
   "push.subscribe": { in: Subscribe; out: PushDone };
   "push.test": { in: Record<string, never>; out: PushTested };
   "push.unsubscribe": { in: Unsubscribe; out: PushDone };
+  "raid.ban": { in: BanRaiders; out: BannedRaiders };
+  "raid.get": { in: GetRaidProtection; out: RaidProtection };
+  "raid.release": { in: ReleaseMembers; out: unknown };
+  "raid.review": { in: ReviewNewcomers; out: NewcomerReview };
+  "raid.setLockdown": { in: SetLockdown; out: RaidProtection };
+  "raid.updateSettings": { in: UpdateRaidSettings; out: RaidProtection };
   "reaction.add": { in: AddReaction; out: ReactedMessage };
   "reaction.clear": { in: ClearReactions; out: Moderated };
   "reaction.remove": { in: RemoveReaction; out: ReactedMessage };
@@ -274,6 +313,14 @@ export interface Operations {
   "replay.info": { in: Record<string, never>; out: ReplayInfo };
   "replay.start": { in: StartReplay; out: ReplaySession };
   "replay.stop": { in: Record<string, never>; out: ReplaySession };
+  "report.close": { in: CloseReports; out: unknown };
+  "report.closeOnServer": { in: CloseServerReports; out: unknown };
+  "report.counts": { in: Record<string, never>; out: ReportCount[] };
+  "report.deleteMessage": { in: DeleteReportedMessage; out: unknown };
+  "report.list": { in: ListReports; out: ReportPage };
+  "report.listOnServer": { in: ListServerReports; out: ReportPage };
+  "report.message": { in: ReportMessage; out: unknown };
+  "report.user": { in: ReportUser; out: unknown };
   "role.assign": { in: AssignRole; out: unknown };
   "role.create": { in: CreateRole; out: Role };
   "role.delete": { in: DeleteRole; out: unknown };
@@ -299,14 +346,32 @@ export interface Operations {
   "search.community": { in: SearchCommunity; out: FoundMessage[] };
   "search.group": { in: SearchGroup; out: Message[] };
   "search.messages": { in: SearchMessages; out: SearchPage };
+  "session.authorizeDesktop": { in: AuthorizeDesktop; out: DesktopCode };
   "session.list": { in: Record<string, never>; out: Session[] };
   "session.listOf": { in: ListUserSessions; out: Session[] };
   "session.login": { in: Login; out: Tokens };
   "session.logout": { in: Refresh; out: Text };
+  "session.passkey": { in: PasskeyLogin; out: Tokens };
+  "session.passkeyChallenge": { in: GetPasskeyChallenge; out: PasskeyChallenge };
+  "session.reauthChallenge": { in: Record<string, never>; out: PasskeyChallenge };
+  "session.reauthenticate": { in: Reauthenticate; out: Success };
+  "session.redeemDesktopCode": { in: RedeemDesktopCode; out: Tokens };
   "session.refresh": { in: Refresh; out: Tokens };
   "session.revoke": { in: RevokeSession; out: Text };
   "session.revokeAll": { in: RevokeUserSessions; out: RevokedSessions };
   "session.revokeOthers": { in: Record<string, never>; out: RevokedSessions };
+  "session.secondFactor": { in: ProveSecondFactor; out: Tokens };
+  "sso.checkProvider": { in: CheckSSOProvider; out: SSOCheck };
+  "sso.deleteProvider": { in: DeleteSSOProvider; out: Success };
+  "sso.finishOwn": { in: FinishSSO; out: Success };
+  "sso.identities": { in: Record<string, never>; out: SSOIdentity[] };
+  "sso.login": { in: FinishSSO; out: Tokens };
+  "sso.require": { in: RequireSSO; out: Success };
+  "sso.saveProvider": { in: SaveSSOProvider; out: Success };
+  "sso.settings": { in: Record<string, never>; out: SSOSettings };
+  "sso.start": { in: StartSSO; out: SSOAttempt };
+  "sso.startOwn": { in: StartOwnSSO; out: SSOAttempt };
+  "sso.unlink": { in: UnlinkSSO; out: Success };
   "start.get": { in: GetStart; out: Start };
   "storage.get": { in: GetUserStorage; out: UserStorage };
   "storage.instance": { in: Record<string, never>; out: InstanceStorage };
@@ -389,6 +454,7 @@ export interface Events {
   "customEmojiUpdated": EmojiChanged;
   "deleteMessage": MessageDeleted;
   "deleteThreadReply": ThreadReplyDeleted;
+  "desktopSignIn": DesktopSignIn;
   "dmClosedUpdated": DirectClosed;
   "dmGroupUpdated": GroupMembers;
   "dmVoiceCallDeclined": CallDeclined;
@@ -398,6 +464,7 @@ export interface Events {
   "egressSegmentsReady": ReplayReady;
   "friendshipUpdated": FriendshipUpdated;
   "gap": Gap;
+  "holdChanged": HoldChanged;
   "interactionAnswered": InteractionAnswered;
   "interactionCreated": Interaction;
   "lastMessageDeleted": LastMessageDeleted;
@@ -432,6 +499,7 @@ export interface Events {
   "readReceiptUpdated": ReadReceiptUpdated;
   "replayBufferFailed": ReplayEnded;
   "replayBufferStopped": ReplayEnded;
+  "reportsChanged": ReportsChanged;
   "roleAssigned": RoleAssigned;
   "roleCreated": RoleChanged;
   "roleDeleted": RoleDeleted;
@@ -480,6 +548,14 @@ export interface AcceptedInvite {
   skipped: InviteOutcome[];
 }
 
+export interface AccountEmail {
+  address: string | null;
+  isConfirmed: boolean;
+  language: "en" | "de";
+  pendingAddress: string | null;
+  wasRefused: boolean;
+}
+
 export interface AccountPage {
   users: AdminUser[];
   continuationToken?: string;
@@ -500,6 +576,10 @@ export interface AddAliasMember {
 export interface AddAttachment {
   id: string;
   fileId?: string | null;
+}
+
+export interface AddAuthenticator {
+  code: string;
 }
 
 export interface AddBot {
@@ -526,6 +606,11 @@ export interface AddFollower {
 export interface AddMember {
   userId: string;
   communityId: string;
+}
+
+export interface AddPasskey {
+  name: string;
+  passkey: unknown;
 }
 
 export interface AddReaction {
@@ -649,11 +734,114 @@ export interface Attachment {
   height: number | null;
 }
 
+export interface AuditChange {
+  field: string;
+  of?: string;
+  before?: unknown;
+  after?: unknown;
+  omitted?: number;
+}
+
+export interface AuditEntry {
+  id: string;
+  createdAt: string;
+  kind: string;
+  source: "USER" | "COMMAND_LINE" | "AUTOMOD" | "RAID_PROTECTION" | "SSO";
+  actorId: string | null;
+  hidden: boolean;
+  userId: string | null;
+  userDeleted: boolean;
+  channelId: string | null;
+  targetId: string | null;
+  targetName: string | null;
+  reason: string | null;
+  changes: AuditChange[];
+}
+
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deleteNote" | "moderation.kick" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.mute" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+
+export interface AuditLog {
+  entries: AuditEntry[];
+  users: PublicUser[];
+  names: Record<string, string>;
+  continuationToken: string | null;
+}
+
+export interface AuthenticatorSetup {
+  secret: string;
+  uri: string;
+}
+
 export interface Author {
   id: string;
   username: string;
   displayName: string | null;
   avatarUrl: string | null;
+}
+
+export interface AuthorizeDesktop {
+  codeChallenge: string;
+  codeChallengeMethod: "S256";
+  password?: string;
+}
+
+export interface AutoModAlert {
+  ruleId: string;
+  ruleName: string;
+  text: string;
+  matched: string;
+  blocked: boolean;
+  timeoutSeconds: number;
+}
+
+export interface AutoModBlock {
+  cause: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS" | "LENGTH";
+  explanation?: string;
+}
+
+export interface AutoModRule {
+  id: string;
+  name: string;
+  kind: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
+  enabled: boolean;
+  words?: string[];
+  patterns?: string[];
+  sites?: string[];
+  allowed?: string[];
+  limit?: number;
+  block?: boolean;
+  explanation?: string;
+  alert?: boolean;
+  timeoutSeconds?: number;
+  accountAgeHours?: number;
+  skipNames?: boolean;
+  checkBots?: boolean;
+  exemptRoleIds?: string[];
+  exemptChannelIds?: string[];
+}
+
+export interface AutoModSettings {
+  name?: string;
+  kind?: "WORDS" | "LINKS" | "INVITES" | "MENTIONS" | "REPEATS" | "NEW_ACCOUNTS";
+  enabled?: boolean;
+  words?: string[];
+  patterns?: string[];
+  sites?: string[];
+  allowed?: string[];
+  limit?: number;
+  block?: boolean;
+  explanation?: string;
+  alert?: boolean;
+  timeoutSeconds?: number;
+  accountAgeHours?: number;
+  skipNames?: boolean;
+  checkBots?: boolean;
+  exemptRoleIds?: string[];
+  exemptChannelIds?: string[];
+}
+
+export interface BackupCodes {
+  backupCodes: string[];
 }
 
 export interface Ban {
@@ -675,6 +863,20 @@ export interface BanMember {
   reason?: string | null;
   expiresAt?: string | null;
   deleteMessageSeconds?: number | null;
+}
+
+export interface BanRaiders {
+  communityId: string;
+  userIds: string[];
+  reason?: string | null;
+  deleteMessagesSince?: string | null;
+}
+
+export interface BannedRaiders {
+  userIds: string[];
+}
+
+export interface BeginPasskey {
 }
 
 export interface BlockUpdated {
@@ -818,7 +1020,7 @@ export interface ChangeOverrides {
 }
 
 export interface ChangePassword {
-  currentPassword: string;
+  currentPassword?: string;
   newPassword: string;
 }
 
@@ -934,6 +1136,10 @@ export interface ChannelsReordered {
   channels: Channel[];
 }
 
+export interface CheckSSOProvider {
+  slug: string;
+}
+
 export interface Choice {
   name: string;
   names?: Record<string, string>;
@@ -1001,6 +1207,17 @@ export interface ClipShared {
 
 export interface CloseDirect {
   id: string;
+}
+
+export interface CloseReports {
+  communityId: string;
+  reportIds: string[];
+  status: "resolved" | "dismissed";
+}
+
+export interface CloseServerReports {
+  reportIds: string[];
+  status: "resolved" | "dismissed";
 }
 
 export interface ClusterNode {
@@ -1100,6 +1317,7 @@ export interface CommunityPermissions {
   actions: Action[];
   channels: ChannelPermissions[];
   onlineCount: number;
+  hold?: Hold;
 }
 
 export interface CommunityPresence {
@@ -1138,6 +1356,13 @@ export interface CommunityUpdated {
   logRetentionDays: number | null;
 }
 
+export interface Complaint {
+  reporterId: string | null;
+  category: "spam" | "harassment" | "inappropriate" | "impersonation" | "other";
+  comment: string;
+  createdAt: string;
+}
+
 export interface CompleteCommand {
   channelId?: string | null;
   directMessageGroupId?: string | null;
@@ -1170,6 +1395,10 @@ export interface Component {
   minLength?: number;
   maxLength?: number;
   optional?: boolean;
+}
+
+export interface ConfirmEmail {
+  token: string;
 }
 
 export interface Console {
@@ -1238,6 +1467,11 @@ export interface CreateAlias {
   communityId: string;
   name: string;
   memberIds?: string[];
+}
+
+export interface CreateAutoModRule {
+  communityId: string;
+  rule: AutoModSettings;
 }
 
 export interface CreateBot {
@@ -1320,6 +1554,12 @@ export interface CreateInvite {
   maxUses?: number | null;
   validUntil?: string | null;
   communityIds: string[];
+}
+
+export interface CreateMemberNote {
+  communityId: string;
+  userId: string;
+  text: string;
 }
 
 export interface CreatePoll {
@@ -1418,6 +1658,11 @@ export interface DeleteAnswer {
   messageId: string;
 }
 
+export interface DeleteAutoModRule {
+  communityId: string;
+  ruleId: string;
+}
+
 export interface DeleteBot {
   botId: string;
 }
@@ -1474,6 +1719,11 @@ export interface DeleteInvite {
   code: string;
 }
 
+export interface DeleteMemberNote {
+  communityId: string;
+  noteId: string;
+}
+
 export interface DeleteMessage {
   id: string;
 }
@@ -1483,12 +1733,20 @@ export interface DeleteNotification {
 }
 
 export interface DeleteOwnAccount {
-  currentPassword: string;
+  currentPassword?: string;
+}
+
+export interface DeleteReportedMessage {
+  reportId: string;
 }
 
 export interface DeleteRole {
   communityId: string;
   roleId: string;
+}
+
+export interface DeleteSSOProvider {
+  slug: string;
 }
 
 export interface DeleteUser {
@@ -1504,6 +1762,16 @@ export interface DescribeMembers {
   communityId: string;
   userIds: string[];
   firstAdmin?: boolean;
+}
+
+export interface DesktopCode {
+  code: string;
+  expiresInSeconds: number;
+}
+
+export interface DesktopSignIn {
+  ipAddress: string;
+  signedInAt: string;
 }
 
 export interface DirectClosed {
@@ -1566,6 +1834,20 @@ export interface DropRole {
   roleId: string;
 }
 
+export interface DryRun {
+  checked: number;
+  caught: number;
+  exempt: number;
+  hits: DryRunHit[];
+}
+
+export interface DryRunHit {
+  message: MessageRef | null;
+  authorName: string;
+  text: string;
+  matched: string;
+}
+
 export interface EditAnswer {
   id: string;
   messageId: string;
@@ -1577,6 +1859,19 @@ export interface EditMessage {
   spans?: SpanInput[] | null;
   attachments?: string[] | null;
   rich?: RichContent | null;
+}
+
+export interface EmailDeliveries {
+  sent: number;
+  queued: number;
+  failed: number;
+  lastError: string | null;
+}
+
+export interface EmailStatus {
+  server: string;
+  from: string;
+  deliveries: EmailDeliveries;
 }
 
 export interface Embed {
@@ -1633,7 +1928,7 @@ export interface EndedPoll {
 }
 
 export interface EraseOwnAccount {
-  currentPassword: string;
+  currentPassword?: string;
 }
 
 export interface EraseUser {
@@ -1643,15 +1938,39 @@ export interface EraseUser {
 export interface ErrorDetails {
   brokenRules?: BrokenRule[];
   communities?: string[];
+  secondStep?: SecondStep;
   maxBytes?: number;
   mimeType?: string;
   address?: string;
   diagnosis?: string;
+  entry?: string;
+  autoMod?: AutoModBlock;
+}
+
+export interface Evidence {
+  at: string;
+  name?: string;
+  text?: string;
+  spans?: Span[];
+  files?: Attachment[];
 }
 
 export interface ExplainPermissions {
   id: string;
   userId: string;
+}
+
+export interface FactorPolicy {
+  required: boolean;
+}
+
+export interface Factors {
+  hasPassword: boolean;
+  authenticatorAddedAt: string | null;
+  backupCodesLeft: number;
+  required: boolean;
+  passkeys: Passkey[];
+  passkeyDomain: string;
 }
 
 export interface FieldValue {
@@ -1692,6 +2011,11 @@ export interface FindMessages {
   seqs?: number[];
 }
 
+export interface FinishSSO {
+  ticket: string;
+  callbackUrl: string;
+}
+
 export interface FollowUp {
   id: string;
   private?: boolean;
@@ -1706,6 +2030,10 @@ export interface Follower {
 export interface ForceDeleteRole {
   communityId: string;
   roleId: string;
+}
+
+export interface ForgotPassword {
+  email: string;
 }
 
 export interface Forum {
@@ -1958,6 +2286,11 @@ export interface GetMember {
   userId: string;
 }
 
+export interface GetMemberRecord {
+  communityId: string;
+  userId: string;
+}
+
 export interface GetMemberRoles {
   userId: string;
   communityId: string;
@@ -1982,6 +2315,10 @@ export interface GetOverrides {
   id: string;
 }
 
+export interface GetPasskeyChallenge {
+  ticket?: string;
+}
+
 export interface GetPost {
   id: string;
 }
@@ -1995,6 +2332,10 @@ export interface GetPresences {
 }
 
 export interface GetPublicSettings {
+}
+
+export interface GetRaidProtection {
+  communityId: string;
 }
 
 export interface GetRoster {
@@ -2027,6 +2368,10 @@ export interface GetUser {
 
 export interface GetUserByName {
   name?: string;
+}
+
+export interface GetUserFactors {
+  id: string;
 }
 
 export interface GetUserStorage {
@@ -2065,6 +2410,15 @@ export interface GroupVoiceUsers {
   dmGroupId: string;
   users: VoiceUser[];
   count: number;
+}
+
+export interface Hold {
+  cause: "lockdown" | "accountAge" | "memberAge";
+  until: string;
+}
+
+export interface HoldChanged {
+  communityId: string;
 }
 
 export interface Import {
@@ -2247,7 +2601,7 @@ export interface InviteCreator {
 export interface InviteOutcome {
   id: string;
   name: string;
-  reason?: "already_member" | "banned";
+  reason?: "already_member" | "banned" | "paused";
 }
 
 export interface InviteUsage {
@@ -2262,6 +2616,7 @@ export interface InvitedTo {
   description: string | null;
   memberCount: number;
   avatarLink: string | null;
+  invitesPaused?: boolean;
 }
 
 export interface JoinVoice {
@@ -2344,6 +2699,19 @@ export interface ListAccounts {
 }
 
 export interface ListAliases {
+  communityId: string;
+}
+
+export interface ListAudit {
+  communityId: string;
+  actorId?: string | null;
+  userId?: string | null;
+  kinds?: string;
+  limit?: number;
+  continuationToken?: string;
+}
+
+export interface ListAutoModRules {
   communityId: string;
 }
 
@@ -2566,6 +2934,13 @@ export interface ListReplies {
   direction?: string;
 }
 
+export interface ListReports {
+  communityId: string;
+  status?: "open" | "resolved" | "dismissed";
+  userId?: string | null;
+  continuationToken?: string;
+}
+
 export interface ListRoleSummaries {
   communityId: string;
 }
@@ -2578,6 +2953,20 @@ export interface ListRoleUsers {
 
 export interface ListRoles {
   communityId: string;
+}
+
+export interface ListServerAudit {
+  actorId?: string | null;
+  userId?: string | null;
+  kinds?: string;
+  limit?: number;
+  continuationToken?: string;
+}
+
+export interface ListServerReports {
+  status?: "open" | "resolved" | "dismissed";
+  userId?: string | null;
+  continuationToken?: string;
 }
 
 export interface ListStorage {
@@ -2737,6 +3126,28 @@ export interface MemberMute {
   createdAt: string;
   user: PublicUser | null;
   moderator: PublicUser | null;
+}
+
+export interface MemberNote {
+  id: string;
+  authorId: string | null;
+  text: string;
+  createdAt: string;
+}
+
+export interface MemberRecord {
+  userId: string;
+  registeredAt: string | null;
+  isMember: boolean;
+  joinedAt: string | null;
+  leftAt: string | null;
+  inviteCode: string | null;
+  inviterId: string | null;
+  roleIds: string[];
+  timeoutUntil: string | null;
+  isBanned: boolean;
+  sanctions: Sanction[];
+  notes: MemberNote[];
 }
 
 export interface MemberRoleIDs {
@@ -3011,6 +3422,23 @@ export interface NewNotification {
   authorNickname?: string;
 }
 
+export interface Newcomer {
+  user: PublicUser;
+  accountCreatedAt: string;
+  joinedAt: string;
+  hasLeft: boolean;
+  isTrusted: boolean;
+  heldUntil: string | null;
+  messageCount: number;
+  lastMessage: string | null;
+}
+
+export interface NewcomerReview {
+  since: string;
+  total: number;
+  newcomers: Newcomer[];
+}
+
 export interface Nickname {
   userId: string;
   nickname: string;
@@ -3157,6 +3585,22 @@ export interface Override {
   deny?: string[];
 }
 
+export interface Passkey {
+  id: string;
+  name: string;
+  domain: string;
+  createdAt: string;
+  lastUsedAt: string | null;
+}
+
+export interface PasskeyChallenge {
+  options: unknown;
+}
+
+export interface PasskeyLogin {
+  passkey: unknown;
+}
+
 export interface PeerRead {
   userId: string;
   lastReadAt: string;
@@ -3165,7 +3609,7 @@ export interface PeerRead {
 export interface PermissionDecision {
   action: string;
   allowed: boolean;
-  decidedBy: "roles" | "everyone" | "role" | "member" | "owner" | "implied" | "timeout" | "pending" | "archived" | "hidden" | "private";
+  decidedBy: "roles" | "everyone" | "role" | "member" | "owner" | "implied" | "timeout" | "pending" | "hold" | "archived" | "hidden" | "private";
   roleIds: string[];
 }
 
@@ -3299,13 +3743,28 @@ export interface ProfileUpdated {
   status: string | null;
 }
 
+export interface ProveSecondFactor {
+  ticket: string;
+  code?: string;
+  passkey?: unknown;
+}
+
+export interface PublicSSOProvider {
+  id: string;
+  name: string;
+}
+
 export interface PublicSettings {
   name: string;
   registrationMode: "OPEN" | "INVITE_ONLY" | "CLOSED";
   maxFileSizeBytes: number;
+  ssoProviders?: PublicSSOProvider[];
+  ssoRequired?: boolean;
+  desktopBrowserLogin?: boolean;
   memberInvites?: boolean;
   messageRetentionDays?: number;
   gifSearchEnabled?: boolean;
+  passwordResetEnabled?: boolean;
 }
 
 export interface PublicUser {
@@ -3374,6 +3833,37 @@ export interface Quote {
   deletedAt: string | null;
   parentMessageId?: string;
   name?: string;
+}
+
+export interface Raid {
+  id: string;
+  cause: "joins" | "messages";
+  since: string;
+  detectedAt: string;
+  undoneAt: string | null;
+}
+
+export interface RaidAlert {
+  raidId: string;
+  accounts: number;
+}
+
+export interface RaidProtection {
+  settings: RaidSettings;
+  invitesPausedUntil: string | null;
+  holdUntil: string | null;
+  lastRaid: Raid | null;
+}
+
+export interface RaidSettings {
+  joinThreshold: number;
+  messageThreshold: number;
+  windowSeconds: number;
+  pauseInvites: boolean;
+  holdNewcomers: boolean;
+  lockdownSeconds: number;
+  minAccountSeconds: number;
+  minMemberSeconds: number;
 }
 
 export interface ReactedMessage {
@@ -3460,7 +3950,12 @@ export interface Reader {
   readAt: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CATEGORY_NOT_FOUND" | "CHANNEL_ARCHIVED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DRAIN_INCOMPLETE" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_NOT_FOUND" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "PARTICIPANT_NOT_FOUND" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_ROLES" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+
+export interface Reauthenticate {
+  password?: string;
+  passkey?: unknown;
+}
 
 export interface Receipt {
   id: string;
@@ -3473,6 +3968,11 @@ export interface Receipt {
 
 export interface RecountUserStorage {
   userId: string;
+}
+
+export interface RedeemDesktopCode {
+  code?: string;
+  codeVerifier?: string;
 }
 
 export interface Refresh {
@@ -3492,6 +3992,11 @@ export interface RegisterUser {
   username: string;
   password: string;
   email?: string | null;
+}
+
+export interface ReleaseMembers {
+  communityId: string;
+  userIds: string[];
 }
 
 export interface RemoveAliasMember {
@@ -3538,6 +4043,10 @@ export interface RemoveMessages {
   reason?: string | null;
 }
 
+export interface RemovePasskey {
+  id: string;
+}
+
 export interface RemovePreview {
   id: string;
   link: string;
@@ -3563,6 +4072,10 @@ export interface RemoveTimeout {
   reason?: string | null;
 }
 
+export interface RemoveUserFactors {
+  id: string;
+}
+
 export interface RenameAlias {
   groupId: string;
   name: string;
@@ -3577,6 +4090,11 @@ export interface RenameCategory {
 export interface RenameEmoji {
   communityId: string;
   emojiId: string;
+  name: string;
+}
+
+export interface RenamePasskey {
+  id: string;
   name: string;
 }
 
@@ -3621,6 +4139,29 @@ export interface ReplaySession {
   status: string;
 }
 
+export interface Report {
+  id: string;
+  kind: "message" | "user" | "automod" | "raid";
+  status: "open" | "resolved" | "dismissed";
+  communityId: string | null;
+  channelId: string | null;
+  messageId: string | null;
+  userId: string | null;
+  count: number;
+  evidence: Evidence[];
+  complaints: Complaint[];
+  autoMod?: AutoModAlert;
+  raid?: RaidAlert;
+  createdAt: string;
+  updatedAt: string;
+  closedBy: string | null;
+}
+
+export interface ReportCount {
+  communityId: string | null;
+  open: number;
+}
+
 export interface ReportJoinFailure {
   errorClass: string;
   message: string;
@@ -3633,8 +4174,35 @@ export interface ReportJoinFailure {
   candidateTypes?: string[] | null;
 }
 
+export interface ReportMessage {
+  messageId: string;
+  category: "spam" | "harassment" | "inappropriate" | "impersonation" | "other";
+  comment?: string;
+}
+
+export interface ReportPage {
+  reports: Report[];
+  continuationToken?: string;
+}
+
+export interface ReportUser {
+  userId: string;
+  communityId?: string | null;
+  category: "spam" | "harassment" | "inappropriate" | "impersonation" | "other";
+  comment?: string;
+}
+
+export interface ReportsChanged {
+  communityId: string | null;
+  opened?: "message" | "user" | "automod" | "raid";
+}
+
 export interface RequestFriend {
   userId: string;
+}
+
+export interface RequireSSO {
+  required: boolean;
 }
 
 export interface ResetBotToken {
@@ -3661,6 +4229,12 @@ export interface Resolved {
   roleIds?: string[];
   channels?: ChosenChannel[];
   attachments?: Attachment[];
+}
+
+export interface ReviewNewcomers {
+  communityId: string;
+  minutes?: number;
+  offset?: number;
 }
 
 export interface RevokeSession {
@@ -3724,6 +4298,13 @@ export interface RoleHolder {
   displayName?: string;
 }
 
+export interface RoleMapping {
+  claim?: string;
+  value?: string;
+  roleId?: string;
+  communityId?: string | null;
+}
+
 export interface RoleSummary {
   id: string;
   name: string;
@@ -3765,10 +4346,75 @@ export interface RosterRow {
   nickname?: string;
 }
 
+export interface SSOAttempt {
+  url: string;
+  state: string;
+  ticket: string;
+}
+
+export interface SSOCheck {
+  result: "OK" | "UNREACHABLE" | "ISSUER_MISMATCH" | "CLIENT_REJECTED";
+  detail: string;
+}
+
+export interface SSOIdentity {
+  id: string;
+  providerId: string | null;
+  providerName: string;
+  accountName: string;
+  createdAt: string;
+}
+
+export interface SSOProvider {
+  id: string;
+  slug: string;
+  name: string;
+  issuer: string;
+  clientId: string;
+  hasClientSecret: boolean;
+  scopes: string;
+  enabled: boolean;
+  allowsRegistration: boolean;
+  requiredClaim: string;
+  requiredValue: string;
+  roleMappings: RoleMapping[];
+}
+
+export interface SSOSettings {
+  providers: SSOProvider[];
+  required: boolean;
+  unlinkedUsers: number;
+  redirectPrefix: string;
+}
+
+export interface Sanction {
+  id: string;
+  action: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT";
+  voiceMute: boolean;
+  moderatorId: string | null;
+  reason: string | null;
+  createdAt: string;
+  expiresAt: string | null;
+}
+
 export interface SaveCommand {
   communityId?: string | null;
   id?: string | null;
   command: CommandDefinition;
+}
+
+export interface SaveSSOProvider {
+  slug: string;
+  name: string;
+  issuer: string;
+  clientId: string;
+  clientSecret?: string | null;
+  scopes?: string;
+  enabled: boolean;
+  allowsRegistration: boolean;
+  requiredClaim?: string;
+  requiredValue?: string;
+  roleMappings?: RoleMapping[];
 }
 
 export interface SearchChannel {
@@ -3849,6 +4495,12 @@ export interface SearchUsers {
   continuationToken?: string;
 }
 
+export interface SecondStep {
+  ticket: string;
+  hasAuthenticator: boolean;
+  hasPasskey: boolean;
+}
+
 export interface SelectOption {
   label: string;
   value: string;
@@ -3868,6 +4520,11 @@ export interface SendMessage {
   silentReply?: boolean;
   clientNonce?: string;
   rich?: RichContent | null;
+}
+
+export interface SendTestEmail {
+  email: string;
+  language?: "en" | "de";
 }
 
 export interface SendTestNotification {
@@ -3928,6 +4585,21 @@ export interface SetChannelOverride {
 export interface SetCommands {
   communityId?: string | null;
   commands: CommandDefinition[];
+}
+
+export interface SetEmail {
+  email: string;
+  language?: "en" | "de";
+}
+
+export interface SetEmailLanguage {
+  language: "en" | "de";
+}
+
+export interface SetLockdown {
+  communityId: string;
+  pauseSeconds?: number | null;
+  holdSeconds?: number | null;
 }
 
 export interface SetMemberRoles {
@@ -4078,11 +4750,13 @@ export interface Start {
   serverTime: string;
   version: string;
   lastLinkEventAt: string | null;
+  needsFactor?: boolean;
   availability: "online" | "idle" | "dnd" | "invisible";
   friendRequests: number;
   mutes: Mute[];
   closedDirectMessages: string[];
   pendingCommunities?: string[];
+  openReports?: ReportCount[];
 }
 
 export interface StartCall {
@@ -4156,12 +4830,22 @@ export interface StartNotifications {
   unreadItems: UnreadNotification[];
 }
 
+export interface StartOwnSSO {
+  providerId: string;
+  purpose: "LINK" | "REAUTHENTICATE";
+}
+
 export interface StartReplay {
   channelId: string;
   roomName: string;
   videoTrackId: string;
   audioTrackId?: string | null;
   participantIdentity?: string | null;
+}
+
+export interface StartSSO {
+  providerId: string;
+  inviteCode?: string;
 }
 
 export interface Starter {
@@ -4220,6 +4904,11 @@ export interface SyncOverrides {
 export interface TakeRole {
   communityId: string;
   roleId: string;
+}
+
+export interface TestEmailResult {
+  isAccepted: boolean;
+  answer: string;
 }
 
 export interface TestNotification {
@@ -4309,6 +4998,12 @@ export interface TimeoutStatus {
 export interface Tokens {
   accessToken: string;
   refreshToken?: string;
+  isNewAccount?: boolean;
+}
+
+export interface TryAutoModRule {
+  communityId: string;
+  rule: AutoModSettings;
 }
 
 export interface TypeStorage {
@@ -4336,6 +5031,10 @@ export interface UnbanMember {
 
 export interface UnblockUser {
   userId: string;
+}
+
+export interface UnlinkSSO {
+  id: string;
 }
 
 export interface UnmuteCommunity {
@@ -4392,6 +5091,12 @@ export interface UpdateAppearance {
   themeMode?: "dark" | "light" | null;
   accentColor?: "teal" | "blue" | "indigo" | "purple" | "rose" | "red" | "orange" | "amber" | "lime" | "emerald" | "cyan" | "slate" | null;
   intensity?: "minimal" | "balanced" | "vibrant" | null;
+}
+
+export interface UpdateAutoModRule {
+  communityId: string;
+  ruleId: string;
+  rule: AutoModSettings;
 }
 
 export interface UpdateBot {
@@ -4487,6 +5192,18 @@ export interface UpdateProfile {
   banner?: string | null;
   bio?: string | null;
   status?: string | null;
+}
+
+export interface UpdateRaidSettings {
+  communityId: string;
+  joinThreshold?: number | null;
+  messageThreshold?: number | null;
+  windowSeconds?: number | null;
+  pauseInvites?: boolean | null;
+  holdNewcomers?: boolean | null;
+  lockdownSeconds?: number | null;
+  minAccountSeconds?: number | null;
+  minMemberSeconds?: number | null;
 }
 
 export interface UpdateRole {
@@ -4586,6 +5303,10 @@ export interface UserBanned {
 
 export interface UserDeleted {
   userId: string;
+}
+
+export interface UserFactors {
+  enabled: boolean;
 }
 
 export interface UserKicked {

@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-XL3PILKI.js";import"/assets/chunk-UDM4H5LX.js";import"/assets/chunk-TKOZM4GJ.js";import"/assets/chunk-KDZSTN2W.js";import{Cf as e}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as CallBar,b as CallState,d as CallStrip,c as Clock,e as shell};

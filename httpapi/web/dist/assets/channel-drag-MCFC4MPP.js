@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-PXCZ6AEG.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-SGHBE2PZ.js";import"/assets/chunk-5AMVK2JG.js";import{Cf as b}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-7AHSUT3P.js";import{b as t}from"/assets/chunk-I4N6ONUF.js";import{b as n}from"/assets/chunk-5QJEVCIC.js";import{ya as e}from"/assets/chunk-BFRVJYAF.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

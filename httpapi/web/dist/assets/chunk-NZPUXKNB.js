@@ -1,1 +1,0 @@
-import{Df as a,Ef as t}from"/assets/chunk-BFRVJYAF.js";var{managing:m}=await(t==="de"?import("/assets/managing-MWCCCR65.js"):import("/assets/managing-YSKWHORH.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-WFDKWKRG.js";import"/assets/chunk-GI62LVWR.js";import"/assets/chunk-M76G2NL4.js";import"/assets/chunk-PG3OS6VX.js";import"/assets/chunk-VXY6FRRL.js";import"/assets/chunk-D66QXTYY.js";import"/assets/chunk-NEBAAHOI.js";import{Cf as c}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Join,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-G5KDMGAC.js";import"/assets/chunk-OVTX7D27.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-7AHSUT3P.js";import"/assets/chunk-5QJEVCIC.js";import{Cf as d}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-BIJV6MGJ.js";import"/assets/chunk-FKCX2M33.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-I5LZH4HR.js";import"/assets/chunk-EFRNOINV.js";import"/assets/chunk-NEBAAHOI.js";import{Cf as c}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

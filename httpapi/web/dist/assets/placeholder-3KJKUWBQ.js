@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-NTY2ONCG.js";import"/assets/chunk-YXNPIWIZ.js";import"/assets/chunk-M4UP2NIX.js";import"/assets/chunk-7AHSUT3P.js";import"/assets/chunk-NEBAAHOI.js";import{Cf as b}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-VQTVYSCH.js";import"/assets/chunk-M76G2NL4.js";import"/assets/chunk-PG3OS6VX.js";import"/assets/chunk-VXY6FRRL.js";import"/assets/chunk-7AHSUT3P.js";import"/assets/chunk-D66QXTYY.js";import"/assets/chunk-NEBAAHOI.js";import{Cf as b}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-2T2FNGSO.js";import"/assets/chunk-AUDI6RNF.js";import"/assets/chunk-RU27HPKB.js";import"/assets/chunk-I4N6ONUF.js";import"/assets/chunk-5QJEVCIC.js";import"/assets/chunk-6XIOMXTR.js";import{Cf as c}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{Cf as i,Dd as r,Ed as n,ya as o}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";function s({name:p,spans:a,onClose:e}){return o(n,{title:`#${p}`,onClose:e,children:o(r,{spans:a})})}export{s as default,i as shell};

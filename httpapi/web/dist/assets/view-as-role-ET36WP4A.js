@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-D3UINZYF.js";import"/assets/chunk-M4CRIY7Y.js";import"/assets/chunk-Y4CHY7XI.js";import"/assets/chunk-RSI6IRTM.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-NEBAAHOI.js";import{Cf as d}from"/assets/chunk-BFRVJYAF.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
