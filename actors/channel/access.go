@@ -195,6 +195,11 @@ func (s *State) CheckExists() error {
 	return nil
 }
 
+// RenewAccess implements conversation.Rules. No operation needs more answers than sending does.
+func (s *State) RenewAccess(t turn.Turn) turn.Verdict {
+	return s.authorize(t, &protocol.MessageSend.Operation)
+}
+
 // CheckStillAllowed repeats the check of authorize for a request that has waited for Postgres in the meantime.
 func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) error {
 	if c.Owner {

@@ -11,6 +11,8 @@ import (
 type Rules interface {
 	// CheckExists returns an error if the conversation was deleted or never existed.
 	CheckExists() error
+	// RenewAccess returns a verdict with an Ask if CheckStillAllowed or Screen lacks an answer about the caller.
+	RenewAccess(t turn.Turn) turn.Verdict
 	// CheckStillAllowed checks the permission again, for a request that had to wait for Postgres.
 	CheckStillAllowed(c protocol.Caller, needs protocol.Action) error
 	// CheckSend returns an error if a moderator has timed the caller out, if a block between users forbids the message,

@@ -52,7 +52,7 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		select {
 		case <-j.ticket:
-			return loadIfNeeded, nil
+			return s.afterRenewingAccess(j, loadIfNeeded), nil
 		case <-ctx.Done():
 			return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, ctx.Err()) }, nil
 		}
@@ -63,8 +63,30 @@ func (s *State) loadThenRun(j loadJob) turn.Outcome {
 func (s *State) startLoad(j loadJob) turn.Outcome {
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		err := j.load(ctx) // not returned, because runJob must run in any case: later jobs wait for it
-		return func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, err) }, nil
+		return s.afterRenewingAccess(j, func(t turn.Turn) (turn.Outcome, error) { return s.runJob(t, j, err) }), nil
 	}}
+}
+
+// afterRenewingAccess first asks for the caller's permissions again, if they were invalidated while the job waited.
+// Otherwise a lockdown or a changed role would fail everyone's waiting requests. The job keeps its place in the queue.
+func (s *State) afterRenewingAccess(j loadJob, next turn.Continuation) turn.Continuation {
+	if j.needs == protocol.ActionNone {
+		return next
+	}
+	return func(t turn.Turn) (turn.Outcome, error) {
+		t.Caller = j.caller
+		renewal := s.rules.RenewAccess(t)
+		if renewal.Ask == nil {
+			return next(t)
+		}
+		return turn.Outcome{Asks: []turn.Ask{*renewal.Ask}, OnAnswers: func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+			if answers[0].Err != nil {
+				return s.runJob(t, j, answers[0].Err)
+			}
+			renewal.StoreAnswer(t, answers[0])
+			return s.afterRenewingAccess(j, next)(t)
+		}}, nil
+	}
 }
 
 // runJob runs a job whose load has ended, or fails it if loadErr is not nil.

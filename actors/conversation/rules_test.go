@@ -37,6 +37,8 @@ func (r *testRules) CheckExists() error {
 	return nil
 }
 
+func (r *testRules) RenewAccess(turn.Turn) turn.Verdict { return turn.Verdict{} }
+
 func (r *testRules) CheckStillAllowed(c protocol.Caller, needs protocol.Action) error {
 	actions, known := r.actions[c.UserID]
 	switch {

@@ -67,6 +67,9 @@ func (s *State) CheckExists() error {
 	return nil
 }
 
+// RenewAccess asks nothing, because a group knows its members.
+func (s *State) RenewAccess(turn.Turn) turn.Verdict { return turn.Verdict{} }
+
 // CheckStillAllowed checks again that the caller is a member, for a request that has waited for Postgres.
 func (s *State) CheckStillAllowed(c protocol.Caller, _ protocol.Action) error {
 	if !s.isMember(c.UserID) {

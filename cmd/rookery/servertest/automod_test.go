@@ -3,6 +3,7 @@ package servertest
 import (
 	"encoding/json"
 	"os"
+	"strconv"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -185,6 +186,25 @@ func TestAutoModStopsSimultaneousRepeats(t *testing.T) {
 	a.must(a.member, "message.send", sayingIn("general", "Something else"))
 	if got := a.must(a.admin, "automod.dryRun", `"rule":{"name":"x","kind":"REPEATS","limit":1,"block":true}`); strings.Count(got, "Free gift") != 1 {
 		t.Errorf("the dry run must catch the second message: %s", got)
+	}
+}
+
+// With a rule on repeats, every message waits for the community, so many are waiting whenever permissions change.
+func TestWaitingMessagesSurviveAChangeOfRules(t *testing.T) {
+	a := newAutoModTest(t)
+	api := a.stage.nodes[1].api().WithToken(a.token)
+	a.setRule(`"kind":"REPEATS","limit":2,"block":true`)
+	for round := range 8 {
+		var sends sync.WaitGroup
+		for range 10 {
+			sends.Go(func() {
+				if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(a.vars["general"], "Hello"), nil); err != nil {
+					t.Error(err)
+				}
+			})
+		}
+		a.setRule(`"kind":"REPEATS","block":true,"limit":` + strconv.Itoa(3+round))
+		sends.Wait()
 	}
 }
 
