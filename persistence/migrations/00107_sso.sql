@@ -7,9 +7,9 @@ ALTER TABLE instance_settings ADD COLUMN sso_required boolean NOT NULL DEFAULT f
 
 CREATE TABLE sso_provider (
     id                      uuid    PRIMARY KEY,     -- UUIDv7, so it orders the providers
-    slug                    text    NOT NULL UNIQUE, -- ends the redirect URI
+    slug                    text COLLATE "C" NOT NULL UNIQUE, -- ends the redirect URI
     name                    text    NOT NULL,
-    issuer                  text    NOT NULL UNIQUE,
+    issuer                  text COLLATE "C" NOT NULL UNIQUE,
     client_id               text    NOT NULL,
     encrypted_client_secret bytea,                   -- null: a public client
     scopes                  text    NOT NULL,
@@ -24,8 +24,8 @@ CREATE TABLE sso_provider (
 CREATE TABLE sso_identity (
     id           uuid           PRIMARY KEY,
     user_id      uuid           NOT NULL REFERENCES app_user ON DELETE CASCADE,
-    issuer       text           NOT NULL,
-    subject      text           NOT NULL,
+    issuer       text COLLATE "C" NOT NULL,
+    subject      text COLLATE "C" NOT NULL,
     account_name text           NOT NULL,
     role_ids     uuid[]         NOT NULL DEFAULT '{}', -- the roles that its claims have given, and so may take away
     created_at   timestamptz(3) NOT NULL DEFAULT now(),
