@@ -66,6 +66,11 @@ var userListStart = []byte(`"userIds":["`)
 // bytesPerUser is the length of one entry in a list of users, with the comma that follows it.
 const bytesPerUser = len(`"00000000-0000-0000-0000-000000000000",`)
 
+// HasReactions reports whether a JSON text has a reaction. In other texts, a list named "userIds" must stay whole.
+func HasReactions(text []byte) bool {
+	return bytes.Contains(text, userListStart) && bytes.Contains(text, []byte(`{"emoji":`))
+}
+
 // CountReactions shortens the reactions in the JSON text of messages. It keeps the first NamedReactions users of each
 // emoji, and adds the total number of users. If the user id me is not zero, it also adds "me":true to each emoji that
 // this user has chosen:
@@ -75,7 +80,7 @@ const bytesPerUser = len(`"00000000-0000-0000-0000-000000000000",`)
 //
 // The JSON must be compact, without white space between tokens.
 func CountReactions(text []byte, me UserID) []byte {
-	if !bytes.Contains(text, userListStart) {
+	if !HasReactions(text) {
 		return text // most messages have no reactions
 	}
 	out := make([]byte, 0, len(text)+64)

@@ -27,7 +27,11 @@ func TestCountReactions(t *testing.T) {
 			t.Errorf("b: %+v", b)
 		}
 	}
-	if plain := []byte(`{"userIds":[]}`); string(CountReactions(plain, UserID{})) != string(plain) {
+	plain, err := json.Marshal(BannedRaiders{UserIDs: m.Reactions[1].UserIDs})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(CountReactions(plain, UserID{})) != string(plain) {
 		t.Error("CountReactions changed a text without reactions")
 	}
 }

@@ -1,7 +1,6 @@
 package socket
 
 import (
-	"bytes"
 	"encoding/binary"
 	"encoding/json"
 	"strings"
@@ -88,8 +87,8 @@ func (f *Frame) withoutOffset() *Frame {
 // withReactionCounts returns the event with the number of users per reaction, and the ids of only its first ten users.
 func (f *Frame) withReactionCounts() *Frame {
 	return cached(&f.reactionsCounted, func() *Frame {
-		if hasReaction := bytes.Contains(f.event.Payload, []byte(`{"emoji":`)); !hasReaction {
-			return f // CountReactions would shorten every list named "userIds", even one that belongs to no reaction
+		if !protocol.HasReactions(f.event.Payload) {
+			return f
 		}
 		event := f.event
 		nobody := protocol.UserID{} // all receivers share the result, so it is computed for no particular user
