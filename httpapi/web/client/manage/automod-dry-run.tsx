@@ -26,7 +26,8 @@ export function DryRunSection({ rule, run }: { rule: AutoModRule; run: () => Pro
     setProgress({ busy: true });
     run().then(
       (result) => setProgress({ result, tried: rule }),
-      (failure) => setProgress({ error: explain(failure) }),
+      // A mistake in the rule is explained at its field.
+      (failure) => setProgress(failure.details?.brokenRules ? {} : { error: explain(failure) }),
     );
   };
   return (

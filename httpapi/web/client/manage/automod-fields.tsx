@@ -5,6 +5,7 @@ import { TextArea, TextField } from "../parts/field";
 import { reveal } from "../parts/reveal";
 import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
+import { openInsteadOfChoosing } from "../parts/select-keys";
 import { SwitchRow } from "../parts/switch";
 import { channelsIn } from "../state/channel";
 import { roleName, roleSummaries } from "../state/member-role";
@@ -223,6 +224,7 @@ const Exemptions = ({ label, prompt, options = [], chosen = [], onChange }: Exem
       label={label}
       options={[{ value: "", name: prompt }, ...options.filter(({ value }) => !chosen.includes(value))]}
       value=""
+      onKeyDown={openInsteadOfChoosing}
       onChange={(id) => id && onChange([...chosen, id])}
     />
     <Rows>

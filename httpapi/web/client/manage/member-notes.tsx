@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { TextArea } from "../parts/field";
 import { Form, FormActions } from "../parts/form";
+import { useKeptFocus } from "../parts/kept-focus";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
@@ -37,7 +38,7 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
       action: () => command("moderation.deleteNote", { communityId, noteId }).finally(onChange),
     });
   return (
-    <>
+    <div class={css.list} {...useKeptFocus<HTMLDivElement>()}>
       {notes.map((note) => (
         <article key={note.id} class={css.entry}>
           <header>
@@ -70,6 +71,6 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
           </>
         )}
       </Form>
-    </>
+    </div>
   );
 }

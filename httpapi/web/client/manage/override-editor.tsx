@@ -5,6 +5,7 @@ import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
 import { Row, Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
+import { openInsteadOfChoosing } from "../parts/select-keys";
 import { me } from "../state/me";
 import { roleName, roleSummaries, rolesOf } from "../state/member-role";
 import { isServerOwner, mayInCommunity } from "../state/permission";
@@ -97,6 +98,7 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
           <SelectField
             label={overrideText.addRole}
             value=""
+            onKeyDown={openInsteadOfChoosing}
             options={[
               { value: "", name: overrideText.chooseRole },
               ...otherRoles.map((role) => ({ value: role.id, name: roleName(role) })),

@@ -46,6 +46,8 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
   const shown = rows?.filter((row) => matches(row, query)) ?? [];
   const shownIds = shown.map(({ user }) => user.id);
   const userIds = shownIds.filter((id) => selection.has(id));
+  const [focusedId, setFocusedId] = useState("");
+  const tabStop = shownIds.includes(focusedId) ? focusedId : shownIds[0];
   const select = (ids: string[], isSelected: boolean) => {
     const next = new Set(selection);
     for (const id of ids) next[isSelected ? "add" : "delete"](id);
@@ -60,11 +62,22 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
   const release = async () => {
     for (const batch of inBatches(userIds)) await command("raid.release", { communityId, userIds: batch });
     toast(raids.released);
+    onDone();
   };
+  // A raid's accounts are selected from the start, so one stray click would let them all in.
+  const confirmRelease = () =>
+    openDialog(() => import("./confirm"), {
+      title: raids.releaseTitle(userIds.length),
+      note: raids.releaseNote,
+      button: raids.release,
+      action: release,
+    });
+  const mayBan = mayInCommunity("BAN_USER", communityId);
   const ban = () => openDialog(() => import("./raid-ban"), { communityId, userIds, since, onDone });
   return (
     <section class={page.section}>
       <h2>{raids.review}</h2>
+      {!mayBan && <p class={page.note}>{raids.cannotBan}</p>}
       <div class={css.filters}>
         <TextField
           name="query"
@@ -99,10 +112,13 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
               />
               <span role="status">{raids.selected(userIds.length, shown.length)}</span>
             </label>
-            <Button disabled={userIds.length === 0} onClick={() => release().then(onDone, toastFailure)}>
+            <Button
+              disabled={userIds.length === 0}
+              onClick={() => (userIds.length > 1 ? confirmRelease() : release().catch(toastFailure))}
+            >
               {raids.release}
             </Button>
-            {mayInCommunity("BAN_USER", communityId) && (
+            {mayBan && (
               <Button kind="danger" disabled={userIds.length === 0} onClick={ban}>
                 {raids.ban}
               </Button>
@@ -115,6 +131,9 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
                   type="checkbox"
                   aria-label={raids.select(row.user.username)}
                   checked={selection.has(row.user.id)}
+                  tabIndex={row.user.id === tabStop ? 0 : -1}
+                  onFocus={() => setFocusedId(row.user.id)}
+                  onKeyDown={moveFocus}
                   onChange={(event) => select([row.user.id], event.currentTarget.checked)}
                 />
                 <Account of={row} />
@@ -126,6 +145,15 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
       {more && <Button onClick={more}>{manage.showMore}</Button>}
     </section>
   );
+}
+
+/** The arrow keys move through the list, so that Tab can skip its hundreds of rows. */
+function moveFocus(event: KeyboardEvent) {
+  const row = (event.currentTarget as Element).closest("label");
+  const next = { ArrowUp: row?.previousElementSibling, ArrowDown: row?.nextElementSibling }[event.key];
+  if (!next) return;
+  event.preventDefault();
+  next.querySelector("input")?.focus();
 }
 
 const matches = ({ user, lastMessage }: Newcomer, query: string) =>

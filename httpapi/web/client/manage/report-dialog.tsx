@@ -42,7 +42,13 @@ export default function ReportDialog({ about, communityId, onClose }: Props) {
         {({ errors, busy }) => (
           <>
             {quote && <blockquote class={`${css.copy} ${css.oneLine}`}>{quote}</blockquote>}
-            <SelectField label={reportTexts.category} options={categories} value={category} onChange={setCategory} />
+            <SelectField
+              label={reportTexts.category}
+              options={categories}
+              value={category}
+              onChange={setCategory}
+              autofocus
+            />
             <TextArea name="comment" label={reportTexts.comment} rows={3} maxLength={1000} error={errors.comment} />
             <p class={page.note}>
               {communityId ? reportTexts.toModerators : reportTexts.toAdmins} {reportTexts.staysHidden}

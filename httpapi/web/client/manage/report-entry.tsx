@@ -50,6 +50,7 @@ export function ReportEntry(props: EntryProps) {
 }
 
 function placeOf({ report, communityId }: EntryProps) {
+  if (report.autoMod && !report.channelId) return reportTexts.memberName;
   if (communityId) {
     const channel = channelsIn(communityId).value?.find(({ id }) => id === report.channelId);
     return channel && `#${channel.name}`;
@@ -64,7 +65,7 @@ const describeHits = ({ ruleName, matched, blocked, timeoutSeconds }: AutoModAle
     matched && reportTexts.matched(matched),
     blocked ? reportTexts.blocked : reportTexts.notBlocked,
     timeoutSeconds > 0 && reportTexts.timedOutFor(formatDuration(timeoutSeconds)),
-    reportTexts.hits(count),
+    count > 1 && reportTexts.hits(count),
   ]
     .filter(Boolean)
     .join(" · ");

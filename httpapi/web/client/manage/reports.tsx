@@ -33,12 +33,16 @@ export function Reports({ communityId }: { communityId?: string }) {
     <>
       <div class={css.filters}>
         <Choice label={reportTexts.status} options={statuses} value={status} onChange={setStatus} />
-        {others.length > 0 && <span class={page.note}>{reportTexts.otherQueues}</span>}
-        {others.map(({ communityId: id, open }) => (
-          <a key={id} class={css.link} href={pathOfQueue(id)}>
-            {id ? communityOf(id)?.name : reportTexts.serverQueue} ({open})
-          </a>
-        ))}
+        {others.length > 0 && (
+          <div class={css.actions}>
+            <span class={page.note}>{reportTexts.otherQueues}</span>
+            {others.map(({ communityId: id, open }) => (
+              <a key={id} class={css.link} href={pathOfQueue(id)}>
+                {id ? communityOf(id)?.name : reportTexts.serverQueue} ({open})
+              </a>
+            ))}
+          </div>
+        )}
       </div>
       <ReportList key={status} communityId={communityId} status={status} />
     </>

@@ -10,6 +10,8 @@ interface Props<T extends string> {
   onChange: (value: T) => void;
   name?: string;
   disabled?: boolean;
+  onKeyDown?: (event: KeyboardEvent) => void;
+  autofocus?: boolean;
 }
 
 interface IdProps {

@@ -34,6 +34,7 @@ export const reportTexts: typeof english = {
     raid: "Möglicher Raid",
   },
   directMessage: "Direktnachricht",
+  memberName: "Name des Mitglieds",
   inCommunity: "In einer Community",
   messageDeleted: "Die Nachricht wurde gelöscht.",
   reportedBy: "Gemeldet von",
