@@ -24,7 +24,8 @@ var (
 	// selectSamples reads the newest $4 messages of each of the channels $2, and returns the newest $5 of them all.
 	selectSamples = query(`
 		SELECT m.id, coalesce(` + nicknameOf("u.id", "$1") + `, u.display_name, u.username, ''), u.created_at,
-			coalesce(u.role = 'OWNER', false) OR EXISTS (SELECT FROM role_assignment a WHERE a.user_id = u.id AND a.role_id = ANY ($3))
+			coalesce(u.role = 'OWNER', false) OR EXISTS (SELECT FROM role_assignment a WHERE a.user_id = u.id
+				AND a.role_id = ANY ($3) AND (NOT u.bot OR a.role_id = ANY ($6)))
 		FROM (
 			SELECT newest.* FROM unnest($2::uuid[]) AS c (id), LATERAL (
 				SELECT id, author_id, sent_at, deleted_at FROM message WHERE channel_id = c.id ORDER BY seq DESC LIMIT $4
@@ -79,10 +80,12 @@ type Sample struct {
 	IsExempt     bool
 }
 
-// Samples lists the newest messages of the granted channels, with thread replies, newest first.
-func (db *DB) Samples(ctx context.Context, community protocol.CommunityID, grant *protocol.DryRunGrant, limit int) ([]Sample, error) {
+// Samples lists the newest messages of the granted channels, with thread replies, newest first. Of the grant's exempt
+// roles, only those in exemptByRule count for bots.
+func (db *DB) Samples(ctx context.Context, community protocol.CommunityID, grant *protocol.DryRunGrant,
+	exemptByRule []protocol.RoleID, limit int) ([]Sample, error) {
 	const maxRowsRead = 50_000
 	perChannel := min(limit, maxRowsRead/max(1, len(grant.Channels)))
 	return listRows(ctx, db, "list messages for a dry run", scanStruct[Sample], selectSamples,
-		community, grant.Channels, grant.ExemptRoles, perChannel, limit)
+		community, grant.Channels, grant.ExemptRoles, perChannel, limit, exemptByRule)
 }

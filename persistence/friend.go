@@ -43,6 +43,9 @@ var (
 	insertFriendship = query(`
 		INSERT INTO friendship (id, user_a_id, user_b_id, created_at, status) VALUES ($1, $2, $3, $4, $5)`)
 
+	// selectBannedFromAny returns whether $1 is banned from a community of one of the users $2, and shares no other with them.
+	selectBannedFromAny = anyRecipient(isBannedFromCommunityOf("recipient", "sender") + ` AND NOT ` + shareCommunity("recipient", "sender"))
+
 	selectIsPlaceholder = query(`SELECT placeholder FROM app_user WHERE id = $1`)
 
 	selectFriendshipByID = query(`SELECT ` + friendshipColumns + ` FROM friendship f WHERE f.id = $1`)
@@ -102,8 +105,8 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		if err := refuseBots(ctx, tx, f.UserBID); err != nil {
 			return err
 		}
-		errBlocked := protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user") // if either user has blocked the other
-		if err := refuseIf(ctx, tx, errBlocked, selectBlockWithAny, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
+		errNotAllowed := protocol.Forbidden(protocol.ReasonFriendRequestNotAllowed, "Cannot send friend request to this user")
+		if err := refuseIf(ctx, tx, errNotAllowed, selectBlockWithAny, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
 			return err
 		}
 		existing, err := firstRowOrNil(ctx, tx, scanStruct[protocol.Friendship], lockFriendship, f.UserAID, f.UserBID)
@@ -111,6 +114,11 @@ func (db *DB) RequestFriend(ctx context.Context, f protocol.Friendship) (protoco
 		case err != nil:
 			return err
 		case existing == nil:
+			for _, isKeptAway := range []string{selectHeldFromAny, selectBannedFromAny} {
+				if err := refuseIf(ctx, tx, errNotAllowed, isKeptAway, f.UserAID, []protocol.UserID{f.UserBID}); err != nil {
+					return err
+				}
+			}
 			_, err = tx.Exec(ctx, insertFriendship, f.ID, f.UserAID, f.UserBID, f.CreatedAt, f.Status)
 			return err
 		case existing.ID == f.ID: // a repeated call

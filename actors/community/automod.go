@@ -40,15 +40,16 @@ func registerAutoMod(k *turn.Kind[State]) {
 	turn.OnMessage(k, (*State).timeOutByAutoMod, turn.Structural, turn.NeedsAcknowledgement)
 }
 
-// isExemptRole reports whether a role lifts a rule. Those who can edit the rules are exempt from all of them.
-func (s *State) isExemptRole(rule *protocol.AutoModSettings, role protocol.RoleID) bool {
-	return slices.Contains(rule.ExemptRoleIDs, role) || s.roster.rights[role].actions.Has(protocol.AutoModUpdate.Permission)
+// isExemptRole reports whether a role lifts a rule. People who can edit the rules are exempt from all of them. Bots
+// aren't: many ask for every permission, and then relay the text of strangers.
+func (s *State) isExemptRole(rule *protocol.AutoModSettings, role protocol.RoleID, isProgram bool) bool {
+	return slices.Contains(rule.ExemptRoleIDs, role) || (!isProgram && s.roster.rights[role].actions.Has(protocol.AutoModUpdate.Permission))
 }
 
 // screenOf returns the rules that apply to an author. channel is zero for names.
 func (s *State) screenOf(user protocol.UserID, isProgram bool, channel protocol.ChannelID) automod.Screen {
 	return s.autoMod.filter.All().Where(func(r *protocol.AutoModRule) bool {
-		isExempt := func(role protocol.RoleID) bool { return s.isExemptRole(&r.AutoModSettings, role) }
+		isExempt := func(role protocol.RoleID) bool { return s.isExemptRole(&r.AutoModSettings, role, isProgram) }
 		return (r.CheckBots || !isProgram) && !slices.Contains(r.ExemptChannelIDs, channel) && !slices.ContainsFunc(s.roster.rolesOf(user), isExempt)
 	})
 }

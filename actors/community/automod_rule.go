@@ -106,7 +106,7 @@ func (s *State) grantDryRun(t turn.Turn, req protocol.TryAutoModRule) (turn.Outc
 		}
 	}
 	for _, role := range s.roles {
-		if s.isExemptRole(&req.Rule, role.ID) {
+		if s.isExemptRole(&req.Rule, role.ID, false /* isProgram */) {
 			grant.ExemptRoles = append(grant.ExemptRoles, role.ID)
 		}
 	}

@@ -116,6 +116,33 @@ func TestHeldMembersStartNoDMs(t *testing.T) {
 	open("back to the moderator", mia, admin, "")
 }
 
+func TestRaidersSendNoFriendRequests(t *testing.T) {
+	t.Parallel()
+	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{MinMemberSeconds: new(3600)})
+	held, released, banned := w.newMember(admin, "held"), w.newMember(admin, "released"), w.newMember(admin, "banned")
+	w.mustSucceed(w.run(w.s.releaseMembers(w.turn(admin), protocol.ReleaseMembers{UserIDs: []protocol.UserID{released.UserID, banned.UserID}})))
+	w.mustSucceed(w.run(w.s.banRaiders(w.turn(admin), protocol.BanRaiders{UserIDs: []protocol.UserID{banned.UserID}})))
+	for _, c := range []struct {
+		name     string
+		from, to protocol.Caller
+		want     protocol.Reason
+	}{
+		{"on hold", held, admin, protocol.ReasonFriendRequestNotAllowed},
+		{"banned", banned, admin, protocol.ReasonFriendRequestNotAllowed},
+		{"released", released, admin, ""},
+		{"to an outsider", banned, w.newUser("otto"), ""},
+		{"by a member", admin, held, ""},
+		{"in return", held, admin, ""},
+	} {
+		_, err := w.db.RequestFriend(t.Context(), protocol.Friendship{
+			ID: protocol.NewID[protocol.FriendshipID](), UserAID: c.from.UserID, UserBID: c.to.UserID, CreatedAt: w.now, Status: protocol.FriendPending,
+		})
+		if reasonOf(err) != c.want {
+			t.Errorf("%s: %v, want the refusal %q", c.name, err, c.want)
+		}
+	}
+}
+
 func TestWaveOfJoins(t *testing.T) {
 	t.Parallel()
 	w, admin := newProtectedWorld(t, protocol.UpdateRaidSettings{JoinThreshold: new(3), PauseInvites: new(true), HoldNewcomers: new(true)})

@@ -44,7 +44,7 @@ func (s *Service) tryAutoModRule(c command[protocol.TryAutoModRule], grant *prot
 	if err != nil {
 		return protocol.DryRun{}, err
 	}
-	samples, err := s.cfg.DB.Samples(c, c.Req.CommunityID, grant, maxDryRunMessages)
+	samples, err := s.cfg.DB.Samples(c, c.Req.CommunityID, grant, settings.ExemptRoleIDs, maxDryRunMessages)
 	if err != nil {
 		return protocol.DryRun{}, err
 	}

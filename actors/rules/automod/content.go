@@ -157,10 +157,10 @@ func (s *shown) addExtra(extra *protocol.MessageExtra) {
 	}
 	for _, row := range extra.Components {
 		for _, c := range row.Components {
-			s.addTexts(c.Label, c.Placeholder)
+			s.addTexts(c.Label, c.Placeholder, ReactionText(c.Emoji))
 			s.addTargets(c.URL)
 			for _, option := range c.Options {
-				s.addTexts(option.Label, option.Description)
+				s.addTexts(option.Label, option.Description, ReactionText(option.Emoji))
 			}
 		}
 	}

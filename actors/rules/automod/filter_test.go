@@ -115,6 +115,7 @@ func TestEveryPartIsChecked(t *testing.T) {
 		"answer":  {Extra: &extra{Poll: &protocol.Poll{Answers: []protocol.PollAnswer{{Emoji: "scam"}}}}},
 		"forward": {Extra: &extra{Forwarded: &protocol.Forwarded{Title: "scam"}}},
 		"embed":   {Extra: &extra{Embeds: []protocol.Embed{{Fields: []protocol.EmbedField{{Value: "sc**am**"}}}}}},
+		"emoji":   {Extra: &extra{Components: []protocol.ActionRow{{Components: []protocol.Component{{Emoji: "scam"}}}}}},
 		"button":  {Extra: &extra{Components: []protocol.ActionRow{{Components: []protocol.Component{{Label: "scam"}}}}}},
 	} {
 		if screen.Check(content, 0) == nil || !strings.Contains(content.Text(), "scam") {

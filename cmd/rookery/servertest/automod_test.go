@@ -23,9 +23,14 @@ type autoModTest struct {
 
 func newAutoModTest(t *testing.T) *autoModTest {
 	t.Helper()
+	return newAutoModTestAs(t, 'm')
+}
+
+func newAutoModTestAs(t *testing.T, letter byte) *autoModTest {
+	t.Helper()
 	t.Parallel()
 	stage := sharedStage(t)
-	a := &autoModTest{scene: stage.newScene(t, personaOf('m')), t: t}
+	a := &autoModTest{scene: stage.newScene(t, personaOf(letter)), t: t}
 	a.admin, a.member = dialNative(t, stage.nodes[0], a.adminToken()), dialNative(t, stage.nodes[1], a.token)
 	a.admin.awaitEvent("ready")
 	a.member.awaitEvent("ready")
@@ -143,6 +148,24 @@ func TestAutoModExemptions(t *testing.T) {
 	webhook.expect(400, "POST", webhook.path(), `{"embeds":[{"title":"a relayed scam"}]}`)
 	webhook.expect(204, "POST", webhook.path(), `{"content":"fine"}`)
 	a.awaitAnswer("report.list", "a relayed scam")
+}
+
+func TestAutoModChecksAdminBots(t *testing.T) {
+	a := newAutoModTestAs(t, 'B')
+	const checksBots, exemptsBot = blocksScams + `,"checkBots":true`, `,"exemptRoleIds":["$botRole"]`
+	scam := sayingIn("general", "scam")
+	a.setRule(blocksScams)
+	a.must(a.member, "message.send", scam)
+	for rule, want := range map[string]string{checksBots: `"caught":1`, checksBots + exemptsBot: `"caught":0`} {
+		if got := a.must(a.admin, "automod.dryRun", `"rule":{"name":"x",`+rule+`}`); !strings.Contains(got, want) {
+			t.Errorf("the dry run of %s lacks %s: %s", rule, want, got)
+		}
+	}
+	a.setRule(checksBots)
+	a.mustBlock("message.send", scam)
+	a.mustBlock("message.edit", `"id":"$own","rich":{"embeds":[{"footer":"scam"}]}`)
+	a.setRule(checksBots + exemptsBot)
+	a.must(a.member, "message.send", scam)
 }
 
 func TestAutoModAlertsAndTimesOut(t *testing.T) {
