@@ -1,8 +1,12 @@
 package httpapi
 
 import (
+	"context"
 	_ "embed"
+	"encoding/json"
+	"errors"
 	"html/template"
+	"log/slog"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -18,5 +22,27 @@ func (s *Server) serveConfirmEmailPage(x *exchange) error {
 }
 
 func (s *Server) submitConfirmEmailPage(x *exchange) error {
-	return s.submitLinkPage(x, confirmEmailPage, &protocol.EmailConfirm.Operation)
+	return writeLinkResult(x, confirmEmailPage, s.logInAndConfirmEmail(x))
+}
+
+// logInAndConfirmEmail uses a session that lasts for this request. Without the built-in client, the browser may have none.
+func (s *Server) logInAndConfirmEmail(x *exchange) error {
+	ctx, service := x.r.Context(), s.cfg.Service
+	session, err := service.Logins().Handler(&protocol.SessionLogin.Operation)(ctx, x.LoginRequest())
+	if refusal, _ := errors.AsType[*protocol.Error](err); refusal == protocol.ErrUnauthorized {
+		return protocol.Unauthorized(refusal.Reason, "Incorrect username or password")
+	}
+	if err != nil {
+		return err
+	}
+	call := x.Call
+	if call.Caller, err = s.authenticate(x, []string{session.AccessToken}); err != nil {
+		return err
+	}
+	call.Input.Body, _ = json.Marshal(map[string]any{"token": x.Input.BodyFields()["token"]}) // cannot fail
+	_, confirmErr := service.Perform(ctx, &call, &protocol.EmailConfirm.Operation)
+	if _, err := service.Logins().Handler(&protocol.SessionLogout.Operation)(context.WithoutCancel(ctx), call.LoginRequest()); err != nil {
+		x.log(slog.LevelWarn, "the session of an email confirmation could not be ended, and stays in the user's list", err)
+	}
+	return confirmErr
 }

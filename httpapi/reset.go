@@ -63,11 +63,11 @@ func (s *Server) isResetLinkStale(x *exchange, token string) bool {
 
 // submitResetPage sets the new password from the form of reset.html, and shows the page with the result.
 func (s *Server) submitResetPage(x *exchange) error {
-	return s.submitLinkPage(x, resetPage, &protocol.AccountReset.Operation)
+	_, err := s.performHTTP(x, &protocol.AccountReset.Operation) // with the fields of the form
+	return writeLinkResult(x, resetPage, err)
 }
 
-func (s *Server) submitLinkPage(x *exchange, layout *template.Template, op *protocol.Operation) error {
-	_, err := s.performHTTP(x, op) // runs the operation with the fields of the form
+func writeLinkResult(x *exchange, layout *template.Template, err error) error {
 	if err == nil {
 		return writeLinkPage(x, layout, http.StatusOK, linkView{Done: true})
 	}

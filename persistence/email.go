@@ -42,7 +42,10 @@ var (
 		FROM outgoing_email e WHERE created_at > now() - interval '24 hours'`)
 )
 
-var errBadEmailLink = protocol.BadRequest(protocol.ReasonEmailLinkInvalid, "This link has expired or was already used")
+var (
+	errBadEmailLink    = protocol.BadRequest(protocol.ReasonEmailLinkInvalid, "This link has expired or was already used")
+	errOthersEmailLink = protocol.Forbidden(protocol.ReasonEmailOtherAccount, "This link is for another account")
+)
 
 // AccountEmail reads the address of a user.
 func (db *DB) AccountEmail(ctx context.Context, user protocol.UserID) (protocol.AccountEmail, error) {
@@ -75,8 +78,8 @@ func (db *DB) SetEmailLanguage(ctx context.Context, user protocol.UserID, langua
 	return db.exec(ctx, "set email language", updateEmailLanguage, user, language)
 }
 
-// ConfirmEmail uses a confirmation link: the address that it was sent to becomes the account's.
-func (db *DB) ConfirmEmail(ctx context.Context, tokenHash [32]byte) error {
+// ConfirmEmail uses a user's confirmation link: the address that it was sent to becomes the account's.
+func (db *DB) ConfirmEmail(ctx context.Context, user protocol.UserID, tokenHash [32]byte) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		to, err := lockEmailRecipient(ctx, tx, selectEmailLink, tokenHash[:], EmailConfirmation)
 		if err != nil {
@@ -84,6 +87,9 @@ func (db *DB) ConfirmEmail(ctx context.Context, tokenHash [32]byte) error {
 		}
 		if to == nil {
 			return errBadEmailLink
+		}
+		if to.User != user {
+			return errOthersEmailLink
 		}
 		if err := db.dropConfirmedEmail(ctx, tx, to.User, EmailAddressChanged, to.Address); err != nil {
 			return err

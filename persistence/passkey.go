@@ -63,13 +63,13 @@ func (db *DB) RenamePasskey(ctx context.Context, user protocol.UserID, id protoc
 	return TranslateError(execExpectingChange(ctx, db.pool, protocol.ErrFactorNotFound, renamePasskey, user, id, name), "rename passkey")
 }
 
-// RemovePasskey removes a user's passkey, unless it is the last way to log in.
-func (db *DB) RemovePasskey(ctx context.Context, user protocol.UserID, id protocol.AnyID) (name string, err error) {
+// RemovePasskey removes a user's passkey, unless it is the last way to log in at a domain.
+func (db *DB) RemovePasskey(ctx context.Context, user protocol.UserID, id protocol.AnyID, domain string) (name string, err error) {
 	err = db.unenroll(ctx, user, func(tx pgx.Tx) error {
 		if err := tx.QueryRow(ctx, deletePasskey, user, id).Scan(&name); err != nil {
 			return replaceNoRows(err, protocol.ErrFactorNotFound)
 		}
-		return keepWayIn(ctx, tx, user)
+		return keepWayIn(ctx, tx, user, domain)
 	})
 	return name, err
 }

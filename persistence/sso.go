@@ -95,29 +95,29 @@ func (db *DB) LinkIdentity(ctx context.Context, i Identity, p protocol.SSOProfil
 }
 
 // UnlinkIdentity deletes an identity, unless it is the user's last way to log in. It returns the name of its provider.
-func (db *DB) UnlinkIdentity(ctx context.Context, i Identity) (providerName string, err error) {
-	err = db.InTx(ctx, func(tx pgx.Tx) error { return unlinkIdentity(ctx, tx, i, &providerName) })
+func (db *DB) UnlinkIdentity(ctx context.Context, i Identity, passkeyDomain string) (providerName string, err error) {
+	err = db.InTx(ctx, func(tx pgx.Tx) error { return unlinkIdentity(ctx, tx, i, passkeyDomain, &providerName) })
 	return providerName, TranslateError(err, "unlink account")
 }
 
 // CheckUnlink returns the error that UnlinkIdentity would return, and changes nothing.
-func (db *DB) CheckUnlink(ctx context.Context, i Identity) error {
+func (db *DB) CheckUnlink(ctx context.Context, i Identity, passkeyDomain string) error {
 	tx, err := db.pool.Begin(ctx)
 	if err == nil {
-		err = unlinkIdentity(ctx, tx, i, new(string))
+		err = unlinkIdentity(ctx, tx, i, passkeyDomain, new(string))
 		_ = tx.Rollback(ctx) // a failure closes the connection, which rolls back too
 	}
 	return TranslateError(err, "check linked account")
 }
 
-func unlinkIdentity(ctx context.Context, tx pgx.Tx, i Identity, providerName *string) error {
+func unlinkIdentity(ctx context.Context, tx pgx.Tx, i Identity, passkeyDomain string, providerName *string) error {
 	if _, err := tx.Exec(ctx, lockAccount, i.User); err != nil {
 		return err
 	}
 	if err := tx.QueryRow(ctx, deleteIdentity, i.ID, i.User).Scan(providerName); err != nil {
 		return replaceNoRows(err, errNoIdentity)
 	}
-	return keepWayIn(ctx, tx, i.User)
+	return keepWayIn(ctx, tx, i.User, passkeyDomain)
 }
 
 // prepareRegistration sets the username and email address of a registration by single sign-on. It refuses other

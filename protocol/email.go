@@ -26,7 +26,8 @@ type SetEmailLanguage struct {
 	Language string `json:"language" rule:"enum=en;de" enum:"en,de"`
 }
 
-// ConfirmEmail uses a confirmation link.
+// ConfirmEmail uses one of the caller's confirmation links. The link alone isn't enough, because a stranger at a mistyped
+// address could then confirm it and reset the password.
 type ConfirmEmail struct {
 	Token string `json:"token" rule:"trim,max=128,string,nonempty"`
 }
@@ -84,8 +85,7 @@ var (
 		Name: "email.setLanguage", Method: "PUT", Path: "/api/account/email/language", Home: KindEdge,
 	})
 	EmailConfirm = Define[ConfirmEmail, Success](Operation{
-		Name: "email.confirm", Method: "POST", Path: "/api/account/email/confirm", Status: 200, Home: KindEdge,
-		Public: true, Rate: RateReset,
+		Name: "email.confirm", Method: "POST", Path: "/api/account/email/confirm", Status: 200, Home: KindEdge, Rate: RateReset,
 	})
 	EmailForgotPassword = Define[ForgotPassword, Text](Operation{
 		Name: "email.forgotPassword", Method: "POST", Path: "/api/auth/forgot-password", Status: 200, Home: KindEdge,

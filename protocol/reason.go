@@ -96,6 +96,7 @@ var (
 	ReasonAccountBanned         = defineReason("ACCOUNT_BANNED")
 	ReasonAccountBeingDeleted   = defineReason("ACCOUNT_BEING_DELETED")
 	ReasonCurrentSessionUnknown = defineReason("CURRENT_SESSION_UNKNOWN")
+	ReasonEmailOtherAccount     = defineReason("EMAIL_OTHER_ACCOUNT")
 	ReasonEmailLinkInvalid      = defineReason("EMAIL_LINK_INVALID")
 	ReasonEmailNotConfigured    = defineReason("EMAIL_NOT_CONFIGURED")
 	ReasonEmailTaken            = defineReason("EMAIL_TAKEN")

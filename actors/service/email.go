@@ -73,7 +73,7 @@ func (s *Service) confirmRegisteredEmail(c command[protocol.RegisterUser], user 
 }
 
 func (s *Service) confirmEmail(c command[protocol.ConfirmEmail]) (protocol.Success, error) {
-	return protocol.Success{Success: true}, s.cfg.DB.ConfirmEmail(c, sha256.Sum256([]byte(c.Req.Token)))
+	return protocol.Success{Success: true}, s.cfg.DB.ConfirmEmail(c, c.Caller.UserID, sha256.Sum256([]byte(c.Req.Token)))
 }
 
 func (s *Service) forgotPassword(c command[protocol.ForgotPassword]) (protocol.Text, error) {

@@ -40,6 +40,8 @@ type Config struct {
 	WebhookKey []byte // from which the tokens of webhooks are derived
 	PublicURL  string // begins the URLs of webhooks if a request has no origin; may be empty
 
+	PasskeyDomain string // passkeys of other domains no longer work
+
 	HasWebClient bool // this node serves the built-in one, which has the page for desktop logins
 
 	Version string // of the server

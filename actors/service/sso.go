@@ -111,13 +111,13 @@ func (s *Service) ssoIdentities(c command[protocol.None]) ([]protocol.SSOIdentit
 // unlinkSSO removes the mapped roles first, because nothing could take them away once the identity is deleted.
 func (s *Service) unlinkSSO(c command[protocol.UnlinkSSO]) (done protocol.Success, err error) {
 	identity := persistence.Identity{ID: c.Req.ID, User: c.Caller.UserID}
-	if err := s.cfg.DB.CheckUnlink(c, identity); err != nil {
+	if err := s.cfg.DB.CheckUnlink(c, identity, s.cfg.PasskeyDomain); err != nil {
 		return done, err
 	}
 	if err := s.syncMappedRoles(c, identity, nil); err != nil {
 		return done, err
 	}
-	providerName, err := s.cfg.DB.UnlinkIdentity(c, identity)
+	providerName, err := s.cfg.DB.UnlinkIdentity(c, identity, s.cfg.PasskeyDomain)
 	if err != nil {
 		return done, err
 	}

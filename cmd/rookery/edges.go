@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/console"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/login"
+	"github.com/rookery-chat/rookery/httpapi/login/passkey"
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
@@ -42,6 +43,7 @@ func (s *server) openEdges(keys *secrets) error {
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
 		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: mailer,
 		HasWebClient: s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
+		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
 		Machine:        machine,                 // a function that returns the load of this machine

@@ -34,19 +34,25 @@ type proof struct {
 // finishLogin is where every way in ends. It starts a session, unless the account is banned or the proof is too weak for
 // it. Then protocol.ErrSecondFactorRequired carries a ticket, with which proveSecondFactor comes back here.
 func (s *Service) finishLogin(ctx context.Context, r *Request, account persistence.LoginRow, p proof) (*Reply, error) {
-	if account.Banned {
-		return nil, errBanned
-	}
-	if p.method != bySSO && p.method != bySession {
-		if err := s.cfg.DB.CheckLocalLogin(ctx, account.ID); err != nil {
-			return nil, err
-		}
+	if err := s.checkLoginAllowed(ctx, account, p.method); err != nil {
+		return nil, err
 	}
 	reply, err := s.startSession(ctx, r, account, p)
 	if errors.Is(err, protocol.ErrSecondFactorRequired) {
 		return nil, s.askForSecondFactor(ctx, account, p.method)
 	}
 	return reply, err
+}
+
+// checkLoginAllowed also runs before a code is used, so that a refused login costs no backup code.
+func (s *Service) checkLoginAllowed(ctx context.Context, account persistence.LoginRow, first method) error {
+	if account.Banned {
+		return errBanned
+	}
+	if first == bySSO || first == bySession {
+		return nil
+	}
+	return s.cfg.DB.CheckLocalLogin(ctx, account.ID)
 }
 
 func ticketKey(ticket string) persistence.ChallengeKey {
@@ -79,6 +85,9 @@ func (s *Service) proveSecondFactor(ctx context.Context, r *Request, req *protoc
 	// Read the account before taking the ticket. A new password then either deletes the ticket or outdates account.Hash.
 	account, err := s.cfg.DB.LoginByID(ctx, pending.User)
 	if err != nil {
+		return nil, err
+	}
+	if err := s.checkLoginAllowed(ctx, account, method(pending.State)); err != nil {
 		return nil, err
 	}
 	if req.Passkey != nil {

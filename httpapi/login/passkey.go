@@ -63,7 +63,7 @@ func (s *Service) renamePasskey(ctx context.Context, r *Request, req *protocol.R
 }
 
 func (s *Service) removePasskey(ctx context.Context, r *Request, req *protocol.RemovePasskey) (*Reply, error) {
-	name, err := s.cfg.DB.RemovePasskey(ctx, r.Caller.UserID, req.ID)
+	name, err := s.cfg.DB.RemovePasskey(ctx, r.Caller.UserID, req.ID, s.passkeys.Domain())
 	if err == nil {
 		s.publishFactorChange(ctx, r, r.Caller.UserID, persistence.EmailPasskeyRemoved, name)
 	}

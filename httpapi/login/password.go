@@ -35,7 +35,7 @@ func (s *Service) logInWithPassword(ctx context.Context, r *Request) (*Reply, er
 		return nil, err
 	}
 	if typed.Code != "" {
-		if err := s.useAppendedCode(ctx, account.ID, typed.Code); err != nil {
+		if err := s.useAppendedCode(ctx, account, typed.Code); err != nil {
 			return nil, err
 		}
 	}
@@ -61,15 +61,18 @@ func (s *Service) matchPassword(ctx context.Context, account persistence.LoginRo
 	return otp.Reading{}, false, protocol.ErrUnauthorized
 }
 
-func (s *Service) useAppendedCode(ctx context.Context, user protocol.UserID, code string) error {
-	hasFactor, err := s.cfg.DB.HasFactor(ctx, user)
+func (s *Service) useAppendedCode(ctx context.Context, account persistence.LoginRow, code string) error {
+	hasFactor, err := s.cfg.DB.HasFactor(ctx, account.ID)
 	if err != nil {
 		return err
 	}
 	if !hasFactor { // then the text was just a wrong password
 		return protocol.ErrUnauthorized
 	}
-	return s.useCode(ctx, user, code)
+	if err := s.checkLoginAllowed(ctx, account, byPassword); err != nil {
+		return err
+	}
+	return s.useCode(ctx, account.ID, code)
 }
 
 // renewPasswordHash replaces a password hash that was made by an older method. If this fails, the next login tries it

@@ -81,7 +81,7 @@ func (u *emailUser) confirmationToken(address string) string {
 
 func (u *emailUser) confirm(reason, token string) {
 	u.t.Helper()
-	callExpecting(u.t, u.stage.api(), reason, "POST /api/account/email/confirm", "token", token)
+	u.expect(reason, "POST /api/account/email/confirm", "token", token)
 }
 
 func (u *emailUser) forgot(address string) any {
@@ -120,6 +120,8 @@ func TestEmail(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })
+	// This changes the whole server, so it ends before the parallel parts start.
+	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
 		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry, "limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
@@ -147,9 +149,21 @@ func testEmailReset(u *emailUser) {
 	u.expect("401", "GET /api/account/email")
 	u.reset("RESET_LINK_INVALID", first)
 	u.reset("RESET_LINK_INVALID", second)
-	u.confirm("EMAIL_LINK_INVALID", intruder)
 	u.expect("401", "POST /api/auth/login", "username", u.name, "password", load.Password)
-	u.expect("", "POST /api/auth/login", "username", u.name, "password", "a new password")
+	session := u.expect("", "POST /api/auth/login", "username", u.name, "password", "a new password")
+	u.api = u.api.WithToken(session["accessToken"].(string))
+	u.confirm("EMAIL_LINK_INVALID", intruder)
+}
+
+func testEmailResetWithSSORequired(u *emailUser) {
+	const require = `UPDATE instance_settings SET sso_required = $2 FROM app_user u WHERE u.id = $1`
+	u.confirm("", u.confirmationToken(u.address))
+	earlier := u.resetToken()
+	u.expectRows(1, require, true)
+	defer u.expectRows(1, require, false)
+	u.reset("SSO_REQUIRED", earlier)
+	u.forgot(u.address)
+	u.expectRows(1, `SELECT FROM outgoing_email WHERE user_id = $1 AND kind = 'PASSWORD_RESET'`)
 }
 
 func testEmailResetKeepsFactor(u *emailUser) {
@@ -165,7 +179,9 @@ func testEmailChange(u *emailUser) {
 	u.confirm("EMAIL_LINK_INVALID", replaced)
 	u.expect("", "DELETE /api/account/email/pending")
 	u.confirm("EMAIL_LINK_INVALID", canceled)
-	token := u.confirmationToken(next)
+	token, other := u.confirmationToken(next), u.stage.newUser(u.t, "other")
+	callExpecting(u.t, u.stage.api(), "401", "POST /api/account/email/confirm", "token", token)
+	other.confirm("EMAIL_OTHER_ACCOUNT", token)
 	if got := u.expect("", "GET /api/account/email"); got["address"] != u.address || got["pendingAddress"] != next {
 		u.t.Errorf("before the confirmation: %v", got)
 	}
@@ -176,7 +192,6 @@ func testEmailChange(u *emailUser) {
 	}
 	u.reset("RESET_LINK_INVALID", oldLink)
 
-	other := u.stage.newUser(u.t, "other")
 	other.confirm("EMAIL_TAKEN", other.confirmationToken(strings.ToLower(next)))
 	u.expect("", "PUT /api/account/email/language", "language", "de")
 	if got := u.expect("", "DELETE /api/account/email"); got["address"] != nil {
@@ -251,16 +266,26 @@ func testEmailAtRegistration(u *emailUser) {
 	if res := fetch(u.t, "GET", page+"?token="+token, ""); !strings.Contains(res.body, token) {
 		u.t.Fatalf("the page has no form: %s", res.body)
 	}
-	for _, want := range []string{"Address confirmed", "already used"} {
-		res, err := http.PostForm(page, url.Values{"token": {token}})
+	for _, row := range []struct{ username, password, want string }{
+		{"", "", "Incorrect username"},
+		{u.name, "a wrong password", "Incorrect username"},
+		{"squatter", load.Password, "another account"},
+		{u.name, load.Password, "Address confirmed"},
+		{u.name, load.Password, "already used"},
+	} {
+		res, err := http.PostForm(page, url.Values{"token": {token}, "username": {row.username}, "password": {row.password}})
 		if err != nil {
 			u.t.Fatal(err)
 		}
-		if body, _ := io.ReadAll(res.Body); !strings.Contains(string(body), want) {
-			u.t.Errorf("the page lacks %q: %s", want, body)
+		if body, _ := io.ReadAll(res.Body); !strings.Contains(string(body), row.want) {
+			u.t.Errorf("the page lacks %q: %s", row.want, body)
 		}
 	}
 	u.expectRows(1, `SELECT FROM app_user WHERE id = $1 AND email = $2`, address)
+	var sessions []protocol.Session
+	if err := u.api.Call(within(u.t), "GET", "/api/auth/sessions", nil, &sessions); err != nil || len(sessions) != 1 {
+		u.t.Errorf("the page has changed the sessions: %+v, %v", sessions, err)
+	}
 }
 
 func testEmailFailures(u *emailUser) {

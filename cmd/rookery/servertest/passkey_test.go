@@ -161,3 +161,36 @@ func TestPasskeyBelongsToPublicURL(t *testing.T) {
 		t.Errorf("the doctor says:\n%s", report)
 	}
 }
+
+func TestPasskeyOfEarlierDomainIsNoWayIn(t *testing.T) {
+	t.Parallel()
+	u := sharedStage(t).newFactorUser(t, 'm')
+	u.addPasskey()
+	u.stage.exec(t, `UPDATE passkey SET domain = 'earlier.localhost' WHERE user_id = $1`, u.id("me"))
+	u.stage.exec(t, `UPDATE app_user SET password_hash = '' WHERE id = $1`, u.id("me"))
+	u.fails(protocol.ReasonLastLoginMethod, "sso.unlink", "id", u.id("identity"))
+
+	u.addPasskey()
+	u.does("sso.unlink", "id", u.id("identity"))
+	passkeys := u.does("account.factors").Passkeys
+	u.fails(protocol.ReasonLastLoginMethod, "account.removePasskey", "id", passkeys[1].ID)
+	u.does("account.removePasskey", "id", passkeys[0].ID)
+}
+
+func TestPasskeyWithSSORequired(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	stage := newStage(t, database, startNode(t, "--database-url", database))
+	u, owner := stage.newFactorUser(t, 'm'), stage.newFactorUser(t, 'O')
+	key, ownerKey := u.addPasskey(), owner.addPasskey()
+	ticket := u.ticket()
+	stage.exec(t, `UPDATE instance_settings SET sso_required = true`)
+	u.fails(protocol.ReasonSSORequired, "session.passkey", "passkey", key.sign(u.does("session.passkeyChallenge")))
+	owner.does("session.passkey", "passkey", ownerKey.sign(owner.does("session.passkeyChallenge")))
+
+	u.fails(protocol.ReasonSSORequired, "session.secondFactor", "ticket", ticket, "code", u.backupCode())
+	u.logIn(protocol.ReasonSSORequired, load.Password+u.backupCode())
+	if left := u.does("account.factors").BackupCodesLeft; left != 10 {
+		t.Errorf("%d backup codes are left after refused logins, want all 10", left)
+	}
+}

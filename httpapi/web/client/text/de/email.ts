@@ -19,6 +19,7 @@ export const emailText: typeof english = {
   removeNote: "Du bekommst keine Sicherheitshinweise mehr und kannst dein Passwort nicht per E-Mail zurücksetzen.",
   language: "Sprache der E-Mails",
   confirmTitle: "Bestätige deine E-Mail-Adresse",
+  confirmLogin: "Melde dich bei dem Konto an, in dem du diese Adresse eingetragen hast.",
   confirmLead: "Bestätige sie nur, wenn du sie selbst in deinem Konto eingetragen hast.",
   confirm: "Adresse bestätigen",
   confirmDone: "Adresse bestätigt",

@@ -17,6 +17,7 @@ export const emailText = {
   removeNote: "You won't get security notices or be able to reset your password by email.",
   language: "Email language",
   confirmTitle: "Confirm your email address",
+  confirmLogin: "Log in to the account that you added this address to.",
   confirmLead: "Confirm only if you added this address to your own account.",
   confirm: "Confirm address",
   confirmDone: "Address confirmed",
