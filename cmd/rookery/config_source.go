@@ -12,6 +12,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )
@@ -96,6 +97,7 @@ func isSameDir(a, b string) bool {
 }
 
 func (c *config) useRunningServer(server admin.Settings) error {
+	c.smtp = email.Config{} // the server sends the emails, and the command may see only some of their settings
 	values := map[string]string{"database-url": server.DatabaseURL, "refuse-files": server.RefusedTypes}
 	if url, err := embedded.URL(server.Postgres); err == nil && url == server.DatabaseURL {
 		values["database-url"] = ""

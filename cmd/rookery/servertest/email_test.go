@@ -302,6 +302,11 @@ func testEmailFailures(u *emailUser) {
 	if err := owner.Call(within(u.t), "GET", "/api/instance/email", nil, &status); err != nil || status.Deliveries.Failed != 1 {
 		u.t.Errorf("%+v, %v", status, err)
 	}
+	list := (&node{t: u.t}).command("user", "list", "--data", s.data)
+	list.Env = append(list.Environ(), "ROOKERY_SMTP_HOST=127.0.0.1")
+	if out, err := list.CombinedOutput(); err != nil {
+		u.t.Errorf("a command with only some of the SMTP settings: %v, %s", err, out)
+	}
 	for certificates, want := range map[string]string{s.smtp.CertFile: "Mailbox unavailable", "": "unknown authority"} {
 		doctor := (&node{t: u.t}).command("doctor", "--data", s.data)
 		doctor.Env = append(doctor.Environ(), "SSL_CERT_FILE="+certificates)
