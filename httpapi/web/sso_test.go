@@ -63,6 +63,8 @@ func TestSingleSignOn(t *testing.T) {
 	bea.Screenshot("sso-unlink")
 	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
 	bea.See("Not linked")
+	bea.Click("Back")
+	bea.See("Welcome to Heron & Hull")
 
 	oskar := server.NewVisitor(t, webtest.Phone)
 	oskar.Open("/join/" + bea.Invite())

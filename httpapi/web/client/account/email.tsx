@@ -4,6 +4,7 @@ import { Dialog, SubmitActions } from "../parts/dialog";
 import { EmailField } from "../parts/email-field";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
+import { RowButtons } from "../parts/row-buttons";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
@@ -60,33 +61,37 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
     <>
       <Rows>
         <Row
-          title={address ?? emailText.none}
+          title={address ?? (pendingAddress ? emailText.noneConfirmed : emailText.none)}
           hint={address && (isConfirmed ? emailText.confirmed : emailText.unconfirmed)}
         >
-          {serverSendsEmail() && address && !isConfirmed && !pendingAddress && (
-            <Button size="small" onClick={() => sendLink(address).catch(toastFailure)}>
-              {emailText.send}
-            </Button>
-          )}
-          {serverSendsEmail() && (
-            <Button size="small" onClick={() => setDialog("change")}>
-              {changeTitle}
-            </Button>
-          )}
-          {address && (
-            <Button size="small" onClick={() => setDialog("remove")}>
-              {emailText.remove}
-            </Button>
-          )}
+          <RowButtons>
+            {serverSendsEmail() && address && !isConfirmed && !pendingAddress && (
+              <Button size="small" onClick={() => sendLink(address).catch(toastFailure)}>
+                {emailText.send}
+              </Button>
+            )}
+            {serverSendsEmail() && (
+              <Button size="small" onClick={() => setDialog("change")}>
+                {changeTitle}
+              </Button>
+            )}
+            {address && (
+              <Button size="small" onClick={() => setDialog("remove")}>
+                {emailText.remove}
+              </Button>
+            )}
+          </RowButtons>
         </Row>
         {pendingAddress && (
           <Row title={pendingAddress} hint={email.wasRefused ? emailText.refused : emailText.pending}>
-            <Button size="small" onClick={() => sendLink(pendingAddress).catch(toastFailure)}>
-              {emailText.resend}
-            </Button>
-            <Button size="small" onClick={() => command("email.cancel", {}).then(onChange, toastFailure)}>
-              {text.common.cancel}
-            </Button>
+            <RowButtons>
+              <Button size="small" onClick={() => sendLink(pendingAddress).catch(toastFailure)}>
+                {emailText.resend}
+              </Button>
+              <Button size="small" onClick={() => command("email.cancel", {}).then(onChange, toastFailure)}>
+                {text.common.cancel}
+              </Button>
+            </RowButtons>
           </Row>
         )}
         {isConfirmed && (

@@ -4,6 +4,7 @@ import { copyText } from "../parts/clipboard";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form, type Values } from "../parts/form";
 import { type PromptProps, prompt } from "../parts/prompt";
+import { RowButtons } from "../parts/row-buttons";
 import { Row } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";
 import { CodeField, explainCode } from "../settings/code-field";
@@ -29,14 +30,16 @@ export function Authenticator(props: FactorProps) {
   const remove = () => askToRemove(props, factors.removeAppTitle, () => command("account.removeAuthenticator", {}));
   return (
     <Row title={factors.app} hint={addedAt ? factors.added(date(addedAt)) : factors.appHint}>
-      <Button size="small" onClick={() => add().catch(toastFailure)}>
-        {addedAt ? factors.replaceApp : factors.addApp}
-      </Button>
-      {addedAt && (
-        <Button size="small" onClick={remove}>
-          {factors.removeApp}
+      <RowButtons>
+        <Button size="small" onClick={() => add().catch(toastFailure)}>
+          {addedAt ? factors.replaceApp : factors.addApp}
         </Button>
-      )}
+        {addedAt && (
+          <Button size="small" onClick={remove}>
+            {factors.removeApp}
+          </Button>
+        )}
+      </RowButtons>
     </Row>
   );
 }
@@ -45,7 +48,7 @@ function Setup({ secret, uri, onDone, onClose }: AuthenticatorSetup & PromptProp
   const submit = ({ code = "" }: Values) => confirmed(() => command("account.addAuthenticator", { code })).then(onDone);
   const copy = async () => (await copyText(secret)) && toast(text.common.copied);
   return (
-    <Dialog title={factors.addAppTitle} onClose={onClose}>
+    <Dialog title={factors.addAppTitle} onClose={onClose} sticky>
       <p>{factors.scan}</p>
       <div class={css.setup}>
         <Qr of={uri} label={factors.qr} />

@@ -54,7 +54,7 @@ function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) 
     link.click();
   };
   return (
-    <Dialog title={factors.saveCodes} onClose={onClose}>
+    <Dialog title={factors.saveCodes} onClose={onClose} sticky>
       <p>{factors.saveCodesLead}</p>
       <ul class={css.codes} translate={false}>
         {codes.map((code) => (

@@ -9,7 +9,7 @@ import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
 import { confirmed } from "../settings/reauthenticate";
-import { logout, me } from "../state/me";
+import { logout, me, needsFactor } from "../state/me";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
 import { texts } from "../text/settings";
@@ -28,12 +28,15 @@ import { LinkedAccounts } from "./sso";
 export function Security() {
   const [devicesVersion, setDevicesVersion] = useState(0);
   const reloadDevices = () => setDevicesVersion((version) => version + 1);
+  const [factorsComeFirst] = useState(needsFactor.peek()); // keeps the order after the setup
+  const factors = <SecondFactors onChanged={reloadDevices} />;
   return (
     <>
       <OwnLinkEvents />
+      {factorsComeFirst && factors}
       <EmailSection />
       <PasswordForm onChanged={reloadDevices} />
-      <SecondFactors onChanged={reloadDevices} />
+      {!factorsComeFirst && factors}
       <LinkedAccounts />
       <Devices key={devicesVersion} />
     </>

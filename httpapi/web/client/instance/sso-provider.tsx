@@ -63,7 +63,7 @@ export function ProviderDialog({ provider, settings, onSaved, onClose }: Props) 
     await onSaved(slug);
   };
   return (
-    <Dialog title={provider ? ssoText.edit(provider.name) : ssoText.add} onClose={onClose} wide>
+    <Dialog title={provider ? ssoText.edit(provider.name) : ssoText.add} onClose={onClose} wide sticky>
       <Form submit={save} explainFields={explainIssuer}>
         {({ errors, values, busy }) => {
           const field = (name: "name" | "issuer" | "clientId" | "scopes" | "requiredClaim" | "requiredValue") => ({

@@ -7,6 +7,7 @@ import { SelectField } from "../parts/select";
 import { useLoad, usePages } from "../parts/use-load";
 import { serverRoleText } from "../settings/user-roles";
 import { roleName } from "../state/member-role";
+import { text } from "../text";
 import { ssoText } from "../text/sso";
 import { read } from "../wire/connection";
 import type { RoleMapping } from "../wire/types";
@@ -78,6 +79,7 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
               />
               <SelectField
                 label={ssoText.role}
+                hint={mapping.roleId ? undefined : text.form.required}
                 options={[
                   { value: "", name: ssoText.chooseRole },
                   ...(roles.value?.get(mapping.communityId ?? "") ?? []),

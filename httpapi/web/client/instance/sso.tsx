@@ -2,6 +2,7 @@ import { Pencil, Plus, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
+import { RowButtons } from "../parts/row-buttons";
 import { Row, Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
@@ -53,13 +54,13 @@ export default function SingleSignOn() {
         {settings?.providers.length === 0 && <Row title={ssoText.none} />}
         {settings?.providers.map((provider) => (
           <Row key={provider.id} title={provider.name} hint={<Status provider={provider} {...tests[provider.slug]} />}>
-            <span class={css.buttons}>
+            <RowButtons>
               <Button size="small" aria-label={ssoText.testProvider(provider.name)} onClick={() => test(provider.slug)}>
                 {ssoText.test}
               </Button>
               <IconButton icon={Pencil} label={ssoText.edit(provider.name)} onClick={() => setEditing({ provider })} />
               <IconButton icon={Trash2} label={ssoText.delete(provider.name)} onClick={() => setDeleting(provider)} />
-            </span>
+            </RowButtons>
           </Row>
         ))}
       </Rows>

@@ -58,7 +58,10 @@ export default function Callback() {
   );
 }
 
-const leave = (path = "/") => go(path, { replace: true });
+function leave(path = "/") {
+  go(path, { replace: true });
+  history.replaceState(null, ""); // or closing the settings would return to this page
+}
 
 async function finish(attempt: Attempt | undefined, callbackUrl: string) {
   if (!attempt)

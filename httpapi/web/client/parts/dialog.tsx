@@ -10,10 +10,12 @@ interface Props {
   onClose: () => void;
   children: ComponentChildren;
   wide?: boolean;
+  /** Ignores clicks outside, for content that is hard to get back. */
+  sticky?: boolean;
 }
 
 /** A modal dialog. The browser keeps the focus inside, closes the dialog on Escape, and then returns the focus. */
-export function Dialog({ title, onClose, children, wide }: Props) {
+export function Dialog({ title, onClose, children, wide, sticky }: Props) {
   const dialog = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const element = dialog.current;
@@ -31,7 +33,7 @@ export function Dialog({ title, onClose, children, wide }: Props) {
   }, []);
   // The event also follows the removal of this component, which may only have made room for another dialog.
   const handleClose = () => dialog.current && onClose();
-  const closeIfOutside = (event: MouseEvent) => event.target === dialog.current && onClose();
+  const closeIfOutside = (event: MouseEvent) => !sticky && event.target === dialog.current && onClose();
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape
     <dialog

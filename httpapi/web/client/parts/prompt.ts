@@ -1,5 +1,6 @@
 import { effect } from "@preact/signals";
 import { render, type VNode } from "preact";
+import { phase } from "../state/me";
 import { route } from "../state/route";
 import { Failure } from "../wire/failure";
 
@@ -13,16 +14,17 @@ export const canceled = () => new Failure("canceled", 400, "The user has cancele
 
 /**
  * Shows a dialog in the middle of an action, and waits for its result. It fails with `canceled` if the user closes the
- * dialog or leaves the page.
+ * dialog, leaves the page or is logged out.
  */
 export function prompt<T = void>(dialog: (props: PromptProps<T>) => VNode): Promise<T> {
   const root = document.body.appendChild(document.createElement("div"));
   const page = route.peek();
+  const wasLoggedIn = phase.peek() === "in";
   let stopWatching: () => void;
   return new Promise<T>((onDone, reject) => {
     const onClose = () => reject(canceled());
     stopWatching = effect(() => {
-      if (route.value !== page) onClose();
+      if (route.value !== page || (wasLoggedIn && phase.value !== "in")) onClose();
     });
     render(dialog({ onDone, onClose }), root);
   }).finally(() => {

@@ -35,7 +35,7 @@ function Reauthenticate({ account, onDone, onClose }: PromptProps<void> & { acco
     <Dialog title={factors.confirmTitle} onClose={onClose}>
       <p>{factors.confirmLead}</p>
       {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} />}
-      <ConfirmWithProvider onConfirmed={onDone} />
+      <ConfirmWithProvider onConfirmed={onDone} isOnlyWay={!hasPasskey && !account.hasPassword} />
       {account.hasPassword && <WithPassword onDone={onDone} onClose={onClose} />}
     </Dialog>
   );

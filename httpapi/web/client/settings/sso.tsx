@@ -24,7 +24,7 @@ export const ProviderButton = (props: { name: string; isPrimary?: boolean; start
 );
 
 /** Lets the user log in again at a linked provider. That happens in another window, so that unsaved forms survive. */
-export function ConfirmWithProvider({ onConfirmed }: { onConfirmed: () => void }) {
+export function ConfirmWithProvider({ onConfirmed, isOnlyWay }: { onConfirmed: () => void; isOnlyWay: boolean }) {
   const identities = useIdentities();
   const [isBlocked, setIsBlocked] = useState(false);
   useEffect(() => {
@@ -48,6 +48,9 @@ export function ConfirmWithProvider({ onConfirmed }: { onConfirmed: () => void }
       {identities.value?.map(
         ({ providerId, providerName }) =>
           providerId && <ProviderButton key={providerId} name={providerName} start={() => start(providerId)} />,
+      )}
+      {isOnlyWay && identities.value?.every(({ providerId }) => !providerId) && (
+        <p role="alert">{ssoText.noWayToConfirm}</p>
       )}
       {isBlocked && <p role="alert">{ssoText.popupBlocked}</p>}
     </>

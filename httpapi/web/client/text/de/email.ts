@@ -3,6 +3,7 @@ import type { emailText as english } from "../en/email";
 export const emailText: typeof english = {
   address: "E-Mail-Adresse",
   note: "Für vergessene Passwörter und Sicherheitshinweise. Nur die Admins des Servers sehen sie.",
+  noneConfirmed: "Noch keine bestätigte Adresse",
   none: "Noch keine E-Mail-Adresse",
   confirmed: "Bestätigt",
   unconfirmed: "Nicht bestätigt. Sie bekommt deshalb keine Links und Hinweise.",

@@ -29,6 +29,8 @@ export const ssoText: typeof english = {
   unlinkTitle: (provider) => `${provider} trennen?`,
   unlinkNote: "Du kannst dich damit nicht mehr anmelden und verlierst die Rollen, die du darüber bekommen hast.",
   setPassword: "Passwort festlegen",
+  noWayToConfirm:
+    "Dein Identitätsanbieter ist hier nicht mehr verfügbar. Bitte einen Server-Admin um einen Link zum Zurücksetzen des Passworts.",
   noPassword: "Dein Konto hat kein Passwort. Wenn du eines festlegst, wirst du auf allen anderen Geräten abgemeldet.",
   passwordSet: "Passwort festgelegt",
 

@@ -1,6 +1,7 @@
 export const emailText = {
   address: "Email address",
   note: "For password resets and security notices. Only server admins can see it.",
+  noneConfirmed: "No confirmed address yet",
   none: "No email address yet",
   confirmed: "Confirmed",
   unconfirmed: "Not confirmed, so it gets no reset links or notices.",

@@ -26,6 +26,7 @@ export const ssoText = {
   unlinkTitle: (provider: string) => `Unlink ${provider}?`,
   unlinkNote: "You won't be able to log in with it anymore, and you'll lose any roles it gave you.",
   setPassword: "Set password",
+  noWayToConfirm: "Your identity provider is no longer available here. Ask a server admin for a password reset link.",
   noPassword: "Your account has no password. Setting one logs you out on all other devices.",
   passwordSet: "Password set",
 
