@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -15,10 +16,15 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
+// previousBuild keeps parallel tests from each compiling the previous release.
+var previousBuild sync.Mutex
+
 // previousProgram returns the server of the previous release. The first call builds it from the history of this
 // repository and keeps it in bin.
 func previousProgram(t *testing.T) string {
 	t.Helper()
+	previousBuild.Lock()
+	defer previousBuild.Unlock()
 	const commit = string(previousRelease)
 	root := filepath.Join("..", "..", "..")
 	program, err := filepath.Abs(filepath.Join(root, "bin", "rookery-"+commit))
