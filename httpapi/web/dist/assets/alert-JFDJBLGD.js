@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-F3SJNI4E.js";import"/assets/chunk-QTMT4VSY.js";import"/assets/chunk-NHUQTXYS.js";import"/assets/chunk-6VZDTBQS.js";import"/assets/chunk-SLDHFDZV.js";import"/assets/chunk-KVICI6K4.js";import{Qf as d}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as alertUser,d as shell,c as showOnDesktop,b as soundAlert};

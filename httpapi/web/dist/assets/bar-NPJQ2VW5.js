@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-B4NAG5KI.js";import"/assets/chunk-LTF4KEPL.js";import"/assets/chunk-TKOZM4GJ.js";import"/assets/chunk-BNDMX67T.js";import{Qf as e}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as CallBar,b as CallState,d as CallStrip,c as Clock,e as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-WLENHG6H.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-UVKOTGGM.js";import"/assets/chunk-QMLTGI4S.js";import{Qf as b}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-JAVYBDRV.js";import{b as t}from"/assets/chunk-SZFYKOOH.js";import{a as n}from"/assets/chunk-X4FWKNFV.js";import{Ca as e}from"/assets/chunk-DMRFHD4I.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

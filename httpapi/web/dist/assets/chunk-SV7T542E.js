@@ -1,1 +1,0 @@
-import{Rf as a,Sf as t}from"/assets/chunk-DMRFHD4I.js";var{managing:m}=await(t==="de"?import("/assets/managing-N4VDJIAK.js"):import("/assets/managing-EIQD7ESG.js")),o={...a.manage,...m};export{o as a};

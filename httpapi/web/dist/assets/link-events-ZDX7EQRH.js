@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-646O4XS5.js";import"/assets/chunk-7ONATRD3.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-JAVYBDRV.js";import"/assets/chunk-X4FWKNFV.js";import"/assets/chunk-AB3ZSYPA.js";import{Qf as d}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-FUUSGMUW.js";import"/assets/chunk-AZBWOE7I.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-LIUIN3EU.js";import"/assets/chunk-O4EWFTYZ.js";import"/assets/chunk-MTWGCZQH.js";import{Qf as c}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-IUVLJAJR.js";import"/assets/chunk-DOWPMTW5.js";import"/assets/chunk-VZJDNEDX.js";import"/assets/chunk-JAVYBDRV.js";import"/assets/chunk-MTWGCZQH.js";import{Qf as b}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

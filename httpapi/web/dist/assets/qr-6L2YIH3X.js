@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-NYDDJHBC.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-SV7T542E.js";import{Qf as b}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-6V6HEIWE.js";import"/assets/chunk-IC6N2R5Y.js";import"/assets/chunk-4L5GSJFM.js";import"/assets/chunk-JMFOH7JI.js";import"/assets/chunk-JAVYBDRV.js";import"/assets/chunk-TAB3WXHF.js";import"/assets/chunk-MTWGCZQH.js";import{Qf as b}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-HDWNQ4NP.js";import"/assets/chunk-U4MYCAPU.js";import"/assets/chunk-454CG7EA.js";import"/assets/chunk-SZFYKOOH.js";import"/assets/chunk-X4FWKNFV.js";import"/assets/chunk-AB3ZSYPA.js";import"/assets/chunk-6XIOMXTR.js";import{Qf as c}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

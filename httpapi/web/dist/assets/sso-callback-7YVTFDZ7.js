@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-5FEH75G4.js";import"/assets/chunk-2VI3DZD3.js";import"/assets/chunk-NA43LC2Q.js";import"/assets/chunk-4L5GSJFM.js";import{Qf as b}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

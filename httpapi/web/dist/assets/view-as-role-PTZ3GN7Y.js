@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-Y6DEEG7U.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-VRKQPZOW.js";import"/assets/chunk-XJY5O2GO.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-MTWGCZQH.js";import{Qf as d}from"/assets/chunk-DMRFHD4I.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
