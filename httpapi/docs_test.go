@@ -138,13 +138,13 @@ func TestDocumentHasEveryOperation(t *testing.T) {
 		}
 	}
 	for _, want := range []string{
-		`"lastSeen":{"format":"date-time","type":["string","null"]}`,                                                    // nullable, but required
-		`"username":{"maxLength":32,"minLength":2,"pattern":"^[a-zA-Z0-9_-]+$","type":"string"}`,                        // rules
-		`{"name":"limit","in":"query","schema":{"default":50,"type":"integer"}}`,                                        // query parameter
-		`{"name":"channelId","in":"path","required":true,"schema":{"format":"uuid","type":"string"}}`,                   // path parameter
+		`"lastSeen":{"format":"date-time","type":["string","null"]}`,                                                                                      // nullable, but required
+		`"username":{"maxLength":32,"minLength":2,"pattern":"^[a-zA-Z0-9_-]+$","type":"string"}`,                                                          // rules
+		`{"name":"limit","in":"query","schema":{"default":50,"type":"integer"}}`,                                                                          // query parameter
+		`{"name":"channelId","in":"path","required":true,"schema":{"format":"uuid","type":"string"}}`,                                                     // path parameter
 		`"accessToken":{"type":"string"},"isNewAccount":{"type":"boolean"},"refreshToken":{"type":"string"}},"required":["accessToken"],"type":"object"}`, // omitempty
-		`"fileRetentionDays":{"maximum":36500,"minimum":1,"type":["integer","null"]},"isPrivate":`,                      // body besides path parameters
-		`"NotificationAuthorDto":{"$ref":"#/components/schemas/AuthorDto"}`,                                             // alias
+		`"fileRetentionDays":{"maximum":36500,"minimum":1,"type":["integer","null"]},"isPrivate":`,                                                        // body besides path parameters
+		`"NotificationAuthorDto":{"$ref":"#/components/schemas/AuthorDto"}`,                                                                               // alias
 		`"spans":{"items":{"$ref":"#/components/schemas/SpanDto"},"type":"array"}`,
 		`"metadata":{"type":["object","null"]}`,
 		`{"name":"unreadOnly","in":"query","schema":{"type":"boolean"}}`,
