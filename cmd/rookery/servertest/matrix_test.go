@@ -224,11 +224,18 @@ func TestMatrix(t *testing.T) {
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	var performed []row // fewer than all if subtests are selected
+	// All scenes share the instance actor, which makes one change at a time. On a busy machine, the requests of
+	// several rows would use up their deadline in its queue.
+	var instanceActor sync.Mutex
 	t.Run("rows", func(t *testing.T) {
 		for _, r := range rows {
 			t.Run(r.name, func(t *testing.T) {
 				performed = append(performed, r)
 				t.Parallel()
+				if r.op.Home == protocol.KindInstance {
+					instanceActor.Lock()
+					defer instanceActor.Unlock()
+				}
 				var all sync.WaitGroup
 				for i := range personas {
 					all.Go(func() { r.checkPersona(t, scenes, i) })
