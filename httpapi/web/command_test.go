@@ -20,7 +20,7 @@ const (
 				{"type": "INTEGER", "name": "seats", "description": "How many", "required": true, "minValue": 1, "maxValue": 8},
 				{"type": "USER", "name": "with", "description": "Who comes along"},
 				{"type": "ATTACHMENT", "name": "pass", "description": "A season ticket"}]}]},
-		{"type": "MESSAGE", "name": "Report"}]}`
+		{"type": "MESSAGE", "name": "Translate"}]}`
 	ferryTicket = `{"spans": [{"type": "PLAINTEXT", "text": "Booked"}], "attachments": [], "rich": {
 		"embeds": [{"title": "**Holm** ferry", "color": 3447003, "footer": "Harbor office",
 			"description": "For <@%s>, leaving <t:1900000000:f>. See the [timetable](https://ferry.example.org/times).\n-# Dogs ride free",
@@ -202,13 +202,13 @@ func TestCommands(t *testing.T) {
 	bea.See("/tmp is full")
 	bea.Until(`[...document.querySelectorAll("[data-message]")].at(-2).textContent.includes("Only you can see this")`)
 	webtest.Eval[any](bea, `[...document.querySelectorAll("[data-message]")].at(-1).dispatchEvent(new MouseEvent("contextmenu", { bubbles: true }))`)
-	bea.See("Report")
+	bea.See("Translate")
 	bea.Screenshot("command-menu")
-	bea.Click("Report")
-	report := bot.Next(protocol.InteractionCommand)
-	answer(report, `"type": "MESSAGE", "content": `+plain("Reported"))
-	expect(protocol.ValueOr(report.Message.Spans[0].Text, ""), "/tmp is full")
-	bea.See("used Report")
+	bea.Click("Translate")
+	translation := bot.Next(protocol.InteractionCommand)
+	answer(translation, `"type": "MESSAGE", "content": `+plain("Translated"))
+	expect(protocol.ValueOr(translation.Message.Spans[0].Text, ""), "/tmp is full")
+	bea.See("used Translate")
 	bea.Click("Dismiss")
 	bea.SeeNot("Dismiss")
 }
