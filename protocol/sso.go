@@ -9,7 +9,7 @@ package protocol
 // The ticket is the encrypted state of the attempt, so any node can finish it. It never appears in a URL, which ties
 // the attempt to the browser that has started it.
 
-// SSOCallbackPath, followed by a provider's slug, is the path of the provider's redirect URI.
+// SSOCallbackPath followed by a provider's slug is the path of the provider's redirect URI.
 const SSOCallbackPath = "/sso/"
 
 // Purposes of an attempt.

@@ -136,7 +136,7 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 	if c.mustWaitForUpgrade() {
 		return protocol.ErrUpgrading
 	}
-	if err = c.checkReauthenticated(ctx, req); err != nil {
+	if err = c.checkReauthenticated(ctx, req.Invalid == nil); err != nil {
 		return err
 	}
 	if op.Home == protocol.KindEdge {
@@ -163,9 +163,9 @@ func (c *call) mustWaitForUpgrade() bool {
 }
 
 // checkReauthenticated enforces Operation.Reauth. It doesn't make users confirm a request that will be refused anyway.
-func (c *call) checkReauthenticated(ctx context.Context, req validate.Result) error {
+func (c *call) checkReauthenticated(ctx context.Context, isValid bool) error {
 	switch op := c.route.op; {
-	case !op.Reauth || req.Invalid != nil:
+	case !op.Reauth || !isValid:
 		return nil
 	case op.Resource == protocol.ResourceInstance && !permitted(op, c.caller):
 		return protocol.ErrForbidden

@@ -16,10 +16,9 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const (
-	testKind persistence.EmailKind = "TEST"
-	maxLine                        = 500 // characters of a user's text or an SMTP server's answer
-)
+const testKind persistence.EmailKind = "TEST"
+
+const maxLine = 500 // characters of a user's text or an SMTP server's answer
 
 //go:embed message.html
 var messageHTML string

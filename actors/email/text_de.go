@@ -2,7 +2,6 @@ package email
 
 import "github.com/rookery-chat/rookery/persistence"
 
-//nolint:misspell // German
 var german = catalog{
 	timeLayout:   "2.1.2006 um 15:04 MST",
 	noticeButton: "Sicherheitseinstellungen prüfen",

@@ -30,9 +30,9 @@ func (s *State) updateBot(t turn.Turn, req protocol.UpdateBot) (turn.Outcome, er
 		}
 		return profile, err
 	}, func(t turn.Turn, profile persistence.Profile) (turn.Outcome, error) {
-		out, err := s.publishProfile(t, profile)
+		out := s.publishProfile(profile)
 		out.Reply = &bot
-		return out, err
+		return out, nil
 	})
 }
 

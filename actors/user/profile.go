@@ -36,15 +36,15 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 		}
 		return s.db.ChangeProfile(ctx, s.id, change)
 	}, func(t turn.Turn, p persistence.Profile) (turn.Outcome, error) {
-		out, err := s.publishProfile(t, p)
+		out := s.publishProfile(p)
 		for _, c := range screening {
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ScreenName{User: s.id}})
 		}
-		return out, err
+		return out, nil
 	})
 }
 
-func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome, error) {
+func (s *State) publishProfile(p persistence.Profile) turn.Outcome {
 	user := p.User
 	s.setUser(user)
 	event := s.toDevices(protocol.EventUserProfileUpdated.With(protocol.ProfileUpdated{
@@ -56,7 +56,7 @@ func (s *State) publishProfile(_ turn.Turn, p persistence.Profile) (turn.Outcome
 	for _, g := range p.Groups {
 		event.Topics = append(event.Topics, protocol.GroupTopic(g))
 	}
-	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers)}, nil
+	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers)}
 }
 
 // reloadProfile rereads the user's row after a change, and informs the communities whether the user is an instance owner.

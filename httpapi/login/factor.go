@@ -2,7 +2,6 @@ package login
 
 import (
 	"context"
-	"log/slog"
 
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/persistence"
@@ -46,7 +45,7 @@ func (s *Service) publishFactorChange(ctx context.Context, r *Request, user prot
 	s.cfg.DB.QueueSecurityNotice(ctx, user, notice, name)
 	accounts, err := s.cfg.DB.UserWithBots(ctx, user)
 	if err != nil {
-		s.logProblem(ctx, r, slog.LevelWarn, "the bots of a user could not be listed; all accounts are reloaded instead", err)
+		s.logProblem(ctx, r, "the bots of a user could not be listed; all accounts are reloaded instead", err)
 		accounts = []protocol.UserID{protocol.Everybody}
 	}
 	for _, account := range accounts {

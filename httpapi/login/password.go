@@ -3,7 +3,6 @@ package login
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strings"
 
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
@@ -83,6 +82,6 @@ func (s *Service) renewPasswordHash(ctx context.Context, r *Request, account per
 		err = s.cfg.DB.RenewPasswordHash(ctx, account.ID, account.Hash, renewed)
 	}
 	if err != nil {
-		s.logProblem(ctx, r, slog.LevelWarn, "old password hash could not be replaced; the next login tries again", err)
+		s.logProblem(ctx, r, "old password hash could not be replaced; the next login tries again", err)
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"log/slog"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -48,7 +47,7 @@ func (s *Service) exchangeRefreshToken(ctx context.Context, r *Request, token st
 	case err != nil:
 		return nil, err
 	case rotation.Stolen:
-		s.logProblem(ctx, r, slog.LevelWarn, "a refresh token was used twice and may be stolen; its session was ended",
+		s.logProblem(ctx, r, "a refresh token was used twice and may be stolen; its session was ended",
 			fmt.Errorf("session %s of user %s", rotation.Session, user))
 		s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndRevoked, rotation.Session))
 		return nil, errBadRefresh

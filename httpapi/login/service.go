@@ -145,11 +145,11 @@ func (s *Service) perform(ctx context.Context, r *Request, op *protocol.Operatio
 }
 
 // logProblem logs a problem of a request.
-func (s *Service) logProblem(ctx context.Context, r *Request, level slog.Level, text string, err error) {
+func (s *Service) logProblem(ctx context.Context, r *Request, text string, err error) {
 	user := ""
 	if !r.Caller.Anonymous() {
 		user = r.Caller.UserID.String()
 	}
-	s.cfg.Log.LogAttrs(ctx, level, text, slog.Any("error", err), slog.String("operation", r.Operation),
+	s.cfg.Log.LogAttrs(ctx, slog.LevelWarn, text, slog.Any("error", err), slog.String("operation", r.Operation),
 		slog.String("user", user), slog.String("request", r.ID))
 }

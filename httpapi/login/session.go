@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"log/slog"
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -147,7 +146,7 @@ func (s *Service) sessionsOfRefreshTokens(
 func (s *Service) publishSessionEnd(ctx context.Context, r *Request, user protocol.UserID, end protocol.EndSessions) {
 	s.cfg.Auth.InvalidateAccount(ctx, user)
 	if err := s.cfg.EndSockets(context.WithoutCancel(ctx), user, end); err != nil {
-		s.logProblem(ctx, r, slog.LevelWarn, "sockets of an ended session could not be closed and may still receive events", err)
+		s.logProblem(ctx, r, "sockets of an ended session could not be closed and may still receive events", err)
 	}
 }
 

@@ -67,7 +67,7 @@ func (r *Runner) EnqueuePushes(ctx context.Context, tx pgx.Tx, list []persistenc
 
 // sweepPushes returns the step of a task that deletes the push jobs that ended over ten minutes ago. River would keep
 // them for three days, but only the jobs of tasks are needed for that long.
-func sweepPushes(db *persistence.DB) stepFunc {
+func sweepPushes(db *persistence.DB) StepFunc {
 	const jobsPerStep = 5000
 	return func(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 		tag, err := db.Pool().Exec(ctx, `

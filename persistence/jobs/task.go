@@ -24,11 +24,11 @@ type ScheduledTask struct {
 	// day. The queue forgets completed jobs after three days, so it could repeat the last job of a rarer task.
 	Schedule string
 	// Do does one step of at most a few seconds. The same step may run twice, also on two nodes at the same time.
-	Do stepFunc
+	Do StepFunc
 }
 
-// stepFunc does one step of a task, and reports whether there is more to do.
-type stepFunc = func(ctx context.Context, now protocol.Instant) (more bool, err error)
+// StepFunc does one step of a task, and reports whether there is more to do.
+type StepFunc = func(ctx context.Context, now protocol.Instant) (more bool, err error)
 
 // schedule calculates when a task is due. It implements river.PeriodicSchedule.
 type schedule struct{ cron.Schedule }
@@ -53,7 +53,7 @@ func (s schedule) lastDue(now time.Time) (last time.Time) {
 // purgeLimit is the largest number of rows that one step of a purge deletes. That takes much less than a second.
 const purgeLimit = 2000
 
-// DatabaseTasks returns the scheduled work on the database. singleStep and Walk adapt methods of db that are not a stepFunc.
+// DatabaseTasks returns the scheduled work on the database. singleStep and Walk adapt methods of db that are not a StepFunc.
 func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 	return []ScheduledTask{
 		{"session.sweep", "0 6 * * *", singleStep(db.SweepSessions)},
@@ -105,7 +105,7 @@ func FileTasks(db *persistence.DB, blobs *blob.Store) []ScheduledTask {
 
 // Walk returns a ScheduledTask.Do that goes through a table in batches. step processes the rows after the given ID and returns the
 // last ID it saw, or the zero ID at the end. The position is only in memory, so another node starts from the top.
-func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) stepFunc {
+func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, after ID) (ID, error)) StepFunc {
 	var mu sync.Mutex
 	var position, zeroID ID
 	return func(ctx context.Context, now protocol.Instant) (bool, error) {
@@ -119,7 +119,7 @@ func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, af
 	}
 }
 
-func singleStep(do func(context.Context, protocol.Instant) error) stepFunc {
+func singleStep(do func(context.Context, protocol.Instant) error) StepFunc {
 	return func(ctx context.Context, now protocol.Instant) (bool, error) { return false, do(ctx, now) }
 }
 

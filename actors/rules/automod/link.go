@@ -56,7 +56,8 @@ func appendAddresses(list []address, reading string) []address {
 			continue
 		}
 		if !strings.Contains(word, "://") { // drops what precedes the name in "join:chat.example"
-			word = word[strings.LastIndexAny(word[:strings.Index(word, ".")], `:/\?#=&+~`)+1:]
+			beforeDot, _, _ := strings.Cut(word, ".")
+			word = word[strings.LastIndexAny(beforeDot, `:/\?#=&+~`)+1:]
 		}
 		list = append(list, parseAddress(word))
 	}
