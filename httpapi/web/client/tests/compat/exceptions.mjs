@@ -8,6 +8,7 @@ export const exceptions = [
     reason: "The page only looks a little different, or renders more than it shows.",
     features: [
       "css.at-rules.starting-style",
+      "css.properties.accent-color",
       "css.properties.align-content.safe",
       "css.properties.content-visibility",
       "css.properties.justify-content.safe",
@@ -70,6 +71,11 @@ export const exceptions = [
       "css.selectors.-webkit-progress-value",
       "css.selectors.-webkit-slider-thumb",
     ],
+  },
+  {
+    reason: "The code checks for it. Without it, a select handles its keys as usual.",
+    features: ["api.HTMLSelectElement.showPicker"],
+    onlyIn: ["parts/select-keys.ts"],
   },
   { reason: "esbuild adds the prefix.", features: ["css.properties.backdrop-filter", "css.properties.user-select"] },
   {
