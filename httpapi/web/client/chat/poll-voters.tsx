@@ -5,7 +5,7 @@ import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
-import { usePages } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
 import { isCustomReaction } from "../state/emoji";
 import { pollOf } from "../state/poll";
 import { text } from "../text";

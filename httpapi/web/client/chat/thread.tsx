@@ -113,7 +113,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
                 {words.lockedNote}
               </p>
             ) : (
-              <Dock messages={open.replies} communityId={communityId} name={text.chat.inThread} />
+              <Dock messages={open.replies} communityId={communityId} name={words.inThread} />
             )}
           </div>
         </>
@@ -167,10 +167,10 @@ function ThreadState({ first, isPost }: PartProps) {
 
 const Gone = ({ isPost, draft }: { isPost: boolean; draft: string }) => (
   <div class={css.gone}>
-    <p role="status">{isPost ? words.postGone : text.chat.threadGone}</p>
+    <p role="status">{isPost ? words.postGone : words.threadGone}</p>
     {draft && (
       <>
-        <h3>{text.chat.unsentReply}</h3>
+        <h3>{words.unsentReply}</h3>
         <blockquote dir="auto">{draft}</blockquote>
       </>
     )}

@@ -5,6 +5,7 @@ import { Menu, MenuItem } from "../parts/menu";
 import { channelsIn } from "../state/channel";
 import { nameHere } from "../state/nickname";
 import { text } from "../text";
+import { searching } from "../text/searching";
 import type { Files } from "./conditions";
 import { PersonChooser } from "./person-chooser";
 import { type Age, ages, type Filters, filters } from "./query";
@@ -97,7 +98,7 @@ function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
   const [anchor, setAnchor] = useState<Element>();
   if (value)
     return (
-      <button type="button" class={css.set} title={text.finding.removeFilter} onClick={onClear}>
+      <button type="button" class={css.set} title={searching.removeFilter} onClick={onClear}>
         {name} <b>{value}</b>
         <Icon of={X} />
       </button>

@@ -7,7 +7,7 @@ import { useLoad, useSettled } from "../parts/use-load";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import type { User } from "../state/user";
-import { text } from "../text";
+import { searching } from "../text/searching";
 import { findAuthors } from "./author";
 import * as css from "./search.module.css";
 
@@ -34,7 +34,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
     onClose();
   };
   return (
-    <Dialog title={text.finding.fromWhom} onClose={onClose}>
+    <Dialog title={searching.fromWhom} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -43,7 +43,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
       >
         <TextField
           name="person"
-          label={text.finding.personName}
+          label={searching.personName}
           autocomplete="off"
           autofocus
           onInput={(event) => setTyped((event.currentTarget as HTMLInputElement).value)}

@@ -4,7 +4,7 @@ import { BotTag } from "../parts/bot-tag";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
-import { usePages } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
 import { roleName, roleSummaries } from "../state/member-role";
 import { nameHere } from "../state/nickname";
 import { keepUsers } from "../state/user";

@@ -13,9 +13,9 @@ export const openChannelSettings = (channel: Channel) => openDialog(() => import
 
 export const confirmChannelDeletion = ({ id, name }: Channel) =>
   openDialog(() => import("./confirm"), {
-    title: text.manage.deleteChannelTitle(name),
-    note: text.manage.deleteChannelNote,
-    button: text.manage.deleteChannel,
+    title: layout.deleteChannelTitle(name),
+    note: layout.deleteChannelNote,
+    button: layout.deleteChannel,
     action: () => command("channel.delete", { id }),
   });
 
@@ -39,7 +39,7 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
     <>
       {(hasSettings || maySeePeople) && (
         <MenuItem icon={hasSettings ? Settings : Users} onClick={() => openChannelSettings(channel)}>
-          {hasSettings ? text.manage.channelSettings : text.manage.channelPeople}
+          {hasSettings ? layout.channelSettings : text.manage.channelPeople}
         </MenuItem>
       )}
       {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}
@@ -53,7 +53,7 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
       )}
       {may("DELETE_CHANNEL", channel) && (
         <MenuItem icon={Trash2} danger onClick={() => confirmChannelDeletion(channel)}>
-          {text.manage.deleteChannel}
+          {layout.deleteChannel}
         </MenuItem>
       )}
     </>

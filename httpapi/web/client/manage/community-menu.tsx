@@ -61,7 +61,7 @@ export default function CommunityMenu({ communityId, ...menu }: MenuProps & { co
       )}
       {joiningOf(communityId).value?.rules && (
         <MenuItem icon={BookOpen} onClick={() => openDialog(() => import("./welcome"), { communityId })}>
-          {text.manage.rules}
+          {layout.rules}
         </MenuItem>
       )}
       {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
@@ -83,7 +83,7 @@ export default function CommunityMenu({ communityId, ...menu }: MenuProps & { co
 const confirmLeaving = (communityId: string, name: string) =>
   openDialog(() => import("./confirm"), {
     title: text.manage.leaveTitle(name),
-    note: text.manage.leaveNote,
+    note: layout.leaveNote,
     button: text.manage.leave,
     action: () => command("member.leave", { communityId }),
   });

@@ -7,7 +7,7 @@ import { LoadError } from "../parts/load-error";
 import { memo } from "../parts/memo";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
-import { usePages } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
 import { mayInCommunity } from "../state/permission";
 import { nameOf } from "../state/user";
 import { brief } from "../text/format";

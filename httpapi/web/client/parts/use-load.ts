@@ -3,7 +3,6 @@ import { loadable } from "../state/loader";
 import type { Loadable, Subject } from "../state/resource";
 import { read } from "../wire/connection";
 import type { Operations } from "../wire/types";
-import { toastFailure } from "./toast";
 
 /**
  * A Loadable that only one component needs. It loads again when the key changes, and keeps the value of the previous
@@ -26,30 +25,6 @@ export function useLoadEffect(subject: Subject, key: string, load: () => Promise
 /** The same for the answer to one request. */
 export const useRead = <K extends keyof Operations>(subject: Subject, op: K, payload: Operations[K]["in"]) =>
   useLoad(subject, op + JSON.stringify(payload), () => read(op, payload));
-
-interface Page<T> {
-  rows: T[];
-  /** The token of the next page, if there is one. */
-  next?: string;
-}
-
-/** Loads a list page by page. When the key changes, it starts again with the first page. */
-export function usePages<T>(subject: Subject, key: string, load: (from?: string) => Promise<Page<T>>) {
-  const source = useLoad(subject, key, () => load());
-  const shown = source.value;
-  const append = ({ rows, next }: Page<T>) => {
-    if (shown && source.isCurrent && source.peek() === shown) source.set({ rows: [...shown.rows, ...rows], next });
-  };
-  return {
-    source,
-    rows: shown?.rows,
-    /** Loads the next page; undefined if there is none. */
-    more: shown?.next ? () => load(shown.next).then(append, toastFailure) : undefined,
-    /** Replaces each row by what the function returns; undefined removes it. */
-    change: (next: (row: T) => T | undefined) =>
-      source.change((page) => ({ ...page, rows: page.rows.map(next).filter((row) => row !== undefined) })),
-  };
-}
 
 /** Returns a value only after it has not changed for a moment. So the client does not search after every key. */
 export function useSettled(value: string, delay = 250): string {

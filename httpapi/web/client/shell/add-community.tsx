@@ -37,7 +37,7 @@ function JoinForm({ open }: FormProps) {
   const [problem, setProblem] = useState<string>();
   const submit = async ({ link = "" }: Values) => {
     const invite = inviteIn(link);
-    setProblem(invite ? undefined : text.chat.notAnInvite);
+    setProblem(invite ? undefined : layout.notAnInvite);
     if (!invite) return;
     const code = encodeURIComponent(invite.code);
     // A server can have several addresses, so it is asked even if the link has another host.
@@ -45,7 +45,7 @@ function JoinForm({ open }: FormProps) {
       () => open(`/join/${code}`),
       (failure: Failure) => {
         if (failure.status !== 404) throw failure;
-        setProblem(invite.host && invite.host !== location.host ? text.chat.foreignInvite : text.chat.unknownInvite);
+        setProblem(invite.host && invite.host !== location.host ? layout.foreignInvite : layout.unknownInvite);
       },
     );
   };
@@ -55,7 +55,7 @@ function JoinForm({ open }: FormProps) {
         <>
           <TextField
             name="link"
-            label={text.chat.inviteLink}
+            label={layout.inviteLink}
             placeholder={`${location.origin}/join/…`}
             error={errors.link ?? problem}
             required
@@ -66,7 +66,7 @@ function JoinForm({ open }: FormProps) {
           />
           <DialogActions>
             <Button kind="primary" type="submit" disabled={busy}>
-              {text.chat.joinCommunity}
+              {layout.joinCommunity}
             </Button>
           </DialogActions>
         </>
@@ -105,7 +105,7 @@ function CreateForm({ open }: FormProps) {
           />
           <DialogActions>
             <Button type="submit" disabled={busy}>
-              {text.chat.found}
+              {layout.found}
             </Button>
           </DialogActions>
         </>

@@ -34,4 +34,10 @@ export const emojiTexts: typeof english = {
   deleteNote:
     "Nachrichten zeigen dann seinen Namen, Reaktionen einen leeren Kreis. Das lässt sich nicht rückgängig machen.",
   deleteButton: "Emoji löschen",
+  findEmoji: "Emoji suchen",
+  foundEmoji: "Gefunden",
+  noEmoji: "Zu diesem Wort gibt es kein Emoji.",
+  recentEmoji: "Zuletzt benutzt",
+  skinTone: "Hautfarbe",
+  emojiGroups: ["Gesichter", "Menschen", "", "Natur", "Essen", "Reisen", "Aktivitäten", "Dinge", "Symbole", "Flaggen"],
 };

@@ -65,4 +65,9 @@ export const forum: typeof english = {
   tagRequired: "Tag verlangen",
   tagRequiredHint: "Dafür braucht es einen Tag, den alle Mitglieder wählen können.",
   defaultSort: "Standardreihenfolge",
+  noThreads: "Noch keine Threads. Antworte im Thread auf eine Nachricht, um einen zu beginnen.",
+  olderThreads: "Ältere Threads zeigen",
+  threadGone: "Dieser Thread wurde gelöscht, oder du darfst ihn nicht sehen.",
+  unsentReply: "Deine nicht gesendete Antwort",
+  inThread: "diesen Thread",
 };

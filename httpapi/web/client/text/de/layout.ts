@@ -38,4 +38,17 @@ export const layout: typeof english = {
     PUBLIC: { name: "Öffentliche Community", hint: "Regeln, Hilfe, Moderation" },
     NONE: { name: "Ohne Vorlage", hint: "Ein Kanal" },
   },
+  inviteLink: "Einladungslink",
+  joinCommunity: "Community beitreten",
+  notAnInvite: "Das ist kein Einladungslink. Füge den ganzen Link ein.",
+  unknownInvite: "Diese Einladung gilt nicht. Bitte um eine neue.",
+  foreignInvite: "Diese Einladung gehört zu einem anderen Server. Öffne den Link im Browser.",
+  found: "Gründen",
+  leaveNote: "Deine Nachrichten bleiben. Zurück kommst du mit einer Einladung.",
+  channelSettings: "Einstellungen des Kanals",
+  deleteChannel: "Kanal löschen",
+  deleteChannelTitle: (name) => `${name} löschen?`,
+  deleteChannelNote:
+    "Alle Nachrichten und Dateien darin werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
+  rules: "Regeln",
 };

@@ -12,7 +12,6 @@ export const manage: Texts["manage"] = {
   notifications: "Benachrichtigungen",
   leave: "Community verlassen",
   leaveTitle: (name) => `${name} verlassen?`,
-  leaveNote: "Deine Nachrichten bleiben. Zurück kommst du mit einer Einladung.",
   pages: {
     overview: "Allgemein",
     channels: "Kanäle",
@@ -30,16 +29,10 @@ export const manage: Texts["manage"] = {
     log: "Audit-Log",
   },
   channelMenu: (name) => `Aktionen für ${name}`,
-  channelSettings: "Einstellungen des Kanals",
   channelPeople: "Leute in diesem Kanal",
   moveUp: "Nach oben",
   moveDown: "Nach unten",
-  deleteChannel: "Kanal löschen",
-  deleteChannelTitle: (name) => `${name} löschen?`,
-  deleteChannelNote:
-    "Alle Nachrichten und Dateien darin werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
   changeNickname: "Spitznamen ändern",
-  rules: "Regeln",
   changeRoles: "Rollen ändern",
 
   timeout: "Auszeit geben",

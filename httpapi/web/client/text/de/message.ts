@@ -56,12 +56,6 @@ export const message: Texts["message"] = {
   after: "Nächstes Bild",
 
   deletedEmoji: "Gelöschtes Emoji",
-  findEmoji: "Emoji suchen",
-  foundEmoji: "Gefunden",
-  noEmoji: "Zu diesem Wort gibt es kein Emoji.",
-  recentEmoji: "Zuletzt benutzt",
-  skinTone: "Hautfarbe",
-  emojiGroups: ["Gesichter", "Menschen", "", "Natur", "Essen", "Reisen", "Aktivitäten", "Dinge", "Symbole", "Flaggen"],
 
   showAll: "Alles zeigen",
   showLess: "Weniger zeigen",

@@ -21,4 +21,7 @@ export const searching: typeof english = {
   noneText: "Stimmt die Schreibweise? Oder nimm weniger Wörter.",
   noneFiltered: "Zu diesen Filtern passt nichts.",
   withoutFilters: "Ohne Filter suchen",
+  removeFilter: "Diesen Filter entfernen",
+  fromWhom: "Wer hat es geschrieben?",
+  personName: "Name",
 };

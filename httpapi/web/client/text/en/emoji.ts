@@ -31,4 +31,11 @@ export const emojiTexts = {
   deleteTitle: (emoji: string) => `Delete ${emoji}?`,
   deleteNote: "Messages will show its name instead, and reactions an empty circle. This can't be undone.",
   deleteButton: "Delete emoji",
+  findEmoji: "Search emoji",
+  foundEmoji: "Results",
+  noEmoji: "No emoji found.",
+  recentEmoji: "Recently used",
+  skinTone: "Skin tone",
+  /** In the order of their numbers in Unicode. */
+  emojiGroups: ["Smileys", "People", "", "Nature", "Food", "Travel", "Activities", "Objects", "Symbols", "Flags"],
 };

@@ -21,11 +21,8 @@ export const finding = {
   newLine: "New line",
   closeIt: "Close",
   members: "Show or hide members",
-  removeFilter: "Remove filter",
   inChannel: "In",
   from: "From",
-  fromWhom: "Sent by",
-  personName: "Name",
   has: "Has",
   files: {
     any: "a file",

@@ -63,4 +63,9 @@ export const forum = {
   tagRequired: "Require a tag",
   tagRequiredHint: "Needs a tag that all members can choose.",
   defaultSort: "Default order",
+  noThreads: "No threads yet. Reply to a message in a thread to start one.",
+  olderThreads: "Show older threads",
+  threadGone: "This thread was deleted, or you can't see it.",
+  unsentReply: "Your unsent reply",
+  inThread: "in this thread",
 };

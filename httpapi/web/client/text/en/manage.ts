@@ -11,7 +11,6 @@ export const manage = {
   notifications: "Notifications",
   leave: "Leave community",
   leaveTitle: (name: string) => `Leave ${name}?`,
-  leaveNote: "Your messages will stay. You'll need an invite to rejoin.",
   pages: {
     overview: "Overview",
     channels: "Channels",
@@ -29,15 +28,10 @@ export const manage = {
     log: "Audit log",
   },
   channelMenu: (name: string) => `Actions for ${name}`,
-  channelSettings: "Channel settings",
   channelPeople: "Channel members",
   moveUp: "Move up",
   moveDown: "Move down",
-  deleteChannel: "Delete channel",
-  deleteChannelTitle: (name: string) => `Delete ${name}?`,
-  deleteChannelNote: "All its messages and files will be deleted for everyone. This can't be undone.",
   changeNickname: "Change nickname",
-  rules: "Rules",
   changeRoles: "Edit roles",
 
   // Moderation.

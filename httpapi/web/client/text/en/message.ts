@@ -56,13 +56,6 @@ export const message = {
   after: "Next image",
 
   deletedEmoji: "Deleted emoji",
-  findEmoji: "Search emoji",
-  foundEmoji: "Results",
-  noEmoji: "No emoji found.",
-  recentEmoji: "Recently used",
-  skinTone: "Skin tone",
-  /** In the order of their numbers in Unicode. */
-  emojiGroups: ["Smileys", "People", "", "Nature", "Food", "Travel", "Activities", "Objects", "Symbols", "Flags"],
 
   showAll: "Show all",
   showLess: "Show less",

@@ -19,4 +19,7 @@ export const searching = {
   noneText: "Check the spelling, or try fewer words.",
   noneFiltered: "No results match these filters.",
   withoutFilters: "Search without filters",
+  removeFilter: "Remove filter",
+  fromWhom: "Sent by",
+  personName: "Name",
 };
