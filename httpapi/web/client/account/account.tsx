@@ -14,6 +14,7 @@ const pages: Record<string, ComponentType> = {
   profile: Profile,
   appearance: Appearance,
   notifications: NotificationSettings,
+  voice: lazily(() => import("../call/settings").then((part) => part.VoiceSettings)),
   privacy: Privacy,
   security: Security,
   bots: lazily(() => import("./bots").then((part) => part.Bots)),

@@ -19,9 +19,9 @@ import { cameraOn, canShareScreen, lacksInCall, muted, ownCaller, silenced, togg
 import { text } from "../text";
 import { callText } from "../text/calling";
 import * as css from "./controls.module.css";
-import { Devices } from "./devices";
 import { leave, toggleScreen } from "./join";
 import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
+import { VoiceSettingsDialog } from "./settings";
 
 /** The large buttons below the videos of a call. */
 export function Controls() {
@@ -61,7 +61,7 @@ export function Controls() {
       <div class={css.end}>
         <LabelledButton icon={PhoneOff} name={callText.leave} danger onClick={leave} />
       </div>
-      {devices && <Devices onClose={() => setDevices(false)} />}
+      {devices && <VoiceSettingsDialog onClose={() => setDevices(false)} />}
     </div>
   );
 }

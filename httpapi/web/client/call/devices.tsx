@@ -1,7 +1,6 @@
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
-import { Dialog } from "../parts/dialog";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
@@ -14,17 +13,7 @@ import * as css from "./devices.module.css";
 import { measure, ownMicrophone } from "./gate";
 import { changePreference, preference } from "./preference";
 
-/**
- * The dialog for microphone, speaker, camera and related settings. They apply to the current call and the next ones.
- */
-export const Devices = ({ onClose }: { onClose: () => void }) => (
-  <Dialog title={callText.devicesTitle} onClose={onClose}>
-    <VoiceSettings />
-  </Dialog>
-);
-
-/** The content of the dialog. */
-function VoiceSettings() {
+export function Devices() {
   const devices = useDevices();
   const { mode, key, threshold, noiseSuppression } = preference.value;
   return (

@@ -13,12 +13,21 @@ export interface Preference {
   /** How loud the microphone must be in the mode "voice", from 0 (it is always on) to 100. */
   threshold: number;
   noiseSuppression: boolean;
+  /** Whether joining, leaving, muting and deafening make a sound. */
+  cues: boolean;
   /** The volumes of single people by their ids, from 0 to 2. Without an entry it is 1. */
   volumes: Record<string, number>;
 }
 
 const storageKey = "call";
-const defaults: Preference = { mode: "voice", key: "F8", threshold: 0, noiseSuppression: true, volumes: {} };
+const defaults: Preference = {
+  mode: "voice",
+  key: "F8",
+  threshold: 0,
+  noiseSuppression: true,
+  cues: true,
+  volumes: {},
+};
 
 export const preference = signal<Preference>({ ...defaults, ...JSON.parse(localStorage.getItem(storageKey) ?? "{}") });
 

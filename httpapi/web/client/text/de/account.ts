@@ -6,6 +6,7 @@ export const account: typeof english = {
   profile: "Profil",
   appearance: "Aussehen",
   notifications: "Benachrichtigungen",
+  voice: "Ton und Bild",
   security: "Sicherheit",
   data: "Deine Daten",
 

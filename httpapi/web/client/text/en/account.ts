@@ -4,6 +4,7 @@ export const account = {
   profile: "Profile",
   appearance: "Appearance",
   notifications: "Notifications",
+  voice: "Voice and video",
   security: "Security",
   data: "Your data",
 

@@ -1,0 +1,36 @@
+import { Dialog } from "../parts/dialog";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { Heading } from "../settings/heading";
+import { deviceText } from "../text/devices";
+import { Devices } from "./devices";
+import { changePreference, preference } from "./preference";
+
+/** The user's settings for calls in this browser. They apply to the current call and the next ones. */
+export const VoiceSettings = () => (
+  <>
+    <Devices />
+    <Sounds />
+  </>
+);
+
+/** The same settings, without leaving the page of the call. */
+export const VoiceSettingsDialog = ({ onClose }: { onClose: () => void }) => (
+  <Dialog title={deviceText.title} wide onClose={onClose}>
+    <VoiceSettings />
+  </Dialog>
+);
+
+const Sounds = () => (
+  <>
+    <Heading>{deviceText.sounds}</Heading>
+    <Rows>
+      <SwitchRow
+        label={deviceText.cues}
+        hint={deviceText.cuesHint}
+        checked={preference.value.cues}
+        onChange={(cues) => changePreference({ cues })}
+      />
+    </Rows>
+  </>
+);
