@@ -101,6 +101,7 @@ var detachStatements = []string{
 	setNull("community_ban", "moderator_id"),
 	setNull("community_timeout", "moderator_id"),
 	setNull("community_voice_mute", "moderator_id"),
+	setNull("community_voice_deafen", "moderator_id"),
 	setNull("moderation_log", "moderator_id"),
 	setNull("moderation_log", "target_user_id"),
 	setNull("audit_entry", "actor_id"),

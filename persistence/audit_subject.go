@@ -70,6 +70,7 @@ var (
 	// A timeout or mute outlasts the membership.
 	_ = auditSubject(protocol.AuditMember, `
 		SELECT m.id IS NOT NULL AS member, m.nickname, m.pending, t.expires_at AS "timedOutUntil", v.id IS NOT NULL AS "voiceMuted",
+			EXISTS (SELECT FROM community_voice_deafen d WHERE d.user_id = u.id AND d.community_id = target.community_id) AS "voiceDeafened",
 			ARRAY (SELECT a.role_id FROM role_assignment a WHERE a.user_id = u.id AND a.community_id = target.community_id ORDER BY 1) AS roles,
 			(SELECT `+sortedArray(roleActions)+` FROM role r WHERE r.bot_id = u.id AND r.community_id = target.community_id LIMIT 1) AS permissions
 		FROM app_user u
@@ -92,7 +93,7 @@ var (
 	_ = auditSubject(protocol.AuditChannel, `
 		SELECT c.name, c.type AS "channelType", c.topic, c.category_id AS category, c.position, c.slowmode_seconds AS "slowModeSeconds",
 			c.is_private AND NOT c.private_by_override AS private, c.archived_at IS NOT NULL AS archived, c.permissions_synced AS synced,
-			c.forum, `+auditedRetention+`, `+auditedOverrides("channel_id")+`
+			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 
 	_ = auditSubject(protocol.AuditCategory, `

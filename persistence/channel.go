@@ -11,7 +11,8 @@ import (
 
 // channelColumns are the fields of protocol.Channel.
 const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
-	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum`
+	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
+	c.user_limit`
 
 var (
 	// selectChannels lists the channels of a community, text channels before voice channels.
@@ -31,14 +32,14 @@ var (
 
 	insertChannel = query(`
 		INSERT INTO channel (id, name, community_id, created_at, type, position, slowmode_seconds, is_private,
-			category_id, topic, preset, permissions_synced, forum)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13)`)
+			category_id, topic, preset, permissions_synced, forum, user_limit)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`)
 
 	updateChannel = query(`
 		WITH hidden AS (SELECT FROM permission_override WHERE channel_id = $1 AND 'READ_CHANNEL' = ANY (deny))
 		UPDATE channel SET name = $2, position = $3, slowmode_seconds = $4, message_retention_days = $6,
 			is_private = $5 OR EXISTS (SELECT FROM hidden), private_by_override = NOT $5 AND EXISTS (SELECT FROM hidden),
-			file_retention_days = $7, topic = $8, archived_at = $9
+			file_retention_days = $7, topic = $8, archived_at = $9, user_limit = $10
 		WHERE id = $1`)
 
 	selectChannelUsers = query(`SELECT user_id FROM channel_membership WHERE channel_id = $1`)
@@ -54,7 +55,7 @@ var (
 // channel have no effect until it becomes private: then only members may enter it.
 func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 	b.Queue(insertChannel, c.ID, c.Name, c.CommunityID, c.CreatedAt, c.Type, c.Position, c.SlowmodeSeconds, c.IsPrivate,
-		c.CategoryID, c.Topic, cmp.Or(c.Preset, protocol.PresetNormal), c.PermissionsSynced, c.Forum)
+		c.CategoryID, c.Topic, cmp.Or(c.Preset, protocol.PresetNormal), c.PermissionsSynced, c.Forum, c.UserLimit)
 	b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, creator, c.ID, creator /* added by */)
 }
 
@@ -75,7 +76,7 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 	editor protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
-		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt)
+		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt, updated.UserLimit)
 	if old.IsPrivate && !updated.IsPrivate {
 		b.Queue(deleteUngatedMembers, []protocol.ChannelID{updated.ID})
 	}

@@ -171,7 +171,7 @@ var exportParts = []exportPart{
 		FROM push_subscription WHERE user_id = $1 ORDER BY created_at, id`)},
 	{"moderation.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'action', action, 'reason', reason,
-			'voiceMute', metadata->'voiceMute' IS NOT NULL,
+			'voiceMute', metadata->'voiceMute' IS NOT NULL, 'deafen', metadata->'deafen' IS NOT NULL,
 			'asModerator', moderator_id IS NOT DISTINCT FROM $1, 'createdAt', ` + iso("created_at") + `)
 		FROM moderation_log WHERE target_user_id = $1
 			OR moderator_id = $1 AND ` + mayReadLog + `

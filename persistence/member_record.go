@@ -37,7 +37,8 @@ var (
 		WHERE u.id = $2`)
 
 	selectSanctions = query(`
-		SELECT id, action, metadata -> 'voiceMute' IS NOT NULL, moderator_id, reason, created_at, (metadata ->> 'expiresAt')::timestamptz
+		SELECT id, action, metadata -> 'voiceMute' IS NOT NULL, metadata -> 'deafen' IS NOT NULL,
+			moderator_id, reason, created_at, (metadata ->> 'expiresAt')::timestamptz
 		FROM moderation_log WHERE community_id = $1 AND target_user_id = $2
 			AND action IN ('BAN_USER', 'UNBAN_USER', 'KICK_USER', 'TIMEOUT_USER', 'REMOVE_TIMEOUT')
 		ORDER BY created_at DESC, id DESC LIMIT $3`)

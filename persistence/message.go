@@ -91,7 +91,7 @@ var (
 	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field NotFound.
 	selectChannelSettings = query(`
 		SELECT community_id, slowmode_seconds, ` + isGated + `, false, type = 'VOICE', archived_at IS NOT NULL, forum - 'guidelines',
-			EXISTS (SELECT FROM role r WHERE r.community_id = c.community_id AND r.bot_id IS NOT NULL)
+			EXISTS (SELECT FROM role r WHERE r.community_id = c.community_id AND r.bot_id IS NOT NULL), user_limit
 		FROM channel c WHERE id = $1 AND deleted_at IS NULL`)
 
 	// In a channel with slow mode, a user must wait between two messages. Replies do not count.

@@ -8,32 +8,41 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+// VoiceSanction is a table of members who are restricted in all calls of a community.
+type VoiceSanction struct{ insert, remove, list string }
+
+// The members who may not speak, and those who may not listen.
 var (
-	insertMemberMute = query(`
-		INSERT INTO community_voice_mute (id, community_id, user_id, moderator_id, created_at) VALUES ($1, $2, $3, $4, $5)
-		ON CONFLICT (community_id, user_id) DO NOTHING`)
-
-	deleteMemberMute = query(`DELETE FROM community_voice_mute WHERE community_id = $1 AND user_id = $2`)
-
-	selectMemberMutes = sanctionListQuery("community_voice_mute", "", `b.created_at <= $2`)
+	VoiceMutes   = newVoiceSanction("community_voice_mute")
+	VoiceDeafens = newVoiceSanction("community_voice_deafen")
 )
 
-// MuteMember forbids a user the microphone in all calls of a community. It returns act.ErrIfUnchanged for a muted user.
-func (db *DB) MuteMember(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, insertMemberMute,
+func newVoiceSanction(table string) *VoiceSanction {
+	return &VoiceSanction{
+		insert: query(`
+			INSERT INTO ` + table + ` (id, community_id, user_id, moderator_id, created_at) VALUES ($1, $2, $3, $4, $5)
+			ON CONFLICT (community_id, user_id) DO NOTHING`),
+		remove: query(`DELETE FROM ` + table + ` WHERE community_id = $1 AND user_id = $2`),
+		list:   sanctionListQuery(table, "", `b.created_at <= $2`),
+	}
+}
+
+// ImposeVoiceSanction mutes or deafens a user. It returns act.ErrIfUnchanged if that is so already.
+func (db *DB) ImposeVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
+	return db.moderateIfChanged(ctx, lease, act, kind.insert,
 		protocol.NewRandomID[protocol.AnyID](), act.Community, act.Target, act.Moderator, act.At)
 }
 
-// UnmuteMember ends a mute. It returns act.ErrIfUnchanged if there is none.
-func (db *DB) UnmuteMember(ctx context.Context, lease Lease, act ModerationAct) error {
-	return db.moderateIfChanged(ctx, lease, act, deleteMemberMute, act.Community, act.Target)
+// LiftVoiceSanction ends a sanction. It returns act.ErrIfUnchanged if there is none.
+func (db *DB) LiftVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSanction, act ModerationAct) error {
+	return db.moderateIfChanged(ctx, lease, act, kind.remove, act.Community, act.Target)
 }
 
-// MemberMutes lists at most limit voice mutes that began until now, newest first.
-func (db *DB) MemberMutes(ctx context.Context, community protocol.CommunityID, now protocol.Instant, after protocol.AnyID,
-	limit int) ([]protocol.MemberMute, error) {
-	return listRows(ctx, db, "list voice mutes", func(row pgx.CollectableRow) (m protocol.MemberMute, err error) {
+// VoiceSanctions lists at most limit sanctions that began until now, newest first.
+func (db *DB) VoiceSanctions(ctx context.Context, kind *VoiceSanction, community protocol.CommunityID, now protocol.Instant,
+	after protocol.AnyID, limit int) ([]protocol.MemberMute, error) {
+	return listRows(ctx, db, "list voice sanctions", func(row pgx.CollectableRow) (m protocol.MemberMute, err error) {
 		err = scanWithUsers(row, &m.User, &m.Moderator, &m.ID, &m.CommunityID, &m.UserID, &m.ModeratorID, &m.CreatedAt)
 		return m, err
-	}, selectMemberMutes, community, now, after, limit)
+	}, kind.list, community, now, after, limit)
 }

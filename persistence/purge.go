@@ -74,6 +74,7 @@ var purges = []purge{
 			deleteRows("community_ban", "community_id"),
 			deleteRows("community_timeout", "community_id"),
 			deleteRows("community_voice_mute", "community_id"),
+			deleteRows("community_voice_deafen", "community_id"),
 			deleteRows("membership", "community_id"),
 			deleteRows("member_join", "community_id"),
 			deleteRows("member_note", "community_id"),

@@ -2,6 +2,7 @@ package persistence
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/jackc/pgx/v5"
@@ -21,8 +22,8 @@ var (
 	selectVoiceMutes = query(`SELECT user_id FROM voice_mute WHERE room_id = $1`)
 
 	selectVoiceMembers = query(`
-		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at
-		FROM voice_member m JOIN app_user u ON u.id = m.user_id WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
+		SELECT u.id, u.username, u.display_name, u.avatar_file_id, m.joined_at, ` + voiceStandingColumns + `
+		FROM voice_member m JOIN app_user u ON u.id = m.user_id` + joinVoiceHand + `WHERE m.room_id = $1 ORDER BY m.joined_at, u.id`)
 
 	// selectVoiceUsers reads a VoiceProfile for each of the users $2 whose ticket in $3 is valid for the call $1.
 	// If $3 is null, it checks no tickets.
@@ -31,9 +32,9 @@ var (
 			CASE WHEN u.role <> 'OWNER' THEN (SELECT greatest(
 				(SELECT o.expires_at FROM community_timeout o WHERE o.community_id = c.community_id AND o.user_id = u.id),
 				(SELECT now() + interval '1 day' FROM community_voice_mute v WHERE v.community_id = c.community_id AND v.user_id = u.id))
-				FROM channel c WHERE c.id = $1) END
+				FROM channel c WHERE c.id = $1) END, ` + voiceStandingColumns + `
 		FROM unnest($2::uuid[], $3::uuid[]) AS p (user_id, ticket_id)
-		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL
+		JOIN app_user u ON u.id = p.user_id AND NOT u.banned AND u.leaving_at IS NULL` + joinVoiceHand + `
 		WHERE $3 IS NULL OR EXISTS (
 			SELECT FROM voice_ticket t WHERE t.id = p.ticket_id AND t.user_id = p.user_id AND t.room_id = $1 AND t.ended_at IS NULL)`)
 
@@ -80,7 +81,10 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 		return row.Scan(&r.Place.Channel, &r.Place.Group, &r.Node, &r.Community)
 	})
 	queueList(b, &r.Muted, pgx.RowTo[protocol.UserID], selectVoiceMutes, id)
-	queueList(b, &r.Members, scanLeadingFields[protocol.VoiceUser], selectVoiceMembers, id)
+	queueList(b, &r.Members, func(row pgx.CollectableRow) (u protocol.VoiceUser, err error) {
+		err = row.Scan(fieldPointers(&u.ID, &u.Username, &u.DisplayName, &u.AvatarID, &u.JoinedAt, &u.VoiceStanding)...)
+		return u, err
+	}, selectVoiceMembers, id)
 	err = db.pool.SendBatch(ctx, b).Close()
 	return r, TranslateError(err, "read the call in "+id.String())
 }
@@ -97,7 +101,8 @@ type VoiceProfile struct {
 // is invalid because their login session has ended. tickets[i] belongs to users[i]; nil: tickets are not checked.
 func (db *DB) VoiceUsers(ctx context.Context, room protocol.AnyID, users []protocol.UserID, tickets []protocol.AnyID) ([]VoiceProfile, error) {
 	return listRows(ctx, db, "read users of a call", func(row pgx.CollectableRow) (p VoiceProfile, err error) {
-		err = row.Scan(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.SilencedUntil)
+		err = row.Scan(fieldPointers(&p.User.ID, &p.User.Username, &p.User.DisplayName, &p.User.AvatarID, &p.IsInstanceOwner, &p.SilencedUntil,
+			&p.User.VoiceStanding)...)
 		return p, err
 	}, selectVoiceUsers, room, users, tickets)
 }
@@ -123,6 +128,7 @@ func (db *DB) EndVoiceRoom(ctx context.Context, id protocol.AnyID) error {
 	b.Queue(deleteVoiceRoom, id)
 	b.Queue(deleteVoiceMutes, id)
 	b.Queue(deleteVoiceMembersExcept, id, []protocol.UserID{} /* nobody */)
+	b.Queue(deleteVoiceHandsExcept, id, []protocol.UserID{})
 	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "end a call")
 }
 
@@ -143,8 +149,9 @@ type OtherCall struct {
 
 // StoreVoiceMembers stores who is in a call. added lists those members who have just joined. The result lists the other calls
 // that they are still in. The caller must remove them from those calls, because a user can be in only one.
+// Only members and reconnecting users keep a raised hand or an invitation to speak.
 func (db *DB) StoreVoiceMembers(
-	ctx context.Context, id protocol.AnyID, members []protocol.VoiceUser, added []protocol.UserID,
+	ctx context.Context, id protocol.AnyID, members []protocol.VoiceUser, added []protocol.UserID, reconnecting ...protocol.UserID,
 ) ([]OtherCall, error) {
 	users, joinedAt := make([]protocol.UserID, len(members)), make([]protocol.Instant, len(members))
 	for i, m := range members {
@@ -153,6 +160,7 @@ func (db *DB) StoreVoiceMembers(
 	var other []OtherCall
 	b := &pgx.Batch{}
 	b.Queue(deleteVoiceMembersExcept, id, users)
+	b.Queue(deleteVoiceHandsExcept, id, append(slices.Clip(users), reconnecting...))
 	b.Queue(insertVoiceMembers, id, users, joinedAt)
 	queueList(b, &other, scanStruct[OtherCall], selectOtherCalls, added, id)
 	err := db.pool.SendBatch(ctx, b).Close()

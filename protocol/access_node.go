@@ -37,6 +37,7 @@ type ChannelSettings struct {
 	Archived  bool        `json:"a"`
 	Forum     *Forum      `json:"f,omitempty"` // without its guidelines; nil: not a forum
 	HasBots   bool        `json:"b,omitempty"` // the community has a bot, so the channel publishes the events for bots
+	UserLimit int         `json:"l,omitempty"` // of the call; 0: none
 }
 
 // AccessChanged asks a channel to drop Access values from its cache. The channel answers with *Done. The community

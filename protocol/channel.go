@@ -13,6 +13,9 @@ const (
 	PresetAnnouncement = "ANNOUNCEMENT"
 	PresetModsOnly     = "MODS_ONLY"
 	PresetCustom       = "CUSTOM"
+
+	// PresetStage lets only moderators speak. It is stored as PresetCustom, because existing clients know no such label.
+	PresetStage = "STAGE"
 )
 
 // MaxChannels is the largest number of channels in a community.
@@ -40,7 +43,8 @@ type Channel struct {
 	Preset            string      `json:"preset" enum:"NORMAL,READ_ONLY,ANNOUNCEMENT,MODS_ONLY,CUSTOM"`
 	PermissionsSynced bool        `json:"permissionsSynced"` // the channel gets each change of its category's overrides
 
-	Forum *Forum `json:"forum,omitempty"` // absent unless the channel is a forum
+	Forum     *Forum `json:"forum,omitempty"`     // absent unless the channel is a forum
+	UserLimit int    `json:"userLimit,omitempty"` // of a voice channel's call; absent: none
 }
 
 // CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
@@ -53,9 +57,10 @@ type CreateChannel struct {
 	SlowmodeSeconds *float64    `json:"slowmodeSeconds" rule:"optional,max=21600,min=0,number"` // at most 6 hours; a fraction is cut off
 	CategoryID      *CategoryID `json:"categoryId" rule:"optional,uuid"`                        // the channel gets its permissions
 	Topic           *string     `json:"topic" rule:"optional,trim,max=1024,string"`
+	UserLimit       *int        `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
 
 	// The channel's first overrides, as in SetOverrides. Without them it is synced with its category.
-	Preset    *string     `json:"preset" rule:"optional,enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
+	Preset    *string     `json:"preset" rule:"optional,enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
 	Overrides *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 
 	ID ChannelID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
@@ -79,6 +84,7 @@ type UpdateChannel struct {
 	Position        *int      `json:"position" rule:"optional,min=0,int"`
 	IsPrivate       *bool     `json:"isPrivate" rule:"optional,bool"`
 	Archived        *bool     `json:"archived" rule:"optional,bool"`
+	UserLimit       *int      `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
 
 	Topic Patch[string] `json:"topic" rule:"optional,trim,max=1024,string"` // an empty text removes it, like null
 
@@ -187,3 +193,9 @@ type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`
 }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (r *CreateChannel) NeedsCurrentRelease() bool { return ValueOr(r.UserLimit, 0) > 0 }
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (r *UpdateChannel) NeedsCurrentRelease() bool { return ValueOr(r.UserLimit, 0) > 0 }

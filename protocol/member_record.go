@@ -37,6 +37,7 @@ type Sanction struct {
 	ID          AnyID    `json:"id"`
 	Action      string   `json:"action" enum:"BAN_USER,UNBAN_USER,KICK_USER,TIMEOUT_USER,REMOVE_TIMEOUT"`
 	VoiceMute   bool     `json:"voiceMute"` // a timeout's action stands for a voice mute
+	Deafen      bool     `json:"deafen"`    // with voiceMute: it is about hearing, not speaking
 	ModeratorID *UserID  `json:"moderatorId"`
 	Reason      *string  `json:"reason"`
 	CreatedAt   Instant  `json:"createdAt"`

@@ -21,6 +21,7 @@ type LogDetails struct {
 	ExpiresAt            *Instant `json:"expiresAt,omitempty"`            // of a ban or timeout
 	DeleteMessageSeconds int      `json:"deleteMessageSeconds,omitempty"` // of a ban
 	VoiceMute            bool     `json:"voiceMute,omitempty"`            // LogTimeout or LogRemoveTimeout is about a voice mute
+	Deafen               bool     `json:"deafen,omitempty"`               // with VoiceMute: it is about hearing, not speaking
 	AuthorID             *UserID  `json:"authorId,omitempty"`             // of the messages, if they all have the same
 	MessageCount         int      `json:"messageCount,omitempty"`         // LogDeleteMessage is about RemoveMessages
 	ReactionCount        int      `json:"reactionCount,omitempty"`        // LogDeleteMessage is about ClearReactions

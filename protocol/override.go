@@ -67,7 +67,7 @@ type GetOverrides GetChannel
 // SetOverrides replaces the overrides of a channel. Without a list, the channel gets the overrides of the preset.
 type SetOverrides struct {
 	ID         ChannelID   `path:"id" json:"id" rule:"pathUUID"`
-	Preset     string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM"`
+	Preset     string      `json:"preset" rule:"enum=NORMAL;READ_ONLY;ANNOUNCEMENT;MODS_ONLY;CUSTOM;STAGE"`
 	Overrides  *[]Override `json:"overwrites" rule:"optional,arrayMax=1000,array"`
 	KeepAccess bool        `json:"keepAccess" rule:"optional,bool"` // refuse a change that hides the channel from the caller
 }

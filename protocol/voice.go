@@ -74,6 +74,7 @@ type VoiceUser struct {
 	JoinedAt      Instant `json:"joinedAt"`
 	IsDeafened    bool    `json:"isDeafened"`
 	IsServerMuted bool    `json:"isServerMuted"` // a moderator has forbidden the microphone
+	VoiceStanding
 }
 
 // Answers about calls.

@@ -6,14 +6,34 @@ type VoiceGrant struct {
 	// Ticket is a random id that ties the token to the user's login. When the login ends, the ticket becomes invalid,
 	// and the user is removed from the call.
 	Ticket AnyID `json:"t"`
-	// Blocked has those of ActionSpeak, ActionVideo and ActionScreenShare that the user lacks in the channel.
-	Blocked ActionSet `json:"b"`
+	// Blocked has those of PublishingActions that the user lacks in the channel.
+	Blocked  ActionSet `json:"b"`
+	Deafened bool      `json:"d,omitempty"` // by a moderator
+	Invited  bool      `json:"i,omitempty"` // to speak
 }
 
-// BlockedSources returns the actions that the media server refuses a user: blocked, and ActionSpeak if the user is muted.
+// PublishingActions are the actions that the tracks of a call need.
+var PublishingActions = NewActionSet(ActionSpeak, ActionVideo, ActionScreenShare, ActionReadSoundboardSound)
+
+// Listening stands for receiving the others' tracks, in a set of actions that the media server refuses.
+const Listening = ActionJoinChannel
+
+// Refused returns all that the media server must refuse the user.
+func (g *VoiceGrant) Refused() ActionSet {
+	blocked := g.Blocked
+	if g.Invited {
+		blocked = blocked.Without(setOf(ActionSpeak))
+	}
+	if g.Deafened {
+		blocked = blocked.Union(setOf(Listening))
+	}
+	return BlockedSources(blocked, g.Muted)
+}
+
+// BlockedSources returns blocked, with all ways of making sound if the user is muted or lacks ActionSpeak.
 func BlockedSources(blocked ActionSet, muted bool) ActionSet {
-	if muted {
-		return blocked.Union(setOf(ActionSpeak))
+	if muted || blocked.Has(ActionSpeak) {
+		return blocked.Union(NewActionSet(ActionSpeak, ActionReadSoundboardSound))
 	}
 	return blocked
 }
@@ -21,14 +41,15 @@ func BlockedSources(blocked ActionSet, muted bool) ActionSet {
 // VoiceParticipant describes a user in a room of the media server. The fields have no tags, so nodes exchange them under
 // their Go names. Do not rename them.
 type VoiceParticipant struct {
-	SID      string // the media server's id for the connection; each join has a new one
-	Identity string // user id
-	JoinedAt Instant
-	Ticket   string    // see VoiceGrant
-	Metadata string    // set by the client
-	Active   bool      // false: still connecting
-	Muted    bool      // the user is not allowed to send microphone audio
-	Blocked  ActionSet // what the media server refuses; see BlockedSources
+	SID       string // the media server's id for the connection; each join has a new one
+	Identity  string // user id
+	JoinedAt  Instant
+	Ticket    string    // see VoiceGrant
+	Metadata  string    // set by the client
+	Active    bool      // false: still connecting
+	Muted     bool      // the user is not allowed to send microphone audio
+	Blocked   ActionSet // what the media server refuses; see BlockedSources
+	Disguised ActionSet // what the tracks need that are published under a source of the other kind, such as audio as a camera
 }
 
 // Messages to the actors of KindVoiceRoom, unless the comment names another receiver.
@@ -52,7 +73,7 @@ type (
 		HasJoined bool   `json:"h"` // the user's client says that it has joined
 		HasLeft   bool   `json:"l"` // the user's client says that it leaves
 		AskAtOnce bool   `json:"o"` // ask the media server without delay, because permissions have changed
-		Await     bool   `json:"w"` // with AskAtOnce: answer only when the media server enforces the permissions
+		Await     bool   `json:"w"` // with AskAtOnce or HasLeft: answer only when the media server enforces the permissions
 	}
 	// VoiceReport is an event that the media server has sent. The actor then asks the media server who is in the room. If
 	// the media server does not answer, the actor relies on the reports. The answer to VoiceReport is *Done.
@@ -76,6 +97,10 @@ type (
 	RemoveFromCall struct {
 		User UserID `json:"u"`
 	}
+	// ReserveSeat lets a user whom a moderator moves join within the next seconds, even if the call is full.
+	ReserveSeat struct {
+		User UserID `json:"u"`
+	}
 	// LeaveCalls is a message of a user actor to itself: remove the user from all calls.
 	LeaveCalls struct {
 		OnlyOfEndedLogins bool `json:"e"` // the user stays in calls that were joined with a login that is still valid
@@ -90,7 +115,8 @@ type (
 	}
 	// VoiceNode answers AskVoiceNode.
 	VoiceNode struct {
-		ID string `json:"i"` // of the node
+		ID      string     `json:"i"`           // of the node
+		Refused *ActionSet `json:"r,omitempty"` // see VoiceGrant.Refused; nil: not known
 	}
 	// CheckVoice asks a channel or direct message group which users may be in its call. The answer
 	// is *VoiceAllowed. Afterwards the channel or group sends VoiceHint when permissions change.
@@ -100,8 +126,11 @@ type (
 	}
 	// VoiceAllowed answers CheckVoice.
 	VoiceAllowed struct {
-		Users   []UserID    `json:"u"`
-		Blocked []ActionSet `json:"b"` // for each of Users, as in VoiceGrant; empty if nothing is blocked
+		Users     []UserID    `json:"u"`
+		Blocked   []ActionSet `json:"b"`           // for each of Users, as in VoiceGrant; empty if nothing is blocked
+		Audience  []UserID    `json:"a,omitempty"` // those of Users who could speak if a moderator invited them
+		Movers    []UserID    `json:"m,omitempty"` // those of Users who may exceed UserLimit
+		UserLimit int         `json:"l,omitempty"` // 0: none
 	}
 	// AskMediaServerAddress asks a node for the address of its media server. The answer is *MediaServerAddress.
 	AskMediaServerAddress struct {

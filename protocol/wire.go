@@ -132,6 +132,7 @@ var wireTypes = typesOf(map[string]any{
 	"setMappedRole":       SetMappedRole{},
 	"setBotToken":         SetBotToken{},
 	"setDeafened":         SetDeafened{},
+	"reserveSeat":         ReserveSeat{},
 	"setMemberMuted":      SetMemberMuted{},
 	"setVoiceMuted":       SetVoiceMuted{},
 	"startDrain":          StartDrain{},

@@ -159,7 +159,7 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 }
 
 // accessChanged drops outdated permissions and stores new settings. The reply acknowledges the change to the community.
-func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
+func (s *State) accessChanged(t turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
 	if m.Settings != nil && !s.settings.NotFound { // a deleted channel stays deleted
 		s.settings = *m.Settings
@@ -167,11 +167,15 @@ func (s *State) accessChanged(_ turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	if m.Deleted {
 		s.markDeleted()
 	}
+	return s.replyWhenEnforced(t)
+}
+
+// replyWhenEnforced replies when the voice room has checked the participants. If it fails, its next reconciliation does that.
+func (s *State) replyWhenEnforced(turn.Turn) (turn.Outcome, error) {
 	done := turn.Outcome{Reply: &protocol.Done{}}
 	if !s.call.MayBeRunning {
 		return done, nil
 	}
-	// The voice room answers when it has checked the participants. If it fails, its next reconciliation does that.
 	hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
 	check := turn.Ask{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint, Timeout: callCheckTimeout}
 	return turn.AskThen([]turn.Ask{check}, done), nil

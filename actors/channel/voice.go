@@ -16,8 +16,6 @@ const (
 	maxTrackIDLength   = 64               // bytes; the ids of the media server are shorter
 )
 
-var errNoVoice = protocol.BadRequest(protocol.ReasonNotVoiceChannel, "This is not a voice channel")
-
 // registerVoice registers the handlers for calls. A client reports that its user has joined the call, has left it, or is
 // still in it (VoiceRefresh over HTTP, VoicePulse over a socket). The handlers pass each report to the voice room as a
 // VoiceHint, which the voice room verifies with the media server.
@@ -51,6 +49,8 @@ func registerVoice(k *turn.Kind[State]) {
 			s.successReply(fmt.Sprintf("Deafen state updated to %t", req.IsDeafened)))
 	})
 	turn.On(k, protocol.VoiceMute, (*State).muteVoice)
+	turn.On(k, protocol.VoiceRaiseHand, (*State).raiseHand)
+	turn.On(k, protocol.VoiceSetSpeaker, (*State).setSpeaker)
 	turn.OnMessage(k, (*State).checkVoice)
 }
 
@@ -67,7 +67,7 @@ func (s *State) checkVoiceChannel() error {
 		return err
 	}
 	if !s.settings.Voice {
-		return errNoVoice
+		return protocol.ErrNotVoiceChannel
 	}
 	return nil
 }
@@ -100,13 +100,21 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 	isInstanceOwner := func(u protocol.UserID) bool { return slices.Contains(request.Owners, u) }
 	ordinaryUsers := slices.DeleteFunc(slices.Clone(request.Users), isInstanceOwner)
 	return s.withAccess(t, ordinaryUsers, func(t turn.Turn) (turn.Outcome, error) { // runs once their permissions are cached
-		allowed := &protocol.VoiceAllowed{}
+		allowed := &protocol.VoiceAllowed{UserLimit: s.settings.UserLimit}
 		if s.settings.NotFound || !s.settings.Voice { // a deleted channel or a text channel: nobody is allowed
 			return turn.Outcome{Reply: allowed}, nil
 		}
 		for _, u := range request.Users {
-			if c := (protocol.Caller{UserID: u, Owner: isInstanceOwner(u)}); s.ActionsOf(c).Has(protocol.ActionJoinChannel) {
-				allowed.Users, allowed.Blocked = append(allowed.Users, u), append(allowed.Blocked, s.blockedInCall(c, t.Now))
+			c := protocol.Caller{UserID: u, Owner: isInstanceOwner(u)}
+			if !s.ActionsOf(c).Has(protocol.ActionJoinChannel) {
+				continue
+			}
+			allowed.Users, allowed.Blocked = append(allowed.Users, u), append(allowed.Blocked, s.blockedInCall(c, t.Now))
+			if s.isAudience(c, t.Now) {
+				allowed.Audience = append(allowed.Audience, u)
+			}
+			if s.ActionsOf(c).Has(protocol.ActionMoveParticipant) {
+				allowed.Movers = append(allowed.Movers, u)
 			}
 		}
 		return turn.Outcome{Reply: allowed}, nil
@@ -115,11 +123,10 @@ func (s *State) checkVoice(t turn.Turn, request *protocol.CheckVoice) (turn.Outc
 
 // blockedInCall returns what the media server must refuse a user whose permissions are cached.
 func (s *State) blockedInCall(c protocol.Caller, now protocol.Instant) protocol.ActionSet {
-	publishing := protocol.NewActionSet(protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare)
 	if a := s.access.users[c.UserID]; a != nil && !c.Owner && a.TimeoutUntil > now {
-		return publishing
+		return protocol.PublishingActions
 	}
-	return publishing.Without(s.ActionsOf(c))
+	return protocol.PublishingActions.Without(s.ActionsOf(c))
 }
 
 // startReplay starts recording the caller's screen share in this channel. Each user has an actor for that (KindReplay).

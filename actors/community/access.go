@@ -59,7 +59,7 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 func (s *State) channelSettings(c protocol.Channel) *protocol.ChannelSettings {
 	return &protocol.ChannelSettings{
 		Community: s.id, Slowmode: c.SlowmodeSeconds, Private: c.IsPrivate, Voice: c.Type == protocol.ChannelVoice,
-		Archived: c.ArchivedAt != nil, Forum: withoutGuidelines(c.Forum), HasBots: s.hasBots(),
+		Archived: c.ArchivedAt != nil, Forum: withoutGuidelines(c.Forum), HasBots: s.hasBots(), UserLimit: c.UserLimit,
 	}
 }
 

@@ -40,8 +40,11 @@ func (s *State) addChannel(t turn.Turn, req protocol.CreateChannel, forum *proto
 	}
 	c, moved := s.placeNewChannel(protocol.Channel{
 		ID: req.ID, Name: req.Name, CommunityID: s.id, CreatedAt: t.Now, Type: req.Type, IsPrivate: req.IsPrivate,
-		CategoryID: req.CategoryID, Topic: nilIfEmpty(req.Topic), Forum: forum,
+		CategoryID: req.CategoryID, Topic: nilIfEmpty(req.Topic), Forum: forum, UserLimit: protocol.ValueOr(req.UserLimit, 0),
 	})
+	if c.UserLimit > 0 && c.Type != protocol.ChannelVoice {
+		return turn.Outcome{}, protocol.ErrNotVoiceChannel
+	}
 	if req.SlowmodeSeconds != nil {
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
 	}
@@ -176,6 +179,10 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	updated.SlowmodeSeconds = protocol.ValueOr(req.SlowmodeSeconds, updated.SlowmodeSeconds)
 	updated.IsPrivate = protocol.ValueOr(req.IsPrivate, updated.IsPrivate)
 	updated.Topic = nilIfEmpty(req.Topic.Or(old.Topic))
+	updated.UserLimit = protocol.ValueOr(req.UserLimit, updated.UserLimit)
+	if updated.UserLimit > 0 && updated.Type != protocol.ChannelVoice {
+		return turn.Outcome{}, protocol.ErrNotVoiceChannel
+	}
 	switch {
 	case req.Archived == nil:
 	case *req.Archived:
@@ -224,8 +231,8 @@ func (s *State) channelUpdated(
 	if archivingChanged {
 		events = append(events, s.permissionsUpdatedEvent(updated.ID).To(events[0].Topics...))
 	}
-	// The channel's actor caches the slow mode and what users may do, which archiving changes.
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds || archivingChanged {
+	// The channel's actor caches the slow mode, the user limit, and what users may do, which archiving changes.
+	if updated.SlowmodeSeconds != old.SlowmodeSeconds || updated.UserLimit != old.UserLimit || archivingChanged {
 		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, events...)
 	}

@@ -150,6 +150,12 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationMutes, grantWithCurrentTime[protocol.ListMemberMutes])
 	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).setMemberMuted, turn.Structural, turn.NeedsAcknowledgement) // from channel actors
+	turn.On(k, protocol.ModerationMute, (*State).muteMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationDeafen, (*State).deafenMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationUndeafen, (*State).undeafenMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationDeafened, grantWithCurrentTime[protocol.ListDeafenedMembers])
+	turn.On(k, protocol.VoiceMove, (*State).moveParticipant)
+	turn.On(k, protocol.VoiceDisconnect, (*State).disconnectParticipant)
 
 	turn.On(k, protocol.MemberRecordGet, grantWithCurrentTime[protocol.GetMemberRecord])
 	turn.On(k, protocol.MemberNoteCreate, (*State).addMemberNote, turn.Structural)

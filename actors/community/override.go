@@ -167,7 +167,7 @@ func (s *State) setOverrides(t turn.Turn, req protocol.SetOverrides) (turn.Outco
 	}
 	next = s.spareAdminsAndBot(t.Caller, s.overridesOf(c.ID), next)
 	change, err := s.planOverrides(t.Caller, s.overridesOf(c.ID), next, req.KeepAccess)
-	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, req.Preset, s.isLikeCategory(c, next)
+	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(req.Preset), s.isLikeCategory(c, next)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -270,12 +270,19 @@ func (s *State) planNewChannel(caller protocol.Caller, c protocol.Channel, req p
 	}
 	next = s.spareAdminsAndBot(caller, nil, next)
 	change, err := s.planOverrides(caller, nil, next, false /* keepAccess */)
-	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, preset, s.isLikeCategory(c, next)
+	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(preset), s.isLikeCategory(c, next)
 	return change, err
 }
 
+func labelOf(preset string) string {
+	if preset == protocol.PresetStage {
+		return protocol.PresetCustom
+	}
+	return preset
+}
+
 // requestedOverrides returns the overrides of a request. Without a list, they are those of the preset, which spare the
-// roles at and above the caller's rank. A preset about writing keeps who sees the channel by the current overrides.
+// roles at and above the caller's rank. A preset about writing or speaking keeps who sees the channel.
 func (s *State) requestedOverrides(
 	caller protocol.Caller, current *rules.Overrides, preset string, list *[]protocol.Override,
 ) (*rules.Overrides, error) {
@@ -286,7 +293,7 @@ func (s *State) requestedOverrides(
 		return r.SelfAssignable || s.roster.order.IsAbove(s.callerStanding(caller), r)
 	})
 	next := rules.NewOverrides(rules.PresetOverrides(preset, s.roles, exempt...))
-	if preset == protocol.PresetReadOnly || preset == protocol.PresetAnnouncement {
+	if preset == protocol.PresetReadOnly || preset == protocol.PresetAnnouncement || preset == protocol.PresetStage {
 		return next.WithViewOf(current), nil
 	}
 	return next, nil

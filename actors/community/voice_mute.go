@@ -10,36 +10,71 @@ import (
 )
 
 var (
-	errMuteRank      = protocol.Forbidden(protocol.ReasonOutranked, "Cannot mute or unmute a user with equal or higher role")
+	errMuteRank      = protocol.Forbidden(protocol.ReasonOutranked, "Cannot mute or deafen a user with equal or higher role")
 	errMuteUnchanged = protocol.Conflict(protocol.ReasonConflict, "The mute is already as requested")
 )
 
-func (s *State) unmuteMember(t turn.Turn, req protocol.UnmuteMember) (turn.Outcome, error) {
-	return s.setMemberMuted(t, &protocol.SetMemberMuted{Moderator: t.Caller, User: req.UserID})
+// voiceSanction is a change of whether a member is muted, or deafened.
+type voiceSanction struct {
+	user   protocol.UserID
+	deafen bool
+	lift   bool
 }
 
-// setMemberMuted stores a voice mute or its end. Voice rooms read mutes from Postgres, which they do at once when their
-// channel's permissions change. A repeated request succeeds without a second entry in the log.
+func (s *State) muteMember(t turn.Turn, req protocol.MuteMember) (turn.Outcome, error) {
+	return s.changeVoiceSanction(t, voiceSanction{user: req.UserID})
+}
+
+func (s *State) unmuteMember(t turn.Turn, req protocol.UnmuteMember) (turn.Outcome, error) {
+	return s.changeVoiceSanction(t, voiceSanction{user: req.UserID, lift: true})
+}
+
+func (s *State) deafenMember(t turn.Turn, req protocol.DeafenMember) (turn.Outcome, error) {
+	return s.changeVoiceSanction(t, voiceSanction{user: req.UserID, deafen: true})
+}
+
+func (s *State) undeafenMember(t turn.Turn, req protocol.UndeafenMember) (turn.Outcome, error) {
+	return s.changeVoiceSanction(t, voiceSanction{user: req.UserID, deafen: true, lift: true})
+}
+
+// setMemberMuted handles the message of a channel, which has neither a caller nor an audit record of its own.
 func (s *State) setMemberMuted(t turn.Turn, m *protocol.SetMemberMuted) (turn.Outcome, error) {
-	if !s.outranks(m.Moderator, m.User) {
+	t.Caller, t.Audit = m.Moderator, protocol.NewAuditRecord(protocol.ModerationUnmute.Name, m.Moderator)
+	t.Audit.Community, t.Audit.User, t.Audit.Subject = s.id, m.User, protocol.AuditMember
+	if m.Mute {
+		t.Audit.Kind = protocol.VoiceMute.Name
+	}
+	return s.changeVoiceSanction(t, voiceSanction{user: m.User, lift: !m.Mute})
+}
+
+// changeVoiceSanction stores a change. Voice rooms read sanctions from Postgres, which they do at once when their
+// channel's permissions change. A repeated request succeeds without a second entry in the log.
+func (s *State) changeVoiceSanction(t turn.Turn, change voiceSanction) (turn.Outcome, error) {
+	if !s.outranks(t.Caller, change.user) {
 		return turn.Outcome{}, errMuteRank
 	}
-	t.Caller = m.Moderator
-	entry, store := s.logEntry(t, m.User, protocol.LogRemoveTimeout, nil /* reason */), s.db.UnmuteMember
-	record := protocol.NewAuditRecord(protocol.ModerationUnmute.Name, m.Moderator) // a channel's message has none of its own
-	record.Community, record.User, record.Subject = s.id, m.User, protocol.AuditMember
-	if m.Mute {
-		record.Kind = protocol.VoiceMute.Name
-		entry.Action, entry.ErrIfOwner, store = protocol.LogTimeout, errMuteRank, s.db.MuteMember
+	entry, store := s.logEntry(t, change.user, protocol.LogRemoveTimeout, nil /* reason */), s.db.LiftVoiceSanction
+	if !change.lift {
+		if !s.roster.has(change.user) {
+			return s.refuseToModerateNonMember(change.user, errMuteRank)
+		}
+		entry.Action, entry.ErrIfOwner, store = protocol.LogTimeout, errMuteRank, s.db.ImposeVoiceSanction
 	}
-	entry.Metadata, entry.ErrIfUnchanged = protocol.LogDetails{VoiceMute: true}.JSON(), errMuteUnchanged
+	kind := persistence.VoiceMutes
+	if change.deafen {
+		kind = persistence.VoiceDeafens
+	}
+	entry.Metadata, entry.ErrIfUnchanged = protocol.LogDetails{VoiceMute: true, Deafen: change.deafen}.JSON(), errMuteUnchanged
 	return turn.Await(func(ctx context.Context) error {
-		if err := store(persistence.WithAudit(ctx, record), t.Lease, entry); !errors.Is(err, errMuteUnchanged) {
+		if t.Audit != nil {
+			ctx = persistence.WithAudit(ctx, t.Audit)
+		}
+		if err := store(ctx, t.Lease, kind, entry); !errors.Is(err, errMuteUnchanged) {
 			return err
 		}
 		return nil
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		success := turn.Outcome{Reply: moderationReply("Voice mute updated successfully")}
-		return s.invalidateAccess(t, []protocol.UserID{m.User}, replyIfAcknowledged(success))
+		return s.invalidateAccess(t, []protocol.UserID{change.user}, replyIfAcknowledged(success))
 	})
 }

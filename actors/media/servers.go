@@ -204,7 +204,7 @@ func (s *Servers) SignalURL() string {
 func (s *Servers) Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error) {
 	return s.OwnServer().Sign(sfu.Token{
 		Identity: identity, Name: name, Room: room, Ticket: grant.Ticket.String(), Expires: expires,
-		Blocked: protocol.BlockedSources(grant.Blocked, grant.Muted),
+		Blocked: grant.Refused(),
 	})
 }
 
@@ -232,6 +232,7 @@ func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, err
 	if err != nil {
 		return "", err
 	}
+	token.Blocked = protocol.ValueOr(voiceNode.Refused, token.Blocked)
 	return s.apiURL(ctx, voiceNode.ID, false /* stayIdle */)
 }
 

@@ -240,6 +240,7 @@ var deniedByPreset = map[string]protocol.ActionSet{
 	protocol.PresetReadOnly:     protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionAttachFiles, protocol.ActionCreateReaction),
 	protocol.PresetAnnouncement: protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionAttachFiles),
 	protocol.PresetModsOnly:     protocol.NewActionSet(protocol.ActionReadChannel),
+	protocol.PresetStage:        speaking,
 }
 
 // WithViewOf returns overrides that show and hide the channel as other does. o must not name seeing the channel.

@@ -12,6 +12,7 @@ import (
 func init() {
 	afterActor(protocol.ModerationBan, (*Service).afterBan)
 	afterActor(protocol.ModerationMutes, (*Service).listMemberMutes)
+	afterActor(protocol.ModerationDeafened, (*Service).listDeafenedMembers)
 	afterActor(protocol.ModerationBans, (*Service).listBans)
 	afterActor(protocol.ModerationGetBan, (*Service).getBan)
 	afterActor(protocol.ModerationTimeouts, (*Service).listTimeouts)
@@ -38,7 +39,13 @@ func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCl
 
 func (s *Service) listMemberMutes(c command[protocol.ListMemberMutes], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {
 	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.MemberMute, error) {
-		return s.cfg.DB.MemberMutes(c, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
+		return s.cfg.DB.VoiceSanctions(c, persistence.VoiceMutes, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
+	})
+}
+
+func (s *Service) listDeafenedMembers(c command[protocol.ListDeafenedMembers], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {
+	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.MemberMute, error) {
+		return s.cfg.DB.VoiceSanctions(c, persistence.VoiceDeafens, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
 	})
 }
 

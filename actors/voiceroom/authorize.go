@@ -14,6 +14,32 @@ import (
 type allowedUser struct {
 	persistence.VoiceProfile
 	blocked protocol.ActionSet // see protocol.VoiceGrant
+	limit   int                // the user limit, if it applies to this user; 0: none
+}
+
+// newAllowedUser combines what Postgres and the channel know about the user answer.Users[i].
+func newAllowedUser(p persistence.VoiceProfile, answer *protocol.VoiceAllowed, i int) allowedUser {
+	u := allowedUser{VoiceProfile: p}
+	if i < len(answer.Blocked) {
+		u.blocked = answer.Blocked[i]
+	}
+	if !slices.Contains(answer.Movers, p.User.ID) {
+		u.limit = answer.UserLimit
+	}
+	if slices.Contains(answer.Audience, p.User.ID) {
+		u.User.IsAudience = !p.User.IsInvitedToSpeak
+	} else {
+		u.User.VoiceStanding = protocol.VoiceStanding{IsServerDeafened: p.User.IsServerDeafened}
+	}
+	return u
+}
+
+// grantFor returns what a user may do in the call, without a ticket.
+func (s *State) grantFor(u allowedUser, now protocol.Instant) *protocol.VoiceGrant {
+	return &protocol.VoiceGrant{
+		Blocked: u.blocked, Muted: s.muted[u.User.ID] || u.SilencedUntil > now,
+		Deafened: u.User.IsServerDeafened, Invited: u.User.IsInvitedToSpeak,
+	}
 }
 
 // authorize returns the profiles of those users who may be in the call. Postgres knows the valid accounts and tickets,
@@ -41,10 +67,8 @@ func (s *State) authorize(ctx context.Context, users []protocol.UserID,
 	}
 	var list []allowedUser
 	for _, p := range profiles {
-		if i := slices.Index(allowed.Users, p.User.ID); i >= len(allowed.Blocked) {
-			list = append(list, allowedUser{VoiceProfile: p})
-		} else if i >= 0 {
-			list = append(list, allowedUser{p, allowed.Blocked[i]})
+		if i := slices.Index(allowed.Users, p.User.ID); i >= 0 {
+			list = append(list, newAllowedUser(p, allowed, i))
 		}
 	}
 	return list, nil

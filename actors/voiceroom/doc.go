@@ -34,9 +34,12 @@
 // A token for the media server is valid for hours. So every reconciliation checks the rights and tickets of all
 // participants, and removes participants who lost access. When a login ends, its tickets become invalid.
 //
-// The media server blocks the microphones of users who are timed out or muted by a moderator. Both belong to the
-// community, and each reconciliation reads them. Mutes that end with the call (SetVoiceMuted) are for clusters in which
-// some nodes run an older release.
+// Each reconciliation also reads timeouts, mutes, deafened members, raised hands and invitations to speak, and has the
+// media server refuse what protocol.VoiceGrant.Refused says. Mutes that end with the call (SetVoiceMuted) are for
+// clusters in which some nodes run an older release.
+//
+// The user limit counts seats (seat.go). A seat is held for Config.SeatTime for a user who connects, is moved here, or
+// has lost the connection. A token alone holds none.
 //
 // # Concurrency
 //

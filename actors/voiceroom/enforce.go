@@ -1,9 +1,12 @@
 package voiceroom
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // enforceNow replies when the media server enforces the current permissions. A reconciliation does that, unless one is
@@ -37,4 +40,23 @@ func (r *reconciliation) enforceOnly(ctx context.Context) {
 	if allowed, err := r.authorize(ctx, users); err == nil {
 		r.enforceAll(ctx, users, allowed)
 	}
+}
+
+// isExtraConnection reports whether an identity is "<user>#<name>". LiveKit lets any token open such further connections
+// for publishing. They would escape moderation.
+func isExtraConnection(identity string) bool {
+	user, _, hasName := strings.Cut(identity, "#")
+	_, err := protocol.ParseID[protocol.UserID](user)
+	return hasName && err == nil
+}
+
+func (r *reconciliation) removeExtras(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
+	defer cancel()
+	for _, identity := range r.extras {
+		if err := r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), identity); err != nil {
+			return err
+		}
+	}
+	return nil
 }

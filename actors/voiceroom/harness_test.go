@@ -37,6 +37,8 @@ type world struct {
 	mu           sync.Mutex
 	participants map[string][]protocol.VoiceParticipant // of the media server, by room
 	blocked      []protocol.ActionSet                   // what the channel answers
+	userLimit    int                                    // likewise
+	audience     []protocol.UserID                      // likewise
 	media        mediaServer
 	nodeLeft     bool // the node of the media server has left the cluster
 
@@ -148,7 +150,7 @@ func (w *world) allowingKind(kind protocol.Kind) cluster.Kind {
 			if m, ok := ctx.Message().(*protocol.CheckVoice); ok {
 				w.mu.Lock()
 				defer w.mu.Unlock()
-				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked})
+				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked, UserLimit: w.userLimit, Audience: w.audience})
 			}
 		})
 	}}

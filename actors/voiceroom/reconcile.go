@@ -42,6 +42,7 @@ type reconciliation struct {
 
 	listed  map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
 	blocked map[protocol.UserID]protocol.ActionSet        // what each user may not publish, by permissions or because of a mute
+	extras  []string                                      // the identities for which isExtraConnection is true
 
 	// Result: the users in the call, in the order of joining, and their properties.
 	users        []protocol.VoiceUser
@@ -86,7 +87,7 @@ func (s *State) snapshot() State {
 	c := *s
 	c.users = slices.Clone(s.users)
 	c.connections, c.leaving, c.deafened = maps.Clone(s.connections), maps.Clone(s.leaving), maps.Clone(s.deafened)
-	c.muted, c.timeouts = maps.Clone(s.muted), maps.Clone(s.timeouts)
+	c.muted, c.timeouts, c.seats = maps.Clone(s.muted), maps.Clone(s.timeouts), maps.Clone(s.seats)
 	c.claims, c.missingSince = maps.Clone(s.claims), maps.Clone(s.missingSince)
 	return c
 }
@@ -143,6 +144,9 @@ func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (use
 	for _, p := range participants {
 		parsed, err := protocol.ParseID[protocol.UserID](p.Identity)
 		if err != nil { // not a user of this server
+			if isExtraConnection(p.Identity) {
+				r.extras = append(r.extras, p.Identity)
+			}
 			continue
 		}
 		id := parsed
@@ -172,10 +176,12 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 	list, err := r.room.authorize(ctx, users, tickets)
 	allowed := map[protocol.UserID]protocol.VoiceUser{}
 	r.blocked = map[protocol.UserID]protocol.ActionSet{}
-	for _, p := range list {
+	for _, p := range r.withinLimit(list) {
 		r.room.timeouts[p.User.ID] = p.SilencedUntil
-		r.blocked[p.User.ID] = protocol.BlockedSources(p.blocked, r.room.isMuted(p.User.ID, r.startedAt))
-		if !slices.Contains(r.toRemove, p.User.ID) {
+		r.blocked[p.User.ID] = r.room.grantFor(p, r.startedAt).Refused()
+		disguised := r.listed[p.User.ID].Disguised // the media server checks only the source that a track claims
+		evades := disguised.Without(r.blocked[p.User.ID]) != disguised
+		if !evades && !slices.Contains(r.toRemove, p.User.ID) {
 			allowed[p.User.ID] = p.User
 		}
 	}
@@ -206,7 +212,7 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 			r.notRemoved = append(r.notRemoved, users[i])
 		}
 	}
-	r.enforceErr = errors.Join(errs...)
+	r.enforceErr = errors.Join(append(errs, r.removeExtras(ctx))...)
 }
 
 // enforce corrects what a user who stays may publish, or removes a user who does not.
@@ -280,10 +286,10 @@ func (r *reconciliation) isStillShown(missingSince protocol.Instant) bool {
 }
 
 func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (err error) {
-	if len(r.users) == 0 && len(r.room.users) == 0 { // the call was empty and still is
+	if len(r.users) == 0 && len(r.room.users) == 0 && len(r.room.seats) == 0 { // the call was empty and still is
 		return nil
 	}
-	r.otherCalls, err = r.room.db.StoreVoiceMembers(ctx, r.room.id, r.users, joined)
+	r.otherCalls, err = r.room.db.StoreVoiceMembers(ctx, r.room.id, r.users, joined, r.room.expected(r.startedAt)...)
 	return err
 }
 
@@ -299,6 +305,7 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 	users := s.users
 	if completed.err == nil { // otherwise nothing changes: an outage of Postgres must not end calls
 		users = s.applyResult(t, completed)
+		s.updateSeats(users, t.Now)
 	}
 	out := s.publish(users)
 	for _, other := range completed.otherCalls {

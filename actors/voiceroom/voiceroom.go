@@ -9,7 +9,7 @@ import (
 
 // assignNode ensures that s.node names a node with a usable media server. If it does not yet, this node takes the room.
 // prepare runs first, on another goroutine, and can fail the request. buildReply runs last and returns the reply.
-func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func() any) (turn.Outcome, error) {
+func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, buildReply func(turn.Turn) (any, error)) (turn.Outcome, error) {
 	if s.place.IsZero() { // the room belongs to no channel or group
 		return turn.Outcome{}, protocol.ErrForbidden
 	}
@@ -28,41 +28,59 @@ func (s *State) assignNode(t turn.Turn, prepare func(context.Context) error, bui
 			s.node = t.Node
 		}
 		nextReconciliation := s.schedule(t.Now, s.cfg.ReconcileInterval)
-		return turn.Outcome{Reply: buildReply(), Timers: nextReconciliation}, nil
+		reply, err := buildReply(t)
+		return turn.Outcome{Reply: reply, Timers: nextReconciliation}, err
 	})
 }
 
 // prepareToken creates a ticket and assigns the room to a media server. The caller makes the user's token from the reply.
 func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Outcome, error) {
 	var ticket protocol.AnyID
-	timedOut := false
-	readTicketAndTimeout := func(ctx context.Context) (err error) {
+	var allowed []allowedUser
+	return s.assignNode(t, func(ctx context.Context) (err error) {
 		if ticket, err = s.db.VoiceTicket(ctx, m.User, s.id, m.Session, t.Now); err != nil {
 			return err
 		}
-		users, err := s.db.VoiceUsers(ctx, s.id, []protocol.UserID{m.User}, nil /* check no tickets */)
-		timedOut = len(users) > 0 && users[0].SilencedUntil > t.Now // there is no user if the account was just deleted
+		allowed, err = s.authorize(ctx, []protocol.UserID{m.User}, nil /* check no tickets */)
 		return err
-	}
-	buildGrant := func() any { return &protocol.VoiceGrant{Muted: s.muted[m.User] || timedOut, Ticket: ticket} }
-	return s.assignNode(t, readTicketAndTimeout, buildGrant)
+	}, func(t turn.Turn) (any, error) {
+		switch {
+		case len(allowed) == 0:
+			return nil, protocol.ErrForbidden
+		case !s.seated(t.Now).admits(allowed[0]):
+			return nil, errFull
+		}
+		grant := s.grantFor(allowed[0], t.Now)
+		grant.Ticket = ticket
+		return grant, nil
+	})
 }
 
 // findNode replies with the node whose media server has the room. If the message names a connecting user, that user needs a
-// valid ticket and the right to join. If the check itself fails, the user is let in, and the next reconciliation checks again.
+// valid ticket, a seat and the right to join. If the check itself fails, the user is let in, and the next reconciliation checks again.
 func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, error) {
-	return s.assignNode(t, func(ctx context.Context) error {
+	var allowed []allowedUser
+	return s.assignNode(t, func(ctx context.Context) (err error) {
 		if m.User.IsZero() { // a recording is about to start
 			return nil
 		}
 		ctx, cancel := context.WithTimeout(ctx, participantTimeout)
 		defer cancel()
-		allowed, err := s.authorize(ctx, []protocol.UserID{m.User}, []protocol.AnyID{parseTicket(m.Ticket)})
+		allowed, err = s.authorize(ctx, []protocol.UserID{m.User}, []protocol.AnyID{parseTicket(m.Ticket)})
 		if err == nil && len(allowed) == 0 {
 			return protocol.ErrForbidden
 		}
 		return nil
-	}, func() any { return &protocol.VoiceNode{ID: s.node} })
+	}, func(t turn.Turn) (any, error) {
+		switch {
+		case len(allowed) == 0:
+			return &protocol.VoiceNode{ID: s.node}, nil
+		case !s.seated(t.Now).admits(allowed[0]):
+			return nil, protocol.ErrForbidden
+		}
+		s.holdSeat(m.User, t.Now)
+		return &protocol.VoiceNode{ID: s.node, Refused: new(s.grantFor(allowed[0], t.Now).Refused())}, nil
+	})
 }
 
 // handleHint reacts to a hint with a reconciliation. It starts one at once if the user has left, or if permissions have
@@ -70,10 +88,14 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
 	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection
 	if hint.HasLeft {
+		delete(s.seats, hint.User)
 		if _, claimed := s.claims[hint.User]; !connected && !claimed { // the user was not in the call
 			return turn.Outcome{}, nil
 		}
 		s.markLeaving(t, hint.User) // hides the user for Config.LeaveTime
+		if hint.Await {
+			return s.enforceNow(t), nil
+		}
 		return s.reconcile(t), nil
 	}
 	if hint.HasJoined && s.isUnconfirmed(hint.User) { // the client says it has joined, but the media server does not
@@ -94,6 +116,7 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 
 // removeUser shows a user as left. The reconciliation that it starts removes the user's participant.
 func (s *State) removeUser(t turn.Turn, m *protocol.RemoveFromCall) (turn.Outcome, error) {
+	delete(s.seats, m.User)
 	s.markLeaving(t, m.User)
 	return s.reconcile(t, m.User /* to disconnect */), nil
 }

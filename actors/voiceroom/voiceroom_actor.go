@@ -47,6 +47,7 @@ type Config struct {
 	OutageTolerance   time.Duration // how long users are shown while the media server does not answer; default 20 s
 	ReconnectTime     time.Duration // how long participants may take to reconnect after an outage of the media server; default 10 s
 	LeaveTime         time.Duration // how long a connection is ignored after its user said that they left; default 5 s
+	SeatTime          time.Duration // how long a seat is held for a user who connects or reconnects; default 15 s
 	EmptyTime         time.Duration // how long a call without users lasts; default 60 s
 }
 
@@ -60,6 +61,7 @@ func (c *Config) setDefaults() {
 	c.OutageTolerance = cmp.Or(c.OutageTolerance, 20*time.Second)
 	c.ReconnectTime = cmp.Or(c.ReconnectTime, 10*time.Second)
 	c.LeaveTime = cmp.Or(c.LeaveTime, 5*time.Second)
+	c.SeatTime = cmp.Or(c.SeatTime, 15*time.Second)
 	c.EmptyTime = cmp.Or(c.EmptyTime, time.Minute)
 }
 
@@ -82,6 +84,7 @@ type State struct {
 
 	claims       map[protocol.UserID]claim
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
+	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
 	reconciling bool              // a reconciliation is in progress
 	repeat      bool              // another reconciliation must follow soon
@@ -121,6 +124,7 @@ func New(cfg Config) *turn.Kind[State] {
 	turn.OnMessage(k, (*State).setDeafened)
 	turn.OnMessage(k, (*State).setMuted, turn.Structural)
 	turn.OnMessage(k, (*State).removeUser)
+	turn.OnMessage(k, (*State).reserveSeat)
 	turn.OnMessage(k, (*State).endCall, turn.Structural)
 	turn.OnMessage(k, (*State).findNode, turn.Structural)
 	return k
@@ -131,6 +135,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		cfg: cfg, db: env.DB, ask: env.Node.Ask,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
+		seats: map[protocol.UserID]protocol.Instant{},
 	}
 	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {

@@ -42,7 +42,7 @@ var auditCounterparts = []auditCounterpart{
 // auditKeys has Discord's names of the fields whose values need no translation.
 var auditKeys = map[string]string{
 	"name": "name", "description": "description", "topic": "topic", "slowModeSeconds": "rate_limit_per_user",
-	"hoist": "hoist", "mentionable": "mentionable",
+	"hoist": "hoist", "mentionable": "mentionable", "userLimit": "user_limit",
 }
 
 // settingEntries returns the entries of auditCounterparts that a query selects, and adds their users to a map.

@@ -124,6 +124,8 @@ func (r *request) auditEntries(o *translate.Outline, log []protocol.ModerationEn
 		}
 		switch m := e.TargetMessage; {
 		case entry.Action < discord.AuditMemberUpdate:
+		case details.Deafen:
+			entry.Changes = []discord.AuditChange{{Key: "deaf", NewValue: e.Action == protocol.LogTimeout}}
 		case details.VoiceMute:
 			entry.Changes = []discord.AuditChange{{Key: "mute", NewValue: e.Action == protocol.LogTimeout}}
 		case entry.Action == discord.AuditMemberUpdate:

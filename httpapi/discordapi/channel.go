@@ -69,6 +69,7 @@ type channelRequest struct {
 	Name       string                   `json:"name"`
 	Topic      discord.Optional[string] `json:"topic"`
 	Slowmode   *int                     `json:"rate_limit_per_user"`
+	UserLimit  *int                     `json:"user_limit"`
 	Overwrites *[]discord.Overwrite     `json:"permission_overwrites"`
 	Flags      *int                     `json:"flags"`
 
@@ -140,7 +141,7 @@ func (r *request) addChannel(o *translate.Outline, body *channelRequest, overrid
 	case discord.ChannelText, announcements:
 		fields["topic"] = body.Topic.Value
 	case discord.ChannelVoice:
-		fields["type"] = protocol.ChannelVoice
+		fields["type"], fields["userLimit"] = protocol.ChannelVoice, body.UserLimit
 	case discord.ChannelForum:
 	default:
 		return protocol.AnyID{}, discord.Unsupported("this type of channel")
@@ -252,7 +253,11 @@ func (r *request) updateSettings(c *managedChannel, body *channelRequest) error 
 	case body.Topic.Given:
 		fields["topic"] = body.Topic.Value
 	}
-	if _, hasTopic := fields["topic"]; !hasTopic && body.Name == "" && body.Slowmode == nil {
+	hasLimit := body.UserLimit != nil && c.channel.Type == protocol.ChannelVoice
+	if hasLimit {
+		fields["userLimit"] = body.UserLimit
+	}
+	if _, hasTopic := fields["topic"]; !hasTopic && !hasLimit && body.Name == "" && body.Slowmode == nil {
 		return nil
 	}
 	return channelNaming.use(cmp.Or(body.Name, c.channel.Name), otherChannelNames(c.outline, c.id), func(name string) error {

@@ -46,6 +46,8 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonTooManyRoles:    discord.NewError(http.StatusBadRequest, 30005, "Maximum number of guild roles reached (250)"),
 	protocol.ReasonTooManyEmoji:    discord.NewError(http.StatusBadRequest, 30008, "Maximum number of emojis reached (2000)"),
 	protocol.ReasonTooManyChannels: discord.NewError(http.StatusBadRequest, 30013, "Maximum number of guild channels reached (500)"),
+
+	protocol.ReasonParticipantNotFound: discord.NewError(http.StatusBadRequest, 40032, "Target user is not connected to voice."),
 }
 
 var errorsByStatus = map[int]*discord.Error{

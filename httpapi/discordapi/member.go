@@ -50,14 +50,20 @@ func editMember(r *request) (any, error) {
 		Nick          discord.Optional[string]            `json:"nick"`
 		Roles         *[]discord.Snowflake                `json:"roles"`
 		TimedOutUntil discord.Optional[discord.Time]      `json:"communication_disabled_until"`
-		Mute          discord.Bool                        `json:"mute"`
-		Deaf          discord.Bool                        `json:"deaf"`
+		Mute          *discord.Bool                       `json:"mute"`
+		Deaf          *discord.Bool                       `json:"deaf"`
 		VoiceChannel  discord.Optional[discord.Snowflake] `json:"channel_id"`
 	}
 	user, err := r.member()
 	err = cmp.Or(err, r.read(&body))
-	if err == nil && (bool(body.Mute || body.Deaf) || body.VoiceChannel.Given) {
-		err = discord.Unsupported("voice for bots")
+	if err == nil && body.VoiceChannel.Given { // first, because it is the most likely to fail
+		err = r.moveTo(user, body.VoiceChannel.OrZero())
+	}
+	if err == nil && body.Mute != nil {
+		err = r.setMuted(user, *body.Mute)
+	}
+	if err == nil && body.Deaf != nil {
+		err = r.setDeafened(user, *body.Deaf)
 	}
 	if err == nil && body.TimedOutUntil.Given {
 		err = r.setTimeout(user, protocol.Instant(body.TimedOutUntil.OrZero()))

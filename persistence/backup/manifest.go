@@ -85,8 +85,8 @@ func readManifest(archive io.Reader) (m Manifest, err error) {
 // omittedTables are not backed up. Neither is the job queue, whose tables are in another Postgres schema: the queue
 // schedules its work again after a restore, and nobody wants old push notifications.
 var omittedTables = []string{
-	"schema_migration",                                             // the migrations write it
-	"voice_room", "voice_member", "voice_ticket", "egress_session", // calls and recordings end with their server
+	"schema_migration",                                                           // the migrations write it
+	"voice_room", "voice_member", "voice_hand", "voice_ticket", "egress_session", // calls and recordings end with their server
 	"import_task",    // an import needs the file that was uploaded for it, which is not backed up
 	"outgoing_email", // a restore must not revive links that have been used since
 }

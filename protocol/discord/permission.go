@@ -32,6 +32,7 @@ const (
 	Connect                Permissions = 1 << 20
 	Speak                  Permissions = 1 << 21
 	MuteMembers            Permissions = 1 << 22
+	DeafenMembers          Permissions = 1 << 23
 	MoveMembers            Permissions = 1 << 24
 	UseVAD                 Permissions = 1 << 25
 	ChangeNickname         Permissions = 1 << 26
@@ -94,7 +95,7 @@ var equivalents = []equivalent{
 	{bit: Connect, needs: set(protocol.ActionJoinChannel)},
 	{bit: Speak, implied: UseVAD, needs: set(protocol.ActionSpeak)},
 	{bit: Stream, needs: set(protocol.ActionVideo), with: set(protocol.ActionScreenShare)},
-	{bit: MuteMembers, needs: set(protocol.ActionMuteParticipant)},
+	{bit: MuteMembers, implied: DeafenMembers, needs: set(protocol.ActionMuteParticipant)},
 	{bit: MoveMembers, needs: set(protocol.ActionMoveParticipant)},
 }
 

@@ -15,19 +15,24 @@ import (
 // browsers need only the origin of this server. They send media directly to the UDP or TCP port of the media server.
 //
 // locate returns the API URL of the server that hosts the token's room, or ErrForbidden if the user has lost access.
+// It may update the token's Blocked, so that an old token has no old permissions.
 func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error)) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		token, err := s.Verify(requestToken(r))
-		if err != nil || token.Room == "" {
+		if err != nil || token.Room == "" || r.URL.Query().Has("publish") { // with "publish", LiveKit would change the identity
 			http.Error(w, "invalid token", http.StatusUnauthorized)
 			return
 		}
 		stopCounting := protocol.PeerOf(r.Context()).CountSocket() // counts toward the WebSocket limit of the address
 		defer stopCounting()
+		signedBlocked := token.Blocked
 		apiURL, locateErr := locate(r.Context(), &token)
 		if protocol.HasCode(locateErr, protocol.CodeForbidden) {
 			http.Error(w, "you may not be in this call", http.StatusForbidden)
 			return
+		}
+		if locateErr == nil && token.Blocked != signedBlocked {
+			r, locateErr = s.withToken(r, token)
 		}
 		target, parseErr := url.Parse(apiURL)
 		if err := errors.Join(locateErr, parseErr); err != nil {
@@ -68,4 +73,12 @@ func requestToken(r *http.Request) string {
 		return bearer
 	}
 	return r.URL.Query().Get("access_token")
+}
+
+// withToken returns a copy of a request with another token. LiveKit prefers the header to the query.
+func (s *Server) withToken(r *http.Request, token Token) (*http.Request, error) {
+	signed, err := s.Sign(token)
+	r = r.Clone(r.Context())
+	r.Header.Set("Authorization", "Bearer "+signed)
+	return r, err
 }

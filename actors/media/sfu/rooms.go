@@ -38,7 +38,7 @@ func (s *Server) Participants(ctx context.Context, serverURL, room string) ([]pr
 			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Metadata: p.Metadata,
 			Ticket: p.Attributes[ticketAttribute],             // id of the permission to join, from the participant's token
 			Active: p.State == livekit.ParticipantInfo_ACTIVE, // false: still connecting
-			Muted:  blocked.Has(protocol.ActionSpeak), Blocked: blocked,
+			Muted:  blocked.Has(protocol.ActionSpeak), Blocked: blocked, Disguised: disguisedIn(p.Tracks),
 		})
 	}
 	return people, nil

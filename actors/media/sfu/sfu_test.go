@@ -380,8 +380,8 @@ func (w writer) Write(p []byte) (int, error) {
 func TestTokens(t *testing.T) {
 	t.Parallel()
 	s := start(t, sfu.Config{URL: "wss://voice.example", Key: key, Secret: secret})
-	want := sfu.Token{Identity: "u", Room: "r", Ticket: "t"}
-	signed, err := s.Sign(sfu.Token{Identity: "u", Name: "Ada", Room: "r", Ticket: "t", Expires: time.Now().Add(time.Hour)})
+	want := sfu.Token{Identity: "u", Name: "Ada", Room: "r", Ticket: "t", Expires: time.Unix(time.Now().Unix()+3600, 0)}
+	signed, err := s.Sign(want)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,9 +10,9 @@ import (
 
 // LiveKit's own reading of each permission refuses exactly the blocked sources.
 func TestBlockedSources(t *testing.T) {
-	for bits := range 8 {
+	for bits := range 32 {
 		var blocked protocol.ActionSet
-		for i, a := range []protocol.Action{protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare} {
+		for i, a := range []protocol.Action{protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare, protocol.ActionReadSoundboardSound, protocol.Listening} {
 			if bits&(1<<i) != 0 {
 				blocked = blocked.Union(protocol.NewActionSet(a))
 			}

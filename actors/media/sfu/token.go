@@ -19,7 +19,7 @@ type Token struct {
 	Ticket   string // optional: a random id that Rookery stores for the user's login; it is valid until that login ends
 	Expires  time.Time
 
-	Blocked protocol.ActionSet // what the participant may not publish
+	Blocked protocol.ActionSet // see protocol.VoiceGrant.Refused
 }
 
 type tokenClaims struct {
@@ -39,6 +39,9 @@ func (s *Server) Sign(t Token) (string, error) {
 	} else if len(p.CanPublishSources) > 0 {
 		grant.SetCanPublishSources(p.CanPublishSources)
 	}
+	if t.Blocked.Has(protocol.Listening) {
+		grant.SetCanSubscribe(false)
+	}
 	signed, err := jwt.NewWithClaims(jwt.SigningMethodHS256, tokenClaims{
 		// There is no NotBefore, because the clock of the media server may be behind.
 		RegisteredClaims: jwt.RegisteredClaims{Issuer: s.cfg.Key, Subject: t.Identity, ExpiresAt: jwt.NewNumericDate(t.Expires)},
@@ -53,7 +56,7 @@ func (s *Server) Sign(t Token) (string, error) {
 // ErrToken means that a token was not made by Sign, or that it has expired.
 var ErrToken = errors.New("not a valid LiveKit token")
 
-// Verify returns the identity, the room and the ticket of a token that Sign has made.
+// Verify is the reverse of Sign. It also reads the tokens with which LiveKit replaces those during a call.
 func (s *Server) Verify(token string) (Token, error) {
 	var c tokenClaims
 	parser := jwt.NewParser(jwt.WithValidMethods([]string{"HS256"}), jwt.WithIssuer(s.cfg.Key), jwt.WithExpirationRequired())
@@ -63,5 +66,8 @@ func (s *Server) Verify(token string) (Token, error) {
 	if c.Video == nil {
 		return Token{}, ErrToken
 	}
-	return Token{Identity: c.Subject, Room: c.Video.Room, Ticket: c.Attributes[ticketAttribute]}, nil
+	return Token{
+		Identity: c.Subject, Name: c.Name, Room: c.Video.Room, Ticket: c.Attributes[ticketAttribute], Expires: c.ExpiresAt.Time,
+		Blocked: blockedBy(c.Video.ToPermission()),
+	}, nil
 }

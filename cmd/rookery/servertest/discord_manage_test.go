@@ -171,7 +171,6 @@ func TestDiscordManagesMembers(t *testing.T) {
 		{"manager", "PATCH " + member, `{"communication_disabled_until":null}`, "200; communication_disabled_until="},
 		{"manager", "PATCH " + member, `{"communication_disabled_until":null}`, "200"},
 		{"manager", "POST /api/moderation/timeout/$our_community/$our_witness", `{"durationSeconds":5}`, "200"},
-		{"manager", "PATCH " + member, `{"mute":true}`, "400"},
 		{"manager", "PATCH " + admin, `{"nick":"x"}`, noPermission},
 		{"manager", "PATCH " + admin, `{"communication_disabled_until":"$later"}`, noPermission},
 		{"plain", "PATCH " + member, `{"nick":"x"}`, noPermission},

@@ -161,6 +161,8 @@ func TestVoiceCalls(t *testing.T) {
 			"killed": (*callScene).testKilledParticipant, "tabs": (*callScene).testSecondTab, "direct": (*callScene).testDirectCall,
 			"access": (*callScene).testLostAccess, "muted": (*callScene).testMute, "timeout": (*callScene).testTimeout,
 			"logout": (*callScene).testLogout, "group": (*callScene).testLeftGroup, "unread": (*callScene).testSpeakWithoutRead,
+			"move": (*callScene).testMove, "limit": (*callScene).testUserLimit, "deafen": (*callScene).testDeafen,
+			"sources": (*callScene).testSources, "disguise": (*callScene).testDisguisedAudio, "stage": (*callScene).testStage,
 		} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()

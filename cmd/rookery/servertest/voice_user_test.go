@@ -162,11 +162,16 @@ var opusSilence = []byte{0xf8, 0xff, 0xfe}
 // publishMicrophone publishes silence as the sound of the user's microphone.
 func publishMicrophone(t *testing.T, r *lksdk.Room) (*lksdk.LocalTrackPublication, error) {
 	t.Helper()
+	return publishAudio(t, r, livekit.TrackSource_MICROPHONE)
+}
+
+func publishAudio(t *testing.T, r *lksdk.Room, source livekit.TrackSource) (*lksdk.LocalTrackPublication, error) {
+	t.Helper()
 	track, err := lksdk.NewLocalTrack(webrtc.RTPCodecCapability{MimeType: webrtc.MimeTypeOpus, ClockRate: 48000, Channels: 2})
 	if err != nil {
 		t.Fatal(err)
 	}
-	pub, err := r.LocalParticipant.PublishTrack(track, &lksdk.TrackPublicationOptions{Name: "voice", Source: livekit.TrackSource_MICROPHONE})
+	pub, err := r.LocalParticipant.PublishTrack(track, &lksdk.TrackPublicationOptions{Name: "voice", Source: source})
 	if err != nil {
 		return nil, err
 	}

@@ -52,7 +52,7 @@ func (s *step) presenceChanged(e protocol.UserPresence) error {
 func voiceStateOf(at discord.Location, id discord.Snowflake, u protocol.VoiceUser) discord.VoiceState {
 	return discord.VoiceState{
 		GuildID: at.GuildID, ChannelID: at.ChannelID, UserID: id, SessionID: discord.NewSnowflake(u.JoinedAt, u.ID).String(),
-		Mute: u.IsServerMuted, SelfDeaf: u.IsDeafened,
+		Mute: u.IsServerMuted, Deaf: u.IsServerDeafened, Suppress: u.IsAudience, SelfDeaf: u.IsDeafened,
 	}
 }
 

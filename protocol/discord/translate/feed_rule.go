@@ -106,6 +106,7 @@ var eventRules = map[string]eventRule{
 
 	protocol.EventChannelPermissionsUpdated.Name: {whyNot: "channelUpdated comes with it"},
 	protocol.EventGap.Name:                       {whyNot: "Discord has no event for deletions that it doesn't list"},
+	protocol.EventVoiceMoved.Name:                {whyNot: "bots are in no calls"},
 
 	protocol.EventUpdateMessage.Name:     hasEventForBots,
 	protocol.EventUpdateThreadReply.Name: hasEventForBots,

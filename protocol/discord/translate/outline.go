@@ -183,7 +183,7 @@ func (o *Outline) channel(c protocol.OutlineChannel) discord.Channel {
 		channel.Overwrites = o.withPrivacy(channel.Overwrites, c.MemberIDs)
 	}
 	if c.Type == protocol.ChannelVoice {
-		channel.Type, channel.VoiceChannel = discord.ChannelVoice, &discord.VoiceChannel{Bitrate: 64_000}
+		channel.Type, channel.VoiceChannel = discord.ChannelVoice, &discord.VoiceChannel{Bitrate: 64_000, UserLimit: c.UserLimit}
 	}
 	if c.Forum != nil {
 		o.addForum(&channel, c.Forum)
