@@ -48,7 +48,7 @@ run: go postgres build ## install what is missing, build and start the server on
 	@exec bin/rookery serve
 
 .PHONY: test
-test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox nspawn bots build ## install what is missing and run every test
+test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox nspawn nftables bots build ## install what is missing and run every test
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
 		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
@@ -115,13 +115,16 @@ redis:
 	$(call need,redis-server,/usr/bin/redis-server,redis-server)
 gcc:
 	$(call need,gcc,/usr/bin/gcc,gcc libc6-dev)
-.PHONY: alertmanager ffmpeg nspawn versitygw
+.PHONY: alertmanager ffmpeg nftables nspawn versitygw
 # Debian would start Alertmanager on all addresses, now and after each boot. It starts no service that is masked.
 alertmanager: ## for the test of webhooks
 	@command -v prometheus-alertmanager >/dev/null || [ ! -d /run/systemd/system ] || $(SUDO) systemctl mask --quiet prometheus-alertmanager.service
 	$(call need,prometheus-alertmanager,/usr/bin/prometheus-alertmanager,prometheus-alertmanager)
 ffmpeg: ## for the tests of thumbnails
 	$(call need,ffmpeg,/usr/bin/ffmpeg,ffmpeg)
+nftables: ## for the tests of calls through a firewall
+	$(if $(wildcard /etc/debian_version),$(call need,nft,/usr/sbin/nft,nftables))
+	$(if $(wildcard /etc/debian_version),$(call need,ip,/usr/sbin/ip,iproute2))
 nspawn: ## for the test that installs the Debian package
 	$(if $(wildcard /etc/debian_version),$(call need,systemd-nspawn,/usr/bin/systemd-nspawn,systemd-container))
 versitygw: bin/versitygw ## an S3 server for the tests of files in buckets

@@ -3,6 +3,7 @@ package httpapi
 import (
 	"context"
 	"log/slog"
+	"net"
 	"net/http"
 	"time"
 
@@ -32,6 +33,8 @@ type Config struct {
 	// Signal serves /rtc, where clients set up voice calls. It also gets requests for /socket.io/voice/rtc, with the
 	// path shortened to /rtc. The context of the request has a protocol.Peer. If Signal is nil, neither path is served.
 	Signal http.HandlerFunc
+	// TURN serves a TURN connection on a listener of ListenTLS, until it ends. If it is nil, there is only HTTPS.
+	TURN   func(net.Conn)
 	Routes []Route // served besides the operations
 
 	Discord *discordapi.API // nil: Discord's API is not served

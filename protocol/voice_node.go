@@ -141,5 +141,6 @@ type (
 	MediaServerAddress struct {
 		URL  string `json:"u"`           // empty: the media server does not run
 		Idle bool   `json:"i,omitempty"` // it was not started yet, so it has no calls
+		TURN string `json:"t,omitempty"` // host:port of its TURN server, if it has one
 	}
 )

@@ -61,7 +61,11 @@ func (s *Servers) Join(n *cluster.Node) error {
 			starting, cancel := context.WithTimeout(context.Background(), startTimeout)
 			defer cancel()
 			url, err := s.ownURL(starting, ask.StayIdle)
-			reply(&protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)}, nil) // no URL and not idle: a failure
+			address := &protocol.MediaServerAddress{URL: url, Idle: errors.Is(err, errIdle)} // no URL and not idle: a failure
+			if url != "" {
+				address.TURN = s.OwnServer().TURNAddress()
+			}
+			reply(address, nil)
 		}()
 	}))
 	return err

@@ -180,9 +180,9 @@ func remotingAddress(clusterListen string) string {
 	return ""
 }
 
-// portAddress returns ":port" for a port of the media server. It returns "" for 0, which means that the port is not set.
+// portAddress returns ":port" for a port of the media server. It returns "" if the port is automatic or off.
 func portAddress(port int) string {
-	if port == 0 {
+	if port <= 0 {
 		return ""
 	}
 	return ":" + strconv.Itoa(port)

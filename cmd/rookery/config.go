@@ -68,6 +68,7 @@ type config struct {
 	mediaAddress       string
 	mediaUDP           int           // port
 	mediaTCP           int           // port
+	mediaTURN          string        // on or off
 	voiceReconcile     time.Duration // how often the participants of a call are compared with the media server's list
 
 	replayMode             string // who records: this server (modeRecorder) or LiveKit Egress (modeEgress)

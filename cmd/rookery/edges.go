@@ -126,7 +126,7 @@ func (s *server) newHTTPServer(keys *secrets, linkKey protocol.FileSigner, gifRo
 		Service: s.operations, Auth: s.authenticator, DB: s.db, Debug: s.cfg.debugPanel, Blobs: s.blobs, Files: linkKey,
 		RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes),
 		VideoStored:  func(ctx context.Context, id protocol.FileID) error { return s.jobs.EnqueueThumbnail(ctx, id) },
-		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(),
+		SocketIO:     s.sockets.ServeSocketIO, NativeWS: s.sockets.ServeNative, Signal: s.media.Signalling(), TURN: s.media.TURN(),
 		Routes:    slices.Concat(s.metricsRoutes(), gifRoutes, []httpapi.Route{mediaWebhook}),
 		PublicURL: s.cfg.publicURL, CORSOrigins: httpapi.ParseOrigins(s.cfg.corsOrigin), TrustProxy: proxy,
 		DevelopmentOrigin: s.cfg.developmentOrigin(),

@@ -16,6 +16,7 @@ import (
 	"golang.org/x/net/idna"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
+	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
 	"github.com/rookery-chat/rookery/persistence"
 )
@@ -192,7 +193,7 @@ func (p *httpsPorts) close() {
 
 // start begins to redirect clients to HTTPS and to renew the certificate. It returns the listeners on which the caller
 // must accept clients: one with TLS, or none if HTTPS is off.
-func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
+func (p *httpsPorts) start(db *persistence.DB, edge *httpapi.Server) ([]net.Listener, error) {
 	if p.httpsListener == nil {
 		return nil, nil
 	}
@@ -222,7 +223,7 @@ func (p *httpsPorts) start(db *persistence.DB) ([]net.Listener, error) {
 		}
 	}
 	p.log.Info("listening for HTTPS", "https", p.httpsListener.Addr().String(), "http", addressOf(p.httpListener))
-	return []net.Listener{tls.NewListener(p.httpsListener, tlsConfig)}, nil
+	return []net.Listener{edge.ListenTLS(p.httpsListener, tlsConfig)}, nil
 }
 
 // stop ends what start has begun. The database must still be open.

@@ -82,7 +82,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 	if os.Getenv("GOGC") == "" { // tune the garbage collector to the load, unless the operator has configured it
 		go garbage.Govern(ctx)
 	}
-	httpsListeners, err := https.start(db)
+	httpsListeners, err := https.start(db, s.http)
 	if err != nil {
 		s.stop()
 		return err

@@ -1,11 +1,14 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"net"
+	"net/url"
 	"os"
+	"strconv"
 	"time"
 
 	"github.com/urfave/cli/v3"
@@ -40,8 +43,11 @@ func (c *config) defineVoice(s *settings.Set) {
 	s.Int(&c.mediaUDP, "media-udp-port", "ROOKERY_MEDIA_UDP_PORT", 0,
 		fmt.Sprintf("UDP `port` for voice; open it in your firewall; 0 uses %d, or a free port if that is taken",
 			sfu.DefaultUDPPort))
-	s.Int(&c.mediaTCP, "media-tcp-port", "ROOKERY_MEDIA_TCP_PORT", 0,
-		"TCP `port` for voice, for clients that can't use UDP; open it in your firewall; 0 disables")
+	s.Int(&c.mediaTCP, "media-tcp-port", "ROOKERY_MEDIA_TCP_PORT", sfu.AutomaticPort,
+		fmt.Sprintf("TCP `port` for voice, for clients that can't use UDP; open it in your firewall; 0 disables; "+
+			"-1 uses %d, or a free port if that is taken", sfu.DefaultTCPPort))
+	s.OnOff(&c.mediaTURN, "media-turn", "ROOKERY_MEDIA_TURN", "on",
+		"`on or off`: relay calls through the built-in HTTPS port (TURN) for clients that can reach no other port")
 	s.Duration(&c.voiceReconcile, "voice-reconcile-interval", "ROOKERY_VOICE_RECONCILE_INTERVAL",
 		voiceroom.DefaultReconcileInterval,
 		"`time` between checks of a call's participants against the media server, in case a webhook was lost",
@@ -52,10 +58,11 @@ func (c *config) checkVoice() error {
 	if c.mediaAddress != "" && net.ParseIP(c.mediaAddress) == nil {
 		return fmt.Errorf("--media-address %q is not an IP address", c.mediaAddress)
 	}
-	for name, port := range map[string]int{"--media-udp-port": c.mediaUDP, "--media-tcp-port": c.mediaTCP} {
-		if port < 0 || port > 65535 {
-			return fmt.Errorf("%s %d is not a port", name, port)
-		}
+	if c.mediaUDP < 0 || c.mediaUDP > 65535 {
+		return fmt.Errorf("--media-udp-port %d is not a port", c.mediaUDP)
+	}
+	if c.mediaTCP < sfu.AutomaticPort || c.mediaTCP > 65535 {
+		return fmt.Errorf("--media-tcp-port %d is not a port", c.mediaTCP)
 	}
 	if c.voiceReconcile < time.Second || c.voiceReconcile > time.Hour {
 		return errors.New("--voice-reconcile-interval must be from 1s to 1h")
@@ -79,7 +86,8 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if media.URL != "" { // an external media server
 		return media, nil
 	}
-	media.MediaAddress, media.UDPPort, media.TCPPort = s.cfg.mediaIP(), s.cfg.mediaUDP, s.cfg.mediaTCP
+	media.Node = s.node.ID()
+	s.cfg.applyMediaPaths(&media)
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
 		media.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address
 	}
@@ -107,6 +115,17 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 			media.MediaAddress.String())
 	}
 	return media, nil
+}
+
+// applyMediaPaths sets the addresses and ports at which browsers reach the built-in media server.
+func (c *config) applyMediaPaths(media *sfu.Config) {
+	media.MediaAddress, media.UDPPort, media.TCPPort = c.mediaIP(), c.mediaUDP, c.mediaTCP
+	media.DisableTURN = c.mediaTURN != "on"
+	// The public port differs from that of --https-listen if a router or a container forwards it.
+	if public, err := url.Parse(c.publicURL); err == nil && c.https.enabled() {
+		media.HTTPSHost = public.Hostname()
+		media.HTTPSPort, _ = strconv.Atoi(cmp.Or(public.Port(), "443")) // Parse accepts only digits
+	}
 }
 
 // mediaIP returns the IP address to which browsers send voice and video. It prefers --media-address, then the address at

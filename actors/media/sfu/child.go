@@ -52,17 +52,28 @@ func (s *Server) supervise(ctx context.Context) {
 	}
 }
 
+// prepareChild chooses the ports of the next child, and returns its configuration and the URL of its API.
+func (s *Server) prepareChild() (config []byte, url string, err error) {
+	paths, pathsErr := s.cfg.freePaths() // another process may have taken a port since the last child exited
+	signalPort, signalErr := probeTCPPort(s.cfg.SignalAddress, anyPort)
+	turnPort, turnErr := probeTCPPort(s.cfg.SignalAddress, anyPort)
+	if err := errors.Join(pathsErr, signalErr, turnErr); err != nil {
+		return nil, "", err
+	}
+	withPort := func(port int) string { return net.JoinHostPort(s.cfg.SignalAddress.String(), strconv.Itoa(port)) }
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.paths = paths
+	if paths.TURNPort != 0 {
+		s.turnAddress = withPort(turnPort)
+	}
+	config, err = s.cfg.childConfig(paths, signalPort, turnPort)
+	return config, "http://" + withPort(signalPort), err
+}
+
 // runChild starts a child, and returns the reason when it has exited. If ctx ends, it stops the child.
 func (s *Server) runChild(ctx context.Context) error {
-	signallingPort, err := probeTCPPort(s.cfg.SignalAddress, anyPort) // lets the system choose a free port
-	if err != nil {
-		return err
-	}
-	udpPort, err := s.cfg.freeMediaPort() // another process may have taken the port since the last child exited
-	if err != nil {
-		return err
-	}
-	config, err := s.cfg.childConfig(signallingPort, udpPort)
+	config, url, err := s.prepareChild()
 	if err != nil {
 		return err
 	}
@@ -93,11 +104,11 @@ func (s *Server) runChild(ctx context.Context) error {
 	if _, err := stdin.Write(config); err != nil { // the child has exited
 		s.log.Debug("LiveKit did not read its configuration", "error", err)
 	}
-	url := "http://" + net.JoinHostPort(s.cfg.SignalAddress.String(), strconv.Itoa(signallingPort))
 	bypassProxy(url) // LiveKit's client library must not use an HTTP proxy for this URL
 	err = awaitReachable(running, url)
 	if err == nil {
-		s.log.Info("LiveKit is running", "signalling", url, "udp", udpPort, "media", s.cfg.MediaAddress)
+		paths := s.Paths()
+		s.log.Info("LiveKit is running", "signalling", url, "udp", paths.UDPPort, "tcp", paths.TCPPort, "turn", paths.TURNPort, "media", paths.Address)
 		s.setAPIURL(url)
 		<-running.Done()
 	}

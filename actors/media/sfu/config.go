@@ -1,7 +1,6 @@
 package sfu
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,12 +9,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
-)
 
-const (
-	// DefaultUDPPort is the default of Config.UDPPort.
-	DefaultUDPPort = 7882
-	anyPort        = 0 // makes probeUDPPort and probeTCPPort choose a port
+	"github.com/rookery-chat/rookery/actors/media/turnrelay"
 )
 
 // Config names an external LiveKit server by its URL, or describes the child to start.
@@ -34,7 +29,12 @@ type Config struct {
 	// MediaAddress is the address to which browsers send media; nil: loopback, for browsers on this machine.
 	MediaAddress net.IP
 	UDPPort      int // receives media; 0: DefaultUDPPort, or any free port if that is in use
-	TCPPort      int // receives media from browsers that can't use UDP; 0: such browsers can't take part in calls
+	TCPPort      int // receives media from browsers that can't use UDP; 0: off; see also AutomaticPort
+	// HTTPSHost and HTTPSPort are where browsers reach the built-in HTTPS, which also serves TURN; 0: there is none.
+	HTTPSHost   string
+	HTTPSPort   int
+	DisableTURN bool
+	Node        string // ID of this node, from which the child's TURN credentials are derived
 	// SignalAddress is where nodes reach the child for signalling and its API; nil: loopback. The system chooses the port.
 	SignalAddress net.IP
 }
@@ -77,77 +77,27 @@ func orLoopback(ip net.IP) net.IP {
 	return ip
 }
 
-// freeMediaPort returns the UDP port on which the next child receives media. See Config.UDPPort for the choice.
-func (c *Config) freeMediaPort() (int, error) {
-	wanted := cmp.Or(c.UDPPort, DefaultUDPPort)
-	port, err := probeUDPPort(c.mediaBindIP(), wanted)
-	if err != nil && c.UDPPort == 0 {
-		port, err = probeUDPPort(c.mediaBindIP(), anyPort)
-	}
-	if err != nil {
-		return 0, fmt.Errorf("the media port %d (UDP) can't be used: %w", wanted, err)
-	}
-	return port, nil
-}
-
-// checkPorts returns an error if a media port is in use, so that the operator finds out before the first call.
-func (c *Config) checkPorts() error {
-	if _, err := c.freeMediaPort(); err != nil {
-		return err
-	}
-	if c.TCPPort == 0 {
-		return nil
-	}
-	if _, err := probeTCPPort(nil, c.TCPPort); err != nil { // LiveKit listens on all addresses
-		return fmt.Errorf("the media port %d (TCP) can't be used: %w", c.TCPPort, err)
-	}
-	return nil
-}
-
-// mediaBindIP returns the local address on which the child listens for media.
-func (c *Config) mediaBindIP() net.IP {
-	if c.MediaAddress.IsLoopback() { // Start has already replaced a nil address with loopback
-		return c.MediaAddress
-	}
-	return net.IPv4zero // all addresses of this machine
-}
-
-// probeUDPPort checks that a port is free by binding it briefly, and returns it. For anyPort the system chooses a port.
-func probeUDPPort(ip net.IP, port int) (int, error) {
-	l, err := net.ListenUDP("udp", &net.UDPAddr{IP: ip, Port: port})
-	if err != nil {
-		return 0, err
-	}
-	port = l.LocalAddr().(*net.UDPAddr).Port
-	return port, l.Close()
-}
-
-func probeTCPPort(ip net.IP, port int) (int, error) {
-	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: ip, Port: port})
-	if err != nil {
-		return 0, err
-	}
-	port = l.Addr().(*net.TCPAddr).Port
-	return port, l.Close()
-}
-
 const (
 	mimeH264 = "video/h264"
 	mimeVP8  = "video/vp8"
 )
 
 // childConfig returns the configuration of a child as one line of JSON. LiveKit expects YAML, of which JSON is a subset.
-func (c *Config) childConfig(signalPort, udpPort int) ([]byte, error) {
+func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, error) {
 	type object map[string]any
 	// node_ip is the address that LiveKit announces to browsers. With use_external_ip, it would look one up instead.
-	rtc := object{"udp_port": udpPort, "tcp_port": c.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
-	if ip := c.MediaAddress; ip.IsLoopback() { // by default, LiveKit does not offer loopback addresses to browsers
-		prefixLength := "/128" // only this address
-		if ip.To4() != nil {
-			prefixLength = "/32"
-		}
+	rtc := object{"udp_port": paths.UDPPort, "tcp_port": paths.TCPPort, "node_ip": c.MediaAddress.String(), "use_external_ip": false}
+	onlyMedia, otherFamily := c.MediaAddress.String()+"/32", "::/0"
+	if c.MediaAddress.To4() == nil {
+		onlyMedia, otherFamily = c.MediaAddress.String()+"/128", "0.0.0.0/0"
+	}
+	switch {
+	case c.MediaAddress.IsLoopback(): // by default, LiveKit does not offer loopback addresses to browsers
 		rtc["enable_loopback_candidate"] = true
-		rtc["ips"] = object{"includes": []string{ip.String() + prefixLength}}
+		rtc["ips"] = object{"includes": []string{onlyMedia}}
+	case slices.ContainsFunc(localMediaIPs(c.MediaAddress), c.MediaAddress.Equal):
+		// Of several addresses, LiveKit answers on a random one, such as that of a container bridge.
+		rtc["ips"] = object{"includes": []string{onlyMedia, otherFamily}}
 	}
 	conf := object{
 		"port": signalPort, "bind_addresses": []string{c.SignalAddress.String()}, "keys": object{c.Key: c.Secret},
@@ -160,6 +110,14 @@ func (c *Config) childConfig(signalPort, udpPort int) ([]byte, error) {
 			"max_metadata_size":    4096, // bytes that a participant may set
 		},
 		"logging": object{"json": true, "level": "warn"},
+	}
+	if paths.TURNPort != 0 {
+		host := paths.TURNHost
+		if strings.Contains(host, ":") { // IPv6
+			host = "[" + host + "]"
+		}
+		rtc["turn_servers"] = []object{{"protocol": "tls", "host": host, "port": paths.TURNPort, "secret": turnrelay.NodeSecret(c.Secret, c.Node)}}
+		conf["turn"] = object{"enabled": false, "tls_port": turnPort} // startTURN listens there in place of LiveKit
 	}
 	if c.Webhook != "" {
 		conf["webhook"] = object{"api_key": c.Key, "urls": []string{c.Webhook}}

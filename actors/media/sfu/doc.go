@@ -13,6 +13,11 @@
 // parent, even after a crash. A child that exits is restarted, after a delay that grows with each failure. All participants
 // of a room use the child of one node. Server.Forwarder forwards the signalling of browsers to that node.
 //
+// # Paths
+//
+// Browsers try UDP, TCP and TURN at once, and use the best that works. The child also runs the TURN server, see package
+// turnrelay.
+//
 // # Codecs
 //
 // Clients publish H.264, because it plays everywhere and can be recorded and cut without re-encoding. Some clients, such as

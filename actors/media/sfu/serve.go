@@ -53,7 +53,7 @@ func Serve(stdin io.Reader) error {
 	return <-ended
 }
 
-// newLiveKit returns a LiveKit server that has not started, and starts a STUN server for its clients.
+// newLiveKit returns a LiveKit server that has not started, and starts the STUN and TURN servers for its clients.
 func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	conf, err := config.NewConfig(configuration, true /* strict */, nil /* command line */, nil /* its flags */)
 	if err != nil {
@@ -84,7 +84,7 @@ func newLiveKit(configuration string) (*service.LivekitServer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("make the server: %w", err)
 	}
-	return server, nil
+	return server, startTURN(conf, server.RoomManager())
 }
 
 // restrictVP8 forbids VP8 to all clients that may publish H.264, see the package comment. It changes a global variable

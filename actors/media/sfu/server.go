@@ -24,6 +24,8 @@ type Server struct {
 	mu           sync.Mutex
 	api          string        // URL of the API; empty while the server is down
 	childChanged chan struct{} // closed and replaced when api changes
+	paths        Paths
+	turnAddress  string
 }
 
 // Start uses the external server at cfg.URL, or else cfg.Command as a child. If neither is set, there is no server.
@@ -49,7 +51,8 @@ func Start(cfg Config) (*Server, error) {
 		close(s.stopped)
 		return s, nil
 	}
-	if err := cfg.checkPorts(); err != nil {
+	var err error
+	if s.paths, err = cfg.freePaths(); err != nil { // so that the operator finds out before the first call
 		cancel()
 		return nil, err
 	}

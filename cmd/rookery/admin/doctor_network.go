@@ -107,6 +107,6 @@ func (e *examination) checkVoice(ctx context.Context) {
 			e.problem(subject, "see the server's log", "the server has no media server, so calls do not work")
 			return
 		}
-		e.ok(subject, "the media server runs; its UDP port must be open in firewalls")
+		e.ok(subject, "the media server runs; check its ports from outside with the connection test in the web client")
 	}
 }

@@ -105,6 +105,14 @@ func StartCluster(t testing.TB, firstName, secondName string) (first, second *Se
 
 func start(t testing.TB, database string, args []string) *Server {
 	t.Helper()
+	s := newServer(t, database, args)
+	s.Launch(t)
+	t.Cleanup(s.Kill)
+	return s
+}
+
+func newServer(t testing.TB, database string, args []string) *Server {
+	t.Helper()
 	path, err := binary()
 	if err != nil {
 		t.Fatal(err)
@@ -119,8 +127,6 @@ func start(t testing.TB, database string, args []string) *Server {
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
 		"--rate-limits", "off", "--voice", "off", "--link-previews", "off", // tests send links to real websites
 	}, args...)
-	s.Launch(t)
-	t.Cleanup(s.Kill)
 	return s
 }
 

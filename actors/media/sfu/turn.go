@@ -1,0 +1,70 @@
+//go:build !noembedsfu && (cgo || !darwin)
+
+package sfu
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net"
+	"net/netip"
+	"strconv"
+
+	"github.com/livekit/livekit-server/pkg/config"
+	"github.com/livekit/livekit-server/pkg/service"
+	"github.com/livekit/protocol/livekit"
+	lksdk "github.com/livekit/server-sdk-go/v2"
+
+	"github.com/rookery-chat/rookery/actors/media/turnrelay"
+)
+
+// startTURN starts the TURN server that the configuration announces, if any. It runs until the process exits.
+func startTURN(conf *config.Config, rooms *service.RoomManager) error {
+	if len(conf.RTC.TURNServers) == 0 {
+		return nil
+	}
+	withPort := func(port int) string { return net.JoinHostPort(conf.BindAddresses[0], strconv.Itoa(port)) }
+	listener, err := new(net.ListenConfig).Listen(context.Background(), "tcp", withPort(conf.TURN.TLSPort))
+	if err != nil {
+		return fmt.Errorf("open a port for TURN: %w", err)
+	}
+	calls := ownCalls{rooms: rooms}
+	for key, secret := range conf.Keys { // there is one
+		calls.api = lksdk.NewRoomServiceClient("http://"+withPort(int(conf.Port)), key, secret)
+	}
+	withMediaPort := func(ip net.IP) netip.AddrPort {
+		address, _ := netip.AddrFromSlice(ip)
+		return netip.AddrPortFrom(address.Unmap(), uint16(conf.RTC.UDPPort.Start))
+	}
+	media := net.ParseIP(conf.RTC.NodeIP.PrimaryIP())
+	server := &turnrelay.Server{Secret: turnrelay.Secret(conf.RTC.TURNServers[0].Secret), Public: withMediaPort(media), Watch: calls.watch}
+	for _, ip := range localMediaIPs(media) {
+		server.Local = append(server.Local, withMediaPort(ip))
+	}
+	go server.Serve(listener)
+	return nil
+}
+
+// ownCalls finds participants in the LiveKit of this process. Only the API can list rooms, and only the RoomManager
+// signals that a participant leaves.
+type ownCalls struct {
+	api   *lksdk.RoomServiceClient
+	rooms *service.RoomManager
+}
+
+func (c ownCalls) watch(ctx context.Context, participant string) (<-chan struct{}, error) {
+	list, err := c.api.ListRooms(ctx, &livekit.ListRoomsRequest{})
+	if err != nil {
+		return nil, fmt.Errorf("list rooms: %w", err)
+	}
+	for _, listed := range list.Rooms {
+		room := c.rooms.GetRoom(ctx, livekit.RoomName(listed.Name))
+		if room == nil { // it has just ended
+			continue
+		}
+		if p := room.GetParticipantByID(livekit.ParticipantID(participant)); p != nil && !p.IsClosed() {
+			return p.Disconnected(), nil
+		}
+	}
+	return nil, errors.New("the participant is in no call")
+}
