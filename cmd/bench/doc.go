@@ -45,7 +45,7 @@
 //   - Senders write to private channels with one member, to measure how fast messages are stored
 //     and not how fast they are delivered.
 //   - Recorded screens contain random data, because neither the media server nor the recorder
-//     decodes video. The media server is a separate process and not counted.
+//     decodes video. The media server is a separate process, which only the command call counts.
 //   - The long history has mentions, reactions and attachments only where bench reads pages, so
 //     that a million messages are stored within seconds.
 package main

@@ -44,6 +44,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"messages":    measure("messages", messageCounts),  // few and many messages in the database
 
 	"recording": measure("recording", recording), // shared screens
+	"call":      measure("call", calls),          // three speakers and many listeners
 	"import":    measure("import", importing),    // the history of another server
 }
 
@@ -55,7 +56,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
-			"notices|sizes|permissions|memberships|messages|recording|import|fanout|nodes|crowd [flags]")
+			"notices|sizes|permissions|memberships|messages|recording|call|import|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

@@ -51,9 +51,7 @@ func recording(ctx context.Context, s *setup) {
 	var sending sync.WaitGroup
 	defer sending.Wait()
 	defer cancel()
-	channel := newID() // a voice channel, at the end of the community's list
-	s.execute(ctx, `INSERT INTO channel (id, community_id, name, type, is_private, position)
-		VALUES ($1, $2, $3, 'VOICE', false, 99)`, channel, s.community, "recorded-"+channel)
+	channel := s.insertVoiceChannel(ctx)
 	var screens []screen
 	for _, u := range s.users[:screenCount] {
 		shared := shareScreen(ctx, &sending, client.API{Base: "http://" + server.addr}.WithToken(u.token), channel)
@@ -99,12 +97,7 @@ type screen struct {
 
 // shareScreen joins the call of a channel and shares a screen with sound. sending counts the goroutines that send.
 func shareScreen(ctx context.Context, sending *sync.WaitGroup, api client.API, channel string) screen {
-	shared := screen{api: api}
-	var token struct{ Token, URL string }
-	// The server requires the field "identity", but does not use its value.
-	check(api.Call(ctx, "POST", "/api/livekit/token", map[string]string{"roomId": channel, "identity": "ignored"}, &token))
-	shared.room = must(lksdk.ConnectToRoomWithToken(token.URL, token.Token, lksdk.NewRoomCallback(),
-		lksdk.WithAutoSubscribe(false)))
+	shared := screen{api: api, room: joinCall(ctx, api, channel, lksdk.NewRoomCallback(), lksdk.WithAutoSubscribe(false))}
 	publish := func(mimeType string, rate uint32, source livekit.TrackSource) (track *lksdk.LocalTrack, id string) {
 		track = must(lksdk.NewLocalTrack(webrtc.RTPCodecCapability{MimeType: mimeType, ClockRate: rate}))
 		options := &lksdk.TrackPublicationOptions{Source: source, VideoWidth: 1920, VideoHeight: 1080}

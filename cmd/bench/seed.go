@@ -103,6 +103,14 @@ func (s *setup) insertChannels(ctx context.Context, db *pgx.Conn, namePrefix str
 	return ids
 }
 
+// insertVoiceChannel creates a voice channel at the end of the community's list, and returns its id.
+func (s *setup) insertVoiceChannel(ctx context.Context) string {
+	id := newID()
+	s.execute(ctx, `INSERT INTO channel (id, community_id, name, type, is_private, position)
+		VALUES ($1, $2, $3, 'VOICE', false, 99)`, id, s.community, "voice-"+id)
+	return id
+}
+
 // eventSize returns the size of the Socket.IO packet that the server makes from a message with textSize bytes of text.
 func (s *setup) eventSize(ctx context.Context, server *server, textSize int) int {
 	lengths := make(chan int, 1)

@@ -43,13 +43,14 @@ type setup struct {
 	community        string // id
 	generalChannel   string // id of a public channel that all users are members of
 	users            []user
-	senderChannels   []string     // ids of the private channels of the senders
-	plainSQLChannels []string     // ids of channels without members, into which bench inserts messages with plain SQL
-	historyChannel   string       // id of the channel with the long history
-	hasHistory       bool         // the long history is stored
-	searchedPrivate  string       // id of the private channel of the searches; empty until their messages are stored
-	generalMessages  int          // how many messages failover.go has sent to generalChannel; used to number them
-	targetMessages   int          // the flag --messages: the number of messages to import, or to store as history
+	senderChannels   []string // ids of the private channels of the senders
+	plainSQLChannels []string // ids of channels without members, into which bench inserts messages with plain SQL
+	historyChannel   string   // id of the channel with the long history
+	hasHistory       bool     // the long history is stored
+	searchedPrivate  string   // id of the private channel of the searches; empty until their messages are stored
+	generalMessages  int      // how many messages failover.go has sent to generalChannel; used to number them
+	targetMessages   int      // the flag --messages: the number of messages to import, or to store as history
+	call             callOptions
 	results          *resultTable // of the build that is being measured
 }
 
@@ -73,6 +74,7 @@ func runMeasurements(ctx context.Context, command string, args []string, measure
 	flags.StringVar(&s.profileDir, "profiles", "",
 		"directory for CPU profiles of the server, empty for none (they cost a little)")
 	flags.IntVar(&s.targetMessages, "messages", 1_000_000, "number of messages that import and messages store")
+	s.call.define(flags)
 	_ = flags.Parse(args)
 	if s.targetMessages < minMessages || s.targetMessages > maxMessages {
 		fail("--messages must be from %d to %d", minMessages, maxMessages)

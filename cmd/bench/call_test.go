@@ -1,0 +1,41 @@
+//go:build linux
+
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+)
+
+func TestCall(t *testing.T) {
+	s := &setup{
+		binary: os.Getenv("ROOKERY_TEST_BINARY"), results: &resultTable{},
+		call: callOptions{listeners: []int{2}, duration: time.Second},
+	}
+	if s.binary == "" {
+		s.binary = filepath.Join(t.TempDir(), "rookery")
+		if out, err := exec.CommandContext(t.Context(), "go", "build", "-o", s.binary, "../rookery").CombinedOutput(); err != nil {
+			t.Fatalf("build the server: %v\n%s", err, out)
+		}
+	}
+	t.Cleanup(func() { _ = os.RemoveAll(s.dataDir) })
+	if err := catch(func() {
+		s.create(t.Context())
+		calls(t.Context(), s)
+	}); err != nil {
+		t.Fatal(err)
+	}
+	value := func(name string) float64 { return s.results.find("2 listeners: " + name).value }
+	if delivered := value("packets delivered, %"); delivered <= 0 || delivered > 100 {
+		t.Errorf("%v%% of the packets were delivered", delivered)
+	}
+	if in, out := value("incoming Mbit/s"), value("outgoing Mbit/s"); in <= 0 || out <= in {
+		t.Errorf("%v Mbit/s in and %v out, although each packet has four receivers", in, out)
+	}
+	if value("media server CPU, % of a core") <= 0 || value("media server memory, MiB") <= 0 {
+		t.Errorf("the media server cost nothing: %+v", *s.results)
+	}
+}
