@@ -108,6 +108,8 @@ const (
 	RateInteraction   // uses of commands, components and modals
 	RateAutocomplete  // requests for the choices of a command's option
 	RateCommandChange // changes of a bot's commands, each of which all members receive
+
+	RateConnectionTest // tests of the network paths for calls, each of which opens three rooms on a media server
 )
 
 // EventGroup names a set of Socket.IO events that share a rate limit.

@@ -223,6 +223,9 @@ func (s *Servers) Signalling() http.HandlerFunc {
 
 // locateRoom returns the API URL of the server that hosts the token's room, or ErrForbidden if the user must not join.
 func (s *Servers) locateRoom(ctx context.Context, token *sfu.Token) (string, error) {
+	if room, isTest := parseTestRoom(token.Room); isTest {
+		return s.locateTestRoom(ctx, room)
+	}
 	id, err := protocol.ParseID[protocol.AnyID](token.Room) // of a channel or a direct message group
 	if err != nil {
 		return "", fmt.Errorf("room %q: %w", token.Room, err)
@@ -248,7 +251,7 @@ func (s *Servers) Reports() http.HandlerFunc {
 		defer cancel()
 		id, err := protocol.ParseID[protocol.AnyID](report.Room)
 		if err != nil || id.IsZero() {
-			return nil // an external media server may have rooms of other applications
+			return nil // the room of a connection test, or of another application on an external media server
 		}
 		_, err = s.node.Ask(ctx, string(protocol.KindVoiceRoom), id.String(), &report.Voice)
 		return err

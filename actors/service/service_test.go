@@ -26,6 +26,10 @@ func (voiceStub) Token(string, string, string, *protocol.VoiceGrant, time.Time) 
 	return "token", nil
 }
 
+func (voiceStub) StartConnectionTest(context.Context, protocol.UserID, int) (protocol.ConnectionTest, error) {
+	return protocol.ConnectionTest{}, nil
+}
+
 // newService returns a Service and the stub that receives its messages to actors. The database has only a community
 // and its channel, both with the id someUUID.
 func newService(t *testing.T) (*Service, *dispatchtest.Cluster) {

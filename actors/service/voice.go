@@ -24,6 +24,8 @@ type Voice interface {
 	SignalURL() string
 	// Token returns a token with which a user can join a room. identity is the user's id, and name the display name.
 	Token(room, identity, name string, grant *protocol.VoiceGrant, expires time.Time) (string, error)
+	// StartConnectionTest lets a user connect to the media server of a node. Nodes are numbered from 1.
+	StartConnectionTest(ctx context.Context, user protocol.UserID, node int) (protocol.ConnectionTest, error)
 }
 
 func (s *Service) voiceInfo(c command[protocol.None]) (protocol.VoiceInfo, error) {

@@ -121,6 +121,7 @@ var screens = []screen{
 	{"storage", openPath("/instance/storage", " free."), pane},
 	{"single sign-on", openPath("/instance/sso", "No identity providers yet"), pane},
 	{"email", openPath("/instance/email", "--smtp-host"), pane},
+	{"connection-test", openPath("/instance/calls", "Connection test"), pane},
 	{"imports", openPath("/instance/import", "New community name"), pane},
 	{"settings of the instance", openPath("/instance/settings", "Who can create an account"), pane},
 

@@ -158,6 +158,8 @@ func TestVoiceCalls(t *testing.T) {
 	s := newCallScene(t, nodes)
 	t.Run("parts", func(t *testing.T) {
 		for name, part := range map[string]func(*callScene){
+			"diagnostic": (*callScene).testConnectionTest,
+
 			"killed": (*callScene).testKilledParticipant, "tabs": (*callScene).testSecondTab, "direct": (*callScene).testDirectCall,
 			"access": (*callScene).testLostAccess, "muted": (*callScene).testMute, "timeout": (*callScene).testTimeout,
 			"logout": (*callScene).testLogout, "group": (*callScene).testLeftGroup, "unread": (*callScene).testSpeakWithoutRead,

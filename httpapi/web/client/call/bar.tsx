@@ -143,7 +143,7 @@ export function CallStrip() {
       <a href="/call">
         <Icon of={AudioLines} />
         <b>{placeName(current)}</b>
-        <Clock since={current.since} />
+        {current.state === "connected" ? <Clock since={current.since} /> : <CallState of={current} />}
         <span class={css.faces}>
           {callers.value.slice(0, 3).map(({ id }) => (
             <Avatar key={id} user={userOf(id) ?? { id, avatarUrl: null }} size="tiny" />

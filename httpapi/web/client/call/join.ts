@@ -1,9 +1,8 @@
 import { loadCode } from "../parts/code";
-import { toast, toastFailure } from "../parts/toast";
-import { type Call, call, cameraOn } from "../state/call";
+import { toastFailure } from "../parts/toast";
+import { type Call, call, cameraOn, joinFailure } from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { go } from "../state/route";
-import { text } from "../text";
 import { notify, onResync } from "../wire/connection";
 
 // Loaded only for calls, because the library for them is larger than the rest of the client.
@@ -19,15 +18,17 @@ interface JoinOptions {
 
 /** Joins the call of a conversation, and leaves the current one. A voice channel needs the id of its community. */
 export async function join(where: Conversation, { communityId, camera = false, since = Date.now() }: JoinOptions = {}) {
-  if (!isSecureContext) return toast(text.call.needsHttps, "error");
   if (call.value?.where.id === where.id) return;
-  call.value = { where, community: communityId, since, state: "connecting" };
+  const attempt: Call = { where, community: communityId, since, state: "connecting" };
+  joinFailure.value = isSecureContext ? undefined : { attempt };
+  if (!isSecureContext) return;
+  call.value = attempt;
   cameraOn.value = camera;
   try {
     await (await importRoom()).joinRoom(where);
   } catch (reason) {
     if (call.value?.where.id === where.id) call.value = undefined;
-    throw reason;
+    joinFailure.value = { attempt, reason };
   }
 }
 

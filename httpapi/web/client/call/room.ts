@@ -1,27 +1,29 @@
 import { effect } from "@preact/signals";
+import { DisconnectReason, type LocalParticipant, type Participant, Room, RoomEvent, Track } from "livekit-client";
+import { toast } from "../parts/toast";
 import {
-  DisconnectReason,
-  type LocalParticipant,
-  type Participant,
-  Room,
-  RoomEvent,
-  setLogLevel,
-  Track,
-} from "livekit-client";
-import { toast, toastFailure } from "../parts/toast";
-import { call, callers, cameraOn, deafened, lacksInCall, muted, silenced, soundBlocked, speaking } from "../state/call";
+  call,
+  callers,
+  cameraOn,
+  deafened,
+  joinFailure,
+  lacksInCall,
+  muted,
+  silenced,
+  soundBlocked,
+  speaking,
+} from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { callText } from "../text/calling";
 import { notify, on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
+import { Failure } from "../wire/failure";
 import "./answer";
 import { updateCallers } from "./callers";
+import { connectRoom, isConnecting } from "./connect";
 import { setAmplifierOutput, setVolumeOf } from "./loudness";
 import { keepMicrophoneGated } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
 import { screenOf, toggleScreenOf } from "./screen";
-
-setLogLevel("silent"); // the client shows errors itself, and the library would log URLs that contain tokens
 
 /** The connection to the media server. It exists until the user leaves the call, also while it is broken. */
 let currentRoom: Room | undefined;
@@ -74,7 +76,7 @@ async function connect(room: Room, where: Conversation) {
     ? read("voice.token", payload)
     : read("voice.tokenGroup", payload));
   if (currentRoom !== room) return;
-  await room.connect(url ?? location.origin.replace(/^http/, "ws"), token);
+  await connectRoom(room, { url, token });
   if (currentRoom !== room) return void room.disconnect();
   setConnected();
   refreshMembers(where);
@@ -225,6 +227,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
     await leaveRoom();
     return toast(explanation());
   }
+  if (isConnecting(room)) return; // the caller of `connect` handles the failure
   setLost();
   stopApplying?.();
   stopApplying = undefined;
@@ -232,11 +235,10 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
     try {
       return await connect(room, where);
     } catch (failure) {
-      const { status = 0 } = failure as Partial<Failure>;
-      if (status >= 400 && status < 500 && currentRoom === room) {
+      if (failure instanceof Failure && !failure.temporary && call.value && currentRoom === room) {
+        joinFailure.value = { attempt: call.value, reason: failure };
         call.value = undefined;
-        await leaveRoom();
-        return toastFailure(failure);
+        return leaveRoom();
       }
       await new Promise((resolve) => setTimeout(resolve, 2000));
     }

@@ -39,12 +39,13 @@ const pages: Record<string, ComponentType> = {
   sso: SingleSignOn,
   storage: Storage,
   email: Email,
+  calls: lazily(() => import("./calls").then((part) => part.Calls)),
   import: Imports,
   settings: General,
 };
 
 /** Pages without a wide table. */
-const narrowPages = ["reports", "log", "sso", "email", "import", "settings"];
+const narrowPages = ["reports", "log", "sso", "email", "calls", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
 export default function Instance() {

@@ -14,6 +14,7 @@ import {
   Mail,
   Mic,
   Palette,
+  Phone,
   ScrollText,
   Server,
   Shield,
@@ -71,6 +72,7 @@ export const instanceGroup = (): Group => ({
     isServerOwner(me.value) && { page: "log", name: text.manage.pages.log, icon: ScrollText },
     isServerOwner(me.value) && { page: "sso", name: texts.instance.sso, icon: LogIn },
     isServerOwner(me.value) && { page: "email", name: texts.instance.email, icon: Mail },
+    mayOnServer("READ_INSTANCE_SETTINGS") && { page: "calls", name: texts.instance.calls, icon: Phone },
     isServerOwner(me.value) && { page: "import", name: texts.imports.title, icon: Import },
     mayOnServer("READ_INSTANCE_SETTINGS") && {
       page: "settings",

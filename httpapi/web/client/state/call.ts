@@ -29,6 +29,8 @@ export interface Caller {
 }
 
 export const call = signal<Call | undefined>(undefined);
+/** Why the user couldn't join a call or return to it, for call/failure.tsx. Without a reason, the page lacks HTTPS. */
+export const joinFailure = signal<{ attempt: Call; reason?: unknown }>();
 /** Everybody in the call, the user himself last. */
 export const callers = signal<readonly Caller[]>([]);
 /** The ids of the people who are speaking. */

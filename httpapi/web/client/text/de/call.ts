@@ -15,8 +15,6 @@ export const call: Texts["call"] = {
   isMuted: "Stumm",
   isDeafened: "Hört nichts",
   sharesScreen: "Teilt den Bildschirm",
-  needsHttps:
-    "Anrufe brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
   call: "Anrufen",
   callWithCamera: "Mit Kamera anrufen",
   joinCall: (n) => (n === 1 ? "Am Anruf teilnehmen, 1 Person ist da" : `Am Anruf teilnehmen, ${n} sind da`),

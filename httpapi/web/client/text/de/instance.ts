@@ -27,6 +27,7 @@ export const instance: typeof english = {
   isBanned: "Gesperrt",
   isDeleting: "Wird gelöscht",
   logsInAs: "Anmeldename",
+  calls: "Anrufe",
   email: "E-Mail",
   makeOwner: {
     title: (name) => `${name} zum Eigentümer machen?`,

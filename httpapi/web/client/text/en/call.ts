@@ -14,7 +14,6 @@ export const call = {
   isMuted: "Muted",
   isDeafened: "Deafened",
   sharesScreen: "Sharing screen",
-  needsHttps: "Calls need HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
   call: "Call",
   callWithCamera: "Video call",
   joinCall: (n: number) => `Join call (${n})`,

@@ -26,6 +26,7 @@ export const instance = {
   isBanned: "Banned",
   isDeleting: "Being deleted",
   logsInAs: "Username",
+  calls: "Calls",
   email: "Email",
   makeOwner: {
     title: (name: string) => `Make ${name} an owner?`,

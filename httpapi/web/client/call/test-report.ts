@@ -1,0 +1,93 @@
+import { connectionText as words } from "../text/connection";
+import type { ConnectionTest } from "../wire/types";
+import { type ConnectFailure, type Endpoint, formatEndpoint } from "./diagnosis";
+
+/** The ways for audio and video to reach the media server, the best first. */
+export const paths = ["udp", "tcp", "turn"] as const;
+export type Path = (typeof paths)[number];
+
+/** The outcome of one attempt to connect. */
+export interface Probe {
+  path: Path;
+  /** Empty if the server doesn't offer this path. */
+  endpoints: Endpoint[];
+  hasSignaling: boolean;
+  failure?: ConnectFailure;
+}
+
+export interface TestResult extends Omit<ConnectionTest, "tokens"> {
+  url: string;
+  probes: Probe[];
+}
+
+export interface Finding {
+  name: string;
+  status: "works" | "failed" | "off" | "untested";
+  address?: string;
+  /** What the server's operator can do about it. */
+  remedy?: string;
+}
+
+export interface Report {
+  /** What the result means for the user. */
+  verdict: string;
+  findings: Finding[];
+}
+
+export function reportOf(result: TestResult, isSecure: boolean): Report {
+  const findings = [signalingFinding(result), ...result.probes.map((probe) => pathFinding(probe, result))];
+  if (result.isExternal && !result.isReachable)
+    findings.push({ name: words.api, status: "failed", remedy: words.remedies.api });
+  if (!isSecure) findings.unshift({ name: "HTTPS", status: "failed", remedy: words.remedies.https });
+  return { verdict: isSecure ? verdictOf(result) : words.needsHttps, findings };
+}
+
+function verdictOf({ probes }: TestResult) {
+  const failure = probes[0]?.failure;
+  if (!failure) return words.callsWork;
+  return probes.some((probe) => !probe.failure) ? words.fallbackWorks : words.problems[failure.problem](failure.host);
+}
+
+const settingsOf = ({ isExternal }: TestResult) => (isExternal ? words.external : words.builtIn);
+
+function signalingFinding(result: TestResult): Finding {
+  const finding = { name: words.signaling, address: result.url };
+  if (result.probes.some((probe) => probe.hasSignaling)) return { ...finding, status: "works" };
+  switch (result.probes[0]?.failure?.problem) {
+    case "noWebRTC":
+      return { ...finding, status: "untested" };
+    case "webSocketBlocked":
+      return { ...finding, status: "failed", remedy: words.remedies.webSocket };
+    case "mediaServerDown":
+      return { ...finding, status: "failed", remedy: settingsOf(result).down };
+    default:
+      return { ...finding, status: "failed", remedy: settingsOf(result).signaling };
+  }
+}
+
+function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: TestResult): Finding {
+  const name = words.paths[path];
+  const address = [...new Set(endpoints.map(formatEndpoint))].join(", ");
+  const [first] = endpoints;
+  if (!failure) return { name, address, status: "works" };
+  if (!hasSignaling) return { name, status: "untested" };
+  if (!first) return { name, status: "off", remedy: settingsOf(result).enable[path] };
+  const remedies = [words.remedies.openPort(first.protocol.toUpperCase(), first.port)];
+  const isAddressReachable = result.probes.some((probe) => probe.path !== "turn" && !probe.failure);
+  if (path === "turn") remedies.push(words.remedies.turn(first.host));
+  else if (!isAddressReachable) {
+    const check = failure.problem === "mediaBlocked" ? words.remedies.checkAddress : words.remedies.localAddress;
+    remedies.push(check(failure.host, settingsOf(result).address));
+  }
+  return { name, address, status: "failed", remedy: remedies.join(" ") };
+}
+
+/** The report as plain text, for a member to send to the operator. */
+export const formatReport = ({ verdict, findings }: Report) =>
+  [
+    verdict,
+    ...findings.map(
+      ({ name, status, address, remedy }) =>
+        `- ${name}${address ? ` (${address})` : ""}: ${words.statuses[status]}${remedy ? `. ${remedy}` : ""}`,
+    ),
+  ].join("\n");
