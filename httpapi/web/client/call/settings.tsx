@@ -3,6 +3,7 @@ import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { Heading } from "../settings/heading";
 import { deviceText } from "../text/devices";
+import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
 import { changePreference, preference } from "./preference";
 
@@ -11,6 +12,7 @@ export const VoiceSettings = () => (
   <>
     <Devices />
     <Sounds />
+    <ConnectionTest />
   </>
 );
 
