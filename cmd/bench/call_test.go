@@ -3,6 +3,7 @@
 package main
 
 import (
+	"context"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -23,7 +24,11 @@ func TestCall(t *testing.T) {
 	}
 	t.Cleanup(func() { _ = os.RemoveAll(s.dataDir) })
 	if err := catch(func() {
-		s.create(t.Context())
+		s.createWith(t.Context(), func(ctx context.Context) {
+			db := s.connectDatabase(ctx)
+			defer db.Close(ctx)
+			s.insertMembers(ctx, db, speakers+2)
+		})
 		calls(t.Context(), s)
 	}); err != nil {
 		t.Fatal(err)

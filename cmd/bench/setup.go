@@ -128,14 +128,16 @@ func (s *setup) measureInTurns(
 }
 
 // create creates the data directory. The server sets itself up, and SQL adds the users.
-func (s *setup) create(ctx context.Context) {
+func (s *setup) create(ctx context.Context) { s.createWith(ctx, s.insertUsers) }
+
+func (s *setup) createWith(ctx context.Context, insertUsers func(context.Context)) {
 	began := time.Now()
 	s.createDirectories()
 	server := s.startServer(ctx)
 	defer server.stop()
 	created := must(client.API{Base: "http://" + server.addr}.Setup(ctx)) // creates the first user and a community
 	s.community, s.generalChannel = created.Community, created.General
-	s.insertUsers(ctx)
+	insertUsers(ctx)
 	s.writeTokens()
 	progress("setup: created %d users in %.1f s", len(s.users), time.Since(began).Seconds())
 }
