@@ -157,7 +157,7 @@ func (u *upload) store(f *protocol.File) error {
 	if err := u.complete(); err != nil { // closes the writer, which finishes the file in the storage
 		return err
 	}
-	if err := u.checkImage(f); err != nil {
+	if err := u.checkContent(f); err != nil {
 		return err
 	}
 	err := u.s.cfg.DB.StoreFile(u.x.r.Context(), *f, u.path)
@@ -168,9 +168,10 @@ func (u *upload) store(f *protocol.File) error {
 	return err
 }
 
-// checkImage applies filecheck.CheckImage to the stored content.
-func (u *upload) checkImage(f *protocol.File) error {
-	if !filecheck.HasDimensions(f) {
+// checkContent applies filecheck.CheckImage or CheckSound to the stored content.
+func (u *upload) checkContent(f *protocol.File) error {
+	isSound := f.ResourceType == protocol.FileSound
+	if !isSound && !filecheck.HasDimensions(f) {
 		return nil
 	}
 	r, err := u.s.cfg.Blobs.Open(u.x.r.Context(), f.StorageType, u.path, 0 /* offset */, f.Size)
@@ -178,5 +179,8 @@ func (u *upload) checkImage(f *protocol.File) error {
 		return err
 	}
 	defer r.Close()
+	if isSound {
+		return filecheck.CheckSound(r)
+	}
 	return filecheck.CheckImage(f, r)
 }

@@ -62,7 +62,7 @@ var (
 
 // fileNotShown is an SQL condition: the file f belongs to no user, community or message, and is no attachment or picture.
 const fileNotShown = `f.user_id IS NULL AND f.community_id IS NULL AND f.message_id IS NULL
-	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isSharedPicture
+	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id) AND NOT ` + isSharedFile
 
 // detachStatements are the statements of DetachDeletedUser. Each removes the user $1 from at most $2 rows of a table.
 // Foreign keys would do the same when the row of the user is deleted, but in a single transaction, which could take
@@ -92,6 +92,7 @@ var detachStatements = []string{
 	deleteRows("user_block", "blocked_id"),
 	setNull("channel_membership", "added_by"),
 	setNull("custom_emoji", "created_by"),
+	setNull("sound", "created_by"),
 	setNull("webhook", "created_by"),
 	deleteReportsOfUser,
 	setNull("report", "closed_by"),

@@ -10,10 +10,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// isSharedPicture is an SQL condition: the file f is the picture of a community, group or emoji. It ignores pictures of users.
-const isSharedPicture = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
+// isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group or emoji. It ignores pictures of users.
+const isSharedFile = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
 	OR EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM custom_emoji e WHERE e.file_id = f.id)
+	OR EXISTS (SELECT FROM sound s WHERE s.file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
 const communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
@@ -47,8 +48,8 @@ var (
 		SELECT id FROM file WHERE id = $1 AND uploaded_by = $2 AND deleted_at IS NULL
 			AND ($3 = '' OR (resource_type = $3 AND (community_id IS NULL OR community_id = $4))) FOR SHARE`)
 
-	markUnusedImagesDeleted = query(`
-		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isSharedPicture)
+	markUnsharedFilesDeleted = query(`
+		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isSharedFile)
 
 	markCommunityDeleted = query(`UPDATE community SET deleted_at = $2 WHERE id = $1`)
 	markChannelsDeleted  = query(`UPDATE channel SET deleted_at = $2 WHERE community_id = $1 AND deleted_at IS NULL`)
@@ -186,7 +187,7 @@ func (db *DB) UpdateCommunity(ctx context.Context, lease Lease, old, updated pro
 		b.Queue(updateCommunity, updated.ID, updated.Name, updated.Description,
 			avatarChanged, updated.Avatar, bannerChanged, updated.Banner,
 			updated.MessageRetentionDays, updated.LogRetentionDays, updated.FileRetentionDays)
-		b.Queue(markUnusedImagesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
+		b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{old.Avatar, old.Banner}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }
@@ -217,7 +218,7 @@ func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, c protocol.Commu
 	b.Queue(markCommunityDeleted, c.ID, now)
 	b.Queue(markChannelsDeleted, c.ID, now)
 	b.Queue(removeFromInvites, c.ID) // invites to the instance no longer add users to this community
-	b.Queue(markUnusedImagesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
+	b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
 	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, c.ID)
 	err = db.fencedBatch(ctx, lease, "delete community", b)
 	return aliases, err

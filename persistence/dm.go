@@ -250,7 +250,7 @@ func (db *DB) UpdateGroup(ctx context.Context, lease Lease, id protocol.GroupID,
 		}
 		b := &pgx.Batch{}
 		b.Queue(updateGroup, id, updated.Name, updated.Avatar)
-		b.Queue(markUnusedImagesDeleted, []*protocol.FileID{old.Avatar}, now)
+		b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{old.Avatar}, now)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

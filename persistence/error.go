@@ -19,6 +19,7 @@ var violations = map[string]*protocol.Error{
 	"community_banner_file_id_fkey":         protocol.NotFound(protocol.ReasonFileNotFound, "File not found"),
 	"channel_community_id_name_key":         protocol.Conflict(protocol.ReasonChannelNameTaken, "Channel with this name already exists in the community"),
 	"custom_emoji_community_id_name_key":    protocol.Conflict(protocol.ReasonEmojiNameTaken, "An emoji with this name already exists in this community"),
+	"sound_community_id_name_key":           protocol.Conflict(protocol.ReasonSoundNameTaken, "A sound with this name already exists in this community"),
 	"membership_user_id_community_id_key":   protocol.Conflict(protocol.ReasonAlreadyMember, "User is already a member of this community"),
 	"membership_user_id_fkey":               protocol.NotFound(protocol.ReasonUserNotFound, "User or community not found"),
 	"channel_membership_user_id_fkey":       protocol.NotFound(protocol.ReasonUserNotFound, "User not found"),

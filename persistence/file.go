@@ -158,14 +158,14 @@ const recordUnpublishedDeletion = `untold_after = CASE
 
 var lockFile = query(`SELECT uploaded_by FROM file WHERE id = $1 AND deleted_at IS NULL FOR UPDATE`)
 
-// selectIsSharedPicture must run after lockFile: until the file is locked, a community or group can make it its picture.
-var selectIsSharedPicture = query(`SELECT ` + isSharedPicture + ` FROM file f WHERE f.id = $1`)
+// selectIsSharedFile must run after lockFile: until the file is locked, a community or group can make it its picture.
+var selectIsSharedFile = query(`SELECT ` + isSharedFile + ` FROM file f WHERE f.id = $1`)
 
 var markFileDeleted = query(`
 	UPDATE file f SET deleted_at = $2, ` + recordUnpublishedDeletion + ` WHERE f.id = $1 RETURNING ` + fileColumns)
 
 // DeleteFile marks a file as deleted and returns it. It returns ErrForeignFile if the user has not uploaded the file,
-// and ErrFileInUse while it is the picture of a community, group or emoji. Pictures of users can always be deleted.
+// and ErrFileInUse while it is a sound, or the picture of a community, group or emoji. Pictures of users can always be deleted.
 func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.UserID,
 	at protocol.Instant) (protocol.File, error) {
 	var f protocol.File
@@ -180,7 +180,7 @@ func (db *DB) DeleteFile(ctx context.Context, id protocol.FileID, user protocol.
 		if uploader != user {
 			return protocol.ErrForeignFile
 		}
-		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectIsSharedPicture, id); err != nil {
+		if err := refuseIf(ctx, tx, protocol.ErrFileInUse, selectIsSharedFile, id); err != nil {
 			return err
 		}
 		return tx.QueryRow(ctx, markFileDeleted, id, at).Scan(fieldPointers(&f)...)

@@ -15,20 +15,21 @@ const (
 	filesPerStep = 2000 // files that one call of SweepUploads or ExpireFiles checks
 )
 
-// isUnused is an SQL condition: at the time $2, the upload f is not an attachment or a picture, and is too old to be attached.
+// isUnused is an SQL condition: at the time $2, the upload f is not an attachment, picture or sound, and is too old to be attached.
 //   - The 26 hours exceed attachWindow, because the row that attaches a file may still be in the write-behind queue.
 //   - Emoji and video clips are never unused. replay_clip is checked because an imported clip may have any resource_type.
+//   - An empty sound file stays, because a later import can add its content and its sound.
 //   - Files of an unfinished import count as used, because the rows that refer to them are stored later.
 const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - interval '26 hours'
-	AND f.resource_type IN (
-		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR')
+	AND (f.resource_type = 'SOUNDBOARD_SOUND' AND f.size > 0 OR f.resource_type IN (
+		'MESSAGE_ATTACHMENT', 'USER_AVATAR', 'USER_BANNER', 'COMMUNITY_AVATAR', 'COMMUNITY_BANNER', 'GROUP_AVATAR'))
 	AND NOT EXISTS (SELECT FROM message_attachment a WHERE a.file_id = f.id)
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.avatar_file_id = f.id)
 	AND NOT EXISTS (SELECT FROM app_user u WHERE u.banner_file_id = f.id)
 	AND NOT EXISTS (SELECT FROM import_row i JOIN import_run r ON r.id = i.run_id
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
-	AND NOT ` + isSharedPicture + `)`
+	AND NOT ` + isSharedFile + `)`
 
 // filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.
 const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days))`

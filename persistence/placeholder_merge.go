@@ -116,6 +116,7 @@ var moveStatements = []string{
 	moveRows("file", "uploaded_by"),
 	moveThreadCreator,
 	moveRows("custom_emoji", "created_by"),
+	moveRows("sound", "created_by"),
 	moveRows("audit_entry", "user_id"),
 	moveRows("webhook", "created_by"),
 	// A mention is stored twice: in the JSON of the message's spans, and in message_mention.

@@ -28,6 +28,7 @@ const (
 	AuditCategory  AuditSubject = "category"
 	AuditAlias     AuditSubject = "alias"
 	AuditEmoji     AuditSubject = "emoji"
+	AuditSound     AuditSubject = "sound"
 	AuditInvite    AuditSubject = "invite"
 	AuditWebhook   AuditSubject = "webhook"
 )

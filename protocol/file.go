@@ -17,6 +17,7 @@ const (
 	FileGroupAvatar     = "GROUP_AVATAR" // of a direct message group
 	FileAttachment      = "MESSAGE_ATTACHMENT"
 	FileEmoji           = "CUSTOM_EMOJI"
+	FileSound           = "SOUNDBOARD_SOUND"
 	FileClip            = "REPLAY_CLIP"
 	FileMessageAvatar   = "MESSAGE_AVATAR" // shown in place of the author's picture; belongs to a community
 	FilePreview         = "LINK_PREVIEW"   // the image of a link preview; belongs to a message, and has no uploader
@@ -36,7 +37,7 @@ var (
 	ErrFileDenied   = Forbidden(ReasonForbidden, "Access denied")
 	ErrNoThumbnail  = NotFound(ReasonThumbnailNotFound, "No thumbnail available for this file")
 	ErrForeignFile  = Forbidden(ReasonFileNotOwned, "You can only delete your own files")
-	ErrFileInUse    = Conflict(ReasonFileInUse, "A community or group shows this picture")
+	ErrFileInUse    = Conflict(ReasonFileInUse, "A community or group uses this file")
 	ErrFileRequired = &Error{Code: CodeUnprocessable, Reason: ReasonFileRequired, Message: "File is required"}
 
 	// ErrFileUnsupported means that this server is not configured for the file's storage type. The server supports all
@@ -55,7 +56,7 @@ type File struct {
 	UploadedByID *UserID      `json:"uploadedById"`
 	UploadedAt   Instant      `json:"uploadedAt"`
 	DeletedAt    *Instant     `json:"deletedAt"`
-	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW"`
+	ResourceType string       `json:"resourceType" enum:"USER_AVATAR,USER_BANNER,COMMUNITY_BANNER,COMMUNITY_AVATAR,MESSAGE_ATTACHMENT,CUSTOM_EMOJI,REPLAY_CLIP,GROUP_AVATAR,MESSAGE_AVATAR,LINK_PREVIEW,SOUNDBOARD_SOUND"`
 	UserID       *UserID      `json:"fileUserId"`      // the user whose avatar or banner it is
 	CommunityID  *CommunityID `json:"fileCommunityId"` // the community whose avatar or banner it is
 	MessageID    *MessageID   `json:"fileMessageId"`   // the message that shows it
@@ -73,7 +74,7 @@ const PreviewRevision = 2
 
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
 type UploadFile struct {
-	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR,nonempty"`
+	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"` // the user, community, group or message that the file is for; empty: not known yet
 }
 

@@ -26,6 +26,7 @@ type (
 	roleTag       struct{}
 	fileTag       struct{}
 	emojiTag      struct{}
+	soundTag      struct{}
 	sessionTag    struct{}
 	inviteTag     struct{}
 	aliasGroupTag struct{}
@@ -46,6 +47,7 @@ type (
 	RoleID       = ID[roleTag]
 	FileID       = ID[fileTag]
 	EmojiID      = ID[emojiTag]
+	SoundID      = ID[soundTag]
 	SessionID    = ID[sessionTag]
 	InviteID     = ID[inviteTag]
 	AliasGroupID = ID[aliasGroupTag]

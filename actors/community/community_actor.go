@@ -187,6 +187,12 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.EmojiRename, (*State).renameEmoji, turn.Structural)
 	turn.On(k, protocol.EmojiDelete, (*State).deleteEmoji, turn.Structural, turn.RunsOnce)
 	turn.On(k, protocol.FileForEmoji, grant[protocol.UploadForEmoji, protocol.None])
+
+	turn.On(k, protocol.SoundList, (*State).listSounds)
+	turn.On(k, protocol.SoundCreate, (*State).createSound, turn.Structural)
+	turn.On(k, protocol.SoundUpdate, (*State).updateSound, turn.Structural)
+	turn.On(k, protocol.SoundDelete, (*State).deleteSound, turn.Structural, turn.RunsOnce)
+	turn.On(k, protocol.FileForSound, grant[protocol.UploadForSound, protocol.None])
 	turn.OnMessage(k, (*State).answerEmoji) // from channel actors
 
 	turn.On(k, protocol.CommunityInviteCreate, (*State).createInvite, turn.Structural)

@@ -39,6 +39,7 @@ var (
 	errTooLarge    = &NoContentError{"it is larger than 1 GB"}
 	errBadImage    = &NoContentError{"it is a damaged image whose metadata cannot be removed"}
 	errNoAvatar    = &NoContentError{"it is no valid JPEG, PNG, GIF or WebP image, or is too large"}
+	errNoSound     = &NoContentError{"it is no audio file, or is larger than 1 MB"}
 	errCheckFailed = &NoContentError{"the server failed to check it"}
 )
 
@@ -96,6 +97,10 @@ func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, re
 			return err
 		}
 		c.Width, c.Height = protocol.ValueOr(f.Width, 0), protocol.ValueOr(f.Height, 0)
+		// Browsers also play the sound of a video that was saved as an audio file.
+		if resource == protocol.FileSound && (f.Size > protocol.MaxSoundBytes || f.FileType != "AUDIO" && f.FileType != "VIDEO") {
+			return errNoSound
+		}
 		if resource == protocol.FileEmoji && (f.Size > maxEmojiBytes || max(c.Width, c.Height) > protocol.MaxEmojiSide) {
 			return errNoAvatar
 		}
@@ -117,7 +122,7 @@ func rulesFor(resource string) string {
 	switch resource {
 	case protocol.FileMessageAvatar, protocol.FileEmoji, protocol.FilePreview:
 		return protocol.FileUserAvatar
-	case protocol.FileClip:
+	case protocol.FileClip, protocol.FileSound:
 		return protocol.FileAttachment
 	}
 	return resource

@@ -47,6 +47,9 @@ func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protoco
 	case protocol.FileEmoji:
 		grant.CommunityID = new(protocol.CommunityID(id))
 		err = check(&protocol.FileForEmoji.Operation, "communityId")
+	case protocol.FileSound:
+		grant.CommunityID = new(protocol.CommunityID(id))
+		err = check(&protocol.FileForSound.Operation, "communityId")
 	case protocol.FileMessageAvatar: // of a webhook; the resource is its channel
 		var webhooks *protocol.WebhookGrant
 		if webhooks, err = s.authorizeWebhooks(c, c.Caller, protocol.ChannelID(id)); err == nil {
@@ -131,7 +134,7 @@ func checkFileAccess(access *persistence.FileAccess, user protocol.UserID) error
 	switch file.ResourceType {
 	case protocol.FileUserAvatar, protocol.FileUserBanner:
 		return nil
-	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji, protocol.FileMessageAvatar:
+	case protocol.FileCommunityAvatar, protocol.FileCommunityBanner, protocol.FileEmoji, protocol.FileSound, protocol.FileMessageAvatar:
 		switch {
 		case access.CommunityMember:
 			return nil

@@ -16,10 +16,15 @@ const MaxEmojiName = 32
 // Emoji need their pictures. Until an import brings the picture, an emoji is refused, and messages show its name.
 var Emoji = newCheckedTable("custom_emoji", freeName("_", MaxEmojiName), []rowCheck{
 	atMost(protocol.MaxEmoji, "custom_emoji", "its community has too many", "community_id"),
-	{`EXISTS (SELECT FROM file f WHERE f.id = i.file_id AND f.resource_type = '` + protocol.FileEmoji + `'
-		AND f.community_id = i.community_id AND f.size > 0 AND f.deleted_at IS NULL)`, "its image is missing or not valid"},
+	hasCommunityFile(protocol.FileEmoji, "its image is missing or not valid"),
 }, column("name", "text"), reference("community_id", "community", mustExist), reference("file_id", "file", mustBeImported),
 	reference("created_by", "app_user", mayBeMissing), column("created_at", "timestamptz"))
+
+// hasCommunityFile demands that a row's file has content and the resource type, and belongs to the row's community.
+func hasCommunityFile(resourceType, reason string) rowCheck {
+	return rowCheck{`EXISTS (SELECT FROM file f WHERE f.id = i.file_id AND f.resource_type = '` + resourceType + `'
+		AND f.community_id = i.community_id AND f.size > 0 AND f.deleted_at IS NULL)`, reason}
+}
 
 var (
 	selectEmojiNames = query(`SELECT e.id, e.name FROM import_row r JOIN custom_emoji e ON e.id = r.id WHERE r.kind = 'custom_emoji'`)

@@ -38,7 +38,11 @@ const currentColumns = `
 	INSERT INTO "CustomEmoji" VALUES ('` + owl + `', '` + home + `', 'owl', 'owl', 'nobody'), ('lost', '` + home + `', 'lost', 'lost', NULL);
 	CREATE TABLE "Webhook" (id text, "channelId" text, name text, "tokenHash" text, "avatarUrl" text, "createdBy" text, "createdAt" timestamp(3) DEFAULT '2024-01-01');
 	INSERT INTO "Webhook" VALUES ('` + builds + `', 'news', 'Builds', encode(sha256('token'), 'hex')), ('broken', 'news', 'Broken', 'secret');
-	CREATE TABLE "SoundboardSound" (id text, name text); INSERT INTO "SoundboardSound" VALUES ('1', 'Horn');
+	ALTER TABLE "File" ALTER "resourceType" TYPE text;
+	INSERT INTO "File" (id, filename, "mimeType", "fileType", size, checksum, "resourceType", "storageType", "storagePath", "fileCommunityId")
+	SELECT key, 'a.wav', 'audio/x-wav', 'AUDIO', 1, '', 'SOUNDBOARD_SOUND', 'S3', key, '` + home + `' FROM unnest('{horn-key,owl-key}'::text[]) AS key;
+	CREATE TABLE "SoundboardSound" (id text, "communityId" text, name text, emoji text, "fileId" text, "createdBy" text, "createdAt" timestamp(3) DEFAULT '2024-01-01');
+	INSERT INTO "SoundboardSound" VALUES ('horn', '` + home + `', 'Horn', '📯', 'horn-key', 'user-without-uuid'), ('image', '` + home + `', 'Image', NULL, 'owl-key', NULL);
 	CREATE TABLE "MessageNonceTombstone" ("clientNonce" text); INSERT INTO "MessageNonceTombstone" VALUES ('1');
 	ALTER TABLE "UserNotificationSettings" ADD "dndTimezone" text DEFAULT 'Asia/Tokyo';
 	ALTER TABLE "Message" ADD "replyToId" text, ADD "webhookId" text, ADD "linkPreviews" jsonb, ADD "clientNonce" text DEFAULT '1';
@@ -63,6 +67,9 @@ func TestCurrentVersion(t *testing.T) {
 	if err := os.WriteFile(filepath.Join(dir, "owl-key"), picture.Bytes(), 0o600); err != nil {
 		t.Fatal(err)
 	}
+	if err := os.WriteFile(filepath.Join(dir, "horn-key"), []byte("RIFF\x24\x00\x00\x00WAVEfmt "), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	for _, isSecond := range []bool{false, true} {
 		m := newMigration(t)
 		m.changeOld(currentRows)
@@ -74,7 +81,7 @@ func TestCurrentVersion(t *testing.T) {
 		}
 		m.changeOld(currentColumns)
 		out := m.runWithBucket(bucket)
-		for _, want := range []string{"the hash of its token is not valid", "(SoundboardSound Horn)", aboutFile, "is on another site"} {
+		for _, want := range []string{"the hash of its token is not valid", "its audio file is missing or not valid", aboutFile, "is on another site"} {
 			if !strings.Contains(out, want) || strings.Contains(out, "does not know the") {
 				t.Errorf("the report lacks %q, or has an unknown column:\n%s", want, out)
 			}
@@ -90,6 +97,8 @@ func TestCurrentVersion(t *testing.T) {
 		m.wantRows(`SELECT concat_ws(' ', w.id, w.name, w.style) FROM webhook w JOIN message m ON m.extra->>'webhookId' = w.id::text
 			WHERE w.token_hash = sha256('token') AND w.channel_id = m.channel_id`, builds+" Builds SEMAPHORE")
 		m.wantRows(`SELECT count(*)::text FROM custom_emoji`, "1")
+		m.wantRows(`SELECT concat_ws(' ', s.name, s.emoji, f.mime_type, f.size, s.created_by IS NOT NULL) FROM sound s JOIN file f ON f.id = s.file_id`,
+			"Horn 📯 audio/wav 16 t")
 		m.wantRows(`SELECT time_zone FROM user_notification_settings`, "Asia/Tokyo")
 		if out := m.runWithBucket(bucket); strings.Contains(out, "an earlier import left out") {
 			t.Errorf("a repeated import changes messages:\n%s", out)

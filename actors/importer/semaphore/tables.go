@@ -90,7 +90,7 @@ func (s *source) steps() []step {
 	list = append(list,
 		step{"messages", "Message", importer.KindMessage, s.copyMessages, repeats},
 		step{"files", "File", importer.KindFile, s.copyFiles, repeats})
-	addTables([]table{customEmoji, webhooks})
+	addTables([]table{customEmoji, sounds, webhooks})
 	addTables(aboutMessages)
 	return append(list,
 		step{"pictures of users", "User", "", s.linkUsers, runsOnce},
@@ -98,7 +98,6 @@ func (s *source) steps() []step {
 		step{"logins", "RefreshToken", kindLogin, s.copyLogins, repeats},
 		step{"push subscriptions", "PushSubscription", kindPush, s.copyTable(pushSubscriptions), repeats},
 		step{"recordings", "EgressSession", kindRecording, s.leaveOutRecordings, repeats},
-		step{"sounds", "SoundboardSound", kindSound, s.leaveOutByName("SoundboardSound", kindSound), repeats},
 		step{"unknown tables and columns", "User", "", s.reportUnknown, repeats},
 		step{"other files", "File", "", s.reportUnusedFiles, repeats},
 		step{"search index", "Message", "", importer.UpdateSearch, repeats})

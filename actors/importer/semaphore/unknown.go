@@ -38,13 +38,13 @@ var otherColumns = map[string][]string{
 // ignoredTables need no line.
 var ignoredTables = []string{
 	"_prisma_migrations", "PasswordResetToken", "MessageNonceTombstone", // bookkeeping
-	"EgressSession", "SoundboardSound", // steps of their own report these
+	"EgressSession", // a step of its own reports it
 }
 
 // knownColumns returns the columns that the import knows, by table.
 func knownColumns() map[string][]string {
 	known := maps.Clone(otherColumns)
-	single := []table{settingsTable, fileTable, logins, pushSubscriptions, customEmoji, webhooks, timeZones}
+	single := []table{settingsTable, fileTable, logins, pushSubscriptions, customEmoji, sounds, webhooks, timeZones}
 	for _, t := range slices.Concat(single, people, communities, invites, conversations, aboutMessages) {
 		names := []string{"id"}
 		for _, c := range t.columns {
@@ -85,19 +85,6 @@ func (s *source) reportUnknown(ctx context.Context, to *importer.Store) error {
 		}
 	}
 	return nil
-}
-
-// leaveOutByName returns the step that reports the rows of a table for which this server has no feature.
-func (s *source) leaveOutByName(table string, kind importer.Kind) func(context.Context, *importer.Store) error {
-	return func(ctx context.Context, to *importer.Store) error {
-		sql := `SELECT ` + s.columnList(table, "name") + ` FROM ` + quote(table) + ` t ORDER BY 1`
-		return s.readBatches(ctx, sql, batchRows, func(rows [][]*string) error {
-			for _, values := range rows {
-				to.LeaveOut(locationOf(table, values[0]), kind, "this server does not support them")
-			}
-			return nil
-		})
-	}
 }
 
 func (s *source) reportRows(ctx context.Context, to *importer.Store, table string) error {

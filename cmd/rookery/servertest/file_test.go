@@ -196,6 +196,7 @@ func testUploads(t *testing.T, stage *stage, n *node, files func() []string) {
 	u.testLimits(t)
 	u.testStoredFields(t)
 	u.testDeletion(t)
+	u.testSounds(t)
 	expectCleanLogs(t, n)
 }
 

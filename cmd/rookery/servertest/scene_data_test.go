@@ -346,7 +346,7 @@ func (s *scene) addGroups() {
 	}
 }
 
-// addAttachments adds files in a public, a private and a hidden channel, and an emoji of the community.
+// addAttachments adds files in a public, a private and a hidden channel, and an emoji and a sound of the community.
 func (s *scene) addAttachments() {
 	attached := func(name, message string) {
 		s.setVar(name, s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,message_id",
@@ -358,6 +358,11 @@ func (s *scene) addAttachments() {
 	s.setVar("emoji", s.insertNew("file", "filename,mime_type,file_type,size,width,height,checksum,uploaded_by,resource_type,storage_path,community_id",
 		"emoji.png", "image/png", "IMAGE", 0, 0, 0, "x", s.id("founder"), "CUSTOM_EMOJI", newID().String(), s.id("community")))
 	s.setVar("customEmoji", s.insertNew("custom_emoji", "name,community_id,file_id", "rook", s.id("community"), s.id("emoji")))
+	for _, name := range []string{"soundFile", "newSoundFile"} {
+		s.setVar(name, s.insertNew("file", "filename,mime_type,file_type,size,checksum,uploaded_by,resource_type,storage_path,community_id",
+			"horn.mp3", "audio/mpeg", "AUDIO", 0, "x", s.id("founder"), protocol.FileSound, newID().String(), s.id("community")))
+	}
+	s.setVar("sound", s.insertNew("sound", "name,community_id,file_id", "Horn", s.id("community"), s.id("soundFile")))
 	s.setVar("autoModRule", s.insertNew("automod_rule", "community_id,settings", s.id("community"), `{"name":"Links","kind":"LINKS","block":true}`))
 	for name, channel := range map[string]string{"webhook": "general", "hiddenWebhook": "hidden"} {
 		s.setVar(name, s.insertNew("webhook", "name,channel_id,style,token_hash", name, s.id(channel), protocol.WebhookDiscord, randomHash()))

@@ -142,6 +142,9 @@ var eventRules = map[string]eventRule{
 
 	protocol.EventAvailabilityUpdated.Name:         isForClients,
 	protocol.EventCommandsChanged.Name:             isForClients,
+	protocol.EventSoundCreated.Name:                isForClients,
+	protocol.EventSoundUpdated.Name:                isForClients,
+	protocol.EventSoundDeleted.Name:                isForClients,
 	protocol.EventInteractionAnswered.Name:         isForClients,
 	protocol.EventPrivateAnswer.Name:               isForClients,
 	protocol.EventPrivateAnswerDeleted.Name:        isForClients,

@@ -131,6 +131,7 @@ export const instance: typeof english = {
     COMMUNITY_BANNER: "Community-Banner",
     MESSAGE_ATTACHMENT: "Anhänge",
     CUSTOM_EMOJI: "Emoji",
+    SOUNDBOARD_SOUND: "Soundboard",
     REPLAY_CLIP: "Clips",
     MESSAGE_AVATAR: "Bilder von Webhooks und importierten Autoren",
     LINK_PREVIEW: "Linkvorschauen",

@@ -155,6 +155,12 @@ export const reasons: ReasonTexts = {
   EMOJI_NAME_TAKEN: "So heißt schon ein anderes Emoji.",
   EMOJI_NOT_FOUND: "Dieses Emoji wurde gelöscht oder gehört zu einer anderen Community.",
   TOO_MANY_EMOJI: "Diese Community hat schon 2.000 Emojis. Mehr sind nicht möglich.",
+
+  // Soundboard
+  SOUND_NAME_TAKEN: "So heißt schon ein anderer Sound.",
+  SOUND_NOT_FOUND: "Dieser Sound wurde gelöscht.",
+  SOUND_TOO_LONG: "Ein Sound darf höchstens 30 Sekunden lang sein.",
+  TOO_MANY_SOUNDS: "Diese Community hat schon 500 Sounds. Mehr sind nicht möglich.",
   TOO_MANY_WEBHOOKS: "Dieser Kanal hat schon 100 Webhooks. Mehr sind nicht möglich.",
   WEBHOOK_NOT_FOUND: "Dieser Webhook wurde gelöscht.",
 
@@ -201,7 +207,7 @@ export const reasons: ReasonTexts = {
   PUSH_NOT_CONFIGURED: "Push-Benachrichtigungen sind auf diesem Server nicht eingerichtet.",
 
   // Files
-  FILE_IN_USE: "Eine Community, eine Gruppe oder ein Emoji verwendet dieses Bild noch.",
+  FILE_IN_USE: "Eine Community, eine Gruppe, ein Emoji oder ein Sound verwendet diese Datei noch.",
   FILE_TOO_LARGE: ({ maxBytes }) => `Diese Datei ist zu groß.${maxBytes ? ` Erlaubt sind ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.` : "Dieser Dateityp ist hier nicht erlaubt.",

@@ -129,6 +129,7 @@ export const instance = {
     COMMUNITY_BANNER: "Community banners",
     MESSAGE_ATTACHMENT: "Attachments",
     CUSTOM_EMOJI: "Emoji",
+    SOUNDBOARD_SOUND: "Soundboard",
     REPLAY_CLIP: "Clips",
     MESSAGE_AVATAR: "Webhook and imported avatars",
     LINK_PREVIEW: "Link previews",

@@ -150,6 +150,12 @@ export const reasons: ReasonTexts = {
   EMOJI_NAME_TAKEN: "An emoji with this name already exists.",
   EMOJI_NOT_FOUND: "This emoji was deleted, or belongs to another community.",
   TOO_MANY_EMOJI: "This community has reached its limit of 2,000 emoji.",
+
+  // Soundboard
+  SOUND_NAME_TAKEN: "A sound with this name already exists.",
+  SOUND_NOT_FOUND: "This sound was deleted.",
+  SOUND_TOO_LONG: "A sound can be up to 30 seconds long.",
+  TOO_MANY_SOUNDS: "This community has reached its limit of 500 sounds.",
   TOO_MANY_WEBHOOKS: "This channel has reached its limit of 100 webhooks.",
   WEBHOOK_NOT_FOUND: "This webhook was deleted.",
 
@@ -196,7 +202,7 @@ export const reasons: ReasonTexts = {
   PUSH_NOT_CONFIGURED: "Push notifications aren't set up on this server.",
 
   // Files
-  FILE_IN_USE: "A community, group DM or emoji still uses this image.",
+  FILE_IN_USE: "A community, group DM, emoji or sound still uses this file.",
   FILE_TOO_LARGE: ({ maxBytes }) => `This file is too large.${maxBytes ? ` The limit is ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `This server doesn't allow ${mimeType} files.` : "This file type isn't allowed here.",

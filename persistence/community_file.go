@@ -1,0 +1,43 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+var (
+	// lockUploadFor returns whether the file $1 has the resource type $2 and the community $3, and its longer side in pixels.
+	lockUploadFor = query(`
+		SELECT resource_type = $2 AND community_id IS NOT DISTINCT FROM $3, coalesce(greatest(width, height), 0)
+		FROM file WHERE id = $1 AND deleted_at IS NULL FOR SHARE`)
+
+	lockUploader = query(`SELECT FROM app_user WHERE id = (SELECT uploaded_by FROM file WHERE id = $1) FOR NO KEY UPDATE`)
+)
+
+// lockCommunityFile checks and locks the file of a new emoji or sound. For an image, it returns the longer side in pixels.
+func lockCommunityFile(ctx context.Context, tx pgx.Tx, file protocol.FileID, resourceType string,
+	community protocol.CommunityID, creator *protocol.UserID) (side int, err error) {
+	if _, err := tx.Exec(ctx, lockAccount, creator); err != nil { // before the file, to avoid a deadlock
+		return 0, err
+	}
+	var matches bool
+	if err := tx.QueryRow(ctx, lockUploadFor, file, resourceType, community).Scan(&matches, &side); err != nil {
+		return 0, replaceNoRows(err, protocol.ErrFileNotFound)
+	}
+	if !matches {
+		return 0, protocol.BadRequest(protocol.ReasonUploadTargetNotAllowed, "The file was not uploaded as a "+resourceType+" of this community")
+	}
+	return side, nil
+}
+
+// deletionWithFile returns the statements that delete an emoji or sound, and mark its file as deleted unless something else uses it.
+func deletionWithFile(deleteRow string, id protocol.AnyID, file protocol.FileID, now protocol.Instant) *pgx.Batch {
+	b := &pgx.Batch{}
+	b.Queue(lockUploader, file) // a trigger changes the uploader's used storage; users are locked before files
+	b.Queue(deleteRow, id)
+	b.Queue(markUnsharedFilesDeleted, []protocol.FileID{file}, now)
+	return b
+}
