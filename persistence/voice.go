@@ -72,6 +72,8 @@ type VoiceRoom struct {
 	Node      string               // the node whose media server hosts the call; empty: none yet
 	Muted     []protocol.UserID    // by a moderator
 	Members   []protocol.VoiceUser // who are in the call, according to the last StoreVoiceMembers
+
+	CallMessage CallMessage
 }
 
 // VoiceRoom reads the stored state of the call in a channel or group. If no call is running, only Place and Community are set.
@@ -80,6 +82,7 @@ func (db *DB) VoiceRoom(ctx context.Context, id protocol.AnyID) (r VoiceRoom, er
 	b.Queue(selectVoiceRoom, id).QueryRow(func(row pgx.Row) error {
 		return row.Scan(&r.Place.Channel, &r.Place.Group, &r.Node, &r.Community)
 	})
+	b.Queue(selectCallMessage, id).QueryRow(func(row pgx.Row) error { return replaceNoRows(row.Scan(&r.CallMessage), nil) })
 	queueList(b, &r.Muted, pgx.RowTo[protocol.UserID], selectVoiceMutes, id)
 	queueList(b, &r.Members, func(row pgx.CollectableRow) (u protocol.VoiceUser, err error) {
 		err = row.Scan(fieldPointers(&u.ID, &u.Username, &u.DisplayName, &u.AvatarID, &u.JoinedAt, &u.VoiceStanding)...)

@@ -108,6 +108,8 @@ type LastDirectMessage struct {
 	Spans                []Span    `json:"spans"`
 	SentAt               Instant   `json:"sentAt"`
 	DirectMessageGroupID *GroupID  `json:"directMessageGroupId,omitempty"` // only in lists of groups
+
+	Call *CallSummary `json:"call,omitempty"` // as in MessageExtra
 }
 
 // GroupMembers is the payload of the event dmGroupUpdated: the members, name or picture of a group have changed.

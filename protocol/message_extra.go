@@ -54,8 +54,10 @@ type MessageExtra struct {
 	Poll      *Poll      `json:"poll,omitempty"`
 	EndedPoll *EndedPoll `json:"endedPoll,omitempty"` // with AnnouncesPollResults
 
+	Call *CallSummary `json:"call,omitempty"` // with AnnouncesCall
+
 	// Announces is what the server announces about the author. Clients say that in the reader's language, in place of the text.
-	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS"`
+	Announces string `json:"announces,omitempty" enum:"JOIN,POLL_RESULTS,CALL"`
 }
 
 // AnnouncesJoin means that the author of a message has joined the community.

@@ -36,7 +36,7 @@ type (
 	JoinVoice ListVoice
 	// LeaveVoice says that the caller leaves the call.
 	LeaveVoice ListVoice
-	// RefreshVoice says that the caller is still in the call.
+	// RefreshVoice says that the caller is still in the call. Send it also after muting or unmuting a track.
 	RefreshVoice ListVoice
 	// PulseVoice is RefreshVoice for sockets. It is a separate operation, because its validation and its reply differ.
 	PulseVoice struct {
@@ -75,6 +75,8 @@ type VoiceUser struct {
 	IsDeafened    bool    `json:"isDeafened"`
 	IsServerMuted bool    `json:"isServerMuted"` // a moderator has forbidden the microphone
 	VoiceStanding
+
+	Tracks VoiceTracks `json:"tracks,omitzero"` // only in voice channels
 }
 
 // Answers about calls.

@@ -50,6 +50,8 @@ type VoiceParticipant struct {
 	Muted     bool      // the user is not allowed to send microphone audio
 	Blocked   ActionSet // what the media server refuses; see BlockedSources
 	Disguised ActionSet // what the tracks need that are published under a source of the other kind, such as audio as a camera
+
+	Tracks VoiceTracks
 }
 
 // Messages to the actors of KindVoiceRoom, unless the comment names another receiver.

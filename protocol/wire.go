@@ -17,6 +17,7 @@ var wireTypes = typesOf(map[string]any{
 	"aliasGone":           AliasDeleted{},
 	"announceJoin":        AnnounceJoin{},
 	"announceReports":     AnnounceReports{},
+	"announceCall":        AnnounceCall{},
 	"askAccess":           AskAccess{},
 	"askEmoji":            AskEmoji{},
 	"askMedia":            AskMediaServerAddress{},

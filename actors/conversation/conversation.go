@@ -130,6 +130,7 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 // RegisterGroup registers the handlers that only direct message groups have.
 func RegisterGroup[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.ReceiptPeers, stateOf, (*State).listPeerReceipts)
+	onMessage(k, stateOf, (*State).announceCall, turn.WritesRows)
 }
 
 // onOperation registers a handler for an API operation. The handler is not called if the conversation does not exist.

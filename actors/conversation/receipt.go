@@ -18,14 +18,14 @@ const receiptDelay = 2 * time.Second
 // receiptTimer is the message that makes storeReceipts run.
 type receiptTimer struct{}
 
-// addReceipt adds a pending receipt for the author of m, because a sender has read everything up to the new message.
-// Once m is stored, the author's actor is informed, and shows the conversation as read on the author's other devices.
-func (s *State) addReceipt(m *protocol.Message, out *turn.Outcome) {
+// addReceipt adds a pending receipt for a user who has read everything up to m, as its sender has.
+// Once m is stored, the user's actor is informed, and shows the conversation as read on the user's other devices.
+func (s *State) addReceipt(user protocol.UserID, m *protocol.Message, out *turn.Outcome) {
 	if len(s.pendingReceipts) == 0 { // otherwise an earlier receipt has already started the timer
 		out.Timers = []turn.Timer{{After: receiptDelay, Msg: &receiptTimer{}}}
 	}
-	s.pendingReceipts[*m.AuthorID] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
-	out.MessagesWhenStored = append(out.MessagesWhenStored, turn.Message{Kind: protocol.KindUser, ID: m.AuthorID.String(), Msg: &protocol.AuthorHasRead{
+	s.pendingReceipts[user] = protocol.ReadPosition{Message: m.ID, Seq: m.Seq, At: m.SentAt}
+	out.MessagesWhenStored = append(out.MessagesWhenStored, turn.Message{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.AuthorHasRead{
 		In: s.place, Message: m.ID, Seq: m.Seq, At: m.SentAt,
 	}})
 }

@@ -194,7 +194,7 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}
 	if parent == nil && m.AuthorID != nil { // the author has read everything up to m; the author of a reply may have read only the thread
-		s.addReceipt(m, &out)
+		s.addReceipt(*m.AuthorID, m, &out)
 	}
 	s.requestPreviews(t, m, &out)
 	s.reportIfWatched(t, m.ID, &content, &out)

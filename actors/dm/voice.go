@@ -28,6 +28,9 @@ func registerVoice(k *turn.Kind[State]) {
 			return &protocol.GroupVoiceNoted{Success: true, Message: "DM presence refreshed successfully", GroupID: s.id}
 		}), nil
 	})
+	turn.On(k, protocol.VoiceLeaveGroup, func(s *State, t turn.Turn, _ protocol.LeaveGroupVoice) (turn.Outcome, error) {
+		return s.call.AskVoiceRoom(&protocol.VoiceHint{User: t.Caller.UserID, HasLeft: true}, func(any) any { return &protocol.None{} }), nil
+	})
 	turn.On(k, protocol.VoiceDeafenGroup, func(s *State, t turn.Turn, req protocol.DeafenGroupVoice) (turn.Outcome, error) {
 		return s.call.AskVoiceRoom(&protocol.SetDeafened{User: t.Caller.UserID, Deafened: req.IsDeafened}, func(any) any {
 			return &protocol.GroupVoiceNoted{Success: true, Message: "Deafen state updated", GroupID: s.id}

@@ -21,6 +21,9 @@
 // exception: while the media server does not answer or has no participants, a user who joined according to a hint
 // or report is shown for 90 s (claim.go). That user might be on a media server that Rookery cannot reach.
 //
+// The media server reports no mutes. So a hint from a user who is in the call starts a check of the tracks (track.go), which
+// needs no query. In a group, each reconciliation also updates the message about the call (call_message.go).
+//
 // # Delays before a user is shown as left
 //
 //   - 1 s if the media server does not list the user: a new connection may be replacing the old one.

@@ -46,6 +46,7 @@ type world struct {
 	events        chan protocol.Event // published by the actor
 	removed       chan string         // identities of removed participants
 	setMutedCalls chan setMutedCall
+	announced     chan *protocol.AnnounceCall
 }
 
 // mediaServer says which requests the media server does not answer.
@@ -93,7 +94,7 @@ func newWorldOn(t *testing.T, db *persistence.DB, cfg voiceroom.Config) *world {
 		t: t, participants: map[string][]protocol.VoiceParticipant{},
 		listed: make(chan struct{}, 10000), events: make(chan protocol.Event, 1000), removed: make(chan string, 1000), setMutedCalls: make(chan setMutedCall, 1000),
 	}
-	w.db = db
+	w.db, w.announced = db, make(chan *protocol.AnnounceCall, 1000)
 	for _, q := range []string{
 		`INSERT INTO community (id, name) VALUES ('09000000-0000-0000-0000-000000000000', 'c')`,
 		`INSERT INTO channel (id, name, community_id, type) VALUES
@@ -147,6 +148,10 @@ func (f errorLog) Write(line []byte) (int, error) {
 func (w *world) allowingKind(kind protocol.Kind) cluster.Kind {
 	return cluster.Kind{Name: string(kind), Props: func(string) *actor.Props {
 		return actor.PropsFromFunc(func(ctx actor.Context) {
+			if m, ok := ctx.Message().(*protocol.AnnounceCall); ok {
+				w.announced <- m
+				cluster.Reply(ctx, &protocol.Done{})
+			}
 			if m, ok := ctx.Message().(*protocol.CheckVoice); ok {
 				w.mu.Lock()
 				defer w.mu.Unlock()

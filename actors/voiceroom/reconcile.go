@@ -35,7 +35,7 @@ func elapsed(now, then protocol.Instant) time.Duration {
 
 // reconciliation compares the users of a call with the participants of the media server. It runs outside the actor.
 type reconciliation struct {
-	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts
+	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts, and announceCall room.callMessage
 	thisNode  string
 	startedAt protocol.Instant
 	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
@@ -57,6 +57,7 @@ type reconciliation struct {
 	outage     error             // the media server did not answer
 	err        error             // Postgres or the channel's actor did not answer, so there is no result
 	enforceErr error             // a participant could not be removed, muted or unmuted
+	messageErr error             // the message about the call of a group is out of date
 	notRemoved []protocol.UserID // users of toRemove who may still be connected
 }
 
@@ -128,7 +129,11 @@ func (r *reconciliation) run(ctx context.Context) error {
 	slices.SortFunc(r.users, func(a, b protocol.VoiceUser) int {
 		return cmp.Or(cmp.Compare(a.JoinedAt, b.JoinedAt), slices.Compare(a.ID[:], b.ID[:]))
 	})
-	return r.store(ctx, joined)
+	if err := r.store(ctx, joined); err != nil {
+		return err
+	}
+	r.messageErr = r.announceCall(ctx)
+	return nil
 }
 
 // participants lists the people in the room. It asks the media server of the room's node, or of this node if there is none.
@@ -313,6 +318,7 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: other.Room.String(), Msg: leave})
 	}
 	out.Timers = append(out.Timers, s.scheduleNext(t, completed)...)
+	out.Timers = append(out.Timers, s.requestTrackCheckAfter(completed)...)
 	return out
 }
 
@@ -339,7 +345,7 @@ func (s *State) schedule(now protocol.Instant, after time.Duration) []turn.Timer
 // scheduleNext schedules the reconciliation after the completed one. If the call has been empty for Config.EmptyTime, it
 // ends the call instead, unless another reconciliation was requested in the meantime.
 func (s *State) scheduleNext(t turn.Turn, completed *reconciliation) []turn.Timer {
-	err := errors.Join(completed.outage, completed.err, completed.enforceErr)
+	err := errors.Join(completed.outage, completed.err, completed.enforceErr, completed.messageErr)
 	switch {
 	case s.repeat:
 		return s.schedule(t.Now, repeatDelay)

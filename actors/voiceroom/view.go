@@ -64,6 +64,7 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 		s.node, s.lastOutage = completed.thisNode, t.Now // counts as an outage: participants need time to reconnect
 	}
 	s.connections, s.missingSince, s.timeouts = completed.connections, completed.missingSince, completed.room.timeouts
+	s.callMessage = completed.room.callMessage
 	if serverListsSomebody := !completed.noParticipants; serverListsSomebody {
 		clear(s.claims) // they count only while the media server lists nobody
 	}
@@ -78,6 +79,7 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	users := slices.DeleteFunc(completed.users, func(u protocol.VoiceUser) bool { return s.isLeaving(u.ID) })
 	for i := range users {
 		u := &users[i]
+		u.Tracks = s.shownTracks(u.ID, completed)
 		u.IsDeafened = completed.deafened[u.ID]
 		if d, ok := s.deafened[u.ID]; ok { // the user's last message; the participant's metadata may be older
 			u.IsDeafened = d.deafened
@@ -121,12 +123,18 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 			} else {
 				add(s.joinedEvent(u))
 			}
-		} else if isChannel && (before[old].IsDeafened != u.IsDeafened || before[old].IsServerMuted != u.IsServerMuted) {
+		} else if isChannel && withoutProfile(before[old]) != withoutProfile(u) {
 			// Clients have no such event for group calls.
 			add(protocol.EventVoiceChannelUserUpdated.With(protocol.VoiceChanged{ChannelID: s.place.Channel, UserID: u.ID, User: u}))
 		}
 	}
 	return out
+}
+
+// withoutProfile returns the user's state in the call. Changes to profiles have their own event.
+func withoutProfile(u protocol.VoiceUser) protocol.VoiceUser {
+	u.Username, u.DisplayName, u.AvatarID = "", nil, nil
+	return u
 }
 
 // topics returns the receivers of events about the call. For a channel these include the users who

@@ -84,7 +84,7 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 }
 
 // handleHint reacts to a hint with a reconciliation. It starts one at once if the user has left, or if permissions have
-// changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call.
+// changed (AskAtOnce). Otherwise it schedules one, unless clients already see the user in the call: then it checks the tracks.
 func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome, error) {
 	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection
 	if hint.HasLeft {
@@ -102,7 +102,7 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		s.addClaim(t, hint.User, "" /* metadata */)
 	}
 	if isShown := connected && !s.isLeaving(hint.User); isShown && !hint.AskAtOnce {
-		return turn.Outcome{}, nil
+		return turn.Outcome{Timers: s.requestTrackCheck()}, nil
 	}
 	delete(s.leaving, sid) // undoes markLeaving, because the user is still there
 	if hint.Await {

@@ -86,6 +86,10 @@ type State struct {
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
 	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
+	tracks        trackCheck
+	callMessage   persistence.CallMessage
+	hasOlderNodes func() bool // they can't post the message of a call
+
 	reconciling bool              // a reconciliation is in progress
 	repeat      bool              // another reconciliation must follow soon
 	toRemove    []protocol.UserID // users whom the next reconciliation removes from the call
@@ -121,6 +125,7 @@ func New(cfg Config) *turn.Kind[State] {
 	turn.OnMessage(k, (*State).handleHint)
 	turn.OnMessage(k, (*State).handleReport)
 	turn.OnMessage(k, (*State).handleTimer)
+	turn.OnMessage(k, (*State).checkTracks)
 	turn.OnMessage(k, (*State).setDeafened)
 	turn.OnMessage(k, (*State).setMuted, turn.Structural)
 	turn.OnMessage(k, (*State).removeUser)
@@ -132,7 +137,7 @@ func New(cfg Config) *turn.Kind[State] {
 
 func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State, error) {
 	s := &State{
-		cfg: cfg, db: env.DB, ask: env.Node.Ask,
+		cfg: cfg, db: env.DB, ask: env.Node.Ask, hasOlderNodes: func() bool { return env.Node.View().HasOlderRelease() },
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 		seats: map[protocol.UserID]protocol.Instant{},
@@ -147,6 +152,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		return nil, err
 	}
 	s.place, s.community, s.node, s.users = room.Place, room.Community, room.Node, room.Members
+	s.callMessage, s.tracks.isInherited = room.CallMessage, len(s.users) > 0
 	for _, u := range room.Muted {
 		s.muted[u] = true
 	}

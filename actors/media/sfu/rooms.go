@@ -35,7 +35,7 @@ func (s *Server) Participants(ctx context.Context, serverURL, room string) ([]pr
 		joined := cmp.Or(p.JoinedAtMs, p.JoinedAt*1000) // older servers report only seconds
 		blocked := blockedBy(p.Permission)
 		people = append(people, protocol.VoiceParticipant{
-			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Metadata: p.Metadata,
+			SID: p.Sid, Identity: p.Identity, JoinedAt: protocol.Instant(joined), Metadata: p.Metadata, Tracks: tracksOf(p),
 			Ticket: p.Attributes[ticketAttribute],             // id of the permission to join, from the participant's token
 			Active: p.State == livekit.ParticipantInfo_ACTIVE, // false: still connecting
 			Muted:  blocked.Has(protocol.ActionSpeak), Blocked: blocked, Disguised: disguisedIn(p.Tracks),

@@ -160,6 +160,7 @@ func TestVoiceCalls(t *testing.T) {
 		for name, part := range map[string]func(*callScene){
 			"diagnostic": (*callScene).testConnectionTest,
 
+			"tracks": (*callScene).testTracks, "messages": (*callScene).testCallMessages,
 			"killed": (*callScene).testKilledParticipant, "tabs": (*callScene).testSecondTab, "direct": (*callScene).testDirectCall,
 			"access": (*callScene).testLostAccess, "muted": (*callScene).testMute, "timeout": (*callScene).testTimeout,
 			"logout": (*callScene).testLogout, "group": (*callScene).testLeftGroup, "unread": (*callScene).testSpeakWithoutRead,

@@ -51,6 +51,7 @@ func (s *step) presenceChanged(e protocol.UserPresence) error {
 
 func voiceStateOf(at discord.Location, id discord.Snowflake, u protocol.VoiceUser) discord.VoiceState {
 	return discord.VoiceState{
+		SelfMute: u.Tracks.IsMuted, SelfVideo: u.Tracks.HasCamera,
 		GuildID: at.GuildID, ChannelID: at.ChannelID, UserID: id, SessionID: discord.NewSnowflake(u.JoinedAt, u.ID).String(),
 		Mute: u.IsServerMuted, Deaf: u.IsServerDeafened, Suppress: u.IsAudience, SelfDeaf: u.IsDeafened,
 	}
@@ -95,6 +96,15 @@ func (s *step) voiceStates(p guildParts) (states []discord.VoiceState, users []p
 	return states, users, err
 }
 
+func (s *step) tracksChanged(e protocol.VoiceTracksChanged) error {
+	for _, user := range e.Users {
+		if err := s.voiceChanged(protocol.VoiceJoined{ChannelID: e.ChannelID, User: user}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (s *step) voiceChanged(e protocol.VoiceJoined) error {
 	user, hasLeft := e.User.ID, s.event.Name == protocol.EventVoiceChannelUserLeft.Name
 	c, err := s.enter(protocol.InChannel(e.ChannelID), nil)
@@ -113,7 +123,7 @@ func (s *step) voiceChanged(e protocol.VoiceJoined) error {
 	if hasLeft {
 		at.ChannelID = 0
 	}
-	return s.sendShared(discord.EventVoiceStateUpdate, nil, func() (any, error) {
+	return s.sendShared(discord.EventVoiceStateUpdate, user, func() (any, error) {
 		id, err := s.ID(discord.KindUser, user)
 		state := voiceStateOf(at, id, e.User)
 		if err == nil {

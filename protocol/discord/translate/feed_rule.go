@@ -99,6 +99,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventUserOffline.Name:             presenceRule,
 	protocol.EventVoiceChannelUserJoined.Name:  voiceRule,
 	protocol.EventVoiceChannelUserUpdated.Name: voiceRule,
+	protocol.EventVoiceTracksChanged.Name:      becomes((*step).tracksChanged, discord.EventVoiceStateUpdate),
 	protocol.EventVoiceChannelUserLeft.Name:    voiceRule,
 	protocol.EventWebhookCreated.Name:          webhookRule,
 	protocol.EventWebhookUpdated.Name:          webhookRule,

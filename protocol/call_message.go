@@ -1,0 +1,31 @@
+package protocol
+
+// AnnouncesCall means that the author of a direct message has started a call. MessageExtra.Call says how it went.
+const AnnouncesCall = "CALL"
+
+// CallSummary describes a call that started when its message was sent. It names no one, so a deleted account leaves no trace.
+type CallSummary struct {
+	Answered bool `json:"answered,omitempty"` // someone besides the caller has joined
+	// EndedAt is absent during the call, and if the end is unknown, as in a backup from that time.
+	EndedAt *Instant `json:"endedAt,omitempty"`
+}
+
+// AnnounceCall makes a group post or update the message about its call. The voice room repeats it until the answer is *Done.
+type AnnounceCall struct {
+	Message  MessageID `json:"m"`
+	IsPosted bool      `json:"p"` // so if the message is missing, it was deleted
+	Users    []UserID  `json:"u"` // who are in the call or were last, in the order of joining
+	EndedAt  *Instant  `json:"e"`
+}
+
+// LeaveGroupVoice says that the caller hangs up. Without it, a user who returns soon continues the same call.
+type LeaveGroupVoice ListGroupVoice
+
+// NeedsCurrentRelease implements ReleaseDependent.
+func (*LeaveGroupVoice) NeedsCurrentRelease() bool { return true }
+
+// VoiceLeaveGroup is VoiceLeave for a direct message group.
+var VoiceLeaveGroup = Define[LeaveGroupVoice, None](Operation{
+	Name: "voice.leaveGroup", Method: "POST", Path: "/api/dm-groups/{dmGroupId}/voice-presence/leave", Status: 204,
+	Home: KindDM, Key: "dmGroupId", Permission: ActionReadMessage,
+})
