@@ -14,4 +14,4 @@ type VoiceTracksChanged struct {
 }
 
 // EventVoiceTracksChanged tells the readers of a voice channel who is muted, on camera or streaming.
-var EventVoiceTracksChanged = DefineEvent[VoiceTracksChanged]("voiceChannelTracksChanged")
+var EventVoiceTracksChanged = DefineEvent[VoiceTracksChanged]("voiceTracksChanged")

@@ -1,77 +1,62 @@
-import { HeadphoneOff, Lock, MicOff, ScreenShare, Volume2 } from "lucide";
-import { Avatar } from "../parts/avatar";
+import { Lock, MessageSquare, Volume2 } from "lucide";
+import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { toast, toastFailure } from "../parts/toast";
-import { call, callers, speaking } from "../state/call";
-import { communityHere } from "../state/community";
-import { nameIn } from "../state/nickname";
+import { call } from "../state/call";
+import { marksOfChannel } from "../state/marks";
+import { recall } from "../state/memory";
+import { panel, wide } from "../state/panel";
 import { lacks } from "../state/permission";
-import { go, route } from "../state/route";
-import { userOf } from "../state/user";
+import { go, pathOf, route } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import type { Channel, VoiceUser } from "../wire/types";
+import type { Channel } from "../wire/types";
 import * as css from "./channel.module.css";
 import { join } from "./join";
 
-/** A voice channel in the sidebar, with the people in its call. A click joins the call, or opens its page. */
-export function VoiceChannel({ channel }: { channel: Channel }) {
-  const where = { kind: "channel", id: channel.id } as const;
-  const users = peopleInCall(where);
+const People = lazily(() => import("./people").then((part) => part.CallPeople));
+
+/** The localStorage entry that exists while the user wants to see calls without their chat. */
+export const hidesChat = "hidesCallChat";
+
+/** Joins the call of a voice channel, or shows the call if the user is in it. */
+export function enterChannel(channel: Channel) {
+  const { id, communityId } = channel;
+  if (call.value?.where.id === id) {
+    panel.value = undefined;
+    go(wide.value && !recall(hidesChat) && !lacks("READ_MESSAGE", channel) ? pathOf.channel(communityId, id) : "/call");
+  } else if (lacks("JOIN_CHANNEL", channel)) toast(text.trouble.noPermissionToJoin);
+  else join({ kind: "channel", id }, { communityId }).catch(toastFailure);
+}
+
+/** A voice channel in the sidebar, with a link to its chat and the people in its call. */
+export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: boolean }) {
+  const users = peopleInCall({ kind: "channel", id: channel.id });
   const isOwnCall = call.value?.where.id === channel.id;
   const currentRoute = route.value;
   const isLocked = !isOwnCall && lacks("JOIN_CHANNEL", channel);
-  const enter = () => {
-    if (isOwnCall) go("/call");
-    else if (isLocked) toast(text.trouble.noPermissionToJoin);
-    else join(where, { communityId: channel.communityId }).catch(toastFailure);
-  };
+  const { isUnread, mentions } = marksOfChannel(channel);
+  const marks = mentions ? text.chat.mentions(mentions) : isUnread && text.common.unread;
+  const chatLabel = text.call.openChat(channel.name) + (marks ? `, ${marks}` : "");
+  const isCurrent = isOpen || (isOwnCall && currentRoute.at === "page" && currentRoute.page === "call");
   return (
     <>
       <button
         type="button"
-        class={`${css.channel} ${users.length > 0 ? css.live : ""}`}
-        aria-current={isOwnCall && currentRoute.at === "page" && currentRoute.page === "call" ? "page" : undefined}
+        class={`${css.channel} ${users.length > 0 ? css.live : ""} ${marks ? css.unread : ""}`}
+        aria-current={isCurrent ? "page" : undefined}
         aria-disabled={isLocked}
         title={isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.join(channel.name)}
-        onClick={enter}
+        onClick={() => enterChannel(channel)}
       >
         <Icon of={isLocked ? Lock : Volume2} />
         <span>{channel.name}</span>
       </button>
-      {users.length > 0 && (
-        <ul class={css.people} aria-label={text.call.peopleIn(channel.name)}>
-          {users.map((user) => (
-            <CallMember key={user.id} user={user} isOwnCall={isOwnCall} />
-          ))}
-        </ul>
-      )}
+      <a class={css.chat} href={pathOf.channel(channel.communityId, channel.id)} aria-label={chatLabel} title={chatLabel}>
+        {mentions ? <Badge count={mentions} /> : <Icon of={MessageSquare} />}
+      </a>
+      {users.length > 0 && <People channel={channel} />}
     </>
   );
 }
-
-/** A person in a call. Only for the user's own call the client knows who is speaking or shares a screen. */
-function CallMember({ user, isOwnCall }: { user: VoiceUser; isOwnCall: boolean }) {
-  const profile = userOf(user.id);
-  const caller = isOwnCall ? callers.value.find(({ id }) => id === user.id) : undefined;
-  const speaks = isOwnCall && speaking.value.has(user.id);
-  return (
-    <li class={speaks ? css.speaks : css.person} data-user={user.id}>
-      <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size="tiny" />
-      <span>{nameIn(communityHere.value, profile) || user.displayName || user.username}</span>
-      {caller?.screen && <StatusIcon of={ScreenShare} label={text.call.sharesScreen} />}
-      {user.isDeafened && <StatusIcon of={HeadphoneOff} label={text.call.isDeafened} />}
-      {user.isServerMuted ? (
-        <StatusIcon of={MicOff} label={text.call.isSilenced} danger />
-      ) : (
-        !user.isDeafened && caller?.muted && <StatusIcon of={MicOff} label={text.call.isMuted} />
-      )}
-    </li>
-  );
-}
-
-const StatusIcon = ({ of, label, danger }: { of: typeof MicOff; label: string; danger?: boolean }) => (
-  <span class={danger ? css.silenced : css.mark} role="img" aria-label={label} title={label}>
-    <Icon of={of} />
-  </span>
-);

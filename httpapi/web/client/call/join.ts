@@ -43,6 +43,7 @@ export async function leave() {
   const { where } = call.value ?? {};
   call.value = undefined;
   if (where?.kind === "channel") notify("voice.leave", { channelId: where.id }); // so that the others see it at once
+  else if (where) notify("voice.leaveGroup", { dmGroupId: where.id });
   await (await importRoom()).leaveRoom();
 }
 

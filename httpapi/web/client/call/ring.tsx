@@ -5,6 +5,7 @@ import { Avatar } from "../parts/avatar";
 import { OverlayBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { isBlocked } from "../state/block";
 import { call } from "../state/call";
 import { me } from "../state/me";
 import { sendMessage } from "../state/outbox";
@@ -16,6 +17,7 @@ import { callText } from "../text/calling";
 import { clock } from "../text/format";
 import { command, on } from "../wire/connection";
 import type { CallStarted } from "../wire/types";
+import "./answer"; // follows a call from its start, in case the user joins it
 import { Clock } from "./bar";
 import { joinAndOpen } from "./join";
 import * as css from "./ring.module.css";
@@ -35,7 +37,7 @@ const stopSound = new Map<string, () => void>();
 /** Shows an incoming call, on any page of the client. */
 export function ring(started: CallStarted) {
   const { dmGroupId } = started;
-  if (call.peek()?.where.id === dmGroupId) return;
+  if (call.peek()?.where.id === dmGroupId || isBlocked(started.startedBy)) return;
   removeRing(dmGroupId);
   rings.value = [...rings.value, { ...started, since: Date.now(), missed: false }];
   if (!isSilenced(dmGroupId)) stopSound.set(dmGroupId, playRing());

@@ -20,6 +20,7 @@ import { Failure } from "../wire/failure";
 import "./answer";
 import { updateCallers } from "./callers";
 import { connectRoom, isConnecting } from "./connect";
+import { hintChanges } from "./hint";
 import { setAmplifierOutput, setVolumeOf } from "./loudness";
 import { keepMicrophoneGated } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
@@ -129,8 +130,8 @@ function applyChoices(room: Room, where: Conversation) {
     effect(() => {
       const isDeafened = deafened.value;
       me.setMetadata(JSON.stringify({ isDeafened })).catch(() => undefined); // only for display
-      if (where.kind === "channel") notify("voice.deafen", { channelId: where.id, isDeafened });
     }),
+    hintChanges(me, where),
   ];
   return () => {
     clearInterval(refreshTimer);

@@ -1,4 +1,5 @@
-import { Clapperboard, History, MessageSquare, Phone, Volume2 } from "lucide";
+import { Clapperboard, History, Phone, Volume2 } from "lucide";
+import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
@@ -11,7 +12,10 @@ import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { callText } from "../text/calling";
+import { callees } from "./answer";
 import { CallState } from "./bar";
+import { CalleeTile } from "./callee";
+import { HideChat, ShowChat } from "./chat-switch";
 import { Controls } from "./controls";
 import { allowSound } from "./join";
 import { placeName } from "./place";
@@ -36,6 +40,29 @@ export default function Stage() {
         <p>
           <Topic of={current} />
         </p>
+        <Tools>
+<ShowChat of={current} />
+</Tools>
+      </header>
+      <CallView of={current} />
+    </>
+  );
+}
+
+/** The current call on the page of its voice channel. */
+export const StageBesideChat = ({ of }: { of: Call }) => (
+  <>
+    <div class={css.toolbar}>
+      <Topic of={of} />
+      <Tools>
+        <HideChat />
+      </Tools>
+    </div>
+    <CallView of={of} />
+  </>
+);
+
+const Tools = ({ children }: { children: ComponentChildren }) => (
         <div class={css.tools}>
           {replay.value !== "off" && (
             <span class={css.replay} title={callText.replayOn}>
@@ -44,15 +71,12 @@ export default function Stage() {
             </span>
           )}
           <IconButton icon={Clapperboard} label={callText.toClips} onClick={() => go("/clips")} />
-          {group && (
-            <IconButton
-              icon={MessageSquare}
-              label={callText.toMessages}
-              onClick={() => go(pathOf.group(current.where.id))}
-            />
-          )}
-        </div>
-      </header>
+{children}
+</div>
+);
+
+function CallView({ of: current }: { of: Call }) {
+  return (
       <div class={css.call}>
         <Tiles />
         {callers.value.length < 2 && (
@@ -71,7 +95,6 @@ export default function Stage() {
         )}
         <Controls />
       </div>
-    </>
   );
 }
 
@@ -129,16 +152,17 @@ function Tiles() {
       onChoose={() => setChosen(tile === large ? "nobody" : tile.key)}
     />
   );
+  const called = callees.value.map((callee) => <CalleeTile key={callee.id} {...callee} />);
   if (!large)
     return (
-      <div class={css.grid} style={gridSizes(tiles.length)}>
-        <div>{tiles.map(renderTile)}</div>
+      <div class={css.grid} style={gridSizes(tiles.length + called.length)}>
+        <div>{called}{tiles.map(renderTile)}</div>
       </div>
     );
   return (
     <div class={css.stage}>
       <div class={css.main}>{renderTile(large)}</div>
-      <div class={css.rest}>{rest.map(renderTile)}</div>
+      <div class={css.rest}>{rest.map(renderTile)}{called}</div>
     </div>
   );
 }

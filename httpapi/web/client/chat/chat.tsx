@@ -36,6 +36,7 @@ import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
 
 const Search = lazily(() => import("../find/search-panel").then((part) => part.SearchPanel));
+const CallPane = lazily(() => import("../call/pane").then((part) => part.CallPane));
 const Forum = lazily(() => import("./forum").then((part) => part.Forum));
 const Pins = lazily(() => import("./pins").then((part) => part.Pins));
 const ThreadList = lazily(() => import("./thread-list").then((part) => part.ThreadList));
@@ -72,7 +73,8 @@ export function Chat({ where, communityId, messageId }: Props) {
   const name = communityId ? (channel?.name ?? "") : nameOfGroup(where.id);
   const bot = communityId ? undefined : botIn(where.id);
 
-  const showsMembers = !communityId || !lacks("READ_MEMBER", { id: where.id, communityId });
+  const isVoice = channel?.type === "VOICE";
+  const showsMembers = !communityId || (!isVoice && !lacks("READ_MEMBER", { id: where.id, communityId }));
   const threadMention = threadWithUnseenMention(where.id);
   const unavailable = whyUnavailable(messages, communityId);
   if (unavailable) return <Unavailable {...unavailable} communityId={communityId} />;
@@ -134,6 +136,7 @@ export function Chat({ where, communityId, messageId }: Props) {
         </div>
       </header>
       <div class={css.columns}>
+        {isVoice && <CallPane channel={channel} />}
         {/* biome-ignore lint/a11y/noStaticElementInteractions: only a shortcut for what scrolling does as well */}
         <div class={css.talk} onKeyDown={onKeys({ Escape: handleEscape })}>
           <Boundary key={where.id}>

@@ -32,6 +32,7 @@ import { ThreadLink } from "./thread-link";
 // Most messages have no cards.
 const Extra = lazily(() => import("./extra").then((part) => part.Extra));
 const PollCard = lazily(() => import("./poll").then((part) => part.PollCard));
+const CallLine = lazily(() => import("../call/message").then((part) => part.CallLine));
 const Quote = lazily(() => import("./reply").then((part) => part.Quote));
 const SelectBox = lazily(() => import("./selection").then((part) => part.SelectBox));
 const botParts = () => import("./bot-parts");
@@ -155,6 +156,14 @@ const repliesToMe = ({ authorId, replyTo }: Message) => replyTo?.authorId === me
 /** The list of messages beside an open thread has the first message, too. Only there it becomes an editor, except in a forum. */
 function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
   const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
+  // The space gives the line its height while the code loads.
+  if (message.extra?.call)
+    return (
+      <p>
+        <CallLine message={message} summary={message.extra.call} />
+        {"\u200b"}
+      </p>
+    );
   if (announcement(message)) return <p class={css.announcement}>{announcement(message)}</p>;
   if (pollIn(message))
     return (

@@ -1,4 +1,4 @@
-import { Folder, type IconNode, Shield, Volume2 } from "lucide";
+import { Folder, type IconNode, Shield } from "lucide";
 import { channelIcon } from "../parts/channel-icon";
 import { useLoad } from "../parts/use-load";
 import { categoriesIn } from "../state/category";
@@ -63,7 +63,7 @@ export function listedEntities(where: Conversation, wanted: Wanted): Entity[] {
   const channels = (channelsIn(communityId).value ?? []).map((channel) => ({
     ...channel,
     kind: channel.forum ? "FORUM" : channel.type,
-    icon: channel.type === "VOICE" ? Volume2 : channelIcon(channel),
+    icon: channelIcon(channel),
   }));
   const categories = (categoriesIn(communityId).value ?? []).map((one) => ({ ...one, kind: "CATEGORY", icon: Folder }));
   return [...channels, ...categories]

@@ -45,7 +45,7 @@ export const signs: Record<string, Section> = { "#": "goTo", "@": "people", ">":
 const channelsAndCommunities = (): Candidate[] =>
   (communities.value ?? []).flatMap((community) => [
     ...(channelsIn(community.id).value ?? [])
-      .filter((channel) => channel.type === "TEXT" && isShown(channel))
+      .filter(isShown)
       .map(
         (channel): Candidate => ({
           key: channel.id,

@@ -46,7 +46,7 @@ const resolvers: Record<FilterName, Resolve> = {
     return author && { authorId: author.id };
   },
   in(name, communityId) {
-    const channels = communityId ? (channelsIn(communityId).value ?? []).filter(({ type }) => type === "TEXT") : [];
+    const channels = communityId ? (channelsIn(communityId).value ?? []) : [];
     const channel = findNamed(name, channels, (channel) => [channel.name]);
     return channel && { channelId: channel.id };
   },

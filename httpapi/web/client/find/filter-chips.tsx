@@ -22,7 +22,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
   const { channel, author, files, age } = filters.value;
   const { finding } = text;
   const [isChoosingPerson, setIsChoosingPerson] = useState(false);
-  const channels = communityId ? (channelsIn(communityId).value ?? []).filter(({ type }) => type === "TEXT") : [];
+  const channels = communityId ? (channelsIn(communityId).value ?? []) : [];
   return (
     <div class={css.chips}>
       {communityId && (

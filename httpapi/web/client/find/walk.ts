@@ -14,10 +14,10 @@ interface ConversationLink {
   isMarked: boolean;
 }
 
-const textChannelsIn = (communityId: string): ConversationLink[] =>
+const channelLinksIn = (communityId: string): ConversationLink[] =>
   (channelsIn(communityId).value ?? [])
     .filter(isShown)
-    .filter(({ type, archivedAt }) => type === "TEXT" && !archivedAt)
+    .filter(({ archivedAt }) => !archivedAt)
     .map((channel) => {
       const { isUnread, mentions } = marksOfChannel(channel);
       return {
@@ -35,12 +35,12 @@ const directMessages = (): ConversationLink[] =>
 /** Opens the conversation above (-1) or below (1) the open one in the sidebar. */
 export function openNext(step: 1 | -1) {
   const communityId = communityHere.peek();
-  openNextWanted(communityId ? textChannelsIn(communityId) : directMessages(), step, () => true);
+  openNextWanted(communityId ? channelLinksIn(communityId) : directMessages(), step, () => true);
 }
 
 /** Opens the next conversation with unread messages above (-1) or below (1) the open one, in all communities. */
 export function openNextUnread(step: 1 | -1) {
-  const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => textChannelsIn(id))];
+  const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => channelLinksIn(id))];
   openNextWanted(all, step, ({ isMarked }) => isMarked);
 }
 

@@ -1,4 +1,4 @@
-import { ArchiveRestore, FolderPlus, GripVertical, Plus, Settings, Trash2, Volume2 } from "lucide";
+import { ArchiveRestore, FolderPlus, GripVertical, Plus, Settings, Trash2 } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -6,7 +6,7 @@ import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { Row } from "../parts/rows";
 import { channelGroupsIn } from "../state/category";
-import { channelsIn, isRestricted } from "../state/channel";
+import { channelsIn } from "../state/channel";
 import { onKeys } from "../state/key";
 import { may, mayInCommunity } from "../state/permission";
 import { layout } from "../text/layout";
@@ -140,7 +140,7 @@ const ChannelRows = ({ channels, handleOf }: { channels: Channel[]; handleOf?: (
 
 function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentChildren }) {
   const { name, isPrivate, slowmodeSeconds, archivedAt } = channel;
-  const icon = channel.type === "VOICE" && !archivedAt && !isRestricted(channel) ? Volume2 : channelIcon(channel);
+  const icon = channelIcon(channel);
   const about = [
     isPrivate && manage.private,
     slowmodeSeconds > 0 && manage.slow(formatDuration(slowmodeSeconds)),

@@ -21,6 +21,6 @@ const inVoice: Overridable[] = ["JOIN_CHANNEL", "SPEAK", "VIDEO", "SCREEN_SHARE"
 /** The permissions that the interface offers for a type of channel, or without a type for a category. */
 export const overridableIn = (type?: Channel["type"]): Overridable[] => [
   "READ_CHANNEL",
-  ...(type === "VOICE" ? [] : inText),
-  ...(type === "TEXT" ? [] : inVoice),
+  ...(type === "VOICE" ? [...inVoice, ...inText.filter((action) => action !== "MANAGE_WEBHOOKS")] : inText),
+  ...(type ? [] : inVoice),
 ];

@@ -1,10 +1,11 @@
-import { Archive, Hash, type IconNode, Lock, MessagesSquare } from "lucide";
+import { Archive, Hash, type IconNode, Lock, MessagesSquare, Volume2 } from "lucide";
 import { isRestricted } from "../state/channel";
 import type { Channel } from "../wire/types";
 
-/** The icon of a text channel or forum. */
+/** The icon of a channel. */
 export function channelIcon(channel: Channel | undefined): IconNode {
   if (channel?.archivedAt) return Archive;
   if (channel && isRestricted(channel)) return Lock;
+  if (channel?.type === "VOICE") return Volume2;
   return channel?.forum ? MessagesSquare : Hash;
 }

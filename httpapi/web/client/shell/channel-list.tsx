@@ -1,4 +1,4 @@
-import { Archive, ChevronDown, Ellipsis, Plus } from "lucide";
+import { ChevronDown, Ellipsis, Plus } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { VoiceChannel } from "../call/channel";
@@ -10,7 +10,6 @@ import { channelIcon } from "../parts/channel-icon";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
-import { openMemberMenu, userAround } from "../people/context-menu";
 import { categoriesIn, groupChannels } from "../state/category";
 import { isMuted } from "../state/level";
 import { marksOfChannel } from "../state/marks";
@@ -121,24 +120,15 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
 function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen: boolean; isExpanded: boolean }) {
   const { isUnread, mentions } = marksOfChannel(channel);
   const isVoice = channel.type === "VOICE";
-  const isActive = isVoice ? peopleInCall({ kind: "channel", id: channel.id }).length > 0 : isUnread || mentions > 0;
+  const isActive = isUnread || mentions > 0 || (isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0);
   if (!isExpanded && !isOpen && !isActive) return null;
   const showMenu = (anchor: Element) => openMenu(() => import("./channel-menu"), anchor, { channel });
-  const showMenuFor = (anchor: Element, target: Element) => {
-    const caller = userAround(target);
-    return caller ? openMemberMenu(anchor, caller, channel.communityId) : showMenu(anchor);
-  };
   return (
-    <li class={css.item} data-channel={channel.id} {...contextMenu(showMenuFor)}>
-      {!isVoice ? (
+    <li class={css.item} data-channel={channel.id} {...contextMenu(showMenu)}>
+      {!isVoice || channel.archivedAt ? (
         <TextChannel channel={channel} isOpen={isOpen} />
-      ) : channel.archivedAt ? (
-        <span class={`${css.channel} ${css.muted}`}>
-          <Icon of={Archive} />
-          <span class={css.name}>{channel.name}</span>
-        </span>
       ) : (
-        <VoiceChannel channel={channel} />
+        <VoiceChannel channel={channel} isOpen={isOpen} />
       )}
       <span class={css.menu}>
         <IconButton

@@ -9,6 +9,7 @@ type Written = Pick<Message, "spans" | "extra" | "editedAt">;
 /** The sentence that the server has written, if any. A node of the previous release lets the member edit it. */
 export function announcement({ extra, editedAt }: Written) {
   if (!extra?.announces || extra.endedPoll || editedAt) return undefined;
+  if (extra.call) return text.call.started;
   return extra.announces === "JOIN" ? text.chat.joined : text.chat.pollDeleted;
 }
 

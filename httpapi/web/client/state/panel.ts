@@ -19,6 +19,12 @@ export function togglePanel(next: Panel) {
 const memberList = "members";
 const hasRoomForPanel = matchMedia("(min-width: 1101px)");
 
+/** Whether the window has room for a call beside its chat. */
+export const wide = signal(hasRoomForPanel.matches);
+hasRoomForPanel.addEventListener("change", () => {
+  wide.value = hasRoomForPanel.matches;
+});
+
 // If the user has opened the member list before, it opens again after a reload and when another panel closes.
 effect(() => {
   if (!panel.value && hasRoomForPanel.matches && recall(memberList)) panel.value = { show: memberList };

@@ -282,8 +282,8 @@ on("roleAssigned", ({ userId }) => userId === me.peek()?.id && startOver());
 on("roleUnassigned", ({ userId }) => userId === me.peek()?.id && startOver());
 on("channelDeleted", ({ channelId }) => update(channelId, { counted: 0, announcedSeq: undefined }));
 // The channel may be an old one that the user can read now, like perhaps all other members.
-on("channelCreated", ({ communityId, channel: { id, type } }) => {
-  if (type === "TEXT") setTimeout(() => recount({ kind: "channel", id }), crowdDelay(communityId));
+on("channelCreated", ({ communityId, channel: { id } }) => {
+  setTimeout(() => recount({ kind: "channel", id }), crowdDelay(communityId));
 });
 on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
   if (!userIds.includes(me.peek()?.id ?? "")) update(id, { counted: 0 });

@@ -59,6 +59,9 @@ on("memberAddedToCommunity", ({ userId }) => {
 });
 on("voiceChannelUserJoined", ({ channelId, user }) => addOrReplace({ kind: "channel", id: channelId }, user));
 on("voiceChannelUserUpdated", ({ channelId, user }) => addOrReplace({ kind: "channel", id: channelId }, user));
+on("voiceTracksChanged", ({ channelId, users }) => {
+  for (const user of users) addOrReplace({ kind: "channel", id: channelId }, user);
+});
 on("voiceChannelUserLeft", ({ channelId, userId }) => remove({ kind: "channel", id: channelId }, userId));
 on("dmVoiceUserJoined", ({ dmGroupId, user }) => addOrReplace({ kind: "group", id: dmGroupId }, user));
 on("dmVoiceUserLeft", ({ dmGroupId, userId }) => remove({ kind: "group", id: dmGroupId }, userId));

@@ -3,6 +3,8 @@ import type { Texts } from "..";
 export const call: Texts["call"] = {
   join: (channel) => `${channel} beitreten`,
   open: "Anruf öffnen",
+  openChat: (channel) => `Chat in ${channel} öffnen`,
+  started: "Anruf gestartet",
   peopleIn: (channel) => `In ${channel}`,
   mute: "Stummschalten",
   unmute: "Stummschaltung aufheben",

@@ -2,6 +2,8 @@
 export const call = {
   join: (channel: string) => `Join ${channel}`,
   open: "Open call",
+  openChat: (channel: string) => `Open chat in ${channel}`,
+  started: "Started a call",
   peopleIn: (channel: string) => `In ${channel}`,
   mute: "Mute",
   unmute: "Unmute",

@@ -1,0 +1,32 @@
+import { MessageSquare, MessageSquareOff } from "lucide";
+import { IconButton } from "../parts/button";
+import { type Call, lacksInCall } from "../state/call";
+import { marksOfChannel } from "../state/marks";
+import { remember } from "../state/memory";
+import { go, pathOf } from "../state/route";
+import { text } from "../text";
+import { callText } from "../text/calling";
+import { hidesChat } from "./channel";
+import * as css from "./chat-switch.module.css";
+
+// The chat is shown only at its conversation's address, so it isn't marked as read while the call fills the page.
+
+export function ShowChat({ of: { where, community } }: { of: Call }) {
+  if (lacksInCall("READ_MESSAGE")) return null;
+  const { isUnread, mentions } = marksOfChannel({ id: where.id, archivedAt: null });
+  const hasNews = isUnread || mentions > 0;
+  const show = () => {
+    if (community) remember(hidesChat, undefined);
+    go(community ? pathOf.channel(community, where.id) : pathOf.group(where.id));
+  };
+  const label = hasNews ? `${callText.toMessages}, ${text.common.unread}` : callText.toMessages;
+  return <IconButton class={hasNews ? css.unread : ""} icon={MessageSquare} label={label} onClick={show} />;
+}
+
+export function HideChat() {
+  const hide = () => {
+    remember(hidesChat, "yes");
+    go("/call");
+  };
+  return <IconButton icon={MessageSquareOff} label={callText.hideChat} onClick={hide} />;
+}

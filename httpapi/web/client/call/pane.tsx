@@ -1,0 +1,40 @@
+import { PhoneCall } from "lucide";
+import { Button } from "../parts/button";
+import { lazily } from "../parts/lazily";
+import { call } from "../state/call";
+import { panel, wide } from "../state/panel";
+import { lacks } from "../state/permission";
+import { peopleInCall } from "../state/voice";
+import { text } from "../text";
+import { callText } from "../text/calling";
+import type { Channel } from "../wire/types";
+import { enterChannel } from "./channel";
+import * as css from "./pane.module.css";
+import { CallPeople } from "./people";
+
+const Stage = lazily(() => import("./stage").then((part) => part.StageBesideChat));
+
+/** The call of a voice channel: beside its chat, or above it in smaller windows. It gives way to a thread or other panel. */
+export function CallPane({ channel }: { channel: Channel }) {
+  if (channel.archivedAt || (panel.value && panel.value.show !== "members")) return null;
+  const ownCall = call.value?.where.id === channel.id ? call.value : undefined;
+  if (ownCall && wide.value)
+    return (
+      <div class={css.pane}>
+        <Stage of={ownCall} />
+      </div>
+    );
+  const isEmpty = peopleInCall({ kind: "channel", id: channel.id }).length === 0;
+  return (
+    <div class={`${css.pane} ${css.lobby}`}>
+      {isEmpty ? <p>{callText.empty}</p> : <CallPeople channel={channel} cards />}
+      {!ownCall && lacks("JOIN_CHANNEL", channel) ? (
+        <p>{text.trouble.noPermissionToJoin}</p>
+      ) : (
+        <Button kind="primary" icon={PhoneCall} onClick={() => enterChannel(channel)}>
+          {ownCall ? text.call.open : callText.join}
+        </Button>
+      )}
+    </div>
+  );
+}
