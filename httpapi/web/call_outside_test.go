@@ -51,7 +51,7 @@ func TestCallFromOutside(t *testing.T) {
 	bea.See("Call me")
 	bea.Until(`!find("control", "Open chat in voice-chat, ")`)
 
-	oskar.Click("Menu")
+	oskar.Click("Show channels")
 	oskar.Until(`find("control", "Open chat in voice-chat")`)
 	oskar.LongPress("bea")
 	oskar.See("View profile")

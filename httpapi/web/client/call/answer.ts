@@ -60,7 +60,9 @@ function whyUnanswered(all: Callee[]) {
   const [first] = all;
   if (!first) return callText.alone;
   if (all.some(({ state }) => state === "ringing")) return "";
-  return all.length === 1 && first.state === "declined" ? callText.declined(nameOf(userOf(first.id))) : callText.noAnswer;
+  return all.length === 1 && first.state === "declined"
+    ? callText.declined(nameOf(userOf(first.id)))
+    : callText.noAnswer;
 }
 
 effect(() => {

@@ -53,7 +53,12 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
         <Icon of={isLocked ? Lock : Volume2} />
         <span>{channel.name}</span>
       </button>
-      <a class={css.chat} href={pathOf.channel(channel.communityId, channel.id)} aria-label={chatLabel} title={chatLabel}>
+      <a
+        class={css.chat}
+        href={pathOf.channel(channel.communityId, channel.id)}
+        aria-label={chatLabel}
+        title={chatLabel}
+      >
         {mentions ? <Badge count={mentions} /> : <Icon of={MessageSquare} />}
       </a>
       {users.length > 0 && <People channel={channel} />}

@@ -42,7 +42,8 @@ export function joinAndOpen(groupId: string, { camera = false } = {}) {
 export async function leave() {
   const { where } = call.value ?? {};
   call.value = undefined;
-  if (where?.kind === "channel") notify("voice.leave", { channelId: where.id }); // so that the others see it at once
+  if (where?.kind === "channel")
+    notify("voice.leave", { channelId: where.id }); // so that the others see it at once
   else if (where) notify("voice.leaveGroup", { dmGroupId: where.id });
   await (await importRoom()).leaveRoom();
 }

@@ -1,8 +1,8 @@
 import { HeadphoneOff, type IconNode, MicOff, ScreenShare, Video } from "lucide";
+import { openMenu } from "../manage/open";
 import { Avatar } from "../parts/avatar";
-import { anchorAt } from "../parts/context-menu";
+import { anchorAt, contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { memberMenu } from "../people/context-menu";
 import { call, callers, speaking } from "../state/call";
 import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
@@ -13,6 +13,8 @@ import { text } from "../text";
 import { callText } from "../text/calling";
 import type { Channel, VoiceUser } from "../wire/types";
 import * as css from "./people.module.css";
+
+const loadMenu = async () => ({ default: (await import("./person")).PersonMenu });
 
 /** The people in the call of a voice channel: in the sidebar, or as cards on the channel's page. */
 export const CallPeople = ({ channel, cards }: { channel: Channel; cards?: boolean }) => (
@@ -31,7 +33,11 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
   const caller = call.value?.where.id === channel.id ? callers.value.find(({ id }) => id === user.id) : undefined;
   const isMuted = caller?.muted ?? user.tracks?.isMuted;
   const openProfile = (event: MouseEvent) => {
-    showProfile(user.id, drawer.value ? anchorAt(event.x, event.y) : (event.currentTarget as Element), channel.communityId);
+    showProfile(
+      user.id,
+      drawer.value ? anchorAt(event.x, event.y) : (event.currentTarget as Element),
+      channel.communityId,
+    );
     drawer.value = false; // it would cover the card
   };
   return (
@@ -41,7 +47,7 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
       data-user={user.id}
       aria-haspopup="dialog"
       onClick={openProfile}
-      {...memberMenu(user.id, channel.communityId)}
+      {...contextMenu((anchor) => profile && openMenu(loadMenu, anchor, { user: profile }))}
     >
       <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
       <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>

@@ -41,8 +41,8 @@ export default function Stage() {
           <Topic of={current} />
         </p>
         <Tools>
-<ShowChat of={current} />
-</Tools>
+          <ShowChat of={current} />
+        </Tools>
       </header>
       <CallView of={current} />
     </>
@@ -63,38 +63,38 @@ export const StageBesideChat = ({ of }: { of: Call }) => (
 );
 
 const Tools = ({ children }: { children: ComponentChildren }) => (
-        <div class={css.tools}>
-          {replay.value !== "off" && (
-            <span class={css.replay} title={callText.replayOn}>
-              <Icon of={History} />
-              <span>{callText.replayOn}</span>
-            </span>
-          )}
-          <IconButton icon={Clapperboard} label={callText.toClips} onClick={() => go("/clips")} />
-{children}
-</div>
+  <div class={css.tools}>
+    {replay.value !== "off" && (
+      <span class={css.replay} title={callText.replayOn}>
+        <Icon of={History} />
+        <span>{callText.replayOn}</span>
+      </span>
+    )}
+    <IconButton icon={Clapperboard} label={callText.toClips} onClick={() => go("/clips")} />
+    {children}
+  </div>
 );
 
 function CallView({ of: current }: { of: Call }) {
   return (
-      <div class={css.call}>
-        <Tiles />
-        {callers.value.length < 2 && (
-          <p class={css.alone}>
-            <CallState of={current} />
-          </p>
-        )}
-        {silenced.value && <p class={css.note}>{text.call.silenced}</p>}
-        {soundBlocked.value && (
-          <p class={css.note}>
-            {callText.allowSound}
-            <Button kind="primary" size="small" onClick={allowSound}>
-              {callText.hear}
-            </Button>
-          </p>
-        )}
-        <Controls />
-      </div>
+    <div class={css.call}>
+      <Tiles />
+      {callers.value.length < 2 && (
+        <p class={css.alone}>
+          <CallState of={current} />
+        </p>
+      )}
+      {silenced.value && <p class={css.note}>{text.call.silenced}</p>}
+      {soundBlocked.value && (
+        <p class={css.note}>
+          {callText.allowSound}
+          <Button kind="primary" size="small" onClick={allowSound}>
+            {callText.hear}
+          </Button>
+        </p>
+      )}
+      <Controls />
+    </div>
   );
 }
 
@@ -156,13 +156,19 @@ function Tiles() {
   if (!large)
     return (
       <div class={css.grid} style={gridSizes(tiles.length + called.length)}>
-        <div>{called}{tiles.map(renderTile)}</div>
+        <div>
+          {called}
+          {tiles.map(renderTile)}
+        </div>
       </div>
     );
   return (
     <div class={css.stage}>
       <div class={css.main}>{renderTile(large)}</div>
-      <div class={css.rest}>{rest.map(renderTile)}{called}</div>
+      <div class={css.rest}>
+        {rest.map(renderTile)}
+        {called}
+      </div>
     </div>
   );
 }

@@ -44,17 +44,15 @@ export const signs: Record<string, Section> = { "#": "goTo", "@": "people", ">":
 
 const channelsAndCommunities = (): Candidate[] =>
   (communities.value ?? []).flatMap((community) => [
-    ...(channelsIn(community.id).value ?? [])
-      .filter(isShown)
-      .map(
-        (channel): Candidate => ({
-          key: channel.id,
-          name: channel.name,
-          detail: community.name,
-          target: { kind: "channel", channel },
-          run: () => go(pathOf.channel(community.id, channel.id)),
-        }),
-      ),
+    ...(channelsIn(community.id).value ?? []).filter(isShown).map(
+      (channel): Candidate => ({
+        key: channel.id,
+        name: channel.name,
+        detail: community.name,
+        target: { kind: "channel", channel },
+        run: () => go(pathOf.channel(community.id, channel.id)),
+      }),
+    ),
     {
       key: community.id,
       name: community.name,

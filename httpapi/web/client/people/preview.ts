@@ -11,7 +11,9 @@ export function Preview({ group: { lastMessage, isGroup } }: { group: DirectGrou
   if (!lastMessage) return contacts.noMessages;
   const { authorId, spans } = lastMessage;
   if (authorId && isBlocked(authorId)) return contacts.blocked;
-  const message = lastMessage.call ? describeCall(lastMessage.call, lastMessage) : excerpt(spans, null) || contacts.file;
+  const message = lastMessage.call
+    ? describeCall(lastMessage.call, lastMessage)
+    : excerpt(spans, null) || contacts.file;
   if (authorId === me.value?.id) return contacts.you(message);
   return isGroup && authorId ? contacts.from(nameOf(userOf(authorId)), message) : message;
 }

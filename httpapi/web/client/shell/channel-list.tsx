@@ -120,7 +120,8 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
 function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen: boolean; isExpanded: boolean }) {
   const { isUnread, mentions } = marksOfChannel(channel);
   const isVoice = channel.type === "VOICE";
-  const isActive = isUnread || mentions > 0 || (isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0);
+  const isActive =
+    isUnread || mentions > 0 || (isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0);
   if (!isExpanded && !isOpen && !isActive) return null;
   const showMenu = (anchor: Element) => openMenu(() => import("./channel-menu"), anchor, { channel });
   return (

@@ -17,9 +17,9 @@ export default function ChannelMenu({ channel, ...menu }: MenuProps & { channel:
   return (
     <Menu label={channel.name} titled {...menu}>
       <MarkReadItem conversations={[channel]} mark={() => markConversationRead({ kind: "channel", id: channel.id })} />
-        <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel.id)}>
-          {notifying.settings}
-        </MenuItem>
+      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel.id)}>
+        {notifying.settings}
+      </MenuItem>
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>

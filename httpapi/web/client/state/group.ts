@@ -138,7 +138,13 @@ on("newDirectMessage", ({ message }) => setClosed(message.directMessageGroupId, 
 on("newThreadReply", ({ reply }) => setClosed(reply.directMessageGroupId, false));
 
 /** The fields of a message that a group stores about its last message. */
-const summaryOf = ({ id, authorId, spans, sentAt, extra }: Message) => ({ id, authorId, spans, sentAt, call: extra?.call });
+const summaryOf = ({ id, authorId, spans, sentAt, extra }: Message) => ({
+  id,
+  authorId,
+  spans,
+  sentAt,
+  call: extra?.call,
+});
 
 function handleMessage({ message }: { message: Message }) {
   const id = message.directMessageGroupId;
