@@ -52,6 +52,11 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
       >
         <Icon of={isLocked ? Lock : Volume2} />
         <span>{channel.name}</span>
+        {!!channel.userLimit && (
+          <small role="img" aria-label={text.call.seats(users.length, channel.userLimit)}>
+            {users.length}/{channel.userLimit}
+          </small>
+        )}
       </button>
       <a
         class={css.chat}

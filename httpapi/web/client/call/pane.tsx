@@ -24,10 +24,11 @@ export function CallPane({ channel }: { channel: Channel }) {
         <Stage of={ownCall} />
       </div>
     );
-  const isEmpty = peopleInCall({ kind: "channel", id: channel.id }).length === 0;
+  const count = peopleInCall({ kind: "channel", id: channel.id }).length;
   return (
     <div class={`${css.pane} ${css.lobby}`}>
-      {isEmpty ? <p>{callText.empty}</p> : <CallPeople channel={channel} cards />}
+      {count === 0 ? <p>{callText.empty}</p> : <CallPeople channel={channel} cards />}
+      {!!channel.userLimit && <small>{text.call.seats(count, channel.userLimit)}</small>}
       {!ownCall && lacks("JOIN_CHANNEL", channel) ? (
         <p>{text.trouble.noPermissionToJoin}</p>
       ) : (

@@ -1,8 +1,9 @@
-import { HeadphoneOff, type IconNode, MicOff, ScreenShare, Video } from "lucide";
-import { openMenu } from "../manage/open";
+import { Hand, HeadphoneOff, type IconNode, MicOff, ScreenShare, Video } from "lucide";
+import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { anchorAt, contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
+import { lazily } from "../parts/lazily";
 import { call, callers, speaking } from "../state/call";
 import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
@@ -14,20 +15,19 @@ import { callText } from "../text/calling";
 import type { Channel, VoiceUser } from "../wire/types";
 import * as css from "./people.module.css";
 
-const loadMenu = async () => ({ default: (await import("./person")).PersonMenu });
+const PersonMenu = lazily(() => import("./person").then((part) => part.PersonMenu));
 
 /** The people in the call of a voice channel: in the sidebar, or as cards on the channel's page. */
 export const CallPeople = ({ channel, cards }: { channel: Channel; cards?: boolean }) => (
   <ul class={cards ? css.cards : css.rows} aria-label={text.call.peopleIn(channel.name)}>
     {peopleInCall({ kind: "channel", id: channel.id }).map((user) => (
-      <li key={user.id}>
-        <Person user={user} channel={channel} large={cards} />
-      </li>
+      <Person key={user.id} user={user} channel={channel} large={cards} />
     ))}
   </ul>
 );
 
 function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; large?: boolean }) {
+  const [menu, setMenu] = useState<Element>();
   const profile = userOf(user.id);
   // In the user's own call, the media server reports a mute sooner.
   const caller = call.value?.where.id === channel.id ? callers.value.find(({ id }) => id === user.id) : undefined;
@@ -41,25 +41,33 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
     drawer.value = false; // it would cover the card
   };
   return (
-    <button
-      type="button"
-      class={`${css.person} ${caller && speaking.value.has(user.id) ? css.speaks : ""}`}
-      data-user={user.id}
-      aria-haspopup="dialog"
-      onClick={openProfile}
-      {...contextMenu((anchor) => profile && openMenu(loadMenu, anchor, { user: profile }))}
-    >
-      <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
-      <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>
-      {user.tracks?.isStreaming && <Mark of={ScreenShare} label={text.call.sharesScreen} tone="live" />}
-      {user.tracks?.hasCamera && <Mark of={Video} label={callText.hasCamera} />}
-      {user.isDeafened && <Mark of={HeadphoneOff} label={text.call.isDeafened} />}
-      {user.isServerMuted ? (
-        <Mark of={MicOff} label={text.call.isSilenced} tone="danger" />
-      ) : (
-        isMuted && !user.isDeafened && <Mark of={MicOff} label={text.call.isMuted} />
+    <li data-user={user.id} {...contextMenu(setMenu)}>
+      <button
+        type="button"
+        class={`${css.person} ${caller && speaking.value.has(user.id) ? css.speaks : ""}`}
+        aria-haspopup="dialog"
+        onClick={openProfile}
+      >
+        <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
+        <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>
+        {user.handRaisedAt && <Mark of={Hand} label={callText.hasRaisedHand} tone="live" />}
+        {user.tracks?.isStreaming && <Mark of={ScreenShare} label={text.call.sharesScreen} tone="live" />}
+        {user.tracks?.hasCamera && <Mark of={Video} label={callText.hasCamera} />}
+        {user.isServerDeafened ? (
+          <Mark of={HeadphoneOff} label={callText.isServerDeafened} tone="danger" />
+        ) : (
+          user.isDeafened && <Mark of={HeadphoneOff} label={text.call.isDeafened} />
+        )}
+        {user.isServerMuted ? (
+          <Mark of={MicOff} label={text.call.isSilenced} tone="danger" />
+        ) : (
+          isMuted && !user.isDeafened && <Mark of={MicOff} label={text.call.isMuted} />
+        )}
+      </button>
+      {menu && profile && (
+        <PersonMenu user={profile} channel={channel} anchor={menu} onClose={() => setMenu(undefined)} />
       )}
-    </button>
+    </li>
   );
 }
 

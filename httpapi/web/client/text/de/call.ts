@@ -4,6 +4,7 @@ export const call: Texts["call"] = {
   join: (channel) => `${channel} beitreten`,
   open: "Anruf öffnen",
   openChat: (channel) => `Chat in ${channel} öffnen`,
+  seats: (n, limit) => `${n} von ${limit} Plätzen belegt`,
   started: "Anruf gestartet",
   peopleIn: (channel) => `In ${channel}`,
   mute: "Stummschalten",

@@ -12,6 +12,8 @@ export const calling: typeof english = {
   join: "Am Anruf teilnehmen",
   empty: "Niemand ist im Anruf",
   hasCamera: "Kamera ist an",
+  hasRaisedHand: "Hand gehoben",
+  isServerDeafened: "Ton von der Moderation ausgeschaltet",
   hideChat: "Chat ausblenden",
   alone: "Noch ist niemand sonst hier",
   you: (name) => `${name} (du)`,

@@ -3,6 +3,7 @@ export const call = {
   join: (channel: string) => `Join ${channel}`,
   open: "Open call",
   openChat: (channel: string) => `Open chat in ${channel}`,
+  seats: (n: number, limit: number) => `${n} of ${limit} users`,
   started: "Started a call",
   peopleIn: (channel: string) => `In ${channel}`,
   mute: "Mute",

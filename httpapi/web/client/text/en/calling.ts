@@ -11,6 +11,8 @@ export const calling = {
   join: "Join call",
   empty: "No one is in the call",
   hasCamera: "On camera",
+  hasRaisedHand: "Hand raised",
+  isServerDeafened: "Deafened by a moderator",
   hideChat: "Hide chat",
   alone: "No one else is here yet",
   you: (name: string) => `${name} (you)`,
