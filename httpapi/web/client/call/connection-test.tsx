@@ -54,7 +54,7 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
     if (autostart) void run();
   }, []);
 
-  const report = result && reportOf(result, isSecureContext);
+  const report = result && reportOf(result, { isSecure: isSecureContext, forOperator });
   const tested = result && testedServer(result, nodes);
   const options = Array.from({ length: nodeCount }, (_, i) => ({
     value: `${i + 1}`,

@@ -34,18 +34,22 @@ export interface Report {
   findings: Finding[];
 }
 
-export function reportOf(result: TestResult, isSecure: boolean): Report {
+export function reportOf(result: TestResult, { isSecure = true, forOperator = false } = {}): Report {
   const findings = [signalingFinding(result), ...result.probes.map((probe) => pathFinding(probe, result))];
   if (result.isExternal && !result.isReachable)
     findings.push({ name: words.api, status: "failed", remedy: words.remedies.api });
   if (!isSecure) findings.unshift({ name: "HTTPS", status: "failed", remedy: words.remedies.https });
-  return { verdict: isSecure ? verdictOf(result) : words.needsHttps, findings };
+  return { verdict: isSecure ? verdictOf(result, forOperator) : words.needsHttps, findings };
 }
 
-function verdictOf({ probes }: TestResult) {
+function verdictOf({ probes }: TestResult, forOperator: boolean) {
   const failure = probes[0]?.failure;
   if (!failure) return words.callsWork;
-  return probes.some((probe) => !probe.failure) ? words.fallbackWorks : words.problems[failure.problem](failure.host);
+  if (probes.some((probe) => !probe.failure)) return words.fallbackWorks;
+  // Most explanations refer the user to the operator, who sees the remedies instead.
+  return forOperator && failure.problem !== "noWebRTC"
+    ? words.callsFail
+    : words.problems[failure.problem](failure.host);
 }
 
 const settingsOf = ({ isExternal }: TestResult) => (isExternal ? words.external : words.builtIn);

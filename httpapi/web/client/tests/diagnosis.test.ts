@@ -82,7 +82,7 @@ test("a report names the port or setting to fix", () => {
       return { path, endpoints, hasSignaling: true, ...outcomes[i] };
     });
     const server = { url: "wss://chat.example", node: 1, nodeCount: 1, nodeId: "a", isReachable: false };
-    const report = formatReport(reportOf({ ...server, isExternal: kind === "external", probes }, true));
+    const report = formatReport(reportOf({ ...server, isExternal: kind === "external", probes }));
     assert.ok(want.every((part) => report.includes(part)) && !report.includes(unwanted), report);
   }
 });

@@ -5,6 +5,11 @@
  */
 export const exceptions = [
   {
+    reason: "Older versions of Chrome only give the error another name, which the code doesn't rely on.",
+    features: ["api.AbortSignal.timeout_static"],
+    onlyIn: ["call/diagnosis.ts"],
+  },
+  {
     reason: "The page only looks a little different, or renders more than it shows.",
     features: [
       "css.at-rules.starting-style",

@@ -42,6 +42,7 @@ export const connection: typeof english = {
   node: "Knoten",
   nodeOf: (n, count) => `Knoten ${n} von ${count}`,
   callsWork: "Anrufe funktionieren aus diesem Netzwerk.",
+  callsFail: "Aus diesem Netzwerk kommen keine Anrufe zustande.",
   fallbackWorks: "Anrufe funktionieren aus diesem Netzwerk, können aber stocken, weil UDP nicht durchkommt.",
   signaling: "Signalisierung",
   api: "LiveKit-API",
@@ -62,7 +63,7 @@ export const connection: typeof english = {
   builtIn: {
     name: "Eingebauter Medienserver",
     address: "--media-address",
-    down: "Suche im Log dieses Knotens nach „LiveKit“. Im Cluster müssen sich die Knoten auf allen TCP-Ports erreichen.",
+    down: "Suche im Log dieses Knotens nach „LiveKit“. Im Cluster müssen die anderen Knoten den dort genannten Port für die Signalisierung erreichen.",
     signaling: "Lass deinen Reverse Proxy alle Pfade weiterleiten, auch /rtc, und prüfe --public-url.",
     enable: {
       udp: "Prüfe --media-address und --media-udp-port.",

@@ -39,6 +39,7 @@ export const connection = {
   node: "Node",
   nodeOf: (n: number, count: number) => `Node ${n} of ${count}`,
   callsWork: "Calls work from this network.",
+  callsFail: "Calls can't connect from this network.",
   fallbackWorks: "Calls work from this network, but they may lag because UDP doesn't get through.",
   signaling: "Signaling",
   api: "LiveKit API",
@@ -60,7 +61,7 @@ export const connection = {
   builtIn: {
     name: "Built-in media server",
     address: "--media-address",
-    down: "Look for “LiveKit” in this node's log. In a cluster, nodes must be able to reach each other on all TCP ports.",
+    down: "Look for “LiveKit” in this node's log. In a cluster, the other nodes must be able to reach the signaling port that it names.",
     signaling: "Have your reverse proxy forward all paths, including /rtc, and check --public-url.",
     enable: {
       udp: "Check --media-address and --media-udp-port.",
