@@ -125,6 +125,10 @@ func (d discordExchange) store(purpose protocol.UploadFile, name, declaredType s
 	return f.ID, nil
 }
 
+func (d discordExchange) SetMemo(file protocol.FileID, memo *protocol.Memo) error {
+	return d.x.s.cfg.DB.SetMemo(d.x.r.Context(), file, memo)
+}
+
 func (d discordExchange) ServeFile(file protocol.FileID, reader protocol.UserID) error {
 	caller, err := d.x.s.linkCaller(d.x, reader)
 	if err != nil { // the link may be in a message of a webhook

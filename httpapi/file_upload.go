@@ -8,6 +8,7 @@ import (
 	"errors"
 	"log/slog"
 	"net/http"
+	"strconv"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence/filecheck"
@@ -123,12 +124,30 @@ func (u *upload) check() (*protocol.File, error) {
 		return nil, protocol.ErrWrongFileType(resourceType)
 	}
 	uploader := u.x.Caller.UserID
-	return &protocol.File{
+	f := &protocol.File{
 		ID: protocol.NewRandomID[protocol.FileID](), Filename: u.name, Size: storedSize,
 		MimeType: u.mimeType, FileType: protocol.FileTypeOf(u.mimeType), Checksum: hex.EncodeToString(u.checksum.Sum(nil)),
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,
-	}, nil
+	}
+	return f, u.readMemo(f)
+}
+
+// readMemo sets f.Memo if the form describes a voice message.
+func (u *upload) readMemo(f *protocol.File) error {
+	duration, waveform := u.fields["durationMs"], u.fields["waveform"]
+	if duration == "" && waveform == "" {
+		return nil
+	}
+	if f.FileType != "AUDIO" || f.ResourceType != protocol.FileAttachment {
+		return protocol.ErrMemoNotAudio
+	}
+	durationMs, err := strconv.ParseFloat(duration, 64)
+	if err != nil {
+		return protocol.ErrMemoDuration
+	}
+	f.Memo, err = protocol.ParseMemo(durationMs, waveform)
+	return err
 }
 
 // authorize checks whether the caller may upload a file for the resource that the form names, such as a message. The

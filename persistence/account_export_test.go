@@ -111,6 +111,7 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 	removed, reply := s.addFileMessage("hidden by a moderator", general, noGroup), s.addFileMessage("hidden with its thread", general, noGroup)
 	run(t, s.db, `UPDATE message SET deleted_at = now() WHERE id = $1`, removed)
 	run(t, s.db, `UPDATE message SET parent_message_id = $1 WHERE id = $2`, removed, reply)
+	run(t, s.db, `UPDATE file SET memo = $2 WHERE id = $1`, inChannel, protocol.Memo{DurationMs: 1500, Waveform: "AID/"})
 
 	parts := map[string]*bytes.Buffer{}
 	if err := s.db.ExportAccount(t.Context(), s.ada, func(file string) (io.Writer, error) {
@@ -126,7 +127,7 @@ func TestExportHasOnlyWhatIsReadable(t *testing.T) {
 	}
 	for name, wanted := range map[string][]string{
 		"messages.jsonl":      {"in-channel.txt", "in:group", `"channelName" : "general"`, `"communityName" : "Nest"`, `"fileIds" : ["` + inChannel.String()},
-		"files.jsonl":         {`"path" : "files/` + inChannel.String() + `/in-channel.txt"`, `"messageId" : "` + inChannel.String(), `"channelName" : "general"`},
+		"files.jsonl":         {`"path" : "files/` + inChannel.String() + `/in-channel.txt"`, `"messageId" : "` + inChannel.String(), `"channelName" : "general"`, "AID/"},
 		"reactions.jsonl":     {"in-channel.txt"},
 		"votes.jsonl":         {`"question" : "in-channel.txt"`, `"answers" : ["a","c"]`},
 		"conversations.jsonl": {"Rowers", `"ada"`, `"muted" : true, "mutedUntil" : null, "closed" : true`},

@@ -125,7 +125,7 @@ var exportParts = []exportPart{
 	// The user's uploads (uploaded_by), avatar and banner (user_id).
 	{"files.jsonl", query(withReadable + `
 		SELECT json_build_object('id', f.id, 'filename', f.filename, 'mimeType', f.mime_type, 'size', f.size, 'checksum', f.checksum,
-			'resourceType', f.resource_type, 'uploadedAt', ` + iso("f.uploaded_at") + `, 'path', ` + exportPath + `,
+			'resourceType', f.resource_type, 'uploadedAt', ` + iso("f.uploaded_at") + `, 'path', ` + exportPath + `, 'memo', f.memo,
 			'messageId', shown.id, 'channelId', shown.channel_id, 'directMessageGroupId', shown.direct_message_group_id,
 			` + channelNames + `)` + exportedFiles)},
 	{"clips.jsonl", query(withReadable + `

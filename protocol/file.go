@@ -63,6 +63,7 @@ type File struct {
 	StorageType  string       `json:"storageType"`     // one of the storage types, such as StorageLocal
 	Width        *int         `json:"-" cbor:"width"`  // pixels; nil or 0: not a picture or video, or not known
 	Height       *int         `json:"-" cbor:"height"`
+	Memo         *Memo        `json:"memo,omitempty"` // only for a voice message
 }
 
 // ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.
@@ -76,6 +77,10 @@ const PreviewRevision = 2
 type UploadFile struct {
 	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND,nonempty"`
 	ResourceID   string `json:"resourceId" rule:"optional,string"` // the user, community, group or message that the file is for; empty: not known yet
+
+	// A voice message has both fields of a Memo.
+	DurationMs string `json:"durationMs" rule:"optional,string"`
+	Waveform   string `json:"waveform" rule:"optional,string"`
 }
 
 // UploadForMessage asks whether the caller may upload a file for a message. Only the message's author may.

@@ -35,6 +35,7 @@ type Attachment struct {
 	HasThumbnail bool   `json:"hasThumbnail"`
 	Width        *int   `json:"width"` // pixels, after rotation; null: not a picture or video, or not known
 	Height       *int   `json:"height"`
+	Memo         *Memo  `json:"memo,omitempty"` // only for a voice message
 }
 
 // Message is a message or a thread reply, in a channel or a direct message group.

@@ -181,6 +181,10 @@ func AppendAttachments(b []byte, list []Attachment) []byte {
 		b = strconv.AppendBool(append(b, `,"hasThumbnail":`...), a.HasThumbnail)
 		b = appendNumber(append(b, `,"width":`...), a.Width)
 		b = appendNumber(append(b, `,"height":`...), a.Height)
+		if a.Memo != nil {
+			b = strconv.AppendInt(append(b, `,"memo":{"durationMs":`...), int64(a.Memo.DurationMs), 10)
+			b = append(jsontext.AppendString(append(b, `,"waveform":`...), a.Memo.Waveform), '}')
+		}
 		b = append(b, '}')
 	}
 	return append(b, ']')

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"io/fs"
 	"mime"
@@ -69,9 +70,18 @@ func (w *recordWriter) importContent(location string, f File, meta fileMetadata)
 		new(strconv.FormatInt(content.Size, 10)), &content.Checksum,
 		meta.uploader, new(meta.uploadedAt.String()), &meta.resource,
 		new(w.StorageType()), &storagePath, nil, // no thumbnail
-		meta.user, meta.community, meta.message,
+		meta.user, meta.community, meta.message, memoValue(f.Memo, mediaType),
 	}
 	return r, content, whyMissing, nil
+}
+
+// memoValue returns the value for the column memo, which only audio has.
+func memoValue(memo *protocol.Memo, mediaType string) *string {
+	if memo == nil || protocol.FileTypeOf(mediaType) != "AUDIO" {
+		return nil
+	}
+	encoded, _ := json.Marshal(memo) // a number and a string can't fail
+	return new(string(encoded))
 }
 
 // copyFile copies a file of the export into the storage, as Store.StoreContent does.

@@ -222,6 +222,8 @@ type File struct {
 	Name      string // the file name that users see
 	MediaType string // such as image/png; empty: taken from the content and the name
 	Path      string // for Source.OpenFile; empty: the export does not have the content
+
+	Memo *protocol.Memo // only for a voice message
 }
 
 func (User) kind() Kind          { return KindUser }

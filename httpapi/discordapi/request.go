@@ -156,14 +156,22 @@ func (r *request) jsonBody() ([]byte, error) {
 	if !r.isMultipart() {
 		return r.rawBody()
 	}
-	fields, files, err := r.x.ReceiveForm(maxBody)
-	if r.files = files; err != nil {
+	fields, err := r.receiveForm()
+	if err != nil {
 		return nil, err
 	}
 	if payload, exists := fields["payload_json"]; exists {
 		return []byte(payload), nil
 	}
 	return json.Marshal(fields)
+}
+
+// receiveForm returns the fields of a multipart form. It stores the files, and lists them in r.files.
+func (r *request) receiveForm() (fields map[string]string, err error) {
+	if fields, r.files, err = r.x.ReceiveForm(maxBody); err != nil {
+		return nil, err
+	}
+	return fields, r.storeMemos(fields["payload_json"])
 }
 
 // read decodes the jsonBody.

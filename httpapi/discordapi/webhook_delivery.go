@@ -169,15 +169,15 @@ func (r *request) readPayload() (payload []byte, err error) {
 		payload, err = webhook.Payload(payload)
 		return payload, refusedPayload(err)
 	}
-	fields, files, err := r.x.ReceiveForm(maxBody)
-	if r.files = files; err != nil {
+	fields, err := r.receiveForm()
+	if err != nil {
 		return nil, err
 	}
 	form := url.Values{}
 	for name, value := range fields {
 		form.Set(name, value)
 	}
-	if payload, err = webhook.FormPayload(form); errors.Is(err, webhook.ErrNoPayload) && len(files) > 0 {
+	if payload, err = webhook.FormPayload(form); errors.Is(err, webhook.ErrNoPayload) && len(r.files) > 0 {
 		return []byte("{}"), nil
 	}
 	return payload, refusedPayload(err)

@@ -141,6 +141,7 @@ var (
 		reference("uploaded_by", "app_user", mayBeMissing), column("uploaded_at", "timestamptz"), column("resource_type", "text"),
 		column("storage_type", "text"), column("storage_path", "text"), column("thumbnail_path", "text"),
 		reference("user_id", "app_user", mustExistIfSet), reference("community_id", "community", mustExistIfSet), reference("message_id", "message", mustExistIfSet),
+		column("memo", "jsonb"),
 		computed("width", `CASE WHEN i.size = 0 THEN 0 END`), computed("height", `CASE WHEN i.size = 0 THEN 0 END`),
 		computed("thumbnail_tries", `CASE WHEN i.size = 0 THEN 5 ELSE 0 END`))
 

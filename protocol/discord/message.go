@@ -19,6 +19,7 @@ const (
 	FlagEphemeral             = 1 << 6
 	FlagLoading               = 1 << 7
 	FlagSuppressNotifications = 1 << 12
+	FlagVoiceMessage          = 1 << 13
 	FlagHasSnapshot           = 1 << 14
 	FlagComponentsV2          = 1 << 15
 )
@@ -101,6 +102,13 @@ type Attachment struct {
 	ProxyURL    string    `json:"proxy_url"`
 	Width       *int      `json:"width,omitempty"`
 	Height      *int      `json:"height,omitempty"`
+	Memo
+}
+
+// Memo has the fields that only the attachment of a voice message has.
+type Memo struct {
+	DurationSecs float64 `json:"duration_secs,omitempty"`
+	Waveform     string  `json:"waveform,omitempty"`
 }
 
 // Reaction counts the users who have chosen an emoji. Burst reactions don't exist here.
@@ -153,6 +161,7 @@ type MessageRequest struct {
 type AttachmentRequest struct {
 	ID       Snowflake `json:"id"`
 	Filename string    `json:"filename"`
+	Memo
 }
 
 // AllowedMentions limits whom a message notifies.

@@ -105,6 +105,7 @@ func (s *source) copyFiles(ctx context.Context, to *importer.Store) error {
 				continue
 			}
 			if r := s.checkRow(fileTable, to, values); r != nil { // nil: checkRow has refused and reported the row
+				r.Values = append(r.Values, nil) // the column memo: Semaphore stores no waveforms
 				batch.Rows = append(batch.Rows, r)
 			}
 		}

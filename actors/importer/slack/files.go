@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
@@ -18,6 +19,20 @@ type file struct {
 	Mode     archive.Text `json:"mode"`
 	External bool         `json:"is_external"`
 	URL      archive.Text `json:"url_private"`
+
+	DurationMs archive.Number   `json:"duration_ms"`
+	Levels     []archive.Number `json:"audio_wave_samples"` // of an audio clip, in percent
+}
+
+// memo returns the duration and waveform of an audio clip. Without valid ones it returns nil, and the clip is plain audio.
+func (f file) memo() *protocol.Memo {
+	levels := make([]byte, min(len(f.Levels), protocol.MaxWaveformLevels))
+	for i := range levels {
+		percent := f.Levels[i*len(f.Levels)/len(levels)]
+		levels[i] = byte(min(max(percent, 0), 100) * 255 / 100)
+	}
+	memo, _ := protocol.NewMemo(float64(f.DurationMs), levels)
+	return memo
 }
 
 // addFiles adds the files of a message to its record. A file that is hosted outside of Slack becomes a link in the text.
@@ -36,8 +51,9 @@ func (s *Source) addFiles(location string, c *conversation, files []file, record
 			}
 			addLine(record, slack.Link(string(f.URL), string(cmp.Or(f.Title, f.Name))))
 		default:
-			record.Files = append(record.Files,
-				importer.File{Key: importer.Key(f.ID), Name: name, MediaType: string(f.Type), Path: s.findUpload(c, string(f.ID))})
+			record.Files = append(record.Files, importer.File{
+				Key: importer.Key(f.ID), Name: name, MediaType: string(f.Type), Path: s.findUpload(c, string(f.ID)), Memo: f.memo(),
+			})
 		}
 	}
 }

@@ -16,7 +16,7 @@ const ignoredFields = `
 
 	filetype pretty_type editable size public_url_shared url_private_download permalink_public edit_link external_type
 	external_id external_url username thumb_* original_w original_h media_display_type file_access comments_count lines
-	lines_more preview_highlight preview_is_truncated converted_pdf duration_ms audio_wave_samples
+	lines_more preview_highlight preview_is_truncated converted_pdf
 
 	mrkdwn_in callback_id service_icon service_url author_icon author_id author_subname footer_icon
 	channel_id channel_team channel_name message_blocks msg_subtype video_html video_html_* app_unfurl_url`

@@ -195,6 +195,7 @@ func testUploads(t *testing.T, stage *stage, n *node, files func() []string) {
 	u.testInvalidForms(t)
 	u.testLimits(t)
 	u.testStoredFields(t)
+	u.testMemos(t)
 	u.testDeletion(t)
 	u.testSounds(t)
 	expectCleanLogs(t, n)

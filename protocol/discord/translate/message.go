@@ -245,6 +245,9 @@ func (b *messageBatch) content(m *protocol.Message) discord.MessageContent {
 	if c.Content == "" {
 		c.Content = discord.Text(ownSpans(m), func(s *protocol.Span) discord.Tag { return tagOfSpan(s, b.ids, b.emoji) })
 	}
+	if c.Content == "" && len(m.Attachments) == 1 && m.Attachments[0].Memo != nil {
+		c.Flags |= discord.FlagVoiceMessage
+	}
 	if extra.NoPreviews {
 		c.Flags |= discord.FlagSuppressEmbeds
 	}
@@ -268,10 +271,14 @@ func (b *messageBatch) content(m *protocol.Message) discord.MessageContent {
 // Attachment translates a file of a message that was sent at a time. Its ID needs no row.
 func (v *View) Attachment(a protocol.Attachment, sentAt protocol.Instant) discord.Attachment {
 	link := v.FileURL(a.ID, a.Filename)
-	return discord.Attachment{
+	out := discord.Attachment{
 		ID: discord.NewSnowflake(sentAt, a.ID), Filename: a.Filename, ContentType: a.MimeType, Size: a.Size,
 		URL: link, ProxyURL: link, Width: a.Width, Height: a.Height,
 	}
+	if a.Memo != nil {
+		out.Memo = discord.Memo{DurationSecs: float64(a.Memo.DurationMs) / 1000, Waveform: a.Memo.Waveform}
+	}
+	return out
 }
 
 // reference refers to the original of a message. For one that is deleted or hidden, it reveals no other channel.
@@ -288,8 +295,8 @@ func (b *messageBatch) reference(from *discord.Message, id protocol.MessageID) *
 // makeForward moves the content of a message into its snapshot.
 func (b *messageBatch) makeForward(out *discord.Message, m *protocol.Message) {
 	forwarded, snapshot := m.Extra.Forwarded, out.MessageContent
-	snapshot.Timestamp, snapshot.Flags = discord.Time(protocol.ValueOr(forwarded.SentAt, m.SentAt)), 0
-	out.MessageContent = discord.MessageContent{Timestamp: out.Timestamp, Flags: out.Flags | discord.FlagHasSnapshot}
+	snapshot.Timestamp, snapshot.Flags = discord.Time(protocol.ValueOr(forwarded.SentAt, m.SentAt)), out.Flags&discord.FlagVoiceMessage
+	out.MessageContent = discord.MessageContent{Timestamp: out.Timestamp, Flags: out.Flags&^snapshot.Flags | discord.FlagHasSnapshot}
 	out.Snapshots, out.Reference = []discord.Snapshot{{Message: snapshot}}, b.reference(out, orZero(forwarded.MessageID))
 	out.Reference.Type = discord.ReferenceForward
 	if out.Reference.MessageID == 0 { // libraries give the snapshot this ID
