@@ -17,6 +17,7 @@ const callerOf = (participant: Participant): Caller => ({
   // The user's own microphone takes a moment to start, so his choice counts instead of its state.
   muted: participant.isLocal ? muted.value || silenced.value : !participant.isMicrophoneEnabled,
   camera: participant.isCameraEnabled ? videoOf(participant, Camera) : undefined,
+  sharing: !!participant.getTrackPublication(ScreenShare),
   screen: videoOf(participant, ScreenShare),
   screenCodec: participant.getTrackPublication(ScreenShare)?.mimeType,
 });

@@ -20,6 +20,8 @@ import { text } from "../text";
 import { callText } from "../text/calling";
 import * as css from "./controls.module.css";
 import { leave, toggleScreen } from "./join";
+import { preference } from "./preference";
+import { QualityMenu, qualityIcons } from "./quality";
 import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
 import { VoiceSettingsDialog } from "./settings";
 
@@ -56,6 +58,7 @@ export function Controls() {
             onClick={() => toggleScreen().catch(toastFailure)}
           />
         )}
+        {canShareScreen && !lacksInCall("SCREEN_SHARE") && <QualityButton />}
         <LabelledButton icon={Settings2} name={callText.devices} onClick={() => setDevices(true)} />
       </div>
       <div class={css.end}>
@@ -73,7 +76,7 @@ interface KeyProps {
   label?: string;
   disabled?: boolean;
   danger?: boolean;
-  onClick: () => void;
+  onClick: (event: { currentTarget: Element }) => void;
 }
 
 const LabelledButton = ({ icon, name, label = name, danger, ...rest }: KeyProps) => (
@@ -82,6 +85,22 @@ const LabelledButton = ({ icon, name, label = name, danger, ...rest }: KeyProps)
     <span>{name}</span>
   </button>
 );
+
+function QualityButton() {
+  const [anchor, setAnchor] = useState<Element>();
+  return (
+    <>
+      <LabelledButton
+        icon={qualityIcons[preference.value.streamQuality]}
+        name={callText.qualityShort}
+        label={callText.streamQuality}
+        aria-haspopup="menu"
+        onClick={(event) => setAnchor(event.currentTarget)}
+      />
+      {anchor && <QualityMenu anchor={anchor} onClose={() => setAnchor(undefined)} />}
+    </>
+  );
+}
 
 /** The buttons that record the user's shared screen and make clips of it. */
 function ReplayButtons() {

@@ -15,6 +15,8 @@ export interface Preference {
   noiseSuppression: boolean;
   /** Whether joining, leaving, muting and deafening make a sound. */
   cues: boolean;
+  /** What a shared screen favors: its frame rate or its resolution. */
+  streamQuality: "smooth" | "sharp";
   /** The volumes of single people by their ids, from 0 to 2. Without an entry it is 1. */
   volumes: Record<string, number>;
 }
@@ -26,6 +28,7 @@ const defaults: Preference = {
   threshold: 0,
   noiseSuppression: true,
   cues: true,
+  streamQuality: "smooth",
   volumes: {},
 };
 

@@ -24,7 +24,8 @@ import { hintChanges } from "./hint";
 import { setAmplifierOutput, setVolumeOf } from "./loudness";
 import { keepMicrophoneGated } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
-import { screenOf, toggleScreenOf } from "./screen";
+import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
+import { keepSubscribed } from "./subscription";
 
 /** The connection to the media server. It exists until the user leaves the call, also while it is broken. */
 let currentRoom: Room | undefined;
@@ -123,6 +124,8 @@ function applyChoices(room: Room, where: Conversation) {
         toastDeviceError(reason, callText.noCamera);
       });
     }),
+    keepSubscribed(room),
+    followStreamQuality(me),
     effect(() => {
       callers.value; // runs the effect again when somebody joins
       for (const participant of room.remoteParticipants.values()) setVolumeOf(participant, volumeFor(participant));

@@ -1,31 +1,94 @@
+import { computed } from "@preact/signals";
 import {
   AudioPresets,
   type LocalParticipant,
   type ScreenShareCaptureOptions,
-  ScreenSharePresets,
   Track,
   type TrackPublishOptions,
+  VideoPreset,
 } from "livekit-client";
+import { toast } from "../parts/toast";
+import { silenced } from "../state/call";
+import { callText } from "../text/calling";
+import { preference } from "./preference";
 
 const { ScreenShare, ScreenShareAudio } = Track.Source;
 
-// People share games and music: 30 pictures per second, and none of the filters that improve speech.
-const { resolution, encoding } = ScreenSharePresets.h1080fps30;
-const unfilteredAudio = { echoCancellation: false, noiseSuppression: false, autoGainControl: false };
-const captureOptions: ScreenShareCaptureOptions = { audio: unfilteredAudio, resolution, selfBrowserSurface: "include" };
-const publishOptions: TrackPublishOptions = {
-  screenShareEncoding: encoding,
-  audioPreset: AudioPresets.musicStereo,
-  dtx: false,
+/** `degradation` says what the browser keeps when it lacks bandwidth or CPU. */
+const qualities = {
+  smooth: { preset: new VideoPreset(1280, 720, 5_000_000, 60), hint: "motion", degradation: "maintain-framerate" },
+  sharp: { preset: new VideoPreset(2560, 1440, 4_000_000, 15), hint: "detail", degradation: "maintain-resolution" },
+} as const;
+const quality = computed(() => qualities[preference.value.streamQuality]);
+
+/**
+ * The second version of a stream, for small tiles and slow connections. It's the same for both qualities, because the
+ * media server picks a version by the size that it had at the start.
+ */
+const smallLayer = new VideoPreset(640, 360, 500_000, 15);
+
+// Filters for speech would ruin games and music. restrictOwnAudio keeps the call's voices out of the system's audio.
+const unfilteredAudio = {
+  echoCancellation: false,
+  noiseSuppression: false,
+  autoGainControl: false,
+  restrictOwnAudio: true,
 };
+
+const captureOptions = (): ScreenShareCaptureOptions => ({
+  audio: !silenced.value && unfilteredAudio, // the media server takes no audio from someone who may not speak
+  resolution: quality.value.preset.resolution,
+  contentHint: quality.value.hint,
+  selfBrowserSurface: "include",
+});
+
+const publishOptions = (): TrackPublishOptions => ({
+  screenShareEncoding: quality.value.preset.encoding,
+  screenShareSimulcastLayers: [smallLayer],
+  degradationPreference: quality.value.degradation,
+  audioPreset: AudioPresets.musicHighQualityStereo,
+  dtx: false,
+});
 
 /** Starts or stops sharing the screen. */
 export async function toggleScreenOf(me: LocalParticipant) {
   try {
-    await me.setScreenShareEnabled(!me.isScreenShareEnabled, captureOptions, publishOptions);
+    await me.setScreenShareEnabled(!me.isScreenShareEnabled, captureOptions(), publishOptions());
   } catch (reason) {
     if ((reason as Error).name !== "NotAllowedError") throw reason; // the user has cancelled the browser's dialog
   }
+}
+
+/** Applies each new choice of quality to the shared screen. Returns a function that ends this. */
+export function followStreamQuality(me: LocalParticipant) {
+  let lastChange: Promise<unknown> = Promise.resolve();
+  return quality.subscribe(() => {
+    lastChange = lastChange.then(() => applyQuality(me)).catch(() => toast(callText.qualityFailed, "error"));
+  });
+}
+
+/** Changes the track in place, because a new one would end the replay. */
+async function applyQuality(me: LocalParticipant) {
+  const publication = me.getTrackPublication(ScreenShare);
+  const screen = publication?.videoTrack;
+  if (!publication || !screen?.sender) return;
+  const { sender, mediaStreamTrack: capture } = screen;
+  const { preset, hint, degradation } = quality.value;
+  publication.options = { ...publication.options, ...publishOptions() }; // the library uses them after a reconnect
+  capture.contentHint = hint;
+  await capture.applyConstraints({
+    width: { max: preset.width },
+    height: { max: preset.height },
+    frameRate: preset.encoding.maxFramerate,
+  });
+  await screen.setDegradationPreference(degradation);
+
+  const { width = preset.width, height = preset.height } = capture.getSettings();
+  const parameters = sender.getParameters();
+  const [full, small] = [...parameters.encodings].reverse();
+  if (full) Object.assign(full, { maxBitrate: preset.encoding.maxBitrate, maxFramerate: preset.encoding.maxFramerate });
+  if (small) small.scaleResolutionDownBy = Math.max(1, Math.min(width, height) / smallLayer.height);
+  await sender.setParameters(parameters);
 }
 
 /** The track ids of the user's shared screen. */

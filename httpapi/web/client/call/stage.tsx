@@ -22,6 +22,7 @@ import { placeName } from "./place";
 import { cutting, replay } from "./replay";
 import * as css from "./stage.module.css";
 import { CallTile } from "./tile";
+import { watched } from "./watching";
 
 /** The page of the current call, with the videos and shared screens. */
 export default function Stage() {
@@ -119,7 +120,7 @@ const NoCall = () => (
 
 /** Who shares a screen, or else the state of the call. */
 function Topic({ of }: { of: Call }) {
-  const presenter = callers.value.find(({ id, screen }) => screen && id !== me.value?.id);
+  const presenter = callers.value.find(({ id, sharing }) => sharing && id !== me.value?.id);
   if (!presenter || of.state !== "connected") return <CallState of={of} />;
   return <span>{callText.shares(nameIn(of.community, userOf(presenter.id)))}</span>;
 }
@@ -138,10 +139,11 @@ function Tiles() {
   const all = callers.value;
   const people = all.map((caller): Tile => ({ key: caller.id, caller, screen: false }));
   const screens = all
-    .filter(({ screen }) => screen)
+    .filter(({ sharing }) => sharing)
     .map((caller): Tile => ({ key: `screen:${caller.id}`, caller, screen: true }));
   const tiles = [...screens, ...people];
-  const large = chosen === "nobody" ? undefined : (tiles.find(({ key }) => key === chosen) ?? screens[0]);
+  const mainScreen = screens.find(({ caller }) => watched.value.includes(caller.id)) ?? screens[0];
+  const large = chosen === "nobody" ? undefined : (tiles.find(({ key }) => key === chosen) ?? mainScreen);
   const rest = tiles.filter((tile) => tile !== large);
   const renderTile = (tile: Tile) => (
     <CallTile

@@ -2,7 +2,7 @@ import { Ellipsis, Maximize, MicOff, PictureInPicture2 } from "lucide";
 import { useRef, useState } from "preact/hooks";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { Bird, hueOf } from "../parts/bird";
-import { IconButton } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { type Caller, call, speaking } from "../state/call";
@@ -16,6 +16,7 @@ import { canShowFullScreen, toggleFullScreen } from "./full-screen";
 import { PersonMenu } from "./person";
 import * as css from "./tile.module.css";
 import { LiveVideo } from "./video";
+import { stopWatching, watch, watched } from "./watching";
 
 interface Props {
   caller: Caller;
@@ -33,7 +34,8 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
   const [menu, setMenu] = useState<Element>();
   const user = userOf(caller.id) ?? { id: caller.id, avatarUrl: null, username: "", displayName: null };
   const isOwn = me.value?.id === caller.id;
-  const video = screen ? caller.screen : caller.camera;
+  const isWatched = isOwn || watched.value.includes(caller.id);
+  const video = screen ? isWatched && caller.screen : caller.camera;
   const userName = nameIn(call.value?.community, user);
   const name = screen ? callText.screenOf(userName, isOwn) : isOwn ? callText.you(userName) : userName;
   const isSilenced = !!call.value && peopleInCall(call.value.where).some((p) => p.id === caller.id && p.isServerMuted);
@@ -42,6 +44,11 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
     if (isOwn) return;
     event.preventDefault();
     setMenu(frame.current ?? undefined);
+  };
+  const toggleWatching = () => {
+    if (isWatched) return stopWatching(caller.id);
+    watch(caller.id);
+    if (!large) onChoose();
   };
   return (
     <figure
@@ -54,6 +61,8 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
     >
       {video ? (
         <LiveVideo of={video} class={screen ? css.whole : isOwn ? css.mirrored : css.filling} />
+      ) : screen ? (
+        isWatched && <span class={css.waiting}>{callText.streamLoads}</span>
       ) : (
         <StillPicture user={user} />
       )}
@@ -64,6 +73,13 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
         aria-pressed={!!large}
         onClick={onChoose}
       />
+      {screen && !isOwn && (
+        <span class={isWatched ? css.stop : css.watch}>
+          <Button kind={isWatched ? "plain" : "primary"} size={isWatched ? "small" : "normal"} onClick={toggleWatching}>
+            {isWatched ? callText.stopWatching : callText.watch}
+          </Button>
+        </span>
+      )}
       <figcaption class={isSilenced ? css.silenced : undefined} title={mutedText || undefined}>
         {screen && <Avatar user={user} size="tiny" />}
         {mutedText && <Icon of={MicOff} />}

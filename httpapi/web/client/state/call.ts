@@ -21,7 +21,9 @@ export type VideoTrack = LocalVideoTrack | RemoteVideoTrack;
 export interface Caller {
   id: string;
   muted: boolean;
-  /** The videos of the camera and of the shared screen, while they are on. */
+  /** Whether the person shares a screen. */
+  sharing: boolean;
+  /** The videos, while they are on. The screen of someone else arrives only while the user watches it. */
   camera?: VideoTrack;
   screen?: VideoTrack;
   /** The codec of the shared screen: "video/H264". */

@@ -1,0 +1,25 @@
+import { Gamepad2, Type } from "lucide";
+import { Menu, MenuItem } from "../parts/menu";
+import { callText } from "../text/calling";
+import { changePreference, preference } from "./preference";
+
+export const qualityIcons = { smooth: Gamepad2, sharp: Type };
+
+/** The choice between a smooth and a sharp screen share, before or while sharing. */
+export const QualityMenu = ({ anchor, onClose }: { anchor: Element; onClose: () => void }) => (
+  <Menu anchor={anchor} label={callText.streamQuality} titled onClose={onClose}>
+    {(["smooth", "sharp"] as const).map((streamQuality) => (
+      <MenuItem
+        key={streamQuality}
+        icon={qualityIcons[streamQuality]}
+        checked={preference.value.streamQuality === streamQuality}
+        onClick={() => {
+          changePreference({ streamQuality });
+          onClose();
+        }}
+      >
+        {callText.qualities[streamQuality]}
+      </MenuItem>
+    ))}
+  </Menu>
+);

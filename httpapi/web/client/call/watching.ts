@@ -1,0 +1,34 @@
+import { effect, signal } from "@preact/signals";
+import { call, callers } from "../state/call";
+
+/** The IDs of the users whose shared screens the user watches. The client receives no others. */
+export const watched = signal<readonly string[]>([]);
+
+export function watch(userId: string) {
+  if (!watched.value.includes(userId)) watched.value = [...watched.value, userId];
+}
+
+export function stopWatching(userId: string) {
+  watched.value = watched.value.filter((id) => id !== userId);
+}
+
+/** A stream that returns within this time is still watched: its sender has reconnected, or picked another window. */
+const longestGapMs = 30_000;
+const expiries = new Map<string, ReturnType<typeof setTimeout>>();
+
+effect(() => {
+  const hasEnded = (userId: string) => !callers.value.some(({ id, sharing }) => id === userId && sharing);
+  const ended = call.value?.state === "connected" ? watched.value.filter(hasEnded) : [];
+  for (const id of ended) if (!expiries.has(id)) expiries.set(id, setTimeout(stopWatching, longestGapMs, id));
+  for (const [id, timer] of expiries) {
+    if (ended.includes(id)) continue;
+    clearTimeout(timer);
+    expiries.delete(id);
+  }
+});
+
+let lastCallId = call.peek()?.where.id;
+call.subscribe((current) => {
+  if (current?.where.id !== lastCallId) watched.value = [];
+  lastCallId = current?.where.id;
+});

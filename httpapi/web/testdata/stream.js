@@ -1,0 +1,41 @@
+// Lets a test read what a page sends and receives in a call.
+(() => {
+  const connections = [];
+  globalThis.RTCPeerConnection = class extends RTCPeerConnection {
+    constructor(...options) {
+      super(...options);
+      connections.push(this);
+    }
+  };
+  const open = () => connections.filter(({ connectionState }) => connectionState === "connected");
+
+  async function inbound() {
+    const reports = await Promise.all(open().map((connection) => connection.getStats()));
+    return reports.flatMap((report) => [...report.values()]).filter(({ type }) => type === "inbound-rtp");
+  }
+  const kindsOf = (tracks) => tracks.map(({ kind }) => kind).sort().join(" ");
+
+  /** The kinds of the tracks of which a byte has ever arrived: "audio video". */
+  globalThis.everReceived = async () => kindsOf((await inbound()).filter(({ bytesReceived }) => bytesReceived > 0));
+
+  /** The kinds of the tracks of which a byte arrives in the next second. */
+  globalThis.receiving = async () => {
+    const before = new Map((await inbound()).map(({ id, bytesReceived }) => [id, bytesReceived]));
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    return kindsOf((await inbound()).filter(({ id, bytesReceived }) => bytesReceived > (before.get(id) ?? 0)));
+  };
+
+  /** How the page captures and encodes its screen. */
+  globalThis.sentQuality = () => {
+    const sender = open().flatMap((connection) => connection.getSenders()).find(({ track }) => track?.kind === "video");
+    if (!sender) return "";
+    const { degradationPreference, encodings } = sender.getParameters();
+    const { maxFramerate, maxBitrate } = encodings.at(-1);
+    const { height } = sender.track.getConstraints();
+    return `${sender.track.contentHint} ${degradationPreference} ${height.max ?? height.ideal ?? height}p${maxFramerate} ${maxBitrate}`;
+  };
+
+  const capture = navigator.mediaDevices.getDisplayMedia.bind(navigator.mediaDevices);
+  navigator.mediaDevices.getDisplayMedia = async (wanted) => (globalThis.captured = await capture(wanted));
+  return true;
+})();
