@@ -30,6 +30,13 @@ func TestMainFlowInFirefox(t *testing.T) {
 	oskar.Press("Enter")
 	bea.See("It is always on.")
 
+	oskar.Click("Voice message")
+	oskar.Until(hasRecordedTwoSeconds)
+	oskar.Click("Finish recording")
+	oskar.Until(`!!document.querySelector("audio")`)
+	oskar.Click("Send")
+	checkRecording(t, bea)
+
 	// The session outlasts the page, and dialogs load on demand.
 	oskar.Open("/")
 	oskar.See("It is always on.")

@@ -157,7 +157,7 @@ func appendNoScript(content, noScript []byte) []byte {
 
 // policy returns the Content-Security-Policy of the built-in client.
 func policy(allowedURLs []string) string {
-	return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; " +
+	return "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' blob: data:; media-src 'self' blob:; " +
 		"font-src 'self'; worker-src 'self' blob:; manifest-src 'self'; " +
 		"connect-src " + strings.Join(append([]string{"'self'"}, allowedURLs...), " ") + "; " +
 		"base-uri 'none'; form-action 'self'; frame-ancestors 'self'"

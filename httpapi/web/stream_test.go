@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 //go:embed testdata/stream.js
@@ -19,10 +21,14 @@ func TestStream(t *testing.T) {
 		voice          = "audio"
 		voiceAndStream = "audio audio video"
 	)
+	mediatest.RequireFFmpeg(t)
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Window{Width: 1100, Height: 600})
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, webtest.Window{Width: 900, Height: 600}, "oskar", bea.Invite())
+	community := webtest.Ask[[]struct{ ID string }](bea, "GET", "/api/community/mine", nil)[0].ID
+	deafening := "/api/moderation/deafen/" + community + "/" + webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	webtest.Ask[any](bea, "POST", deafening, struct{}{})
 	for _, p := range []*webtest.Person{bea, oskar} {
 		webtest.Eval[bool](p, fakeMicrophone)
 		webtest.Eval[bool](p, streamProbes)
@@ -32,9 +38,11 @@ func TestStream(t *testing.T) {
 		t.Helper()
 		oskar.Until(fmt.Sprintf(`receiving().then((kinds) => kinds === %q)`, kinds))
 	}
-	oskarReceives(voice)
 	bea.Go("/call")
 	oskar.Go("/call")
+	oskar.See("oskar (you)")
+	webtest.Ask[any](bea, "DELETE", deafening, nil)
+	oskarReceives(voice)
 	bea.Click("Share screen")
 	bea.Until(isSmooth)
 	bea.Until(`["echoCancellation", "noiseSuppression", "autoGainControl"].every((filter) => captured.getAudioTracks()[0].getSettings()[filter] === false)`)
@@ -48,10 +56,7 @@ func TestStream(t *testing.T) {
 	bea.Click("Sharp for text")
 	bea.Until(isSharp + ` && JSON.parse(localStorage.call).streamQuality === "sharp"`)
 	bea.See("Create clip")
-	clip := webtest.Ask[struct{ DurationSeconds int }](bea, "POST", "/api/livekit/replay/capture", map[string]any{"durationMinutes": 1, "destination": "library"})
-	if clip.DurationSeconds == 0 {
-		t.Error("the clip is empty")
-	}
+	checkClip(t, bea)
 	bea.Click("Stop replay")
 	if got := webtest.Eval[string](oskar, `everReceived()`); got != voice {
 		t.Errorf("without watching, oskar has received %q, want only a voice", got)
@@ -63,6 +68,11 @@ func TestStream(t *testing.T) {
 	oskar.Until(`document.querySelector("video")?.getVideoPlaybackQuality().totalVideoFrames > 0`)
 	oskar.Screenshot("stream-watched")
 
+	webtest.Ask[any](bea, "POST", deafening, struct{}{})
+	oskarReceives("")
+	webtest.Ask[any](bea, "DELETE", deafening, nil)
+	oskarReceives(voiceAndStream)
+
 	server.Kill()
 	oskarReceives("")
 	server.Launch(t)
@@ -71,4 +81,17 @@ func TestStream(t *testing.T) {
 
 	oskar.Click("Stop watching")
 	oskarReceives(voice)
+}
+
+// checkClip waits for a few seconds of replay, and checks that their clip has video and audio.
+func checkClip(t *testing.T, p *webtest.Person) {
+	t.Helper()
+	p.Until(`new Promise((resolve) => setTimeout(resolve, 1000)) // stays below the rate limit
+		.then(() => ask("GET", "/api/livekit/replay/session-info")).then((info) => info.totalDurationSeconds >= 4)`)
+	clip := webtest.Ask[protocol.CapturedReplay](p, "POST", "/api/livekit/replay/capture", map[string]any{"durationMinutes": 1, "destination": "library"})
+	file := downloadFile(t, p, clip.FileID)
+	t.Log(string(mediatest.Run(t, "sh", "-c", "ffprobe -v error -select_streams v -show_entries frame=height -of csv "+file+" | uniq -c")), webtest.Eval[any](p, `captured.getVideoTracks()[0].getSettings()`)) //TMP
+	if tracks := mediatest.Probe(t, file).Streams; len(tracks) != 2 || tracks[0].Codec != "h264" || tracks[1].Codec != "opus" {
+		t.Errorf("the clip has the tracks %+v, want H.264 and Opus", tracks)
+	}
 }

@@ -64,7 +64,7 @@ func build(clientDir string) (map[string][]byte, error) {
 		Engines:           browsers,
 		JSX:               api.JSXAutomatic,
 		JSXImportSource:   "preact",
-		Loader:            map[string]api.Loader{".woff2": asFile, ".svg": asFile, ".png": asFile, ".mp3": asFile},
+		Loader:            map[string]api.Loader{".woff2": asFile, ".svg": asFile, ".png": asFile, ".mp3": asFile, ".wasm": asFile, ".worklet.js": asFile},
 		PublicPath:        "/" + assets,
 		EntryNames:        "[name]-[hash]",
 		ChunkNames:        "[name]-[hash]",

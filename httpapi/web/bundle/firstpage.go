@@ -14,7 +14,7 @@ type firstPage map[string]bool
 func findFirstPage(clientDir string) (firstPage, error) {
 	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir: clientDir, EntryPoints: []string{"main.tsx"}, Outdir: assets, Bundle: true, Metafile: true,
-		Format: api.FormatESModule, Packages: api.PackagesExternal, External: []string{"*.woff2"},
+		Format: api.FormatESModule, Packages: api.PackagesExternal, External: []string{"*.woff2", "*.worklet.js"},
 	})
 	if err != nil {
 		return nil, err

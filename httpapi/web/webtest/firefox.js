@@ -24,6 +24,11 @@ user_pref("geo.enabled", false);
 user_pref("geo.provider.network.url", "");
 user_pref("media.peerconnection.enabled", false);
 
+// A microphone that plays a tone, and a speaker, without which no audio context starts.
+user_pref("media.cubeb.force_mock_context", true);
+user_pref("media.navigator.streams.fake", true);
+user_pref("media.navigator.permission.disabled", true);
+
 // Updates and downloads.
 user_pref("app.update.disabledForTesting", true);
 user_pref("browser.search.update", false);

@@ -26,7 +26,9 @@ export function Attachments({ files }: { files: ShownFile[] }) {
         if (isPicture(file)) return null;
         if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
         if (file.fileType === "AUDIO")
-          return <Sound key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} />;
+          return (
+            <Sound key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} memo={file.memo} />
+          );
         return <FileCard key={file.id} file={file} />;
       })}
     </>

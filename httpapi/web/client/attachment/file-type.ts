@@ -1,5 +1,6 @@
 import { File, FileArchive, FileMusic, FileSpreadsheet, FileText, Film, type IconNode, Image } from "lucide";
 import { text } from "../text";
+import type { Memo } from "../wire/types";
 
 const icons: [RegExp, IconNode][] = [
   [/^image\//, Image],
@@ -23,5 +24,6 @@ export function nameWithTime(name: string, extension: string): string {
   return `${name} ${local.slice(0, 19).replace("T", " ").replaceAll(":", "-")}.${extension}`;
 }
 
-/** Whether a file is a voice memo that was recorded in a client. Then its name is not worth showing. */
-export const isMemo = (name: string) => /\d{4}-\d\d-\d\d \d\d-\d\d-\d\d\.(webm|m4a)$/.test(name);
+/** Whether a file is a voice memo, whose name isn't worth showing. Older ones have no waveform, only such a name. */
+export const isMemo = ({ name, memo }: { name: string; memo?: Memo | null }) =>
+  !!memo || /\d{4}-\d\d-\d\d \d\d-\d\d-\d\d\.(webm|m4a)$/.test(name);

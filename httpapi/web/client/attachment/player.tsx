@@ -1,15 +1,20 @@
 import { Pause, Play } from "lucide";
 import { useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
+import { onKeys } from "../state/key";
 import { text } from "../text";
 import { formatSeconds } from "../text/format";
+import type { Memo } from "../wire/types";
 import { isMemo } from "./file-type";
 import * as css from "./player.module.css";
-import { type Wave, waveOf } from "./wave";
+import { barsOf, measureSound } from "./wave";
 
 const speeds = [1, 1.5, 2];
 const barCount = 56;
-const emptyWave = Array<number>(barCount).fill(0);
+const arrowKeySeconds = 5;
+
+/** The sound that was started last. Starting another pauses it. */
+let current: HTMLAudioElement | null = null;
 
 export interface Props {
   source: string;
@@ -17,33 +22,48 @@ export interface Props {
   file?: Blob;
   name: string;
   size: number;
+  /** Without it, the length and waveform appear once the sound plays. */
+  memo?: Memo | null;
 }
 
 /** An audio player with a waveform. The sound loads when the user plays it. */
-export function Player({ source, file, name, size }: Props) {
+export function Player({ source, file, name, size, memo }: Props) {
   const audio = useRef<HTMLAudioElement>(null);
   const [playing, setPlaying] = useState(false);
   const [position, setPosition] = useState(0);
   const [length, setLength] = useState(0);
-  const [wave, setWave] = useState<Wave>();
+  const [measured, setMeasured] = useState<Memo>();
   const [speed, setSpeed] = useState(1);
   const [broken, setBroken] = useState(false);
+  const wave = memo ?? measured;
 
   const toggle = () => {
     if (playing) return audio.current?.pause();
-    audio.current?.play().catch(() => setBroken(true));
-    if (!wave) waveOf(file ?? source, size, barCount).then(setWave, () => undefined); // the waveform is optional
+    if (broken) audio.current?.load(); // the connection may be back
+    setBroken(false);
+    audio.current?.play().catch((reason: Error) => setBroken(reason.name !== "AbortError")); // paused while it loaded
+    if (!wave) measureSound(file ?? source, size).then(setMeasured, () => undefined); // the waveform is optional
+  };
+  const handlePlay = () => {
+    if (current !== audio.current) current?.pause();
+    current = audio.current;
+    setPlaying(true);
+  };
+  const handleError = () => {
+    setBroken(true);
+    setPlaying(false);
   };
   const nextSpeed = () => {
     const next = speeds[(speeds.indexOf(speed) + 1) % speeds.length] ?? 1;
     setSpeed(next);
-    if (audio.current) audio.current.playbackRate = next;
+    if (audio.current) audio.current.playbackRate = audio.current.defaultPlaybackRate = next;
   };
-  const seconds = wave?.seconds ?? length;
+  const seconds = length || (wave?.durationMs ?? 0) / 1000; // the sender may have stated a wrong duration
   const seek = (to: number) => {
     if (audio.current && seconds) audio.current.currentTime = to;
     setPosition(to);
   };
+  const skip = (by: number) => seek(Math.max(0, Math.min(seconds, position + by)));
   const handleDuration = () => {
     const { duration = 0 } = audio.current ?? {};
     setLength(Number.isFinite(duration) ? duration : 0); // browsers record files without a length
@@ -55,7 +75,8 @@ export function Player({ source, file, name, size }: Props) {
         ref={audio}
         src={source}
         preload="none"
-        onPlay={() => setPlaying(true)}
+        onPlay={handlePlay}
+        onError={handleError}
         onPause={() => setPlaying(false)}
         onEnded={() => seek(0)}
         onDurationChange={handleDuration}
@@ -70,19 +91,25 @@ export function Player({ source, file, name, size }: Props) {
         <Icon of={playing ? Pause : Play} />
       </button>
       <span class={css.about}>
-        {(broken || !isMemo(name)) && <b title={name}>{broken ? text.message.cantPlay : name}</b>}
-        <Bars heights={wave?.bars ?? emptyWave} playedShare={seconds ? position / seconds : 0} />
+        {(broken || !isMemo({ name, memo })) && <b title={name}>{broken ? text.message.cantPlay : name}</b>}
+        <Bars heights={barsOf(wave?.waveform ?? "", barCount)} playedShare={seconds ? position / seconds : 0} />
         <input
           type="range"
           aria-label={text.message.position}
+          aria-valuetext={`${formatSeconds(position)} / ${formatSeconds(seconds)}`}
           min={0}
           max={seconds || 1}
           step="any"
           value={seconds ? position : 0}
+          onKeyDown={onKeys({
+            ArrowLeft: () => skip(-arrowKeySeconds),
+            ArrowRight: () => skip(arrowKeySeconds),
+            Space: toggle,
+          })}
           onInput={(event) => seek(event.currentTarget.valueAsNumber)}
         />
       </span>
-      {seconds + position > 0 && <time>{formatSeconds(position || seconds)}</time>}
+      {seconds + position > 0 && <time>{formatSeconds(position || Math.max(1, seconds))}</time>}
       <button type="button" class={css.speed} aria-label={text.message.speed(speed)} onClick={nextSpeed}>
         {speed}×
       </button>
@@ -90,7 +117,7 @@ export function Player({ source, file, name, size }: Props) {
   );
 }
 
-/** The waveform. `done` is the part that was played, from 0 to 1. */
+/** The waveform. `playedShare` is the part that was played, from 0 to 1. */
 const Bars = ({ heights, playedShare }: { heights: readonly number[]; playedShare: number }) => (
   <svg class={css.wave} viewBox={`0 0 ${4 * heights.length} 24`} preserveAspectRatio="none" aria-hidden="true">
     {heights.map((height, i) => {

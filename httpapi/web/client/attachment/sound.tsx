@@ -7,7 +7,7 @@ const Player = lazily(() => import("./player").then((part) => part.Player));
 
 /** An audio file. It has the height of its player while the code of the player loads. */
 export const Sound = (props: Props) => (
-  <div class={isMemo(props.name) ? css.memo : css.named}>
+  <div class={isMemo(props) ? css.memo : css.named}>
     <Player {...props} />
   </div>
 );

@@ -20,7 +20,7 @@ import { sendMessage } from "../state/outbox";
 import { showTyping, stopTyping } from "../state/typing";
 import { addFiles, maxFiles, uploadsOf } from "../state/upload";
 import { text } from "../text";
-import type { SpanInput } from "../wire/types";
+import type { Memo, SpanInput } from "../wire/types";
 import * as css from "./composer.module.css";
 import { DropZone } from "./drop";
 import { type Assistant, Editor, type EditorControl } from "./editor";
@@ -93,9 +93,9 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
     setSubmitted(true);
     return false;
   };
-  const attach = (chosen: Iterable<File>) => {
+  const attach = (chosen: Iterable<File>, memo?: Memo) => {
     if (!mayAttach) toast(text.trouble.noPermissionToAttach, "error");
-    else if (addFiles(draftId, [...chosen]) > 0) toast(text.message.tooMany(maxFiles), "error");
+    else if (addFiles(draftId, [...chosen], memo) > 0) toast(text.message.tooMany(maxFiles), "error");
   };
   const insertEmoji = async (anchor: Element) => {
     const emoji = await pickEmoji(anchor, { withCustom: true });
@@ -177,7 +177,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
         {mayEmbed && instance.value?.gifSearchEnabled && (
           <GifButton onPick={(url) => send([{ type: "PLAINTEXT", text: url }])} />
         )}
-        {mayAttach && <MemoButton onMemo={(memo) => attach([memo])} />}
+        {mayAttach && <MemoButton onMemo={({ file, memo }) => attach([file], memo)} />}
         <span class={css.hint}>
           {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>
         </span>

@@ -27,12 +27,12 @@ function Row({ file }: { file: Upload }) {
   const { id, name, type, size, state, sent } = file;
   const hasFailed = state === "refused" || state === "lost";
   const picture = type.startsWith("image/") && !hasFailed ? previewUrl(id) : undefined;
-  const sound = isMemo(name) && state !== "lost" ? previewUrl(id) : undefined;
+  const sound = isMemo(file) && state !== "lost" ? previewUrl(id) : undefined;
   const canRetry = hasFailed && (file.reason?.code === "broken" || file.reason?.code === "quota");
   if (sound && !hasFailed)
     return (
       <li class={css.memo}>
-        <Sound source={sound} file={fileOf(id)} name={name} size={size} />
+        <Sound source={sound} file={fileOf(id)} name={name} size={size} memo={file.memo} />
         <IconButton icon={X} label={text.message.removeFile(name)} onClick={() => removeFile(id)} />
       </li>
     );

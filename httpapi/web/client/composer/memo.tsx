@@ -1,65 +1,55 @@
 import { Check, Mic, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { nameWithTime } from "../attachment/file-type";
 import { IconButton } from "../parts/button";
-import { toast } from "../parts/toast";
+import { loadCode } from "../parts/code";
+import { toast, toastFailure } from "../parts/toast";
 import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import { formatSeconds } from "../text/format";
 import * as css from "./memo.module.css";
-
-/** The formats that browsers can record, with their file extensions. */
-const types = { "audio/webm": "webm", "audio/mp4": "m4a" };
+import type { Recorded } from "./recorder";
 
 /**
  * A button that records a voice memo. The recording ends when the user leaves the conversation, and stays in the draft.
  */
-export function MemoButton({ onMemo }: { onMemo: (file: File) => void }) {
-  const recorder = useRef<MediaRecorder>(null);
-  const discarded = useRef(false);
-  const [startedAt, setStartedAt] = useState<number>();
-  const [, rerender] = useState(0);
+export function MemoButton({ onMemo }: { onMemo: (recorded: Recorded) => void }) {
+  const running = useRef<AbortController | null>(null);
+  const [seconds, setSeconds] = useState<number>();
+  const finish = () => running.current?.abort();
+  useEffect(() => finish, []);
 
-  useEffect(() => {
-    if (!startedAt) return;
-    const timer = setInterval(() => rerender((n) => n + 1), 500);
-    return () => clearInterval(timer);
-  }, [startedAt]);
-  useEffect(() => () => finish(), []);
-
-  const record = async () => {
+  const start = async () => {
     if (!mediaDevices) return toast(text.message.memoNeedsHttps, "error");
-    const [type, extension] = Object.entries(types).find(([name]) => MediaRecorder.isTypeSupported(name)) ?? [];
-    if (!type || !extension) return toast(text.message.noMicrophone, "error");
-    const stream = await mediaDevices.getUserMedia({ audio: true }).catch(() => undefined);
-    if (!stream) return toast(text.message.noMicrophone, "error");
-    const chunks: Blob[] = [];
-    const newRecorder = new MediaRecorder(stream, { mimeType: type, audioBitsPerSecond: 32_000 });
-    newRecorder.ondataavailable = ({ data }) => chunks.push(data);
-    newRecorder.onstop = () => {
-      for (const track of stream.getTracks()) track.stop();
-      if (!discarded.current) onMemo(new File(chunks, nameWithTime(text.message.memo, extension), { type }));
-    };
-    discarded.current = false;
-    recorder.current = newRecorder;
-    newRecorder.start();
-    setStartedAt(Date.now());
-  };
-  const finish = ({ discard = false } = {}) => {
-    discarded.current = discard;
-    if (recorder.current?.state === "recording") recorder.current.stop();
-    setStartedAt(undefined);
+    if (running.current) return; // it's still starting
+    running.current = new AbortController();
+    const { signal } = running.current;
+    const recorded = await loadCode(() => import("./recorder"))
+      .then(({ record }) => record(signal, setSeconds))
+      .catch((reason) => void toastFailure(reason));
+    running.current = null;
+    setSeconds(undefined);
+    if (recorded) onMemo(recorded);
   };
 
-  if (!("MediaRecorder" in window)) return null;
-  if (!startedAt) return <IconButton icon={Mic} label={text.message.memo} onClick={record} />;
+  // The same button starts and finishes, so that it keeps the focus.
+  const isOn = seconds !== undefined;
   return (
-    <span class={css.recording}>
-      <i aria-hidden="true" />
-      <span role="status">{text.message.recording}</span>
-      <time>{formatSeconds((Date.now() - startedAt) / 1000)}</time>
-      <IconButton icon={Check} label={text.message.finishMemo} onClick={() => finish()} />
-      <IconButton icon={X} label={text.message.discardMemo} onClick={() => finish({ discard: true })} />
+    <span class={isOn ? css.recording : css.idle}>
+      {isOn && (
+        <>
+          <i aria-hidden="true" />
+          <span role="status">{text.message.recording}</span>
+          <time>{formatSeconds(seconds)}</time>
+        </>
+      )}
+      <IconButton
+        icon={isOn ? Check : Mic}
+        label={isOn ? text.message.finishMemo : text.message.memo}
+        onClick={isOn ? finish : start}
+      />
+      {isOn && (
+        <IconButton icon={X} label={text.message.discardMemo} onClick={() => running.current?.abort("discard")} />
+      )}
     </span>
   );
 }

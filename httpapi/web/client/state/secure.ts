@@ -14,6 +14,9 @@ export const desktopNotifications: typeof Notification | undefined = globalThis.
 /** Shows a number on the icon of the installed client. Does nothing if the client is not installed. */
 export const setAppBadge = (count: number) => void available.setAppBadge?.(count).catch(() => undefined);
 
+/** Loads a script for the audio thread. Call it only if `mediaDevices` exists. */
+export const addWorklet = (context: BaseAudioContext, url: string) => context.audioWorklet.addModule(url);
+
 /** The browser's access to passkeys. */
 export const credentials = "PublicKeyCredential" in globalThis ? available.credentials : undefined;
 

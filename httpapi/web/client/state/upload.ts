@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { command, connectionState, read } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
+import type { Memo } from "../wire/types";
 import { upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
@@ -18,6 +19,8 @@ export interface Upload {
   name: string;
   type: string;
   size: number;
+  /** Only for a voice message. */
+  memo?: Memo;
   state: "next" | "sending" | "waiting" | "done" | "refused" | "lost";
   /** How many bytes are uploaded. */
   sent: number;
@@ -71,7 +74,7 @@ export function previewUrl(id: string): string | undefined {
 }
 
 /** Begins to upload files for a draft. Returns how many files were left out because the message has too many. */
-export function addFiles(place: string, chosen: File[]): number {
+export function addFiles(place: string, chosen: File[], memo?: Memo): number {
   const freePlaces = maxFiles - uploads.peek().filter((entry) => entry.place === place).length;
   const added = chosen.slice(0, Math.max(0, freePlaces)).map((file): Upload => {
     const id = newUuid();
@@ -81,7 +84,7 @@ export function addFiles(place: string, chosen: File[]): number {
     const refused = size > limit;
     if (!refused) storeFile(id, file).catch(() => undefined); // private windows have no database
     const reason: Refusal | undefined = refused ? { code: "size", limit } : undefined;
-    return { id, place, name, type, size, state: refused ? "refused" : "next", sent: 0, since: 0, reason };
+    return { id, place, name, type, size, memo, state: refused ? "refused" : "next", sent: 0, since: 0, reason };
   });
   uploads.value = [...uploads.value, ...added];
   save();
@@ -154,7 +157,7 @@ function startUploads() {
 }
 
 /** Uploads a file, if it fits into the user's storage quota. */
-async function uploadFile({ id, size }: Upload, stop: AbortSignal) {
+async function uploadFile({ id, size, memo }: Upload, stop: AbortSignal) {
   const file = files.get(id) ?? (await storedFile(id).catch(() => undefined));
   if (!file) return change(id, { state: "lost" });
   files.set(id, file);
@@ -164,7 +167,7 @@ async function uploadFile({ id, size }: Upload, stop: AbortSignal) {
     if (size > left) return change(id, { state: "refused", reason: { code: "quota", limit: left } });
     change(id, { state: "sending", sent: 0, since: Date.now() });
     const progress = (sent: number) => change(id, { sent });
-    const stored = await upload(file, { resourceType: "MESSAGE_ATTACHMENT", progress, signal: stop });
+    const stored = await upload(file, { resourceType: "MESSAGE_ATTACHMENT", ...memo, progress, signal: stop });
     change(id, { state: "done", file: stored.id, sent: size });
   } catch (reason) {
     if (!stop.aborted) handleFailure(id, reason as Failure);

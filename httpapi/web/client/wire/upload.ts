@@ -1,6 +1,6 @@
 import { accessToken, renewAccessToken } from "./access";
 import { Failure, failureFrom, offline } from "./failure";
-import type { File as StoredFile } from "./types";
+import type { Memo, File as StoredFile } from "./types";
 
 interface TransferOptions {
   /** Called with the number of bytes sent so far. */
@@ -8,24 +8,20 @@ interface TransferOptions {
   signal?: AbortSignal;
 }
 
-interface UploadOptions extends TransferOptions {
+interface UploadOptions extends TransferOptions, Partial<Memo> {
   /** "MESSAGE_ATTACHMENT", "USER_AVATAR" ... */
   resourceType: string;
   resourceId?: string;
 }
 
 /** Uploads a file. */
-export function upload(
-  file: File,
-  { resourceType, resourceId, progress, ...options }: UploadOptions,
-): Promise<StoredFile> {
+export function upload(file: File, { progress, signal, ...fields }: UploadOptions): Promise<StoredFile> {
   const body = new FormData();
   body.append("file", file);
-  body.append("resourceType", resourceType);
-  if (resourceId) body.append("resourceId", resourceId);
+  for (const [name, value] of Object.entries(fields)) if (value) body.append(name, String(value));
   return transfer("POST", "/api/file-upload", body, {
     progress: (sent) => progress?.(Math.min(sent, file.size)), // the form is larger than the file
-    ...options,
+    signal,
   });
 }
 

@@ -1,0 +1,71 @@
+/*! The file mp3-*.wasm is an unchanged copy from wasm-media-encoders 0.7.0 (MIT license), whose source is at
+ * https://github.com/arseneyr/wasm-media-encoders. It contains LAME (https://lame.sourceforge.io), which is under the
+ * GNU Library General Public License, version 2 or later: https://www.gnu.org/licenses/old-licenses/lgpl-2.0.html */
+import { createEncoder } from "wasm-media-encoders";
+import encoderUrl from "wasm-media-encoders/wasm/mp3";
+import { nameWithTime } from "../attachment/file-type";
+import { describeSound, peaksOf } from "../attachment/wave";
+import { toast } from "../parts/toast";
+import { addWorklet, mediaDevices } from "../state/secure";
+import { text } from "../text";
+import type { Memo } from "../wire/types";
+import captureUrl from "./capture.worklet.js";
+
+// MP3, because every browser plays it. MediaRecorder offers only Opus in Firefox and on Linux, and whether an iPhone
+// plays that depends on its version and the container. A constant bitrate lets players seek exactly without an index.
+const type = "audio/mpeg";
+const format = { channels: 1, bitrate: 64, outputSampleRate: 44_100 } as const;
+const maxSeconds = 20 * 60;
+
+export interface Recorded {
+  file: File;
+  memo: Memo;
+}
+
+/**
+ * Records the microphone until `stop` is aborted, the microphone is unplugged or the time is up. It returns undefined
+ * if nothing was recorded, or if the reason to stop is "discard".
+ */
+export async function record(stop: AbortSignal, onProgress: (seconds: number) => void): Promise<Recorded | undefined> {
+  const microphone = await mediaDevices?.getUserMedia({ audio: true }).catch(() => undefined);
+  if (!microphone) return void toast(text.message.noMicrophone, "error");
+  const context = new AudioContext(); // after the microphone, which permits it to start, and can change the rate on iOS
+  context.resume().catch(() => undefined); // Safari may create it suspended; this fails if it closes first
+  try {
+    return await encode(context.createMediaStreamSource(microphone), stop, onProgress);
+  } finally {
+    for (const track of microphone.getTracks()) track.stop();
+    void context.close();
+  }
+}
+
+/** Encodes while it records, so that a long message needs little memory and is ready when it ends. */
+async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onProgress: (seconds: number) => void) {
+  const { context, mediaStream } = source;
+  const [encoder] = await Promise.all([createEncoder(type, encoderUrl), addWorklet(context, captureUrl)]);
+  if (stop.aborted) return undefined;
+  encoder.configure({ ...format, sampleRate: context.sampleRate });
+  const capture = new AudioWorkletNode(context, "capture", { channelCount: 1, channelCountMode: "explicit" });
+  source.connect(capture).connect(context.destination); // its output is silent, but keeps it running
+
+  const frames: BlobPart[] = [];
+  const peaks: number[] = [];
+  let seconds = 0;
+  onProgress(0); // so that the user can stop even if no samples arrive
+  await new Promise<unknown>((end) => {
+    stop.addEventListener("abort", end);
+    mediaStream.getTracks()[0]?.addEventListener("ended", end);
+    capture.port.onmessage = ({ data: samples }: MessageEvent<Float32Array>) => {
+      frames.push(encoder.encode([samples]).slice()); // the encoder reuses its buffer
+      peaks.push(...peaksOf(samples, 1));
+      seconds += samples.length / context.sampleRate;
+      onProgress(Math.floor(seconds));
+      if (seconds >= maxSeconds) end(undefined);
+    };
+  });
+  capture.port.onmessage = null;
+  if (stop.reason === "discard") return undefined;
+  if (seconds === 0) return void toast(text.message.noMicrophone, "error");
+  const file = new File([...frames, encoder.finalize().slice()], nameWithTime(text.message.memo, "mp3"), { type });
+  return { file, memo: describeSound(peaks, seconds) };
+}
