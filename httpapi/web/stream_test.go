@@ -90,7 +90,6 @@ func checkClip(t *testing.T, p *webtest.Person) {
 		.then(() => ask("GET", "/api/livekit/replay/session-info")).then((info) => info.totalDurationSeconds >= 4)`)
 	clip := webtest.Ask[protocol.CapturedReplay](p, "POST", "/api/livekit/replay/capture", map[string]any{"durationMinutes": 1, "destination": "library"})
 	file := downloadFile(t, p, clip.FileID)
-	t.Log(string(mediatest.Run(t, "sh", "-c", "ffprobe -v error -select_streams v -show_entries frame=height -of csv "+file+" | uniq -c")), webtest.Eval[any](p, `captured.getVideoTracks()[0].getSettings()`)) //TMP
 	if tracks := mediatest.Probe(t, file).Streams; len(tracks) != 2 || tracks[0].Codec != "h264" || tracks[1].Codec != "opus" {
 		t.Errorf("the clip has the tracks %+v, want H.264 and Opus", tracks)
 	}

@@ -78,7 +78,7 @@ async function connect(room: Room, where: Conversation) {
     ? read("voice.token", payload)
     : read("voice.tokenGroup", payload));
   if (currentRoom !== room) return;
-  await connectRoom(room, { url, token });
+  await connectRoom(room, { url, token }, { autoSubscribe: false });
   if (currentRoom !== room) return void room.disconnect();
   setConnected();
   refreshMembers(where);

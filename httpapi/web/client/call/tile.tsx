@@ -62,7 +62,7 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
       {video ? (
         <LiveVideo of={video} class={screen ? css.whole : isOwn ? css.mirrored : css.filling} />
       ) : screen ? (
-        isWatched && <span class={css.waiting}>{callText.streamLoads}</span>
+        isWatched && <MissingStream />
       ) : (
         <StillPicture user={user} />
       )}
@@ -118,6 +118,12 @@ const PictureInPictureButton = ({ frame }: { frame: { current: HTMLElement | nul
       onClick={() => frame.current?.querySelector("video")?.requestPictureInPicture().catch(toastFailure)}
     />
   ) : null;
+
+/** Says why a watched stream has no video. */
+function MissingStream() {
+  const own = call.value && peopleInCall(call.value.where).find(({ id }) => id === me.value?.id);
+  return <span class={css.waiting}>{own?.isServerDeafened ? callText.streamWithheld : callText.streamLoads}</span>;
+}
 
 const StillPicture = ({ user }: { user: Pick<User, "id" | "avatarUrl"> }) => (
   <span class={css.face}>{user.avatarUrl ? <img src={fileUrl(user.avatarUrl)} alt="" /> : <Bird of={user.id} />}</span>

@@ -31,6 +31,7 @@ export const calling = {
   qualityFailed: "Couldn't change the stream quality. Stop sharing, then share again.",
   watch: "Watch stream",
   stopWatching: "Stop watching",
+  streamWithheld: "You can't watch while a moderator has deafened you.",
   streamLoads: "Loading stream…",
   stopSharing: "Stop sharing",
   stopShort: "Stop",
