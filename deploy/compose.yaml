@@ -5,6 +5,7 @@
 #   DOMAIN=chat.example.com
 #   PUBLIC_URL=https://chat.example.com
 #   MEDIA_ADDRESS=203.0.113.5
+# For calls from networks that allow only port 443, use the built-in HTTPS instead: see docs/voice.md.
 name: rookery
 services:
   rookery:
@@ -21,8 +22,9 @@ services:
       ROOKERY_PUBLIC_URL: ${PUBLIC_URL:-}
       ROOKERY_MEDIA_ADDRESS: ${MEDIA_ADDRESS:-}
       ROOKERY_MEDIA_UDP_PORT: 7882
+      ROOKERY_MEDIA_TCP_PORT: ${MEDIA_TCP_PORT:-7881}
       TRUST_PROXY: uniquelocal # private addresses, where Docker and Podman put the proxy
-    ports: ["127.0.0.1:3000:3000", "7882:7882/udp"]
+    ports: ["127.0.0.1:3000:3000", "7882:7882/udp", "${MEDIA_TCP_PORT:-7881}:${MEDIA_TCP_PORT:-7881}"]
     volumes: ["data:/data"]
 
   https:

@@ -29,6 +29,8 @@ filesClaim: ""
 # UDP host port for voice, which browsers must be able to reach on each Kubernetes node. Set it to 0 to disable built-in voice,
 # for example if the namespace's Pod Security Standard forbids host ports.
 voicePort: 7882
+# TCP host port for users who can't use UDP. Set it to 0 to disable the fallback.
+voiceTCPPort: 7881
 
 resources:
   requests: {cpu: 250m, memory: 512Mi}

@@ -61,3 +61,18 @@ func TestCallThroughFirewall(t *testing.T) {
 		}
 	}
 }
+
+// TestFirewallStopsCall is the control: without TURN, nothing gets through a firewall that allows only HTTPS.
+func TestFirewallStopsCall(t *testing.T) {
+	t.Parallel()
+	server, firewall := webtest.StartBehindFirewall(t, "--media-turn", "off")
+	firewall.Allow(t, "tcp 443")
+	bea := server.NewVisitor(t, webtest.Window{Width: 900, Height: 600})
+	bea.SetUp("bea", "Heron & Hull")
+	webtest.Eval[bool](bea, watchPeers)
+	bea.Click("voice-chat")
+	bea.Until(`[...peers].some((peer) => ["connected", "failed", "closed"].includes(peer.connectionState))`)
+	if webtest.Eval[bool](bea, `[...peers].some((peer) => peer.connectionState === "connected")`) {
+		t.Error("the call has connected")
+	}
+}

@@ -14,6 +14,7 @@ the chart would set.
 {{- if .Values.voicePort }}
 {{- $_ := set $variables "ROOKERY_MEDIA_ADDRESS" (dict "valueFrom" (dict "fieldRef" (dict "fieldPath" "status.hostIP"))) }}
 {{- $_ = set $variables "ROOKERY_MEDIA_UDP_PORT" (dict "value" (toString (int .Values.voicePort))) }}
+{{- $_ = set $variables "ROOKERY_MEDIA_TCP_PORT" (dict "value" (toString (int .Values.voiceTCPPort))) }}
 {{- else }}
 {{- $_ := set $variables "ROOKERY_VOICE" (dict "value" "off") }}
 {{- end }}

@@ -34,6 +34,9 @@ spec:
         - {port: http}
         {{- if .Values.voicePort }}
         - {port: voice, protocol: UDP}
+        {{- if .Values.voiceTCPPort }}
+        - {port: voice-tcp, protocol: TCP}
+        {{- end }}
         {{- end }}
     # Gossip and node-to-node traffic, from other Rookery pods only.
     - from: [{podSelector: {matchLabels: {{ $labels }}}}]

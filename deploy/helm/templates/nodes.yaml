@@ -54,6 +54,9 @@ spec:
             - {name: http, containerPort: 3000}
             {{- if .Values.voicePort }}
             - {name: voice, containerPort: {{ .Values.voicePort }}, hostPort: {{ .Values.voicePort }}, protocol: UDP}
+            {{- if .Values.voiceTCPPort }}
+            - {name: voice-tcp, containerPort: {{ .Values.voiceTCPPort }}, hostPort: {{ .Values.voiceTCPPort }}, protocol: TCP}
+            {{- end }}
             {{- end }}
           # Migrations at startup can take minutes on a large database.
           startupProbe: {httpGet: {path: /healthz, port: http}, periodSeconds: 2, failureThreshold: 1800}
