@@ -16,8 +16,8 @@ import (
 
 const (
 	// maxAllocations limits the allocations of a participant. A browser needs one for each of its networks and its
-	// two peer connections, and more for a while after a network change.
-	maxAllocations = 32
+	// two peer connections. Firefox starts with one for each track as well.
+	maxAllocations = 128
 	// acceptPause is the wait after an error of the listener, such as too many open files.
 	acceptPause = 100 * time.Millisecond
 )
