@@ -120,7 +120,7 @@ gcc:
 alertmanager: ## for the test of webhooks
 	@command -v prometheus-alertmanager >/dev/null || [ ! -d /run/systemd/system ] || $(SUDO) systemctl mask --quiet prometheus-alertmanager.service
 	$(call need,prometheus-alertmanager,/usr/bin/prometheus-alertmanager,prometheus-alertmanager)
-ffmpeg: ## for the tests of thumbnails
+ffmpeg: ## for the tests of thumbnails, and to generate speech
 	$(call need,ffmpeg,/usr/bin/ffmpeg,ffmpeg)
 nftables: ## for the tests of calls through a firewall
 	$(if $(wildcard /etc/debian_version),$(call need,nft,/usr/sbin/nft,nftables))

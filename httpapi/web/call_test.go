@@ -76,11 +76,18 @@ func TestCall(t *testing.T) {
 	oskar.Click("Push to talk")
 	oskar.Press("Escape")
 	oskar.Click("Turn camera off")
-	oskar.Until(`!microphones.at(-1).enabled`)
-	// The library restarts a microphone that has ended, and turns the new one on.
+	bea.SeeNot("oskar is speaking")
+	// Another microphone takes over from one that is unplugged.
 	oskar.Until(`microphones.length === 1 && microphones[0].dispatchEvent(new Event("ended"))`)
-	oskar.Until(`microphones[1]?.enabled === false`)
-	oskar.Until(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "F8", code: "F8", bubbles: true })), microphones[1].enabled`)
+	oskar.Until(`microphones.length === 2`)
+	oskar.Until(`document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "F8", code: "F8", bubbles: true }))`)
+	bea.See("oskar is speaking")
+	oskar.Click("Devices")
+	oskar.Click("Start test")
+	bea.SeeNot("oskar is speaking")
+	oskar.Screenshot("voice-settings-in-call")
+	oskar.Press("Escape")
+	bea.See("oskar is speaking")
 
 	bea.Click("Options for oskar")
 	setField(bea, "oskar's volume", "50")
@@ -92,5 +99,6 @@ func TestCall(t *testing.T) {
 	bea.Until(`voice.srcObject.getAudioTracks()[0].enabled`)
 
 	oskar.Click("Leave")
+	oskar.Until(`microphones.length === 2 && microphones.every((track) => track.readyState === "ended")`)
 	bea.See("No one else is here yet")
 }

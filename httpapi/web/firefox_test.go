@@ -43,4 +43,10 @@ func TestMainFlowInFirefox(t *testing.T) {
 	oskar.Press("Ctrl+K")
 	oskar.Fill("Jump to", "announ")
 	oskar.Until(`document.querySelector("dialog:modal").innerText.includes("announcements")`)
+
+	// The noise suppressor loads and the microphone opens. No sound flows, because Firefox needs a speaker for that.
+	oskar.Open("/settings/voice")
+	oskar.Click("Enhanced")
+	oskar.Click("Start test")
+	oskar.Until(`sees("gets through") && sees("Also reduces keyboard noise")`)
 }

@@ -92,6 +92,7 @@ var screens = []screen{
 	{"clips", openPath("/clips", "No clips yet"), pane},
 
 	{"profile", openPath("/settings/profile", "Display name"), ""},
+	{"voice-settings", openPath("/settings/voice", "Input mode"), pane},
 	{"appearance", openPath("/settings/appearance", "Dark"), pane},
 	{"notifications", openPath("/settings/notifications", "Quiet hours"), pane},
 	{"security", openPath("/settings/security", "Change password"), pane},

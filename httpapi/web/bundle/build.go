@@ -74,7 +74,7 @@ func build(clientDir string) (map[string][]byte, error) {
 		MinifySyntax:      true,
 		LegalComments:     api.LegalCommentsLinked,
 		Metafile:          true,
-		Plugins:           []api.Plugin{allStyles(clientDir, first), lateStyles(first, browsers), chunksPlugin, iconsPlugin},
+		Plugins:           []api.Plugin{allStyles(clientDir, first), lateStyles(first, browsers), chunksPlugin, iconsPlugin, packagedWorklets()},
 	})
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/cdproto/performance"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 )
@@ -25,6 +26,19 @@ func (p *Person) Memory() int {
 	p.t.Helper()
 	callDevTools(p, heapprofiler.CollectGarbage, cdp.Empty{})
 	return int(callDevTools(p, runtime.GetHeapUsage, cdp.Empty{}).UsedSize)
+}
+
+// CPUSeconds returns the CPU time that all threads of the page's process have used.
+func (p *Person) CPUSeconds() float64 {
+	p.t.Helper()
+	callDevTools(p, performance.Enable, performance.EnableParams{})
+	for _, metric := range callDevTools(p, performance.GetMetrics, cdp.Empty{}).Metrics {
+		if metric.Name == "ProcessTime" {
+			return metric.Value
+		}
+	}
+	p.t.Fatal("the browser reports no CPU time")
+	return 0
 }
 
 // Offline disconnects the user's browser from the network, or connects it again.

@@ -42,8 +42,14 @@ func (p *Person) PressMenuKey(control string) {
 // LongPress keeps a finger on a control until a menu opens, and lifts it.
 func (p *Person) LongPress(control string) {
 	p.t.Helper()
+	p.HoldUntil(control, openMenu)
+}
+
+// HoldUntil keeps a finger on a control until an expression is true.
+func (p *Person) HoldUntil(control, expression string) {
+	p.t.Helper()
 	p.touch("touchStart", p.centerOf(control))
-	p.Until(openMenu)
+	p.Until(expression)
 	p.touch("touchEnd")
 }
 

@@ -29,6 +29,7 @@ import { allowSound, leave, toggleScreen } from "./join";
 import { MuteButton } from "./keys";
 import { placeName } from "./place";
 import { isRecordable, replay, startOrShowReplay } from "./replay";
+import { TalkButton } from "./talk-button";
 
 /** The current call, below the list of channels. */
 export function CallBar() {
@@ -150,6 +151,7 @@ export function CallStrip() {
           ))}
         </span>
       </a>
+      <TalkButton compact />
       <MuteButton />
     </section>
   );

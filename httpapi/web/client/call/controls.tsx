@@ -24,6 +24,7 @@ import { preference } from "./preference";
 import { QualityMenu, qualityIcons } from "./quality";
 import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
 import { VoiceSettingsDialog } from "./settings";
+import { TalkButton } from "./talk-button";
 
 /** The large buttons below the videos of a call. */
 export function Controls() {
@@ -32,6 +33,7 @@ export function Controls() {
   const isMuted = muted.value || silenced.value;
   return (
     <div class={css.controls}>
+      <TalkButton />
       <div class={css.start}>{sharing && !lacksInCall("CAPTURE_REPLAY") && <ReplayButtons />}</div>
       <div class={css.group}>
         <LabelledButton

@@ -1,131 +1,119 @@
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { Choice } from "../parts/choice";
-import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
-import { SwitchRow } from "../parts/switch";
-import { toastFailure } from "../parts/toast";
-import { call } from "../state/call";
+import { toast, toastFailure } from "../parts/toast";
+import { call, cameraOn, ownCaller } from "../state/call";
 import { mediaDevices } from "../state/secure";
 import { callText } from "../text/calling";
+import { deviceText } from "../text/devices";
+import { capture, explainDevice } from "./capture";
 import * as css from "./devices.module.css";
-import { measure, ownMicrophone } from "./gate";
+import { isCapturing } from "./pipeline";
 import { changePreference, preference } from "./preference";
+import { canChooseSpeaker } from "./speaker";
+import { playTestSound } from "./tone";
+import { LiveVideo } from "./video";
 
+/** The choice of microphone, speaker and camera, with a test of the speaker and a preview of the camera. */
 export function Devices() {
-  const devices = useDevices();
-  const { mode, key, threshold, noiseSuppression } = preference.value;
+  const [isPreviewing, setPreviewing] = useState(false);
+  const [devices, refresh] = useDevices();
+  const testSpeaker = () => playTestSound().catch(() => toast(deviceText.noSpeaker, "error"));
+  const accessHint = (kind: MediaDeviceKind) =>
+    devices.some((device) => device.kind === kind && !device.label) && deviceText.unnamedHint;
   return (
-    <div class={css.settings}>
-      <Rows>
-        <Device kind="audioinput" title={callText.microphone} devices={devices} />
-        {"setSinkId" in HTMLMediaElement.prototype && (
-          <Device kind="audiooutput" title={callText.speaker} devices={devices} />
-        )}
-        <Device kind="videoinput" title={callText.camera} devices={devices} />
-      </Rows>
-      <Rows>
-        <Row title={callText.sendWhen}>
-          <Choice
-            label={callText.sendWhen}
-            value={mode}
-            options={[
-              { value: "voice", name: callText.whenSpeaking },
-              { value: "key", name: callText.whileKey },
-            ]}
-            onChange={(next) => changePreference({ mode: next })}
-          />
-        </Row>
-        {mode === "key" ? (
-          <Row title={callText.key} hint={callText.keyText}>
-            <KeyButton value={key} />
-          </Row>
+    <Rows>
+      <Row title={deviceText.microphone} hint={mediaDevices ? accessHint("audioinput") : deviceText.needsHttps}>
+        <Device kind="audioinput" label={deviceText.microphone} devices={devices} />
+      </Row>
+      <Row title={deviceText.speaker} hint={!canChooseSpeaker && deviceText.speakerHint}>
+        <Button onClick={testSpeaker}>{deviceText.testSpeaker}</Button>
+        {canChooseSpeaker && <Device kind="audiooutput" label={deviceText.speaker} devices={devices} />}
+      </Row>
+      <Row title={deviceText.camera} hint={accessHint("videoinput")}>
+        <Button disabled={!mediaDevices} onClick={() => setPreviewing(!isPreviewing)}>
+          {isPreviewing ? deviceText.stopPreview : deviceText.startPreview}
+        </Button>
+        <Device kind="videoinput" label={deviceText.camera} devices={devices} />
+      </Row>
+      {isPreviewing &&
+        (call.value && cameraOn.value ? (
+          <CallCamera />
         ) : (
-          <Row title={callText.threshold} hint={threshold ? callText.thresholdText : callText.everything}>
-            <span class={css.level}>
-              <Range
-                label={callText.threshold}
-                min={0}
-                max={80}
-                step={5}
-                value={threshold}
-                onInput={(next) => changePreference({ threshold: next })}
-              />
-              <Level />
-            </span>
-          </Row>
-        )}
-        <SwitchRow
-          label={callText.noise}
-          hint={callText.noiseText}
-          checked={noiseSuppression}
-          onChange={(next) => changePreference({ noiseSuppression: next })}
-        />
-      </Rows>
-    </div>
+          <Preview onStart={refresh} onEnd={() => setPreviewing(false)} />
+        ))}
+    </Rows>
   );
 }
 
-/**
- * The audio and video devices of this computer. Browsers show their names only after the user has allowed one of them.
- */
-function useDevices(): MediaDeviceInfo[] {
+/** The audio and video devices, and a function that reads them again: browsers name them only once one is in use. */
+function useDevices() {
   const [devices, setDevices] = useState<MediaDeviceInfo[]>([]);
+  const refresh = () => void mediaDevices?.enumerateDevices().then(setDevices, toastFailure);
   useEffect(() => {
-    const media = mediaDevices;
-    if (!media) return;
-    const update = () => media.enumerateDevices().then(setDevices, () => undefined);
-    void update();
-    media.addEventListener("devicechange", update);
-    return () => media.removeEventListener("devicechange", update);
-  }, []);
-  return devices;
+    refresh();
+    mediaDevices?.addEventListener("devicechange", refresh);
+    return () => mediaDevices?.removeEventListener("devicechange", refresh);
+  }, [isCapturing.value]);
+  return [devices, refresh] as const;
 }
 
 /** The choice of a device of one kind. */
-function Device({ kind, title, devices }: { kind: MediaDeviceKind; title: string; devices: MediaDeviceInfo[] }) {
+function Device({ kind, label, devices }: { kind: MediaDeviceKind; label: string; devices: MediaDeviceInfo[] }) {
+  const chosen = preference.value[kind] ?? "";
   const ofKind = devices.filter((device) => device.kind === kind && device.deviceId && device.deviceId !== "default");
-  const options = ofKind.map(({ deviceId, label }) => ({ value: deviceId, name: label || title }));
+  const options = [
+    { value: "", name: deviceText.systemDefault },
+    ...ofKind.map((device) => ({ value: device.deviceId, name: device.label || label })),
+  ];
+  if (!options.some(({ value }) => value === chosen))
+    options.push({ value: chosen, name: ofKind.length > 0 ? deviceText.unavailable : deviceText.lastUsed });
   const choose = async (id: string) => {
-    if (call.value) await (await import("./room")).useDevice(kind, id || undefined);
+    if (call.value && kind !== "audioinput") await (await import("./room")).useDevice(kind, id || undefined);
     else changePreference({ [kind]: id || undefined });
   };
   return (
-    <Row title={title}>
-      <Select
-        label={title}
-        options={[{ value: "", name: callText.standardDevice }, ...options]}
-        value={preference.value[kind] ?? ""}
-        onChange={(id) => choose(id).catch(toastFailure)}
-      />
-    </Row>
+    <span class={css.device}>
+      <Select label={label} options={options} value={chosen} onChange={(id) => choose(id).catch(toastFailure)} />
+    </span>
   );
 }
 
-/** A button for choosing a key: after a click, it takes the next key that the user presses. */
-function KeyButton({ value }: { value: string }) {
-  const [waiting, setWaiting] = useState(false);
-  const handleKey = (event: KeyboardEvent) => {
-    if (!waiting) return;
-    event.preventDefault();
-    setWaiting(false);
-    if (event.code !== "Escape") changePreference({ key: event.code });
-  };
+/** The video that the call gets. Phones can't open the camera a second time. */
+function CallCamera() {
+  const camera = ownCaller()?.camera;
+  return <figure class={css.preview}>{camera && <LiveVideo of={camera} />}</figure>;
+}
+
+/** Shows the chosen camera, which is on only as long as this component exists. */
+function Preview({ onStart, onEnd }: { onStart: () => void; onEnd: () => void }) {
+  const video = useRef<HTMLVideoElement>(null);
+  const id = preference.value.videoinput;
+  useEffect(() => {
+    let isCurrent = true;
+    let camera: MediaStreamTrack | undefined;
+    const start = async () => {
+      camera = (await capture("video", id, { width: 1280, height: 720 })).track;
+      if (!isCurrent || !video.current) return camera.stop();
+      camera.onended = onEnd;
+      video.current.srcObject = new MediaStream([camera]);
+      onStart();
+    };
+    start().catch((reason) => {
+      if (!isCurrent) return;
+      toast(explainDevice(reason, callText.noCamera), "error");
+      onEnd();
+    });
+    return () => {
+      isCurrent = false;
+      camera?.stop();
+    };
+  }, [id]);
   return (
-    <Button onClick={() => setWaiting(true)} onKeyDown={handleKey} onBlur={() => setWaiting(false)}>
-      {waiting ? callText.pressKey : keyName(value)}
-    </Button>
+    <figure class={css.preview}>
+      <video ref={video} aria-label={deviceText.preview} autoplay muted playsInline />
+      <figcaption>{deviceText.previewHint}</figcaption>
+    </figure>
   );
-}
-
-/** Turns key codes into names: "KeyV" into "V", "ControlLeft" into "Control Left". */
-const keyName = (code: string) => code.replace(/^(Key|Digit)/, "").replace(/(?<=[a-z])(?=[A-Z])/g, " ");
-
-/** Shows how loud the microphone is now, during a call. */
-function Level() {
-  const [level, setLevel] = useState(0);
-  const microphone = ownMicrophone.value;
-  useEffect(() => microphone && measure(microphone, setLevel), [microphone]);
-  return microphone ? <meter min={0} max={80} value={level} aria-label={callText.level} /> : null;
 }

@@ -1,36 +1,51 @@
-import { type LocalParticipant, ParticipantEvent, Track, TrackEvent, type TrackPublication } from "livekit-client";
-import { openGate, ownMicrophone } from "./gate";
+import { computed } from "@preact/signals";
+import { LocalAudioTrack, type Room, Track } from "livekit-client";
+import { toast } from "../parts/toast";
+import { muted, silenced } from "../state/call";
+import { callText } from "../text/calling";
+import { explainDevice } from "./capture";
+import { type Input, isTesting, openInput } from "./input";
 
-// The library turns the microphone on when it unmutes it, and when it restarts it: after a reconnect, after another
-// device was chosen or the old one was unplugged, and when a phone returns to the page.
-const changes = [TrackEvent.Restarted, TrackEvent.Unmuted, TrackEvent.Muted] as const;
+const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value);
 
-/** Keeps the gate on the user's microphone, whatever the library does with it. Returns a function that ends this. */
-export function keepMicrophoneGated(me: LocalParticipant): () => void {
-  let microphone: Track | undefined;
-  let closeGate: (() => void) | undefined;
-  const renewGate = () => {
-    closeGate?.();
-    const stream = microphone?.mediaStreamTrack;
-    closeGate = stream && !microphone?.isMuted ? openGate(stream) : undefined;
-    ownMicrophone.value = stream;
+/** Sends the user's voice to a call while they aren't muted. Returns a function that ends this. */
+export function publishMicrophone(room: Room): () => void {
+  let input: Input | undefined;
+  let track: LocalAudioTrack | undefined;
+  let hasEnded = false;
+
+  const fail = (reason: unknown) => {
+    if (hasEnded || !isOn.value) return;
+    muted.value = true;
+    toast(explainDevice(reason, callText.noMicrophone), "error");
   };
-  const follow = (next: Track | undefined) => {
-    for (const change of changes) {
-      microphone?.off(change, renewGate);
-      next?.on(change, renewGate);
-    }
-    microphone = next;
-    renewGate();
+  const turnOn = async () => {
+    input ??= openInput(fail);
+    await input.setRunning(true);
+    if (hasEnded || !isOn.value) return;
+    // The library stops the track when the server takes the permission to speak away.
+    if (track?.mediaStreamTrack.readyState === "live") return void (await track.unmute());
+    room.startAudio().catch(() => undefined); // a page with a microphone may play sound; if not, the room reports it
+    track = new LocalAudioTrack(input.newTrack());
+    await publish(room, track);
   };
-  const handleSender = (_: RTCRtpSender, track: Track) => track.source === Track.Source.Microphone && follow(track);
-  const handleUnpublished = ({ source }: TrackPublication) => source === Track.Source.Microphone && follow(undefined);
-  me.on(ParticipantEvent.LocalSenderCreated, handleSender); // earlier than the first sound can reach the others
-  me.on(ParticipantEvent.LocalTrackUnpublished, handleUnpublished);
-  follow(me.getTrackPublication(Track.Source.Microphone)?.track);
+  const turnOff = () => Promise.all([track?.mute(), input?.setRunning(false)]);
+
+  const unsubscribe = isOn.subscribe((on) => void (on ? turnOn() : turnOff()).catch(fail));
   return () => {
-    me.off(ParticipantEvent.LocalSenderCreated, handleSender);
-    me.off(ParticipantEvent.LocalTrackUnpublished, handleUnpublished);
-    follow(undefined);
+    hasEnded = true;
+    unsubscribe();
+    track?.stop();
+    input?.close();
   };
+}
+
+async function publish(room: Room, track: LocalAudioTrack) {
+  try {
+    // Browsers report the track of an audio context as stereo, which would cost bandwidth.
+    await room.localParticipant.publishTrack(track, { source: Track.Source.Microphone, forceStereo: false });
+  } catch (reason) {
+    track.stop(); // so that unmuting publishes a new one
+    throw reason;
+  }
 }

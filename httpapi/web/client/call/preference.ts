@@ -1,4 +1,4 @@
-import { signal } from "@preact/signals";
+import { computed, signal } from "@preact/signals";
 
 /** The user's settings for calls in this browser. */
 export interface Preference {
@@ -8,10 +8,14 @@ export interface Preference {
   videoinput?: string;
   /** When the microphone is on: "voice": while it is loud enough, "key": while a key is down. */
   mode: "voice" | "key";
-  /** The key for the mode "key", as in KeyboardEvent.code. */
+  /** The key for the mode "key", as in KeyboardEvent.code, or a mouse button: "Mouse4". */
   key: string;
+  /** How long the microphone stays on after the key is released. */
+  releaseDelayMs: number;
   /** How loud the microphone must be in the mode "voice", from 0 (it is always on) to 100. */
   threshold: number;
+  /** Whether our noise suppressor replaces the browser's. */
+  enhancedSuppression: boolean;
   noiseSuppression: boolean;
   /** Whether joining, leaving, muting and deafening make a sound. */
   cues: boolean;
@@ -25,7 +29,9 @@ const storageKey = "call";
 const defaults: Preference = {
   mode: "voice",
   key: "F8",
+  releaseDelayMs: 200,
   threshold: 0,
+  enhancedSuppression: false,
   noiseSuppression: true,
   cues: true,
   streamQuality: "smooth",
@@ -38,6 +44,17 @@ export function changePreference(change: Partial<Preference>) {
   preference.value = { ...preference.value, ...change };
   localStorage.setItem(storageKey, JSON.stringify(preference.value));
 }
+
+export const suppressions = ["off", "standard", "enhanced"] as const;
+type Suppression = (typeof suppressions)[number];
+
+export const suppression = computed((): Suppression => {
+  if (!preference.value.noiseSuppression) return "off";
+  return preference.value.enhancedSuppression ? "enhanced" : "standard";
+});
+
+export const setSuppression = (choice: Suppression) =>
+  changePreference({ noiseSuppression: choice !== "off", enhancedSuppression: choice === "enhanced" });
 
 export const volumeOf = (userId: string) => preference.value.volumes[userId] ?? 1;
 

@@ -19,13 +19,18 @@ import { notify, on, read } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import "./answer";
 import { updateCallers } from "./callers";
+import { explainDevice } from "./capture";
 import { connectRoom, isConnecting } from "./connect";
+import { watchCues } from "./cue";
 import { hintChanges } from "./hint";
 import { setAmplifierOutput, setVolumeOf } from "./loudness";
-import { keepMicrophoneGated } from "./microphone";
+import { publishMicrophone } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
 import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
 import { keepSubscribed } from "./subscription";
+import { playCue } from "./tone";
+
+watchCues(playCue);
 
 /** The connection to the media server. It exists until the user leaves the call, also while it is broken. */
 let currentRoom: Room | undefined;
@@ -34,11 +39,10 @@ let stopApplying: (() => void) | undefined;
 /** Joins the call of a conversation, and leaves the current one. */
 export async function joinRoom(where: Conversation) {
   await leaveRoom();
-  const { audioinput, audiooutput, videoinput, noiseSuppression } = preference.value;
+  const { audiooutput, videoinput } = preference.value;
   const newRoom = new Room({
     adaptiveStream: true, // pauses videos that are not in view
     dynacast: true, // does not send videos that nobody watches
-    audioCaptureDefaults: { deviceId: audioinput, noiseSuppression, echoCancellation: true, autoGainControl: true },
     videoCaptureDefaults: { deviceId: videoinput },
     audioOutput: { deviceId: audiooutput },
     // The client reconnects until the user leaves, because a server that restarts restores its calls.
@@ -108,12 +112,8 @@ function applyChoices(room: Room, where: Conversation) {
   const me = room.localParticipant;
   const refreshTimer = setInterval(refreshMembers, 30_000, where);
   const stopEffects = [
-    keepMicrophoneGated(me),
-    effect(() => {
-      const on = !muted.value && !silenced.value;
-      updateCallers(room);
-      me.setMicrophoneEnabled(on).catch(handleNoMicrophone);
-    }),
+    publishMicrophone(room),
+    effect(() => updateCallers(room)), // it reads whether the user is muted
     effect(() => {
       if (lacksInCall("VIDEO")) cameraOn.value = false;
     }),
@@ -142,14 +142,7 @@ function applyChoices(room: Room, where: Conversation) {
   };
 }
 
-/** Without a microphone, the user counts as muted. */
-function handleNoMicrophone(reason: Error) {
-  muted.value = true;
-  toastDeviceError(reason, callText.noMicrophone);
-}
-
-const toastDeviceError = (reason: Error, message: string) =>
-  toast(reason.name === "NotAllowedError" ? callText.notAllowed : message, "error");
+const toastDeviceError = (reason: Error, message: string) => toast(explainDevice(reason, message), "error");
 
 const volumeFor = ({ identity }: Participant) => (deafened.value ? 0 : volumeOf(identity));
 
@@ -258,10 +251,10 @@ export const ownScreen = () => currentRoom && screenOf(currentRoom.localParticip
 export const allowSound = async () => currentRoom?.startAudio();
 
 /**
- * Changes the microphone, speaker or camera during a call. Without an id it is the system's default. If the device does
+ * Changes the speaker or camera during a call. Without an id it is the system's default. If the device does
  * not start, the call returns to the previous one, which the library has already stopped.
  */
-export async function useDevice(kind: MediaDeviceKind, id: string | undefined) {
+export async function useDevice(kind: "audiooutput" | "videoinput", id: string | undefined) {
   const previous = preference.value[kind];
   changePreference({ [kind]: id });
   try {

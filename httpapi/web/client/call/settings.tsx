@@ -5,12 +5,14 @@ import { Heading } from "../settings/heading";
 import { deviceText } from "../text/devices";
 import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
+import { InputSettings } from "./input-settings";
 import { changePreference, preference } from "./preference";
 
 /** The user's settings for calls in this browser. They apply to the current call and the next ones. */
 export const VoiceSettings = () => (
   <>
     <Devices />
+    <InputSettings />
     <Sounds />
     <ConnectionTest />
   </>
@@ -19,7 +21,11 @@ export const VoiceSettings = () => (
 /** The same settings, without leaving the page of the call. */
 export const VoiceSettingsDialog = ({ onClose }: { onClose: () => void }) => (
   <Dialog title={deviceText.title} wide onClose={onClose}>
-    <VoiceSettings />
+    <div>
+      {/* Otherwise the dialog would scroll down to its first slider. */}
+      <div class="hidden" autofocus tabIndex={-1} />
+      <VoiceSettings />
+    </div>
   </Dialog>
 );
 

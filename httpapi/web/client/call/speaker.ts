@@ -5,7 +5,7 @@ export const canChooseSpeaker = "setSinkId" in HTMLMediaElement.prototype;
 
 /** Plays a media element on the chosen speaker, or on the system's default if that one is unplugged. */
 export async function playOnSpeaker(element: HTMLMediaElement) {
-  const speaker = preference.peek().audiooutput;
-  if (speaker && canChooseSpeaker) await element.setSinkId(speaker).catch(() => undefined);
+  const speaker = preference.peek().audiooutput ?? "";
+  if (canChooseSpeaker && element.sinkId !== speaker) await element.setSinkId(speaker).catch(() => undefined);
   await element.play();
 }

@@ -87,6 +87,17 @@ export const exceptions = [
     reason: "The list of devices is read again whenever its dialog opens.",
     features: ["api.MediaDevices.devicechange_event"],
   },
+  { reason: "All browsers accept a MediaStream.", features: ["api.HTMLMediaElement.srcObject"] },
+  {
+    reason: "It detects that iOS has taken the microphone away.",
+    features: ["api.MediaStreamTrack.muted"],
+    onlyIn: ["call/pipeline.ts"],
+  },
+  {
+    reason: "The code checks for it. Without it, the system chooses the speaker.",
+    features: ["api.HTMLMediaElement.setSinkId", "api.HTMLMediaElement.sinkId"],
+    onlyIn: ["call/speaker.ts"],
+  },
   {
     reason: "iPhones don't warn before a page closes. Nothing replaces that.",
     features: ["api.Window.beforeunload_event"],

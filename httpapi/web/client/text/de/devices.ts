@@ -7,6 +7,7 @@ export const devices: typeof english = {
   camera: "Kamera",
   systemDefault: "Systemstandard",
   unavailable: "Nicht verfügbar, Standard aktiv",
+  lastUsed: "Zuletzt genutztes Gerät",
   unnamedHint: "Starte einen Test oder die Vorschau, um den Zugriff zu erlauben und deine Geräte zu sehen.",
   speakerHint: "Dieser Browser nutzt den Lautsprecher deines Systems.",
   testSpeaker: "Lautsprecher testen",
@@ -22,6 +23,9 @@ export const devices: typeof english = {
   startTest: "Test starten",
   stopTest: "Test beenden",
   noMicrophone: "Dein Mikrofon ließ sich nicht starten. Prüf, ob es angeschlossen ist und keine andere App es nutzt.",
+  needsHttps: "Mikrofon und Kamera brauchen HTTPS. Öffne diesen Server unter einer https://-Adresse.",
+  suspended:
+    "Dein Browser hat den Ton angehalten, deshalb hört dich niemand. Klick auf die Seite und prüf, ob ein Lautsprecher angeschlossen ist.",
   usingDefault: "Das gewählte Mikrofon ist nicht verfügbar. Stattdessen wird der Systemstandard genutzt.",
   level: "Eingangspegel",
   levelOff: "Starte den Test, um deinen Pegel zu sehen.",

@@ -6,6 +6,7 @@ export const devices = {
   camera: "Camera",
   systemDefault: "System default",
   unavailable: "Unavailable, using the default",
+  lastUsed: "Last used device",
   unnamedHint: "Start a test or preview to allow access and list your devices.",
   speakerHint: "This browser uses your system's speaker.",
   testSpeaker: "Test speaker",
@@ -21,6 +22,9 @@ export const devices = {
   startTest: "Start test",
   stopTest: "Stop test",
   noMicrophone: "Couldn't start your microphone. Check that it's connected and no other app is using it.",
+  needsHttps: "Your microphone and camera need HTTPS. Open this server at an https:// address.",
+  suspended:
+    "Your browser paused audio, so no one can hear you. Click the page, and check that a speaker is connected.",
   usingDefault: "Couldn't use the microphone you chose. Using the system default instead.",
   level: "Input level",
   levelOff: "Start the test to see your level.",

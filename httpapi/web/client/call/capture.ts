@@ -1,0 +1,24 @@
+import { mediaDevices } from "../state/secure";
+import { callText } from "../text/calling";
+
+/** Opens a microphone or camera. If the chosen device is unplugged or busy, it opens the system's default. */
+export async function capture(kind: "audio" | "video", id: string | undefined, wishes: MediaTrackConstraints = {}) {
+  const open = async (deviceId: ConstrainDOMString) => {
+    const track = (await mediaDevices?.getUserMedia({ [kind]: { ...wishes, deviceId } }))?.getTracks()[0];
+    if (!track) throw new Error("no access to devices");
+    return track;
+  };
+  try {
+    if (id) return { track: await open({ exact: id }), isFallback: false };
+  } catch (reason) {
+    if (isDenied(reason)) throw reason;
+  }
+  return { track: await open("default"), isFallback: !!id }; // only Chrome has that ID; the others ignore it
+}
+
+const isDenied = (reason: unknown) => (reason as Error).name === "NotAllowedError";
+
+/** Explains why a device didn't start. */
+export function explainDevice(reason: unknown, otherwise: string) {
+  return isDenied(reason) ? callText.notAllowed : otherwise;
+}

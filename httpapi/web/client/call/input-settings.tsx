@@ -1,0 +1,193 @@
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Choice } from "../parts/choice";
+import { Range } from "../parts/range";
+import { Row, Rows } from "../parts/rows";
+import { toast } from "../parts/toast";
+import { Heading } from "../settings/heading";
+import { call } from "../state/call";
+import { isMac } from "../state/key";
+import { mediaDevices } from "../state/secure";
+import { deviceText } from "../text/devices";
+import { explainDevice } from "./capture";
+import { reading } from "./gate";
+import { isTesting, openInput } from "./input";
+import * as css from "./input-settings.module.css";
+import { isCapturing, suppressorFailed } from "./pipeline";
+import { changePreference, preference, setSuppression, suppression, suppressions } from "./preference";
+import { mouseCodeOf } from "./push-to-talk";
+import { playOnSpeaker } from "./speaker";
+import { TalkButton } from "./talk-button";
+
+/** The settings for what the microphone transmits, and their test. */
+export function InputSettings() {
+  const { mode } = preference.value;
+  return (
+    <>
+      <Heading>{deviceText.voice}</Heading>
+      <Rows>
+        <MicrophoneTest />
+        <Level />
+        <Row title={deviceText.mode}>
+          <Choice
+            label={deviceText.mode}
+            value={mode}
+            options={[
+              { value: "voice", name: deviceText.voiceActivity },
+              { value: "key", name: deviceText.pushToTalk },
+            ]}
+            onChange={(next) => changePreference({ mode: next })}
+          />
+        </Row>
+        {mode === "key" ? <PushToTalk /> : <Sensitivity />}
+        <Suppression />
+      </Rows>
+    </>
+  );
+}
+
+function MicrophoneTest() {
+  const [isOn, setOn] = useState(false);
+  useEffect(() => (isOn ? hearYourself(() => setOn(false)) : undefined), [isOn]);
+  return (
+    <Row title={deviceText.test} hint={call.value ? deviceText.testHintInCall : deviceText.testHint}>
+      <Button disabled={!mediaDevices} onClick={() => setOn(!isOn)}>
+        {isOn ? deviceText.stopTest : deviceText.startTest}
+      </Button>
+      {isOn && <TalkButton forTest />}
+    </Row>
+  );
+}
+
+/** Plays the user's processed voice on their speaker, until the returned function is called. */
+function hearYourself(onFailure: () => void) {
+  isTesting.value = true;
+  const input = openInput((reason) => {
+    toast(explainDevice(reason, deviceText.noMicrophone), "error");
+    onFailure();
+  });
+  const track = input.newTrack();
+  const player = Object.assign(new Audio(), { srcObject: new MediaStream([track]) });
+  const started = input.setRunning(true);
+  const isPlaying = () => track.readyState === "live";
+  const unsubscribe = preference.subscribe(async () => {
+    await started;
+    if (isPlaying()) playOnSpeaker(player).catch(() => isPlaying() && toast(deviceText.noSpeaker, "error"));
+  });
+  return () => {
+    unsubscribe();
+    track.stop();
+    player.pause();
+    input.close();
+    isTesting.value = false;
+  };
+}
+
+function Level() {
+  const { mode, threshold } = preference.value;
+  const { level, isOpen } = reading.value;
+  const state = isOpen ? deviceText.gateOpen : deviceText.gateClosed;
+  return (
+    <Row title={deviceText.level} hint={isCapturing.value ? state : deviceText.levelOff}>
+      <span
+        class={css.meter}
+        role="meter"
+        aria-label={deviceText.level}
+        aria-valuemin={0}
+        aria-valuemax={100}
+        aria-valuenow={level}
+      >
+        <span class={isOpen ? css.passing : css.level} style={{ width: `${level}%` }} />
+        {mode === "voice" && threshold > 0 && <span class={css.mark} style={{ left: `${threshold}%` }} />}
+      </span>
+    </Row>
+  );
+}
+
+function Sensitivity() {
+  const { threshold } = preference.value;
+  return (
+    <Row title={deviceText.threshold} hint={threshold ? deviceText.thresholdHint : deviceText.noThresholdHint}>
+      <Range
+        label={deviceText.threshold}
+        min={0}
+        max={80}
+        value={threshold}
+        onInput={(next) => changePreference({ threshold: next })}
+      />
+    </Row>
+  );
+}
+
+const PushToTalk = () => (
+  <>
+    <Row title={deviceText.key} hint={deviceText.keyHint}>
+      <KeyPicker />
+    </Row>
+    <Row title={deviceText.releaseDelay} hint={deviceText.releaseDelayHint}>
+      <Range
+        label={deviceText.releaseDelay}
+        min={0}
+        max={2000}
+        step={50}
+        value={preference.value.releaseDelayMs}
+        format={(ms) => `${ms}\u00a0ms`}
+        onInput={(releaseDelayMs) => changePreference({ releaseDelayMs })}
+      />
+    </Row>
+  </>
+);
+
+/** After a click, this button takes the next key or mouse button that the user presses. */
+function KeyPicker() {
+  const [isWaiting, setWaiting] = useState(false);
+  useLayoutEffect(() => (isWaiting ? pickKey(() => setWaiting(false)) : undefined), [isWaiting]);
+  const name = isWaiting ? deviceText.pressKey : keyName(preference.value.key);
+  return (
+    <Button aria-label={`${deviceText.key}: ${name}`} onClick={() => setWaiting(true)}>
+      {name}
+    </Button>
+  );
+}
+
+/** Escape, Tab and ordinary clicks cancel. Returns a function that stops waiting. */
+function pickKey(onDone: () => void) {
+  const waiting = new AbortController();
+  const options = { capture: true, signal: waiting.signal };
+  const pick = (event: Event, key: string | undefined) => {
+    onDone();
+    // macOS reports Caps Lock as held for as long as its light is on.
+    if (!key || key === "Tab" || (isMac && key === "CapsLock")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (key !== "Escape") changePreference({ key });
+  };
+  addEventListener("keydown", (event) => pick(event, event.code), options);
+  addEventListener("mousedown", (event) => mouseCodeOf(event) && event.preventDefault(), options);
+  addEventListener("mouseup", (event) => pick(event, mouseCodeOf(event)), options); // now the browser would go back
+  return () => waiting.abort();
+}
+
+/** Turns key codes into names: "KeyV" into "V", "ControlLeft" into "Control Left". */
+const keyName = (code: string) =>
+  code.startsWith("Mouse")
+    ? deviceText.mouseButton(Number(code.at(-1)))
+    : code.replace(/^(Key|Digit)/, "").replace(/(?<=[a-z])(?=[A-Z])/g, " ");
+
+function Suppression() {
+  const chosen = suppression.value;
+  const hasFailed = chosen === "enhanced" && suppressorFailed.value;
+  return (
+    <Row
+      title={deviceText.suppression}
+      hint={hasFailed ? deviceText.suppressorFailed : deviceText.suppressionHints[chosen]}
+    >
+      <Choice
+        label={deviceText.suppression}
+        value={chosen}
+        options={suppressions.map((value) => ({ value, name: deviceText.suppressions[value] }))}
+        onChange={setSuppression}
+      />
+    </Row>
+  );
+}

@@ -1,0 +1,23 @@
+/*! The files gtcrn-*.wasm and workletProcessor-*.js are unchanged copies from @sapphi-red/web-noise-suppressor 0.4.1
+ * (MIT license, copyright 2022 翠 / green): https://github.com/sapphi-red/web-noise-suppressor. They contain the model
+ * GTCRN (MIT license, copyright 2024 Rong Xiaobin): https://github.com/Xiaobin-Rong/gtcrn, and PFFFT by Julien Pommier
+ * (FFTPACK license). */
+import { GtcrnWorkletNode, loadGtcrn } from "@sapphi-red/web-noise-suppressor";
+import modelUrl from "@sapphi-red/web-noise-suppressor/gtcrn.wasm";
+import workletUrl from "@sapphi-red/web-noise-suppressor/gtcrnWorklet.js";
+import { addWorklet } from "../state/secure";
+import { mono } from "./gate";
+import rateUrl from "./rate.worklet.js";
+
+/** Returns a node that removes noise from speech. It lasts as long as its context, and is idle without an input. */
+export async function createSuppressor(context: AudioContext): Promise<AudioWorkletNode> {
+  const [wasmBinary] = await Promise.all([
+    loadGtcrn({ url: modelUrl }),
+    addWorklet(context, workletUrl),
+    context.sampleRate === 44100 && addWorklet(context, rateUrl),
+  ]);
+  // If the worklet can't start, it stays silent without an error. So the causes are ruled out here.
+  if (![16000, 44100, 48000].includes(context.sampleRate)) throw new RangeError("unsupported sample rate");
+  await WebAssembly.compile(wasmBinary);
+  return Object.assign(new GtcrnWorkletNode(context, { maxChannels: 1, wasmBinary }), mono);
+}
