@@ -26,6 +26,7 @@ import { callText } from "../text/calling";
 import * as css from "./bar.module.css";
 import { formatDuration } from "./duration";
 import { allowSound, leave, toggleScreen } from "./join";
+import "./moderated"; // follows moves during each call
 import { MuteButton } from "./keys";
 import { placeName } from "./place";
 import { isRecordable, replay, startOrShowReplay } from "./replay";

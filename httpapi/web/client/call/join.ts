@@ -22,6 +22,7 @@ export async function join(where: Conversation, { communityId, camera = false, s
   const attempt: Call = { where, community: communityId, since, state: "connecting" };
   joinFailure.value = isSecureContext ? undefined : { attempt };
   if (!isSecureContext) return;
+  announceLeaving();
   call.value = attempt;
   cameraOn.value = camera;
   try {
@@ -38,13 +39,17 @@ export function joinAndOpen(groupId: string, { camera = false } = {}) {
   if (call.value) go("/call");
 }
 
+/** Lets the others see at once that the user leaves, and frees their place in a channel with a user limit. */
+function announceLeaving() {
+  const { where } = call.value ?? {};
+  if (where?.kind === "channel") notify("voice.leave", { channelId: where.id });
+  else if (where) notify("voice.leaveGroup", { dmGroupId: where.id });
+}
+
 /** Leaves the current call. */
 export async function leave() {
-  const { where } = call.value ?? {};
+  announceLeaving();
   call.value = undefined;
-  if (where?.kind === "channel")
-    notify("voice.leave", { channelId: where.id }); // so that the others see it at once
-  else if (where) notify("voice.leaveGroup", { dmGroupId: where.id });
   await (await importRoom()).leaveRoom();
 }
 

@@ -1,69 +1,155 @@
-import { MicOff, UserRound, Volume2 } from "lucide";
+import { ArrowRightLeft, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
+import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
 import { Range } from "../parts/range";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
+import { channelsIn } from "../state/channel";
+import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
-import { may } from "../state/permission";
+import { drawer } from "../state/panel";
+import { type ChannelRef, may, mayInCommunity } from "../state/permission";
 import { showProfile } from "../state/profile";
 import { outranks } from "../state/rank";
 import type { User } from "../state/user";
 import { peopleInCall } from "../state/voice";
+import { callModeration } from "../text/call-moderation";
 import { callText } from "../text/calling";
 import { command } from "../wire/connection";
+import { channelOfCall } from "./moderated";
 import * as css from "./person.module.css";
 import { setVolume, volumeOf } from "./preference";
 
 interface Props {
   user: User;
+  /** The voice channel that the person is in. By default, they are in the user's own call. */
+  channel?: ChannelRef;
   anchor: Element;
   onClose: () => void;
 }
 
-/** The menu for a person in the call: his volume, his profile, and muting him for everybody. */
-export function PersonMenu({ user, anchor, onClose }: Props) {
-  const current = call.value;
-  const name = nameIn(current?.community, user);
-  const mayMute =
-    current?.community &&
-    may("MUTE_PARTICIPANT", { id: current.where.id, communityId: current.community }) &&
-    outranks(current.community, user.id);
-  const isMuted = current && peopleInCall(current.where).find(({ id }) => id === user.id)?.isServerMuted;
-  const toggleMuted = () => {
-    if (!current) return;
-    const payload = { channelId: current.where.id, participantIdentity: user.id, mute: !isMuted };
-    command("voice.mute", payload).catch(toastFailure);
+/** The menu for a person in a call: their volume, their profile, and moderation. */
+export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }: Props) {
+  const [isMoving, setMoving] = useState(false);
+  const name = nameIn(channel?.communityId, user);
+  const isHeard = user.id !== me.value?.id && (!channel || channel.id === call.value?.where.id);
+  const finish = (request: Promise<unknown>) => {
+    request.catch(toastFailure);
     onClose();
   };
+  if (channel && isMoving)
+    return (
+      <Menu key="move" anchor={anchor} label={callModeration.moveTo} titled onClose={onClose}>
+        {destinationsFrom(channel).map((to) => (
+          <MenuItem
+            key={to.id}
+            icon={Volume2}
+            onClick={() =>
+              finish(command("voice.move", { communityId: to.communityId, userId: user.id, channelId: to.id }))
+            }
+          >
+            {to.name}
+          </MenuItem>
+        ))}
+      </Menu>
+    );
   return (
-    <Menu anchor={anchor} label={name} onClose={onClose}>
-      <div class={css.volume}>
-        <Icon of={Volume2} />
-        <Range
-          label={callText.volumeOf(name)}
-          min={0}
-          max={200}
-          step={5}
-          value={Math.round(volumeOf(user.id) * 100)}
-          format={(percent) => `${percent}%`}
-          onInput={(percent) => setVolume(user.id, percent / 100)}
-        />
-      </div>
+    <Menu anchor={anchor} label={name} titled onClose={onClose}>
+      {isHeard && (
+        <div class={css.volume}>
+          <Icon of={Volume2} />
+          <Range
+            label={callText.volumeOf(name)}
+            min={0}
+            max={200}
+            step={5}
+            value={Math.round(volumeOf(user.id) * 100)}
+            format={(percent) => `${percent}%`}
+            onInput={(percent) => setVolume(user.id, percent / 100)}
+          />
+        </div>
+      )}
       <MenuItem
         icon={UserRound}
         onClick={() => {
           onClose();
-          showProfile(user.id, anchor, current?.community);
+          showProfile(user.id, anchor, channel?.communityId);
+drawer.value = false; // it would cover the card
         }}
       >
         {callText.profile}
       </MenuItem>
-      {mayMute && (
-        <MenuItem icon={MicOff} danger={!isMuted} onClick={toggleMuted}>
-          {isMuted ? callText.letSpeak : callText.silence}
-        </MenuItem>
+      {channel && (
+        <ModerationItems channel={channel} userId={user.id} onRequest={finish} onMove={() => setMoving(true)} />
       )}
     </Menu>
+  );
+}
+
+const destinationsFrom = ({ id, communityId }: ChannelRef) =>
+  (channelsIn(communityId).value ?? []).filter(
+    (to) => to.type === "VOICE" && to.id !== id && !to.archivedAt && may("JOIN_CHANNEL", to),
+  );
+
+interface ItemsProps {
+  channel: ChannelRef;
+  userId: string;
+  onRequest: (request: Promise<unknown>) => void;
+  onMove: () => void;
+}
+
+function ModerationItems({ channel, userId, onRequest, onMove }: ItemsProps) {
+  const { id: channelId, communityId } = channel;
+  const person = peopleInCall({ kind: "channel", id: channelId }).find(({ id }) => id === userId);
+  if (!person) return null;
+  const { isServerMuted, isServerDeafened } = person;
+  const member = { communityId, userId };
+  const isAbove = userId !== me.value?.id && outranks(communityId, userId);
+  const isHost = may("MUTE_PARTICIPANT", channel);
+  const mayMove = isAbove && may("MOVE_PARTICIPANT", channel);
+  const setSpeaker = (speaker: boolean) => onRequest(command("voice.setSpeaker", { channelId, userId, speaker }));
+  const toggleMuted = () =>
+    onRequest(command("voice.mute", { channelId, participantIdentity: userId, mute: !isServerMuted }));
+  const toggleDeafened = () =>
+    onRequest(command(isServerDeafened ? "moderation.undeafen" : "moderation.deafen", member));
+  return (
+    <>
+      {isHost && person.isAudience && (
+        <MenuItem icon={Mic} onClick={() => setSpeaker(true)}>
+          {callModeration.invite}
+        </MenuItem>
+      )}
+      {isHost && person.handRaisedAt && (
+        <MenuItem icon={Hand} onClick={() => setSpeaker(false)}>
+          {callModeration.lowerHand}
+        </MenuItem>
+      )}
+      {isHost && person.isInvitedToSpeak && (
+        <MenuItem icon={Users} onClick={() => setSpeaker(false)}>
+          {callModeration.toAudience}
+        </MenuItem>
+      )}
+      {mayMove && destinationsFrom(channel).length > 0 && (
+        <MenuItem icon={ArrowRightLeft} opensMenu onClick={onMove}>
+          {callModeration.moveTo}
+        </MenuItem>
+      )}
+      {isHost && isAbove && (
+        <MenuItem icon={MicOff} danger={!isServerMuted} onClick={toggleMuted}>
+          {isServerMuted ? callText.letSpeak : callText.silence}
+        </MenuItem>
+      )}
+      {isAbove && mayInCommunity("MUTE_PARTICIPANT", communityId) && (
+        <MenuItem icon={HeadphoneOff} danger={!isServerDeafened} onClick={toggleDeafened}>
+          {isServerDeafened ? callModeration.undeafen : callModeration.deafen}
+        </MenuItem>
+      )}
+      {mayMove && (
+        <MenuItem icon={PhoneOff} danger onClick={() => onRequest(command("voice.disconnect", member))}>
+          {callModeration.disconnect}
+        </MenuItem>
+      )}
+    </>
   );
 }

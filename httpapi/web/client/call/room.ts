@@ -199,13 +199,13 @@ function watchRoom(room: Room, where: Conversation) {
 /** Finds out whether the user may use his microphone. */
 function checkPermission(me: LocalParticipant) {
   const allowedSources = me.permissions?.canPublishSources ?? []; // empty: all sources are allowed
-  const wasSilenced = silenced.value;
-  silenced.value =
+  const isSilenced =
     me.permissions?.canPublish === false || (allowedSources.length > 0 && !allowedSources.includes(microphoneSource));
-  if (wasSilenced && !silenced.value) {
+  if (silenced.value && !isSilenced) {
     muted.value = true; // the others must not hear the user before he knows it
     toast(callText.mayspeak);
   }
+  silenced.value = isSilenced;
 }
 const microphoneSource = 2; // TrackSource.MICROPHONE in LiveKit's protocol; the library does not export it
 
@@ -216,10 +216,15 @@ const finalReasons: Partial<Record<DisconnectReason, () => string>> = {
   [DisconnectReason.ROOM_DELETED]: () => callText.removed,
 };
 
+/** Waits for the event "voiceMoved" (moderated.ts), which the removal from the media server can overtake. */
+const waitForMove = () => new Promise((resolve) => setTimeout(resolve, 3000));
+
 /** Joins the call again with a new token after the connection has ended, unless the user must not return. */
 async function rejoin(room: Room, where: Conversation, reason: DisconnectReason = DisconnectReason.UNKNOWN_REASON) {
   const explanation = finalReasons[reason];
   if (explanation) {
+    if (reason === DisconnectReason.PARTICIPANT_REMOVED && where.kind === "channel") await waitForMove();
+    if (currentRoom !== room) return;
     call.value = undefined;
     await leaveRoom();
     return toast(explanation());

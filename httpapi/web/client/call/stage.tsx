@@ -5,18 +5,18 @@ import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { Later } from "../parts/later";
-import { type Call, type Caller, call, callers, silenced, soundBlocked } from "../state/call";
+import { type Call, type Caller, call, callers, soundBlocked } from "../state/call";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
-import { text } from "../text";
 import { callText } from "../text/calling";
 import { callees } from "./answer";
 import { CallState } from "./bar";
 import { CalleeTile } from "./callee";
 import { HideChat, ShowChat } from "./chat-switch";
 import { Controls } from "./controls";
+import { Hands } from "./hands";
 import { allowSound } from "./join";
 import { placeName } from "./place";
 import { cutting, replay } from "./replay";
@@ -85,7 +85,7 @@ function CallView({ of: current }: { of: Call }) {
           <CallState of={current} />
         </p>
       )}
-      {silenced.value && <p class={css.note}>{text.call.silenced}</p>}
+      <Hands />
       {soundBlocked.value && (
         <p class={css.note}>
           {callText.allowSound}

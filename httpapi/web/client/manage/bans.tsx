@@ -10,6 +10,7 @@ import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
 import type { Ban, MemberMute, Timeout } from "../wire/types";
 import { useReloadWhenModerated } from "./moderated";
 import { openDialog } from "./open";
@@ -19,18 +20,26 @@ import { PersonRow } from "./person";
 /** The page with all current bans, timeouts and voice mutes. Moderators can end them here. */
 export function Bans({ communityId }: { communityId: string }) {
   const sanctions = useLoad("bans", communityId, async () => {
-    const [bans, timeouts, mutes] = await Promise.all([
+    const [bans, timeouts, mutes, deafened] = await Promise.all([
       read("moderation.bans", { communityId }),
       read("moderation.timeouts", { communityId }),
       read("moderation.mutes", { communityId }),
+      read("moderation.deafened", { communityId }).catch((failure: Failure) => {
+        if (failure.errorCode === "UPGRADE_IN_PROGRESS") return []; // no one can be deafened yet
+        throw failure;
+      }),
     ]);
-    keepUsers([...bans, ...timeouts, ...mutes].map(({ user }) => user));
-    return { bans, timeouts, mutes };
+    keepUsers([...bans, ...timeouts, ...mutes, ...deafened].map(({ user }) => user));
+    return { bans, timeouts, mutes, deafened };
   });
   useReloadWhenModerated(communityId, sanctions);
-  const { bans, timeouts, mutes } = sanctions.value ?? {};
-  const endSanction = (op: "moderation.unban" | "moderation.removeTimeout" | "moderation.unmute", userId: string) =>
+  const { bans, timeouts, mutes, deafened } = sanctions.value ?? {};
+  const endSanction = (op: `moderation.${"unban" | "removeTimeout" | "unmute" | "undeafen"}`, userId: string) =>
     command(op, { communityId, userId }).then(() => sanctions.reload(), toastFailure);
+  const inCalls = [
+    { list: mutes, title: moderating.mutes, none: moderating.noMutes, end: "unmute" },
+    { list: deafened, title: moderating.deafened, none: moderating.noDeafened, end: "undeafen" },
+  ] as const;
   return (
     <>
       {mayInCommunity("BAN_USER", communityId) && (
@@ -74,26 +83,28 @@ export function Bans({ communityId }: { communityId: string }) {
           ))}
         </Rows>
       </section>
-      <section class={css.section}>
-        <h2>{moderating.mutes}</h2>
-        {mutes?.length === 0 && <p class={css.note}>{moderating.noMutes}</p>}
-        <Rows>
-          {mutes?.map((mute) => (
-            <PersonRow
-              key={mute.id}
-              userId={mute.userId}
-              linkIn={communityId}
-              about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}
-            >
-              {mayInCommunity("MUTE_PARTICIPANT", communityId) && (
-                <Button size="small" onClick={() => endSanction("moderation.unmute", mute.userId)}>
-                  {moderating.unmute}
-                </Button>
-              )}
-            </PersonRow>
-          ))}
-        </Rows>
-      </section>
+      {inCalls.map(({ list, title, none, end }) => (
+        <section key={end} class={css.section}>
+          <h2>{title}</h2>
+          {list?.length === 0 && <p class={css.note}>{none}</p>}
+          <Rows>
+            {list?.map((mute) => (
+              <PersonRow
+                key={mute.id}
+                userId={mute.userId}
+                linkIn={communityId}
+                about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}
+              >
+                {mayInCommunity("MUTE_PARTICIPANT", communityId) && (
+                  <Button size="small" onClick={() => endSanction(`moderation.${end}`, mute.userId)}>
+                    {moderating[end]}
+                  </Button>
+                )}
+              </PersonRow>
+            ))}
+          </Rows>
+        </section>
+      ))}
     </>
   );
 }

@@ -9,7 +9,7 @@ import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
-import { CategoryField, PrivateSwitch, SlowMode, TopicField } from "./channel-fields";
+import { CategoryField, PrivateSwitch, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { KeepFiles, KeepMessages } from "./keep-messages";
 import { move } from "./move";
@@ -25,6 +25,7 @@ export default function EditChannel(props: { channel: Channel; firstTab?: string
   const [categoryId, setCategoryId] = useState(current.categoryId ?? "");
   const [isPrivate, setPrivate] = useState(current.isPrivate);
   const [slowmodeSeconds, setSlowmodeSeconds] = useState(current.slowmodeSeconds);
+  const [userLimit, setUserLimit] = useState(current.userLimit ?? 0);
   const [error, setError] = useState("");
   const [messageRetentionDays, setMessageRetentionDays] = useState(current.messageRetentionDays);
   const [fileRetentionDays, setFileRetentionDays] = useState(current.fileRetentionDays);
@@ -36,13 +37,14 @@ export default function EditChannel(props: { channel: Channel; firstTab?: string
     name !== current.name ||
     isPrivate !== current.isPrivate ||
     slowmodeSeconds !== current.slowmodeSeconds ||
+    userLimit !== (current.userLimit ?? 0) ||
     messageRetentionDays !== current.messageRetentionDays ||
     fileRetentionDays !== current.fileRetentionDays;
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     try {
       const settings = { name: name.trim(), isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
-      await command("channel.update", { id: channel.id, topic, ...settings });
+      await command("channel.update", { id: channel.id, topic, userLimit, ...settings });
       if (isMoved) await move(current, { categoryId: categoryId || undefined });
       // If the channel has just become private, the dialog stays open, because it now shows the members.
       if (current.isPrivate || !isPrivate) onClose();
@@ -69,6 +71,7 @@ export default function EditChannel(props: { channel: Channel; firstTab?: string
           <CategoryField communityId={channel.communityId} value={categoryId} onChange={setCategoryId} />
           <PrivateSwitch value={isPrivate} onChange={setPrivate} />
           {channel.type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
+          {channel.type === "VOICE" && <UserLimit value={userLimit} onChange={setUserLimit} />}
           {may("DELETE_CHANNEL", channel) && (
             <>
               <KeepMessages value={messageRetentionDays} onChange={setMessageRetentionDays} />

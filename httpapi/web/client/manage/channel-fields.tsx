@@ -24,6 +24,22 @@ export function SlowMode({ value, onChange }: { value: number; onChange: (second
   );
 }
 
+const maxUserLimit = 99;
+
+/** The field for how many members fit into a voice channel. 0 means any number. */
+export const UserLimit = ({ value, onChange }: { value: number; onChange: (limit: number) => void }) => (
+  <SelectField
+    label={manage.userLimit}
+    hint={manage.userLimitHint}
+    value={String(value)}
+    options={Array.from({ length: maxUserLimit + 1 }, (_, n) => ({
+      value: String(n),
+      name: n ? String(n) : manage.noUserLimit,
+    }))}
+    onChange={(limit) => onChange(Number(limit))}
+  />
+);
+
 interface TextProps {
   value: string;
   onChange: (value: string) => void;

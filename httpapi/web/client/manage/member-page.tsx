@@ -164,7 +164,8 @@ function Sanctions({ of: sanctions }: { of: Sanction[] }) {
   );
 }
 
-function titleOf({ action, voiceMute }: Sanction) {
+function titleOf({ action, voiceMute, deafen }: Sanction) {
+  if (deafen) return action === "TIMEOUT_USER" ? reportTexts.deafened : reportTexts.undeafened;
   if (!voiceMute) return reportTexts.sanctions[action];
   return action === "TIMEOUT_USER" ? reportTexts.muted : reportTexts.unmuted;
 }

@@ -9,7 +9,7 @@ import { forum } from "../text/forum";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import { Cards } from "./cards";
-import { CategoryField, PrivateSwitch, SlowMode } from "./channel-fields";
+import { CategoryField, PrivateSwitch, SlowMode, UserLimit } from "./channel-fields";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
 import { type Preset, Presets, presetsFor } from "./presets";
@@ -30,6 +30,7 @@ export default function NewChannel({ communityId, categoryId: firstCategory = ""
   const preset = presetsFor(type).includes(chosenPreset) ? chosenPreset : "NORMAL";
   const [isPrivate, setPrivate] = useState(false);
   const [slowmodeSeconds, setSlowmodeSeconds] = useState(0);
+  const [userLimit, setUserLimit] = useState(0);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent) => {
@@ -46,6 +47,7 @@ export default function NewChannel({ communityId, categoryId: firstCategory = ""
         preset: preset === "NORMAL" ? undefined : preset,
         isPrivate,
         slowmodeSeconds: slow,
+        ...(type === "VOICE" && { userLimit }),
       });
       onClose();
       if (type === "TEXT") go(pathOf.channel(communityId, channel.id));
@@ -83,6 +85,7 @@ export default function NewChannel({ communityId, categoryId: firstCategory = ""
         )}
         <PrivateSwitch value={isPrivate} onChange={setPrivate} />
         {type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
+        {type === "VOICE" && <UserLimit value={userLimit} onChange={setUserLimit} />}
         <SubmitActions label={manage.create} disabled={busy} onCancel={onClose} />
       </form>
     </Dialog>

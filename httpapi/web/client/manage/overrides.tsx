@@ -18,7 +18,7 @@ import { openDialog } from "./open";
 import { countChanges, type Override, withEveryone, withoutEmpty } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
 import * as css from "./page.module.css";
-import { Presets } from "./presets";
+import { type Preset, Presets, presetOf } from "./presets";
 import { SaveBar } from "./save-bar";
 
 type Saved = Pick<ChannelOverrides, "preset" | "overwrites"> & { permissionsSynced?: boolean };
@@ -40,11 +40,17 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
   const changes = draft ? countChanges(savedOverrides, draft) : 0;
 
   const set =
-    (preset: Saved["preset"], overwrites?: Override[]): Change =>
+    (preset: Preset | "CUSTOM", overwrites?: Override[]): Change =>
     (keepAccess) =>
       channel
         ? command("override.set", { id, preset, overwrites, keepAccess })
-        : command("override.setOfCategory", { communityId, id, preset, overwrites, keepAccess });
+        : command("override.setOfCategory", {
+            communityId,
+            id,
+            preset: preset as Saved["preset"],
+            overwrites,
+            keepAccess,
+          });
   const store = (answer: Saved) => {
     source.set(answer);
     setDraft(undefined);
@@ -77,7 +83,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       )}
       <Presets
         type={channel?.type}
-        value={changes > 0 ? undefined : saved.preset}
+        value={changes > 0 ? undefined : presetOf(saved)}
         onChoose={(preset) => replaceAll(set(preset))}
       />
       <div>

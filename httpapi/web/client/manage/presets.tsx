@@ -1,25 +1,32 @@
-import { BookOpen, type IconNode, Megaphone, Shield, Users } from "lucide";
+import { BookOpen, Hand, type IconNode, Megaphone, Shield, Users } from "lucide";
 import { Icon } from "../parts/icon";
 import { overrideText } from "../text/overrides";
-import type { Channel } from "../wire/types";
+import type { Channel, ChannelOverrides } from "../wire/types";
 import * as css from "./presets.module.css";
 
-export type Preset = Exclude<Channel["preset"], "CUSTOM">;
+export type Preset = Exclude<Channel["preset"], "CUSTOM"> | "STAGE";
+
+/** The preset that is in effect. The server has no label for a stage. */
+export const presetOf = ({ preset, overwrites }: Pick<ChannelOverrides, "preset" | "overwrites">) =>
+  preset === "CUSTOM" && overwrites.some(({ targetType, deny }) => targetType === "EVERYONE" && deny?.includes("SPEAK"))
+    ? "STAGE"
+    : preset;
 
 const icons: Record<Preset, IconNode> = {
   NORMAL: Users,
   READ_ONLY: BookOpen,
   ANNOUNCEMENT: Megaphone,
+  STAGE: Hand,
   MODS_ONLY: Shield,
 };
 
 /** The presets that make sense for a type of channel, or without a type for a category. */
 export const presetsFor = (type?: Channel["type"]): Preset[] =>
-  type === "VOICE" ? ["NORMAL", "MODS_ONLY"] : ["NORMAL", "READ_ONLY", "ANNOUNCEMENT", "MODS_ONLY"];
+  type === "VOICE" ? ["NORMAL", "STAGE", "MODS_ONLY"] : ["NORMAL", "READ_ONLY", "ANNOUNCEMENT", "MODS_ONLY"];
 
 interface Props {
   type?: Channel["type"];
-  value: Channel["preset"] | undefined;
+  value: Preset | "CUSTOM" | undefined;
   /** For a new channel in a category: without a preset it gets the category's overrides. */
   inherits?: boolean;
   onChoose: (preset: Preset) => void;

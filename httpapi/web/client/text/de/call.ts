@@ -13,7 +13,7 @@ export const call: Texts["call"] = {
   deafen: "Ton aus",
   undeafen: "Ton an",
   deafenKeys: "Strg+Umschalt+D",
-  silenced: "Die Moderation hat dich stummgeschaltet. Zuhören geht weiter.",
+  silenced: "Du kannst in diesem Anruf nicht sprechen.",
   isSilenced: "Von der Moderation stummgeschaltet",
   isMuted: "Stumm",
   isDeafened: "Hört nichts",

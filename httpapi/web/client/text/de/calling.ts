@@ -20,7 +20,7 @@ export const calling: typeof english = {
   speaks: (name) => `${name} spricht`,
   connecting: "Verbinde",
   lost: "Verbinde erneut",
-  mayspeak: "Du kannst wieder sprechen. Schalte dein Mikrofon ein, wenn du so weit bist.",
+  mayspeak: "Du kannst jetzt sprechen. Schalte dein Mikrofon ein, wenn du so weit bist.",
   camera: "Kamera",
   cameraOn: "Kamera einschalten",
   cameraOff: "Kamera ausschalten",

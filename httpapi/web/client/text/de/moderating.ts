@@ -28,4 +28,7 @@ export const moderating: typeof english = {
   mutes: "In Anrufen stummgeschaltet",
   noMutes: "Niemand ist stummgeschaltet.",
   unmute: "Wieder sprechen lassen",
+  deafened: "Ton in Anrufen gesperrt",
+  noDeafened: "Bei niemandem ist der Ton gesperrt.",
+  undeafen: "Ton freigeben",
 };

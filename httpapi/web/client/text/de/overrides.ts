@@ -17,12 +17,13 @@ export const overrides: typeof english = {
     NORMAL: ["Standard", "Die Rollen entscheiden"],
     READ_ONLY: ["Nur lesen", "Mitglieder lesen nur"],
     ANNOUNCEMENT: ["Ankündigungen", "Mitglieder lesen und reagieren"],
+    STAGE: ["Bühne", "Mitglieder melden sich zu Wort"],
     MODS_ONLY: ["Nur Moderatoren", "Für Mitglieder unsichtbar"],
   },
   likeCategory: ["Wie die Kategorie", "Bleibt synchronisiert"],
   replaceTitle: "Ausnahmen ersetzen?",
   replaceNote:
-    "Die bisherigen Ausnahmen werden ersetzt. Dadurch können mehr Mitglieder den Kanal sehen, außer bei „Nur lesen“ und „Ankündigungen“.",
+    "Die bisherigen Ausnahmen werden ersetzt. Dadurch können mehr Mitglieder den Kanal sehen, außer bei „Nur lesen“, „Ankündigungen“ und „Bühne“.",
   replace: "Ausnahmen ersetzen",
   saved: "Rechte gespeichert",
 
@@ -70,7 +71,7 @@ export const overrides: typeof english = {
     VIDEO: "Kamera benutzen",
     SCREEN_SHARE: "Bildschirm teilen",
     CAPTURE_REPLAY: "Clips erstellen",
-    MUTE_PARTICIPANT: "Andere stummschalten",
+    MUTE_PARTICIPANT: "Stummschalten und das Wort geben",
   },
 
   member: "Mitglied",

@@ -85,6 +85,8 @@ export const reportTexts: typeof english = {
   },
   muted: "In Anrufen stummgeschaltet",
   unmuted: "Stummschaltung aufgehoben",
+  deafened: "Ton in Anrufen gesperrt",
+  undeafened: "Ton freigegeben",
   notes: "Notizen",
   newNote: "Neue Notiz",
   noteHint: "Für andere Moderatoren sichtbar, aber nie für diese Person.",

@@ -12,7 +12,7 @@ export const call = {
   deafen: "Deafen",
   undeafen: "Undeafen",
   deafenKeys: "Ctrl+Shift+D",
-  silenced: "A moderator muted you. You can still listen.",
+  silenced: "You can't speak in this call.",
   isSilenced: "Muted by a moderator",
   isMuted: "Muted",
   isDeafened: "Deafened",

@@ -19,7 +19,7 @@ export const calling = {
   speaks: (name: string) => `${name} is speaking`,
   connecting: "Connecting…",
   lost: "Reconnecting…",
-  mayspeak: "You can speak again. Unmute when you're ready.",
+  mayspeak: "You can speak now. Unmute when you're ready.",
   camera: "Camera",
   cameraOn: "Turn camera on",
   cameraOff: "Turn camera off",

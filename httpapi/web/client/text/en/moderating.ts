@@ -26,4 +26,7 @@ export const moderating = {
   mutes: "Muted in calls",
   noMutes: "No one is muted.",
   unmute: "Unmute",
+  deafened: "Deafened in calls",
+  noDeafened: "No one is deafened.",
+  undeafen: "Undeafen member",
 };

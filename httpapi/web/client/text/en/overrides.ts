@@ -16,12 +16,13 @@ export const overrides = {
     NORMAL: ["Default", "Roles decide"],
     READ_ONLY: ["Read-only", "Members only read"],
     ANNOUNCEMENT: ["Announcements", "Members read and react"],
+    STAGE: ["Stage", "Members raise a hand to speak"],
     MODS_ONLY: ["Moderators only", "Hidden from members"],
   },
   likeCategory: ["Same as category", "Stays synced"],
   replaceTitle: "Replace overrides?",
   replaceNote:
-    "The current overrides will be replaced, which can show the channel to more members. Read-only and Announcements keep who can see it.",
+    "The current overrides will be replaced, which can show the channel to more members. Read-only, Announcements and Stage keep who can see it.",
   replace: "Replace overrides",
   saved: "Permissions saved",
 
@@ -68,7 +69,7 @@ export const overrides = {
     VIDEO: "Use camera",
     SCREEN_SHARE: "Share screen",
     CAPTURE_REPLAY: "Create clips",
-    MUTE_PARTICIPANT: "Mute members",
+    MUTE_PARTICIPANT: "Mute members and invite speakers",
   },
 
   member: "Member",

@@ -75,6 +75,8 @@ export const reportTexts = {
   },
   muted: "Muted in calls",
   unmuted: "Unmuted",
+  deafened: "Deafened in calls",
+  undeafened: "Undeafened",
   notes: "Notes",
   newNote: "New note",
   noteHint: "Visible to other moderators, but never to this user.",

@@ -1,0 +1,87 @@
+package web_test
+
+import (
+	"os"
+	"path"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// recordPlayback makes a page keep the audio elements that it plays in `played`.
+const recordPlayback = `(() => {
+	const { play } = HTMLMediaElement.prototype;
+	globalThis.played = [];
+	Audio.prototype.play = function () { played.push(this); return play.call(this); };
+	return true;
+})()`
+
+const hearsSomeone = `played.some((audio) => audio.srcObject?.getAudioTracks().some((track) => track.readyState === "live" && !track.muted))`
+
+// TestCallModeration has bea run a stage, and then deafen, move and disconnect oskar.
+func TestCallModeration(t *testing.T) {
+	server := webtest.StartWithCalls(t)
+	window := webtest.Window{Width: 1100, Height: 700}
+	bea := server.NewVisitor(t, window)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, window, "oskar", bea.Invite())
+	webtest.Eval[bool](oskar, recordPlayback)
+	bea.Click("Create channel")
+	bea.Click("Voice")
+	bea.Click("Stage")
+	setField(bea, "User limit", `"1"`)
+	bea.Fill("Channel name", "town-hall")
+	bea.Screenshot("new-stage")
+	bea.Press("Enter")
+	for _, p := range []*webtest.Person{oskar, bea} { // a moderator can exceed the limit
+		webtest.Eval[bool](p, fakeMicrophone)
+		p.Click("town-hall")
+		p.Go("/call")
+		oskar.See("You're in the audience.")
+	}
+	oskar.Click("Raise hand")
+	bea.See("Raised hands")
+	if _, err := os.Stat(axe); err == nil {
+		loadAxe(t, bea)
+		checkAccessibility(t, bea, screen{name: "raised hands"})
+	}
+	oskar.Screenshot("hand-raised")
+	bea.Resize(webtest.Window{Width: 390, Height: 800}) //SHOT
+	bea.Screenshot("hands-phone") //SHOT
+	bea.Resize(window) //SHOT
+	bea.Click("Invite to speak: oskar")
+	oskar.See("Unmute when you're ready")
+	if !webtest.Eval[bool](oskar, `microphones.length === 0`) {
+		t.Error("the microphone has opened by itself")
+	}
+	oskar.Click("Unmute")
+	bea.See("oskar is speaking")
+
+	choose := func(entries ...string) {
+		bea.Click("Options for oskar")
+		for _, entry := range entries {
+			bea.See(entry) //SHOT
+			bea.Screenshot("menu-" + entry[:4]) //SHOT
+			bea.Click(entry)
+		}
+	}
+	oskar.Until(hearsSomeone)
+	choose("Deafen member")
+	oskar.See("A moderator deafened you")
+	oskar.Until("!" + hearsSomeone)
+	choose("Move to")
+	bea.Until(`document.activeElement.matches("[role=menuitem]") && document.activeElement.textContent === "voice-chat"`)
+	bea.Press("Enter")
+	oskar.See("A moderator moved you to voice-chat")
+	bea.See("No one else is here yet")
+	bea.Click("voice-chat")
+	bea.See("oskar is speaking")
+	bea.Go(path.Dir(bea.PathOf("general")) + "/settings/bans")
+	bea.Click("Undeafen member")
+	oskar.Until(hearsSomeone)
+
+	bea.Go("/call")
+	choose("Disconnect")
+	oskar.See("A moderator disconnected you")
+	bea.See("No one else is here yet")
+}

@@ -1,0 +1,87 @@
+import { Hand, X } from "lucide";
+import { Avatar } from "../parts/avatar";
+import { Button, IconButton } from "../parts/button";
+import { toastFailure } from "../parts/toast";
+import { silenced } from "../state/call";
+import { nameIn } from "../state/nickname";
+import { type ChannelRef, may } from "../state/permission";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { callModeration } from "../text/call-moderation";
+import { command } from "../wire/connection";
+import type { VoiceUser } from "../wire/types";
+import * as css from "./hands.module.css";
+import { channelOfCall, ownStanding, raisedHands } from "./moderated";
+
+/** The raised hands in the user's call, and what keeps the user from speaking or listening. */
+export function Hands() {
+  const channel = channelOfCall();
+  if (!channel) return null;
+  const hands = raisedHands();
+  return (
+    <>
+      {hands.length > 0 && (
+        <section class={css.hands}>
+          <h2>{callModeration.hands}</h2>
+          <ol>
+            {hands.map((person) => (
+              <RaisedHand key={person.id} channel={channel} person={person} />
+            ))}
+          </ol>
+        </section>
+      )}
+      <OwnStanding channelId={channel.id} />
+    </>
+  );
+}
+
+function RaisedHand({ channel, person }: { channel: ChannelRef; person: VoiceUser }) {
+  const name = nameIn(channel.communityId, userOf(person.id)) || person.username;
+  const setSpeaker = (speaker: boolean) =>
+    command("voice.setSpeaker", { channelId: channel.id, userId: person.id, speaker }).catch(toastFailure);
+  return (
+    <li>
+      <Avatar user={{ id: person.id, avatarUrl: person.avatarUrl ?? null }} size="tiny" />
+      <bdi>{name}</bdi>
+      {may("MUTE_PARTICIPANT", channel) && (
+        <>
+          <Button size="small" aria-label={`${callModeration.invite}: ${name}`} onClick={() => setSpeaker(true)}>
+            {callModeration.invite}
+          </Button>
+          <IconButton icon={X} label={callModeration.lowerHandOf(name)} onClick={() => setSpeaker(false)} />
+        </>
+      )}
+    </li>
+  );
+}
+
+/** What a user without the permission to speak is told, and can do next. */
+function handStep({ isInvitedToSpeak, handRaisedAt, isAudience }: VoiceUser) {
+  if (isInvitedToSpeak) return { note: callModeration.youAreInvited, action: callModeration.stepDown, raised: false };
+  if (handRaisedAt) return { note: callModeration.handIsUp, action: callModeration.lowerHand, raised: false };
+  return isAudience ? { note: callModeration.inAudience, action: callModeration.raiseHand, raised: true } : undefined;
+}
+
+function OwnStanding({ channelId }: { channelId: string }) {
+  const own = ownStanding();
+  const step = own && handStep(own);
+  const speech = own?.isServerMuted
+    ? callModeration.youAreMuted
+    : (step?.note ?? (silenced.value && text.call.silenced));
+  if (!speech && !own?.isServerDeafened) return null;
+  return (
+    <p class={css.standing}>
+      <span role="status">
+        {speech} {own?.isServerDeafened && callModeration.youAreDeafened}
+      </span>
+      {step && (
+        <Button
+          icon={step.raised ? Hand : undefined}
+          onClick={() => command("voice.raiseHand", { channelId, raised: step.raised }).catch(toastFailure)}
+        >
+          {step.action}
+        </Button>
+      )}
+    </p>
+  );
+}
