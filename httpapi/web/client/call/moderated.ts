@@ -5,6 +5,7 @@ import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { may } from "../state/permission";
+import { go, pathOf, route } from "../state/route";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { callModeration } from "../text/call-moderation";
@@ -35,6 +36,8 @@ on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
   if (silenced.value) muted.value = true; // the other channel may allow speaking
   toast(callModeration.moved(channelOf(toChannelId)?.name ?? callModeration.anotherChannel));
   join({ kind: "channel", id: toChannelId }, { communityId }).catch(toastFailure);
+  if (route.value.at === "community" && route.value.channelId === channelId)
+    go(pathOf.channel(communityId, toChannelId));
 });
 
 // These two reach a user who is on another page.

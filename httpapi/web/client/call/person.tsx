@@ -75,7 +75,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
         onClick={() => {
           onClose();
           showProfile(user.id, anchor, channel?.communityId);
-drawer.value = false; // it would cover the card
+          drawer.value = false; // it would cover the card
         }}
       >
         {callText.profile}

@@ -82,7 +82,11 @@ async function connect(room: Room, where: Conversation) {
     ? read("voice.token", payload)
     : read("voice.tokenGroup", payload));
   if (currentRoom !== room) return;
-  await connectRoom(room, { url, token }, { autoSubscribe: false });
+  await connectRoom(room, { url, token }, { autoSubscribe: false }).catch(async (failure) => {
+    // The media server gives no reason. Asking again does, for example if someone else has just filled the channel.
+    if (failure.problem === "refused" && where.kind === "channel") await read("voice.token", payload);
+    throw failure;
+  });
   if (currentRoom !== room) return void room.disconnect();
   setConnected();
   refreshMembers(where);
