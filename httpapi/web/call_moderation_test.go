@@ -44,13 +44,11 @@ func TestCallModeration(t *testing.T) {
 	oskar.Click("Raise hand")
 	bea.See("Raised hands")
 	if _, err := os.Stat(axe); err == nil {
+		bea.SeeNot("oskar raised their hand") // toasts are outside the landmarks
 		loadAxe(t, bea)
 		checkAccessibility(t, bea, screen{name: "raised hands"})
 	}
 	oskar.Screenshot("hand-raised")
-	bea.Resize(webtest.Window{Width: 390, Height: 800}) //SHOT
-	bea.Screenshot("hands-phone") //SHOT
-	bea.Resize(window) //SHOT
 	bea.Click("Invite to speak: oskar")
 	oskar.See("Unmute when you're ready")
 	if !webtest.Eval[bool](oskar, `microphones.length === 0`) {
@@ -62,8 +60,6 @@ func TestCallModeration(t *testing.T) {
 	choose := func(entries ...string) {
 		bea.Click("Options for oskar")
 		for _, entry := range entries {
-			bea.See(entry) //SHOT
-			bea.Screenshot("menu-" + entry[:4]) //SHOT
 			bea.Click(entry)
 		}
 	}
