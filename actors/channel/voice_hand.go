@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-var errNotInAudience = protocol.Conflict(protocol.ReasonNotInAudience, "The user is not in the audience of this channel")
+var errNotInAudience = protocol.BadRequest(protocol.ReasonNotInAudience, "The user is not in the audience of this channel")
 
 // isAudience reports whether only a missing permission keeps a user from speaking, and no timeout, hold or unaccepted
 // rules. The user's permissions must be cached.
