@@ -28,7 +28,7 @@ const watchPeers = `(() => {
 })()`
 
 // TestCallThroughFirewall has two users hear each other on the best path that a firewall leaves open. It is not
-// parallel, for the same reason as TestCall.
+// parallel, for the same reason as TestCall. TestFailedCallSaysWhy is the control, in which no path is open.
 func TestCallThroughFirewall(t *testing.T) {
 	server, firewall := webtest.StartBehindFirewall(t)
 	window := webtest.Window{Width: 900, Height: 600}
@@ -59,20 +59,5 @@ func TestCallThroughFirewall(t *testing.T) {
 			p.Click("Leave")
 			p.Until(`[...peers].every((peer) => peer.connectionState === "closed")`)
 		}
-	}
-}
-
-// TestFirewallStopsCall is the control: without TURN, nothing gets through a firewall that allows only HTTPS.
-func TestFirewallStopsCall(t *testing.T) {
-	t.Parallel()
-	server, firewall := webtest.StartBehindFirewall(t, "--media-turn", "off")
-	firewall.Allow(t, "tcp 443")
-	bea := server.NewVisitor(t, webtest.Window{Width: 900, Height: 600})
-	bea.SetUp("bea", "Heron & Hull")
-	webtest.Eval[bool](bea, watchPeers)
-	bea.Click("voice-chat")
-	bea.Until(`[...peers].some((peer) => ["connected", "failed", "closed"].includes(peer.connectionState))`)
-	if webtest.Eval[bool](bea, `[...peers].some((peer) => peer.connectionState === "connected")`) {
-		t.Error("the call has connected")
 	}
 }
