@@ -38,9 +38,9 @@ spec:
         - {port: voice-tcp, protocol: TCP}
         {{- end }}
         {{- end }}
-    # Gossip and node-to-node traffic, from other Rookery pods only.
+    # Gossip and node-to-node traffic, from other Rookery pods only. Calls are forwarded to random TCP ports.
     - from: [{podSelector: {matchLabels: {{ $labels }}}}]
-      ports: [{port: 7946}, {port: 7946, protocol: UDP}, {port: 7947}]
+      ports: [{port: 7946, protocol: UDP}, {protocol: TCP}]
 {{- if gt (int .Values.replicas) 1 }}
 ---
 apiVersion: policy/v1

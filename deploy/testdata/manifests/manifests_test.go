@@ -17,6 +17,7 @@ import (
 	"helm.sh/helm/v3/pkg/lint"
 	"helm.sh/helm/v3/pkg/lint/support"
 	apps "k8s.io/api/apps/v1"
+	networking "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/util/yaml"
@@ -76,6 +77,32 @@ func TestRenderedObjects(t *testing.T) {
 		}
 		if objects != row.objects {
 			t.Errorf("%s: %d objects, want %d", name, objects, row.objects)
+		}
+	}
+}
+
+// A node forwards signaling and TURN to ports that the system has chosen for another node's media server.
+func TestOnlyNodesReachAllTCPPorts(t *testing.T) {
+	files, err := render(t, cluster)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var policy networking.NetworkPolicy
+	for _, document := range strings.Split(files["rookery/templates/network.yaml"], "\n---\n") {
+		if !strings.Contains(document, "kind: NetworkPolicy") {
+			continue
+		}
+		if err := yaml.Unmarshal([]byte(document), &policy); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if len(policy.Spec.Ingress) != 2 {
+		t.Fatalf("rules: %v, want one for everyone and one for nodes", policy.Spec.Ingress)
+	}
+	isAllTCP := func(p networking.NetworkPolicyPort) bool { return p.Port == nil && *p.Protocol == "TCP" }
+	for _, rule := range policy.Spec.Ingress {
+		if isForNodes := len(rule.From) > 0; slices.ContainsFunc(rule.Ports, isAllTCP) != isForNodes {
+			t.Errorf("%v may reach %v", rule.From, rule.Ports)
 		}
 	}
 }
