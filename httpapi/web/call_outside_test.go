@@ -31,6 +31,7 @@ func TestCallFromOutside(t *testing.T) {
 	oskar.Say("Anyone around?")
 	bea.Click("Open chat in voice-chat, ") // the label goes on with the unread mark
 	bea.See("Anyone around?")
+	bea.See("No one is in the call")
 	bea.Screenshot("voice-lobby")
 	bea.Click("Join call")
 	bea.See("No one else is here yet")
@@ -42,7 +43,7 @@ func TestCallFromOutside(t *testing.T) {
 	bea.Click("Deafen")
 	seeMarks("Deafened")
 	inspect(bea, "voice-chat")
-	inspect(oskar, "voice-chat-phone")
+	oskar.Screenshot("voice-chat-phone")
 
 	bea.Click("Hide chat")
 	bea.SeeNot("Anyone around?")
@@ -83,5 +84,5 @@ func TestCallFromOutside(t *testing.T) {
 	bea.Click("Leave")
 	bea.See("Call ended after")
 	bea.Until(`document.querySelectorAll("main [data-message]").length === 2`)
-	inspect(bea, "call-lines")
+	bea.Screenshot("call-lines")
 }

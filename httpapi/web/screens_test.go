@@ -87,6 +87,7 @@ var screens = []screen{
 	{"new community", clickControls("Invite link", "Add community"), dialog},
 	{"invite", clickControls("Link", "Invite people"), dialog},
 
+	{"voice channel", clickControls("No one is in the call", "Open chat in voice-chat"), pane},
 	{"inbox", openPath("/inbox", "Quiet hours"), pane},
 	{"friends", openPath("/friends", "Add friend"), pane},
 	{"clips", openPath("/clips", "No clips yet"), pane},

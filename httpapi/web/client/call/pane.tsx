@@ -1,9 +1,11 @@
 import { PhoneCall } from "lucide";
+import { useEffect, useRef } from "preact/hooks";
 import { Button } from "../parts/button";
 import { lazily } from "../parts/lazily";
 import { call } from "../state/call";
 import { panel, wide } from "../state/panel";
 import { lacks } from "../state/permission";
+import { go, pathOf } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import { callText } from "../text/calling";
@@ -16,6 +18,7 @@ const Stage = lazily(() => import("./stage").then((part) => part.StageBesideChat
 
 /** The call of a voice channel: beside its chat, or above it in smaller windows. It gives way to a thread or other panel. */
 export function CallPane({ channel }: { channel: Channel }) {
+  useFollowCall(channel.id);
   if (channel.archivedAt || (panel.value && panel.value.show !== "members")) return null;
   const ownCall = call.value?.where.id === channel.id ? call.value : undefined;
   if (ownCall && wide.value)
@@ -38,4 +41,15 @@ export function CallPane({ channel }: { channel: Channel }) {
       )}
     </div>
   );
+}
+
+/** Opens the next voice channel when the user switches or is moved there from this one. */
+function useFollowCall(channelId: string) {
+  const { where, community } = call.value ?? {};
+  const previousId = useRef(where?.id);
+  useEffect(() => {
+    if (previousId.current === channelId && where && community && where.id !== channelId)
+      go(pathOf.channel(community, where.id));
+    previousId.current = where?.id;
+  }, [where?.id]);
 }

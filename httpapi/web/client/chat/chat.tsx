@@ -36,7 +36,7 @@ import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
 
 const Search = lazily(() => import("../find/search-panel").then((part) => part.SearchPanel));
-const CallPane = lazily(() => import("../call/pane").then((part) => part.CallPane));
+export const CallPane = lazily(() => import("../call/pane").then((part) => part.CallPane));
 const Forum = lazily(() => import("./forum").then((part) => part.Forum));
 const Pins = lazily(() => import("./pins").then((part) => part.Pins));
 const ThreadList = lazily(() => import("./thread-list").then((part) => part.ThreadList));

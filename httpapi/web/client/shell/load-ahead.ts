@@ -1,8 +1,11 @@
+import { CallPane } from "../chat/chat";
 import { Groups } from "./sidebar";
 
 const parts = [
   // The sidebar must not be empty for a moment when the user opens the direct messages.
   Groups.preload,
+  // Otherwise a voice channel's chat would fill the page for a moment.
+  CallPane.preload,
   // Users type immediately after the shortcut that opens these.
   () => import("../find/palette"),
   () => import("../find/search-panel"),
