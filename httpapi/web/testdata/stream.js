@@ -25,14 +25,18 @@
     return kindsOf((await inbound()).filter(({ id, bytesReceived }) => bytesReceived > (before.get(id) ?? 0)));
   };
 
+  const screenSender = () => open().flatMap((connection) => connection.getSenders()).find(({ track }) => track?.kind === "video");
+
+  globalThis.isEncoding = () => screenSender().getParameters().encodings.some(({ active }) => active);
+
   /** How the page captures and encodes its screen. */
   globalThis.sentQuality = () => {
-    const sender = open().flatMap((connection) => connection.getSenders()).find(({ track }) => track?.kind === "video");
+    const sender = screenSender();
     if (!sender) return "";
     const { degradationPreference, encodings } = sender.getParameters();
     const { maxFramerate, maxBitrate } = encodings.at(-1);
-    const { height } = sender.track.getConstraints();
-    return `${sender.track.contentHint} ${degradationPreference} ${height.max ?? height.ideal ?? height}p${maxFramerate} ${maxBitrate}`;
+    const { height } = sender.track.getSettings();
+    return `${sender.track.contentHint} ${degradationPreference} ${height}p${maxFramerate} ${maxBitrate}`;
   };
 
   const capture = navigator.mediaDevices.getDisplayMedia.bind(navigator.mediaDevices);

@@ -80,7 +80,8 @@ async function applyQuality(me: LocalParticipant) {
     width: { max: preset.width },
     height: { max: preset.height },
     frameRate: preset.encoding.maxFramerate,
-  });
+    resizeMode: "crop-and-scale", // Chrome may exceed the size otherwise; it never crops a screen
+  } as MediaTrackConstraints);
   await screen.setDegradationPreference(degradation);
 
   const { width = preset.width, height = preset.height } = capture.getSettings();

@@ -32,7 +32,7 @@ export const calling: typeof english = {
   qualityFailed: "Die Stream-Qualität ließ sich nicht ändern. Beende das Teilen und starte es neu.",
   watch: "Stream ansehen",
   stopWatching: "Nicht mehr ansehen",
-  streamWithheld: "Solange die Moderation dir den Ton gesperrt hat, kannst du nicht zusehen.",
+  streamWithheld: "Solange die Moderation dir den Ton ausgeschaltet hat, kannst du nicht zusehen.",
   streamLoads: "Stream wird geladen …",
   stopSharing: "Nicht mehr teilen",
   stopShort: "Stopp",
