@@ -136,6 +136,16 @@ export const exceptions = [
     onlyIn: ["call/room.ts", "call/tile.tsx", "call/video.tsx"],
   },
   {
+    reason: "Without the hint, a stream still has the size and frame rate of its quality.",
+    features: ["api.MediaStreamTrack.contentHint"],
+    onlyIn: ["call/screen.ts"],
+  },
+  {
+    reason: "The style only matters where a tile can fill the screen.",
+    features: ["css.selectors.fullscreen"],
+    onlyIn: ["call/tile.module.css"],
+  },
+  {
     reason: "The code checks document.fullscreenEnabled first.",
     features: [
       "api.Document.exitFullscreen",
