@@ -149,6 +149,7 @@ var screens = []screen{
 		openPath("C/settings/reports", "Spam or scam")(p)
 	}, pane},
 	{"custom emoji", openPath("C/settings/emoji", "No custom emoji yet"), pane},
+	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
 	{"alias groups", openPath("C/settings/groups", "crew"), pane},

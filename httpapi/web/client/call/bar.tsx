@@ -1,5 +1,5 @@
 import type { IconNode } from "lucide";
-import { AudioLines, History, PhoneOff, ScreenShare, ScreenShareOff, Video, VideoOff } from "lucide";
+import { AudioLines, History, Music, PhoneOff, ScreenShare, ScreenShareOff, Video, VideoOff } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
@@ -30,6 +30,7 @@ import "./moderated"; // follows moves during each call
 import { MuteButton } from "./keys";
 import { placeName } from "./place";
 import { isRecordable, replay, startOrShowReplay } from "./replay";
+import { hasSoundboard, openSoundboard } from "./soundboard-open";
 import { TalkButton } from "./talk-button";
 
 /** The current call, below the list of channels. */
@@ -85,6 +86,7 @@ export function CallBar() {
             />
           </>
         )}{" "}
+        {hasSoundboard() && <KeyButton icon={Music} label={callText.soundboard} onClick={openSoundboard} />}
         <KeyButton icon={PhoneOff} label={callText.leave} danger onClick={leave} />
       </div>
     </section>

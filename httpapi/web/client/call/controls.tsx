@@ -3,6 +3,7 @@ import {
   type IconNode,
   Mic,
   MicOff,
+  Music,
   PhoneOff,
   Scissors,
   ScreenShare,
@@ -24,6 +25,7 @@ import { preference } from "./preference";
 import { QualityMenu, qualityIcons } from "./quality";
 import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
 import { VoiceSettingsDialog } from "./settings";
+import { hasSoundboard, openSoundboard } from "./soundboard-open";
 import { TalkButton } from "./talk-button";
 
 /** The large buttons below the videos of a call. */
@@ -61,6 +63,7 @@ export function Controls() {
           />
         )}
         {canShareScreen && !lacksInCall("SCREEN_SHARE") && <QualityButton />}
+        {hasSoundboard() && <LabelledButton icon={Music} name={callText.soundboard} onClick={openSoundboard} />}
         <LabelledButton icon={Settings2} name={callText.devices} onClick={() => setDevices(true)} />
       </div>
       <div class={css.end}>

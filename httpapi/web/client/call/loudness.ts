@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import { type RemoteAudioTrack, type RemoteParticipant, Track } from "livekit-client";
 import { preference } from "./preference";
 
-const { Microphone, ScreenShareAudio } = Track.Source;
+const { ScreenShareAudio, Unknown: Soundboard } = Track.Source;
 
 /** On iOS, only the buttons of the device change the volume of a media element. */
 const elementsIgnoreVolume = CSS.supports("selector(:volume-locked)") && new Audio().matches(":volume-locked");
@@ -28,10 +28,12 @@ function startAmplifier() {
  * amplifier starts.
  */
 export function setVolumeOf(participant: RemoteParticipant, volume: number) {
-  const soundOf = (source: Track.Source) =>
-    participant.getTrackPublication(source)?.audioTrack as RemoteAudioTrack | undefined;
-  setVolume(soundOf(Microphone), volume);
-  setVolume(soundOf(ScreenShareAudio), Math.min(1, volume));
+  const bySource: Partial<Record<Track.Source, number>> = {
+    [ScreenShareAudio]: Math.min(1, volume),
+    [Soundboard]: volume * preference.value.soundboardVolume,
+  };
+  for (const { source, audioTrack } of participant.audioTrackPublications.values())
+    setVolume(audioTrack as RemoteAudioTrack | undefined, bySource[source] ?? volume);
 }
 
 function setVolume(sound: RemoteAudioTrack | undefined, volume: number) {

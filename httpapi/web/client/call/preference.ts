@@ -23,6 +23,8 @@ export interface Preference {
   streamQuality: "smooth" | "sharp";
   /** The volumes of single people by their ids, from 0 to 2. Without an entry it is 1. */
   volumes: Record<string, number>;
+  /** From 0 to 1. The volume of the person who plays a sound multiplies it. */
+  soundboardVolume: number;
 }
 
 const storageKey = "call";
@@ -36,6 +38,7 @@ const defaults: Preference = {
   cues: true,
   streamQuality: "smooth",
   volumes: {},
+  soundboardVolume: 1,
 };
 
 export const preference = signal<Preference>({ ...defaults, ...JSON.parse(localStorage.getItem(storageKey) ?? "{}") });

@@ -27,6 +27,8 @@ import { setAmplifierOutput, setVolumeOf } from "./loudness";
 import { publishMicrophone } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
 import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
+import { connectSoundboard } from "./soundboard-player";
+import { followSpeakers } from "./speaking";
 import { keepSubscribed } from "./subscription";
 import { playCue } from "./tone";
 
@@ -129,6 +131,8 @@ function applyChoices(room: Room, where: Conversation) {
       });
     }),
     keepSubscribed(room),
+    followSpeakers(room),
+    connectSoundboard(room),
     followStreamQuality(me),
     effect(() => {
       callers.value; // runs the effect again when somebody joins
@@ -175,15 +179,6 @@ function watchRoom(room: Room, where: Conversation) {
     if (track.detach().some((element) => element === document.pictureInPictureElement)) closePictureInPicture();
     update();
   });
-  // The library still reports people as speaking who have left while they spoke.
-  const updateSpeaking = () => {
-    const speakers = room.activeSpeakers.filter(
-      (speaker) => speaker.isLocal || room.remoteParticipants.has(speaker.identity),
-    );
-    speaking.value = new Set(speakers.map(({ identity }) => identity));
-  };
-  room.on(RoomEvent.ActiveSpeakersChanged, updateSpeaking);
-  room.on(RoomEvent.ParticipantDisconnected, updateSpeaking);
   room.on(RoomEvent.AudioPlaybackStatusChanged, () => {
     soundBlocked.value = !room.canPlaybackAudio;
   });

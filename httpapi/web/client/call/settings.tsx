@@ -7,6 +7,7 @@ import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
 import { InputSettings } from "./input-settings";
 import { changePreference, preference } from "./preference";
+import { SoundboardVolume } from "./soundboard-volume";
 
 /** The user's settings for calls in this browser. They apply to the current call and the next ones. */
 export const VoiceSettings = () => (
@@ -39,6 +40,7 @@ const Sounds = () => (
         checked={preference.value.cues}
         onChange={(cues) => changePreference({ cues })}
       />
+      <SoundboardVolume />
     </Rows>
   </>
 );

@@ -1,9 +1,5 @@
-/*! The file mp3-*.wasm is an unchanged copy from wasm-media-encoders 0.7.0 (MIT license), whose source is at
- * https://github.com/arseneyr/wasm-media-encoders. It contains LAME (https://lame.sourceforge.io), which is under the
- * GNU Library General Public License, version 2 or later: https://www.gnu.org/licenses/old-licenses/lgpl-2.0.html */
-import { createEncoder } from "wasm-media-encoders";
-import encoderUrl from "wasm-media-encoders/wasm/mp3";
 import { nameWithTime } from "../attachment/file-type";
+import { createMp3Encoder, mp3Type } from "../attachment/mp3";
 import { describeSound, peaksOf } from "../attachment/wave";
 import { toast } from "../parts/toast";
 import { addWorklet, mediaDevices } from "../state/secure";
@@ -13,7 +9,6 @@ import captureUrl from "./capture.worklet.js";
 
 // MP3, because every browser plays it. MediaRecorder offers only Opus in Firefox and on Linux, and whether an iPhone
 // plays that depends on its version and the container. A constant bitrate lets players seek exactly without an index.
-const type = "audio/mpeg";
 const format = { channels: 1, bitrate: 64, outputSampleRate: 44_100 } as const;
 const maxSeconds = 20 * 60;
 
@@ -42,7 +37,7 @@ export async function record(stop: AbortSignal, onProgress: (seconds: number) =>
 /** Encodes while it records, so that a long message needs little memory and is ready when it ends. */
 async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onProgress: (seconds: number) => void) {
   const { context, mediaStream } = source;
-  const [encoder] = await Promise.all([createEncoder(type, encoderUrl), addWorklet(context, captureUrl)]);
+  const [encoder] = await Promise.all([createMp3Encoder(), addWorklet(context, captureUrl)]);
   if (stop.aborted) return undefined;
   encoder.configure({ ...format, sampleRate: context.sampleRate });
   const capture = new AudioWorkletNode(context, "capture", { channelCount: 1, channelCountMode: "explicit" });
@@ -66,6 +61,8 @@ async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onP
   capture.port.onmessage = null;
   if (stop.reason === "discard") return undefined;
   if (seconds === 0) return void toast(text.message.noMicrophone, "error");
-  const file = new File([...frames, encoder.finalize().slice()], nameWithTime(text.message.memo, "mp3"), { type });
+  const file = new File([...frames, encoder.finalize().slice()], nameWithTime(text.message.memo, "mp3"), {
+    type: mp3Type,
+  });
   return { file, memo: describeSound(peaks, seconds) };
 }

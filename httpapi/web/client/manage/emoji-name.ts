@@ -12,12 +12,13 @@ const asName = (text: string) =>
     .replace(/[^a-z\d]+/g, "_")
     .replace(/^_|_$/g, "");
 
+/** Removes what browsers, file managers and design tools add to the name of a file. */
+export const withoutCopySuffix = (stem: string) => stem.replace(/( ?\(\d+\)|( -)? (copy|kopie)( \d+)?|@\dx)+$/i, "");
+
 /** The name for the emoji in a file; undefined if the file's name has too few Latin letters and digits. */
 export function nameFromFile(filename: string): string | undefined {
-  const stem = filename
-    .replace(/(\.(a?png|gif|webp|jpe?g|jfif|avif|bmp))+$/i, "")
-    .replace(/( ?\(\d+\)|( -)? (copy|kopie)( \d+)?|@\dx)+$/i, "") // added by browsers, file managers and design tools
-    .replace(/^\d{4,6}[-_](?=\p{L})/u, ""); // the catalog number of sites that offer emoji
+  const original = withoutCopySuffix(filename.replace(/(\.(a?png|gif|webp|jpe?g|jfif|avif|bmp))+$/i, ""));
+  const stem = original.replace(/^\d{4,6}[-_](?=\p{L})/u, ""); // the catalog number of sites that offer emoji
   const name = asName(stem).slice(0, longestName).replace(/_$/, "");
   return emojiName.test(name) ? name : undefined;
 }

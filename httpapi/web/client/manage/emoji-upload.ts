@@ -1,12 +1,11 @@
 import { signal } from "@preact/signals";
 import { customEmojiIn, keepEmoji } from "../state/emoji";
-import { uploadPicture } from "../state/picture";
 import { emojiTexts } from "../text/emoji";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
-import { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { CustomEmoji } from "../wire/types";
+import { createWithFile } from "./community-file";
 import { freeName, nameFromFile } from "./emoji-name";
 import { emojiPicture } from "./emoji-picture";
 
@@ -71,27 +70,9 @@ async function add({ communityId, file, mayBeNumbered }: EmojiUpload): Promise<R
   if (typeof picture === "string") return { state: "refused", problem: emojiTexts.problems[picture] };
   if (wanted && isTaken(wanted) && !mayBeNumbered) return { state: "duplicate", problem: emojiTexts.duplicate(wanted) };
 
-  const fileId = await withinRateLimit(() => uploadPicture(picture, "CUSTOM_EMOJI", communityId));
-  try {
-    const path = `/api/custom-emoji/community/${communityId}`;
-    const name = freeName(wanted ?? "emoji", isTaken);
-    keepEmoji({ emoji: await withinRateLimit(() => rest<CustomEmoji>("POST", path, { name, fileId })) });
-    return { state: "added" };
-  } catch (reason) {
-    // The server never deletes unused emoji files. It refuses this if the emoji exists after all.
-    await rest("DELETE", `/api/file-upload/${fileId}`).catch(() => undefined);
-    throw reason;
-  }
-}
-
-/** Waits and repeats a request as long as the server asks for that. Hundreds of files exceed its rate limit. */
-async function withinRateLimit<T>(request: () => Promise<T>): Promise<T> {
-  for (;;) {
-    try {
-      return await request();
-    } catch (reason) {
-      if (!(reason instanceof Failure) || reason.status !== 429) throw reason;
-      await new Promise((again) => setTimeout(again, Math.max(1000, reason.retryAfterMs)));
-    }
-  }
+  const name = freeName(wanted ?? "emoji", isTaken);
+  const create = (fileId: string) =>
+    rest<CustomEmoji>("POST", `/api/custom-emoji/community/${communityId}`, { name, fileId });
+  keepEmoji({ emoji: await createWithFile(picture, "CUSTOM_EMOJI", communityId, create) });
+  return { state: "added" };
 }

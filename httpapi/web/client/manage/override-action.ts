@@ -16,7 +16,15 @@ const inText: Overridable[] = [
   "MANAGE_THREADS",
   "MANAGE_WEBHOOKS",
 ];
-const inVoice: Overridable[] = ["JOIN_CHANNEL", "SPEAK", "VIDEO", "SCREEN_SHARE", "CAPTURE_REPLAY", "MUTE_PARTICIPANT"];
+const inVoice: Overridable[] = [
+  "JOIN_CHANNEL",
+  "SPEAK",
+  "READ_SOUNDBOARD_SOUND",
+  "VIDEO",
+  "SCREEN_SHARE",
+  "CAPTURE_REPLAY",
+  "MUTE_PARTICIPANT",
+];
 
 /** The permissions that the interface offers for a type of channel, or without a type for a category. */
 export const overridableIn = (type?: Channel["type"]): Overridable[] => [

@@ -24,6 +24,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   joining: Joining,
   groups: Groups,
   emoji: EmojiSettings,
+  soundboard: lazily(() => import("./sounds").then((part) => part.SoundSettings)),
   bots: lazily(() => import("./bots").then((part) => part.CommunityBots)),
   invites: Invites,
   reports: lazily(() => import("./reports").then((part) => part.Reports)),

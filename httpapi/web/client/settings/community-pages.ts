@@ -11,6 +11,7 @@ const permissionsByPage = {
   joining: ["UPDATE_COMMUNITY"],
   groups: ["CREATE_ALIAS_GROUP", "UPDATE_ALIAS_GROUP"],
   emoji: ["MANAGE_EMOJIS"],
+  soundboard: ["CREATE_SOUNDBOARD_SOUND", "DELETE_SOUNDBOARD_SOUND"],
   bots: ["UPDATE_COMMUNITY"],
   invites: ["CREATE_INVITE"],
   reports: ["DELETE_ANY_MESSAGE"],

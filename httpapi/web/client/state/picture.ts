@@ -1,12 +1,15 @@
 import { rest } from "../wire/rest";
 import type { File as StoredFile } from "../wire/types";
 
-type Purpose = "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_AVATAR" | "COMMUNITY_BANNER" | "CUSTOM_EMOJI";
+type Purpose = StoredFile["resourceType"];
 
-/** Uploads a picture for a user or a community, and returns its id. It is shown once a profile or emoji has this id. */
-export async function uploadPicture(picture: Blob, purpose: Purpose, ownerId: string): Promise<string> {
+/** Uploads a picture for a user or a community, and returns its id. It is shown once a profile has this id. */
+export const uploadPicture = (picture: Blob, purpose: Purpose, ownerId: string) =>
+  uploadFile(picture, `picture.${picture.type.split("/")[1]}`, purpose, ownerId);
+
+export async function uploadFile(file: Blob, name: string, purpose: Purpose, ownerId: string): Promise<string> {
   const form = new FormData();
-  form.append("file", picture, `picture.${picture.type.split("/")[1]}`);
+  form.append("file", file, name);
   form.append("resourceType", purpose);
   form.append("resourceId", ownerId);
   return (await rest<StoredFile>("POST", "/api/file-upload", form)).id;

@@ -22,6 +22,7 @@ export const calling: typeof english = {
   lost: "Verbinde erneut",
   mayspeak: "Du kannst jetzt sprechen. Schalte dein Mikrofon ein, wenn du so weit bist.",
   camera: "Kamera",
+  soundboard: "Soundboard",
   cameraOn: "Kamera einschalten",
   cameraOff: "Kamera ausschalten",
   share: "Bildschirm teilen",

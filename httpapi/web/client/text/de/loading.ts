@@ -18,6 +18,7 @@ export const loading: Texts["loading"] = {
     communities: "Communitys",
     directMessages: "Direktnachrichten",
     emoji: "Emojis",
+    sounds: "Sounds",
     friends: "Freunde",
     gifs: "GIFs",
     highlighting: "Codefarben",

@@ -22,6 +22,7 @@ export const manage: Texts["manage"] = {
     raids: "Raid-Schutz",
     groups: "Gruppen",
     emoji: "Emojis",
+    soundboard: "Soundboard",
     bots: "Bots",
     invites: "Einladungen",
     reports: "Meldungen",

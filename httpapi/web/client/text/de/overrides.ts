@@ -68,6 +68,7 @@ export const overrides: typeof english = {
     MANAGE_WEBHOOKS: "Webhooks verwalten",
     JOIN_CHANNEL: "Am Anruf teilnehmen",
     SPEAK: "Sprechen",
+    READ_SOUNDBOARD_SOUND: "Soundboard benutzen",
     VIDEO: "Kamera benutzen",
     SCREEN_SHARE: "Bildschirm teilen",
     CAPTURE_REPLAY: "Clips erstellen",

@@ -21,6 +21,7 @@ export const calling = {
   lost: "Reconnecting…",
   mayspeak: "You can speak now. Unmute when you're ready.",
   camera: "Camera",
+  soundboard: "Soundboard",
   cameraOn: "Turn camera on",
   cameraOff: "Turn camera off",
   share: "Share screen",

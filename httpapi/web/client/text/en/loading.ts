@@ -16,6 +16,7 @@ export const loading = {
     communities: "communities",
     directMessages: "DMs",
     emoji: "emoji",
+    sounds: "sounds",
     friends: "friends",
     gifs: "GIFs",
     highlighting: "syntax highlighting",

@@ -21,6 +21,7 @@ export const manage = {
     raids: "Raid protection",
     groups: "Mention groups",
     emoji: "Emoji",
+    soundboard: "Soundboard",
     bots: "Bots",
     invites: "Invites",
     reports: "Reports",

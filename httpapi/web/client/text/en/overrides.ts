@@ -66,6 +66,7 @@ export const overrides = {
     MANAGE_WEBHOOKS: "Manage webhooks",
     JOIN_CHANNEL: "Join call",
     SPEAK: "Speak",
+    READ_SOUNDBOARD_SOUND: "Use soundboard",
     VIDEO: "Use camera",
     SCREEN_SHARE: "Share screen",
     CAPTURE_REPLAY: "Create clips",
