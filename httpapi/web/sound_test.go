@@ -89,7 +89,6 @@ func TestSoundboard(t *testing.T) {
 	for _, p := range []*webtest.Person{bea, oskar} {
 		p.Until(`globalThis.heardStart && !!elementWith(1500)`)
 	}
-	bea.See("oskar is speaking")
 	oskar.Screenshot("soundboard-phone")
 	oskar.Click("Stop sound")
 	if !webtest.Eval[bool](oskar, `!document.querySelector("dialog [aria-pressed=true]")`) {

@@ -28,7 +28,6 @@ import { publishMicrophone } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
 import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
 import { connectSoundboard } from "./soundboard-player";
-import { followSpeakers } from "./speaking";
 import { keepSubscribed } from "./subscription";
 import { playCue } from "./tone";
 
@@ -131,7 +130,6 @@ function applyChoices(room: Room, where: Conversation) {
       });
     }),
     keepSubscribed(room),
-    followSpeakers(room),
     connectSoundboard(room),
     followStreamQuality(me),
     effect(() => {
@@ -179,6 +177,15 @@ function watchRoom(room: Room, where: Conversation) {
     if (track.detach().some((element) => element === document.pictureInPictureElement)) closePictureInPicture();
     update();
   });
+  // The library still reports people as speaking who have left while they spoke.
+  const updateSpeaking = () => {
+    const speakers = room.activeSpeakers.filter(
+      (speaker) => speaker.isLocal || room.remoteParticipants.has(speaker.identity),
+    );
+    speaking.value = new Set(speakers.map(({ identity }) => identity));
+  };
+  room.on(RoomEvent.ActiveSpeakersChanged, updateSpeaking);
+  room.on(RoomEvent.ParticipantDisconnected, updateSpeaking);
   room.on(RoomEvent.AudioPlaybackStatusChanged, () => {
     soundBlocked.value = !room.canPlaybackAudio;
   });
