@@ -59,6 +59,7 @@ func TestStream(t *testing.T) {
 	bea.Click("Stream quality")
 	bea.Click("Smooth for games")
 	bea.Until(isSmooth)
+	bea.Until(`(([track]) => track.applyConstraints({ ...track.getConstraints(), frameRate: 5 }))(captured.getVideoTracks()).then(() => true)`) // saves CPU
 	bea.See("Create clip")
 	checkClip(t, bea)
 	bea.Click("Stop replay")
