@@ -44,9 +44,11 @@ func TestMainFlowInFirefox(t *testing.T) {
 	oskar.Fill("Jump to", "announ")
 	oskar.Until(`document.querySelector("dialog:modal").innerText.includes("announcements")`)
 
-	// The noise suppressor loads and the microphone opens. No sound flows, because Firefox needs a speaker for that.
+	// The microphone's sound passes the noise suppressor and the gate.
 	oskar.Open("/settings/voice")
+	oskar.See("list your devices") // this hint moves the controls below it
+	oskar.Until(listenToTest)
 	oskar.Click("Enhanced")
 	oskar.Click("Start test")
-	oskar.Until(`sees("gets through") && sees("Also reduces keyboard noise")`)
+	oskar.Until(`peak > 0 && sees("Also reduces keyboard noise")`)
 }

@@ -47,7 +47,7 @@ const listenToTest = `(() => {
 	return true;
 })()`
 
-const showsInputLevel = `document.querySelector("[role=meter]").getAttribute("aria-valuenow") > 40`
+const showsInputLevel = `document.querySelector("[role=meter]")?.getAttribute("aria-valuenow") > 40`
 
 // TestVoiceSettings has a user try their devices outside a call, with the preferences that an earlier release stored.
 func TestVoiceSettings(t *testing.T) {
