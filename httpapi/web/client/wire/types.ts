@@ -134,6 +134,7 @@ export interface Operations {
   "file.forCommunity": { in: UploadForCommunity; out: unknown };
   "file.forEmoji": { in: UploadForEmoji; out: unknown };
   "file.forMessage": { in: UploadForMessage; out: unknown };
+  "file.forSound": { in: UploadForSound; out: unknown };
   "file.metadata": { in: GetFile; out: FileMetadata };
   "file.signedUrl": { in: GetFile; out: SignedURL };
   "forum.create": { in: CreateForum; out: Channel };
@@ -211,17 +212,21 @@ export interface Operations {
   "moderation.addNote": { in: CreateMemberNote; out: MemberNote };
   "moderation.ban": { in: BanMember; out: Moderated };
   "moderation.bans": { in: ListBans; out: Ban[] };
+  "moderation.deafen": { in: DeafenMember; out: Moderated };
+  "moderation.deafened": { in: ListDeafenedMembers; out: MemberMute[] };
   "moderation.deleteNote": { in: DeleteMemberNote; out: unknown };
   "moderation.getBan": { in: GetBan; out: Ban };
   "moderation.kick": { in: KickMember; out: Moderated };
   "moderation.logs": { in: ListModerationLog; out: ModerationLog };
   "moderation.member": { in: GetMemberRecord; out: MemberRecord };
+  "moderation.mute": { in: MuteMember; out: Moderated };
   "moderation.mutes": { in: ListMemberMutes; out: MemberMute[] };
   "moderation.removeTimeout": { in: RemoveTimeout; out: Moderated };
   "moderation.timeout": { in: TimeoutMember; out: Moderated };
   "moderation.timeoutStatus": { in: GetTimeout; out: TimeoutStatus };
   "moderation.timeouts": { in: ListTimeouts; out: Timeout[] };
   "moderation.unban": { in: UnbanMember; out: Moderated };
+  "moderation.undeafen": { in: UndeafenMember; out: Moderated };
   "moderation.unmute": { in: UnmuteMember; out: Moderated };
   "nickname.list": { in: ListNicknames; out: Nicknames };
   "nickname.set": { in: SetNickname; out: NicknameChanged };
@@ -361,6 +366,10 @@ export interface Operations {
   "session.revokeAll": { in: RevokeUserSessions; out: RevokedSessions };
   "session.revokeOthers": { in: Record<string, never>; out: RevokedSessions };
   "session.secondFactor": { in: ProveSecondFactor; out: Tokens };
+  "sound.create": { in: CreateSound; out: Sound };
+  "sound.delete": { in: DeleteSound; out: unknown };
+  "sound.list": { in: ListSounds; out: Sound[] };
+  "sound.update": { in: UpdateSound; out: Sound };
   "sso.checkProvider": { in: CheckSSOProvider; out: SSOCheck };
   "sso.deleteProvider": { in: DeleteSSOProvider; out: Success };
   "sso.finishOwn": { in: FinishSSO; out: Success };
@@ -409,18 +418,24 @@ export interface Operations {
   "voice.deafen": { in: DeafenVoice; out: VoiceNoted };
   "voice.deafenGroup": { in: DeafenGroupVoice; out: GroupVoiceNoted };
   "voice.declineGroup": { in: DeclineGroupCall; out: unknown };
+  "voice.disconnect": { in: DisconnectVoice; out: unknown };
   "voice.health": { in: Record<string, never>; out: VoiceHealth };
   "voice.info": { in: Record<string, never>; out: VoiceInfo };
   "voice.join": { in: JoinVoice; out: VoiceNoted };
   "voice.leave": { in: LeaveVoice; out: VoiceNoted };
+  "voice.leaveGroup": { in: LeaveGroupVoice; out: unknown };
   "voice.list": { in: ListVoice; out: ChannelVoiceUsers };
   "voice.listGroup": { in: ListGroupVoice; out: GroupVoiceUsers };
   "voice.mine": { in: ListMyVoice; out: MyVoice };
+  "voice.move": { in: MoveVoice; out: unknown };
   "voice.mute": { in: MuteVoice; out: VoiceMuted };
   "voice.pulse": { in: PulseVoice; out: VoicePulsed };
+  "voice.raiseHand": { in: RaiseHand; out: unknown };
   "voice.refresh": { in: RefreshVoice; out: VoiceNoted };
   "voice.refreshGroup": { in: RefreshGroupVoice; out: GroupVoiceNoted };
   "voice.reportFailure": { in: ReportJoinFailure; out: unknown };
+  "voice.setSpeaker": { in: SetSpeaker; out: unknown };
+  "voice.test": { in: StartConnectionTest; out: ConnectionTest };
   "voice.token": { in: GetVoiceToken; out: VoiceToken };
   "voice.tokenGroup": { in: GetGroupVoiceToken; out: VoiceToken };
   "webhook.create": { in: CreateWebhook; out: Webhook };
@@ -505,6 +520,9 @@ export interface Events {
   "roleDeleted": RoleDeleted;
   "roleUnassigned": RoleUnassigned;
   "roleUpdated": RoleChanged;
+  "soundboardSoundCreated": SoundChanged;
+  "soundboardSoundDeleted": SoundChanged;
+  "soundboardSoundUpdated": SoundChanged;
   "threadChanged": ThreadChanged;
   "threadReplyCountUpdated": ThreadReplyCount;
   "timeoutRemoved": TimeoutRemoved;
@@ -524,6 +542,8 @@ export interface Events {
   "voiceChannelUserJoined": VoiceJoined;
   "voiceChannelUserLeft": VoiceChanged;
   "voiceChannelUserUpdated": VoiceChanged;
+  "voiceMoved": VoiceMoved;
+  "voiceTracksChanged": VoiceTracksChanged;
   "voteChanged": VoteChanged;
   "webhookCreated": WebhookChanged;
   "webhookDeleted": WebhookChanged;
@@ -732,6 +752,7 @@ export interface Attachment {
   hasThumbnail: boolean;
   width: number | null;
   height: number | null;
+  memo?: Memo;
 }
 
 export interface AuditChange {
@@ -758,7 +779,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deleteNote" | "moderation.kick" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.mute" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -959,6 +980,11 @@ export interface CallStarted {
   starter: Starter;
 }
 
+export interface CallSummary {
+  answered?: boolean;
+  endedAt?: string;
+}
+
 export interface CancelFriend {
   id: string;
 }
@@ -1041,6 +1067,7 @@ export interface Channel {
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
   permissionsSynced: boolean;
   forum?: Forum;
+  userLimit?: number;
 }
 
 export interface ChannelChanged {
@@ -1401,6 +1428,16 @@ export interface ConfirmEmail {
   token: string;
 }
 
+export interface ConnectionTest {
+  url?: string;
+  tokens: string[];
+  isExternal: boolean;
+  isReachable: boolean;
+  node: number;
+  nodeCount: number;
+  nodeId: string;
+}
+
 export interface Console {
   at: string;
   nodeCount: number;
@@ -1492,7 +1529,8 @@ export interface CreateChannel {
   slowmodeSeconds?: number | null;
   categoryId?: string | null;
   topic?: string | null;
-  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | null;
+  userLimit?: number | null;
+  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE" | null;
   overwrites?: Override[] | null;
 }
 
@@ -1532,7 +1570,8 @@ export interface CreateForum {
   slowmodeSeconds?: number | null;
   categoryId?: string | null;
   topic?: string | null;
-  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | null;
+  userLimit?: number | null;
+  preset?: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE" | null;
   overwrites?: Override[] | null;
 }
 
@@ -1603,6 +1642,13 @@ export interface CreateSemaphoreImport {
   fileModifiedAt?: string;
 }
 
+export interface CreateSound {
+  communityId: string;
+  name: string;
+  emoji?: string | null;
+  fileId: string;
+}
+
 export interface CreateWebhook {
   channelId: string;
   name: string;
@@ -1623,6 +1669,11 @@ export interface CustomEmoji {
 export interface DeafenGroupVoice {
   dmGroupId: string;
   isDeafened: boolean;
+}
+
+export interface DeafenMember {
+  communityId: string;
+  userId: string;
 }
 
 export interface DeafenVoice {
@@ -1749,6 +1800,11 @@ export interface DeleteSSOProvider {
   slug: string;
 }
 
+export interface DeleteSound {
+  communityId: string;
+  soundId: string;
+}
+
 export interface DeleteUser {
   id: string;
 }
@@ -1808,6 +1864,11 @@ export interface DirectUser {
   displayName: string | null;
   avatarUrl: string | null;
   bot?: boolean;
+}
+
+export interface DisconnectVoice {
+  communityId: string;
+  userId: string;
 }
 
 export interface DiscordCommandFields {
@@ -1988,11 +2049,12 @@ export interface File {
   uploadedById: string | null;
   uploadedAt: string;
   deletedAt: string | null;
-  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW";
+  resourceType: "USER_AVATAR" | "USER_BANNER" | "COMMUNITY_BANNER" | "COMMUNITY_AVATAR" | "MESSAGE_ATTACHMENT" | "CUSTOM_EMOJI" | "REPLAY_CLIP" | "GROUP_AVATAR" | "MESSAGE_AVATAR" | "LINK_PREVIEW" | "SOUNDBOARD_SOUND";
   fileUserId: string | null;
   fileCommunityId: string | null;
   fileMessageId: string | null;
   storageType: string;
+  memo?: Memo;
 }
 
 export interface FileMetadata {
@@ -2641,6 +2703,7 @@ export interface LastDirectMessage {
   spans: Span[];
   sentAt: string;
   directMessageGroupId?: string;
+  call?: CallSummary;
 }
 
 export interface LastMessageDeleted {
@@ -2661,6 +2724,10 @@ export interface LeaveCommunity {
 
 export interface LeaveDirect {
   id: string;
+}
+
+export interface LeaveGroupVoice {
+  dmGroupId: string;
 }
 
 export interface LeaveVoice {
@@ -2770,6 +2837,11 @@ export interface ListCommunityThreads {
 
 export interface ListCommunityWebhooks {
   communityId: string;
+}
+
+export interface ListDeafenedMembers {
+  communityId: string;
+  continuationToken?: string;
 }
 
 export interface ListEmoji {
@@ -2967,6 +3039,10 @@ export interface ListServerReports {
   status?: "open" | "resolved" | "dismissed";
   userId?: string | null;
   continuationToken?: string;
+}
+
+export interface ListSounds {
+  communityId: string;
 }
 
 export interface ListStorage {
@@ -3176,6 +3252,11 @@ export interface Membership {
   community?: MemberCommunity;
 }
 
+export interface Memo {
+  durationMs: number;
+  waveform: string;
+}
+
 export interface Message {
   id: string;
   channelId: string | null;
@@ -3238,7 +3319,8 @@ export interface MessageExtra {
   thread?: NamedThread;
   poll?: Poll;
   endedPoll?: EndedPoll;
-  announces?: "JOIN" | "POLL_RESULTS";
+  call?: CallSummary;
+  announces?: "JOIN" | "POLL_RESULTS" | "CALL";
 }
 
 export interface MessagePage {
@@ -3343,6 +3425,12 @@ export interface MoveChannelUp {
   communityId: string;
 }
 
+export interface MoveVoice {
+  communityId: string;
+  userId: string;
+  channelId: string;
+}
+
 export interface MovedRows {
   index: number;
   from: number;
@@ -3363,6 +3451,11 @@ export interface MuteCommunity {
 export interface MuteDirect {
   id: string;
   durationSeconds?: number | null;
+}
+
+export interface MuteMember {
+  communityId: string;
+  userId: string;
 }
 
 export interface MuteUpdated {
@@ -3573,6 +3666,7 @@ export interface OutlineChannel {
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
   permissionsSynced: boolean;
   forum?: Forum;
+  userLimit?: number;
   overwrites: Override[];
   memberIds: string[];
 }
@@ -3866,6 +3960,11 @@ export interface RaidSettings {
   minMemberSeconds: number;
 }
 
+export interface RaiseHand {
+  channelId: string;
+  raised: boolean;
+}
+
 export interface ReactedMessage {
   id: string;
   channelId: string | null;
@@ -3950,7 +4049,7 @@ export interface Reader {
   readAt: string;
 }
 
-export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
+export type Reason = "ACCOUNT_BANNED" | "ACCOUNT_BEING_DELETED" | "ADMIN_PERMISSION_REQUIRED" | "ALIAS_GROUP_FULL" | "ALIAS_GROUP_NAME_TAKEN" | "ALIAS_GROUP_NOT_FOUND" | "ALREADY_ANSWERED" | "ALREADY_FRIENDS" | "ALREADY_MEMBER" | "ALREADY_PINNED" | "ATTACHMENT_NOT_FOUND" | "ATTACH_NOT_ALLOWED" | "AUTOMOD_BLOCKED" | "AUTOMOD_RULE_NOT_FOUND" | "BAD_REQUEST" | "BANNED_FROM_COMMUNITY" | "BOT_NOT_FOUND" | "BOT_OFFLINE" | "CALLS_NOT_CONFIGURED" | "CATEGORY_NOT_FOUND" | "CHALLENGE_EXPIRED" | "CHANNEL_ARCHIVED" | "CHANNEL_FULL" | "CHANNEL_NAME_TAKEN" | "CHANNEL_NOT_FOUND" | "CHANNEL_NOT_PRIVATE" | "CLAIM_LINK_INVALID" | "CLIP_NOT_CONFIRMED" | "CLIP_NOT_FOUND" | "CODEC_UNSUPPORTED" | "CODE_INCORRECT" | "COMMAND_NOT_FOUND" | "COMMUNITY_NAME_TAKEN" | "COMMUNITY_NOT_FOUND" | "COMPONENT_NOT_FOUND" | "CONFLICT" | "CURRENT_SESSION_UNKNOWN" | "DEADLINE_EXCEEDED" | "DEFAULT_ROLE" | "DENIED_IN_CHANNEL" | "DISK_FULL" | "DM_BLOCKED" | "DM_GROUP_FULL" | "DM_NOT_ACCEPTED" | "DM_NOT_FOUND" | "DM_OWN_PRIVACY" | "DM_WHILE_HELD" | "DRAIN_INCOMPLETE" | "EMAIL_LINK_INVALID" | "EMAIL_NOT_CONFIGURED" | "EMAIL_OTHER_ACCOUNT" | "EMAIL_TAKEN" | "EMOJI_NAME_TAKEN" | "EMOJI_NOT_FOUND" | "EXPORT_RUNNING" | "FACTOR_SETUP_REQUIRED" | "FILE_IN_USE" | "FILE_NOT_FOUND" | "FILE_NOT_OWNED" | "FILE_REQUIRED" | "FILE_TOO_LARGE" | "FILE_TYPE_NOT_ALLOWED" | "FORBIDDEN" | "FORWARD_NOT_EDITABLE" | "FRIEND_REQUEST_NOT_ALLOWED" | "FRIEND_REQUEST_NOT_FOUND" | "FRIEND_REQUEST_SENT" | "GROUP_DM_REQUIRED" | "IMAGE_DAMAGED" | "IMAGE_TOO_LARGE" | "IMPORT_COMPLETE" | "IMPORT_NOT_FOUND" | "IMPORT_RUNNING" | "IMPORT_SOURCE_INVALID" | "IMPORT_SOURCE_UNREACHABLE" | "IMPORT_SOURCE_UNREADABLE" | "IMPORT_UPLOAD_INCOMPLETE" | "IMPORT_URL_INVALID" | "IMPORT_URL_REQUIRED" | "INTERACTION_NOT_FOUND" | "INTERNAL" | "INVITES_PAUSED" | "INVITE_DISABLED" | "INVITE_EXHAUSTED" | "INVITE_EXPIRED" | "INVITE_LIMIT_REACHED" | "INVITE_NOT_FOUND" | "INVITE_NOT_OWNED" | "LAST_ADMIN" | "LAST_LOGIN_METHOD" | "LAST_NODE" | "LAST_OWNER" | "LINK_NEEDS_OWNER" | "LOCKS_OUT" | "MALFORMED_BODY" | "MANAGED_ROLE" | "MEMBERSHIP_REQUIRED" | "MEMBER_CANNOT_JOIN" | "MEMBER_HELD" | "MEMBER_NOT_FOUND" | "MEMBER_UNVERIFIED" | "MERGE_RUNNING" | "MESSAGE_DELETED" | "MESSAGE_NOT_FOUND" | "MESSAGE_TARGET_INVALID" | "NESTED_THREAD" | "NODE_NOT_FOUND" | "NONCE_CONFLICT" | "NOTE_NOT_FOUND" | "NOTIFICATION_NOT_FOUND" | "NOT_BANNED" | "NOT_CONFIRMED" | "NOT_FORUM" | "NOT_FORWARDABLE" | "NOT_FOR_BOTS" | "NOT_FOUND" | "NOT_FRIENDS" | "NOT_IN_AUDIENCE" | "NOT_IN_CALL" | "NOT_PINNED" | "NOT_PLACEHOLDER" | "NOT_POSSIBLE_IN_DM" | "NOT_TIMED_OUT" | "NOT_VOICE_CHANNEL" | "NO_REVIEWER" | "ORIGIN_NOT_ALLOWED" | "OUTRANKED" | "OWNER_REQUIRED" | "OWN_FACTOR_MISSING" | "PARTICIPANT_NOT_FOUND" | "PASSKEY_REFUSED" | "PASSWORD_INCORRECT" | "PASSWORD_TOO_LONG" | "PAYLOAD_TOO_LARGE" | "PERMISSION_NOT_FOR_SERVER" | "PERMISSION_NOT_HELD" | "POLL_ENDED" | "POLL_NOT_EDITABLE" | "PUSH_NOT_CONFIGURED" | "QUOTE_NOT_FOUND" | "QUOTE_OTHER_CONTEXT" | "RATE_LIMITED" | "REAUTHENTICATION_REQUIRED" | "REFRESH_TOKEN_INVALID" | "REGISTRATION_CLOSED" | "REPLAY_BUSY" | "REPLAY_EMPTY" | "REPLAY_NOT_FOUND" | "REPLAY_RANGE_INVALID" | "REPLAY_SEGMENT_NOT_FOUND" | "REPLAY_START_FAILED" | "REPLAY_STOP_FAILED" | "REPORT_NOT_FOUND" | "REQUEST_ABORTED" | "RESET_LINK_INVALID" | "RETENTION_NOT_ALLOWED" | "ROLE_ALREADY_ASSIGNED" | "ROLE_IN_USE" | "ROLE_NAME_RESERVED" | "ROLE_NAME_TAKEN" | "ROLE_NOT_ASSIGNED" | "ROLE_NOT_BELOW" | "ROLE_NOT_FOUND" | "ROLE_NOT_SELF_ASSIGNABLE" | "RULES_NOT_ACCEPTED" | "SEARCH_TOO_SLOW" | "SECOND_FACTOR_REQUIRED" | "SECRET_UNREADABLE" | "SELF_ASSIGNABLE_ROLE_MODERATES" | "SERVER_BUSY" | "SESSION_NOT_FOUND" | "SETUP_DONE" | "SETUP_TOKEN_INVALID" | "SHUTTING_DOWN" | "SIGNED_URL_INVALID" | "SLOWMODE" | "SOUND_NAME_TAKEN" | "SOUND_NOT_FOUND" | "SOUND_TOO_LONG" | "SSO_ACCOUNT_EXISTS" | "SSO_ALREADY_LINKED" | "SSO_ATTEMPT_INVALID" | "SSO_DENIED" | "SSO_ISSUER_INVALID" | "SSO_ISSUER_TAKEN" | "SSO_LOGIN_NOT_FRESH" | "SSO_NOT_ALLOWED" | "SSO_NOT_LINKED" | "SSO_OTHER_ACCOUNT" | "SSO_PROVIDER_FAILED" | "SSO_PROVIDER_NEEDED" | "SSO_PROVIDER_NOT_FOUND" | "SSO_REQUIRED" | "STORAGE_NOT_SHARED" | "STORAGE_QUOTA_EXCEEDED" | "STORAGE_UNSUPPORTED" | "TAG_MODERATED" | "TAG_NOT_FOUND" | "TAG_REQUIRED" | "TARGET_IS_BOT" | "TARGET_IS_OWNER" | "TARGET_IS_PLACEHOLDER" | "TARGET_IS_SELF" | "THREAD_LOCKED" | "THUMBNAIL_NOT_FOUND" | "TIMED_OUT" | "TOKEN_REVOKED" | "TOO_MANY_ALIAS_GROUPS" | "TOO_MANY_ASSIGNED_ROLES" | "TOO_MANY_ATTACHMENTS" | "TOO_MANY_AUTOMOD_RULES" | "TOO_MANY_BOTS" | "TOO_MANY_BOTS_IN_COMMUNITY" | "TOO_MANY_CATEGORIES" | "TOO_MANY_CHANNELS" | "TOO_MANY_CODES" | "TOO_MANY_CONNECTIONS" | "TOO_MANY_DMS" | "TOO_MANY_EMAILS" | "TOO_MANY_EMOJI" | "TOO_MANY_IMPORTS" | "TOO_MANY_INVITES" | "TOO_MANY_NOTES" | "TOO_MANY_PASSKEYS" | "TOO_MANY_REACTIONS" | "TOO_MANY_REPLAYS" | "TOO_MANY_REPORTS" | "TOO_MANY_ROLES" | "TOO_MANY_SOUNDS" | "TOO_MANY_SSO_PROVIDERS" | "TOO_MANY_WEBHOOKS" | "TOO_MANY_WINDOWS" | "UNAUTHENTICATED" | "UNAVAILABLE" | "UNKNOWN" | "UNKNOWN_OPERATION" | "UNPROCESSABLE" | "UPGRADE_IN_PROGRESS" | "UPLOAD_TARGET_NOT_ALLOWED" | "USERNAME_TAKEN" | "USER_NOT_FOUND" | "VALIDATION_FAILED" | "WEBHOOK_NOT_FOUND";
 
 export interface Reauthenticate {
   password?: string;
@@ -4391,6 +4490,7 @@ export interface Sanction {
   id: string;
   action: "BAN_USER" | "UNBAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "REMOVE_TIMEOUT";
   voiceMute: boolean;
+  deafen: boolean;
   moderatorId: string | null;
   reason: string | null;
   createdAt: string;
@@ -4616,7 +4716,7 @@ export interface SetNickname {
 
 export interface SetOverrides {
   id: string;
-  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
+  preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM" | "STAGE";
   overwrites?: Override[] | null;
   keepAccess?: boolean;
 }
@@ -4629,6 +4729,12 @@ export interface SetOwnNickname {
 export interface SetPassword {
   id: string;
   password: string;
+}
+
+export interface SetSpeaker {
+  channelId: string;
+  userId: string;
+  speaker: boolean;
 }
 
 export interface SetUserBan {
@@ -4701,6 +4807,21 @@ export interface ShownNotification {
 export interface SignedURL {
   url: string;
   expiresAt: string;
+}
+
+export interface Sound {
+  id: string;
+  communityId: string;
+  name: string;
+  emoji: string | null;
+  fileId: string;
+  createdBy: string | null;
+  createdAt: string;
+}
+
+export interface SoundChanged {
+  communityId: string;
+  soundId: string;
 }
 
 export interface Span {
@@ -4782,6 +4903,7 @@ export interface StartChannel {
   preset: "NORMAL" | "READ_ONLY" | "ANNOUNCEMENT" | "MODS_ONLY" | "CUSTOM";
   permissionsSynced: boolean;
   forum?: Forum;
+  userLimit?: number;
   unread: number;
   mentions: number;
   lastReadMessageId: string | null;
@@ -4802,6 +4924,10 @@ export interface StartCommunity {
   mentions: number;
   channels: StartChannel[];
   categories: Category[];
+}
+
+export interface StartConnectionTest {
+  node?: number | null;
 }
 
 export interface StartGroup {
@@ -5033,6 +5159,11 @@ export interface UnblockUser {
   userId: string;
 }
 
+export interface UndeafenMember {
+  communityId: string;
+  userId: string;
+}
+
 export interface UnlinkSSO {
   id: string;
 }
@@ -5114,6 +5245,7 @@ export interface UpdateChannel {
   position?: number | null;
   isPrivate?: boolean | null;
   archived?: boolean | null;
+  userLimit?: number | null;
   topic?: string | null;
   messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
@@ -5219,6 +5351,13 @@ export interface UpdateRole {
   selfAssignable?: boolean | null;
 }
 
+export interface UpdateSound {
+  communityId: string;
+  soundId: string;
+  name?: string | null;
+  emoji?: string | null;
+}
+
 export interface UpdateStorageSettings {
   defaultStorageQuotaBytes?: number | null;
   maxFileSizeBytes?: number | null;
@@ -5252,6 +5391,10 @@ export interface UploadForEmoji {
 
 export interface UploadForMessage {
   messageId: string;
+}
+
+export interface UploadForSound {
+  communityId: string;
 }
 
 export interface UsableCommands {
@@ -5397,6 +5540,12 @@ export interface VoiceJoined {
   user: VoiceUser;
 }
 
+export interface VoiceMoved {
+  communityId: string;
+  channelId: string;
+  toChannelId: string | null;
+}
+
 export interface VoiceMuted {
   success: boolean;
 }
@@ -5420,6 +5569,17 @@ export interface VoiceToken {
   expiresAt: string;
 }
 
+export interface VoiceTracks {
+  isMuted?: boolean;
+  hasCamera?: boolean;
+  isStreaming?: boolean;
+}
+
+export interface VoiceTracksChanged {
+  channelId: string;
+  users: VoiceUser[];
+}
+
 export interface VoiceUser {
   id: string;
   username: string;
@@ -5428,6 +5588,11 @@ export interface VoiceUser {
   joinedAt: string;
   isDeafened: boolean;
   isServerMuted: boolean;
+  isServerDeafened?: boolean;
+  isAudience?: boolean;
+  isInvitedToSpeak?: boolean;
+  handRaisedAt?: string;
+  tracks?: VoiceTracks;
 }
 
 export interface Vote {

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-LYEEQ7MC.js";import"/assets/chunk-MLYT2C4X.js";import"/assets/chunk-YT6J7CG2.js";import"/assets/chunk-6VZDTBQS.js";import"/assets/chunk-LO657PM6.js";import"/assets/chunk-6RPUSOHH.js";import{Qf as d}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as alertUser,d as shell,c as showOnDesktop,b as soundAlert};

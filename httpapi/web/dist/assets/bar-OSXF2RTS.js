@@ -1,1 +1,0 @@
-import{a,b,c,d}from"/assets/chunk-JTUTLNAF.js";import"/assets/chunk-K5W53QJB.js";import"/assets/chunk-TKOZM4GJ.js";import"/assets/chunk-5AFZDKPE.js";import{Qf as e}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as CallBar,b as CallState,d as CallStrip,c as Clock,e as shell};

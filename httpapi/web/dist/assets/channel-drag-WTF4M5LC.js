@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-OB5UPQIN.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-Z5UPOKZC.js";import"/assets/chunk-UEYWDGE4.js";import{Qf as b}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

@@ -1,1 +1,0 @@
-import{Rf as a,Sf as t}from"/assets/chunk-NACB77J4.js";var{managing:m}=await(t==="de"?import("/assets/managing-AUS7YW3O.js"):import("/assets/managing-H2R3XSAC.js")),o={...a.manage,...m};export{o as a};

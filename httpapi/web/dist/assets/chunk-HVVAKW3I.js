@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-TMAJ2U4L.js";import{b as t}from"/assets/chunk-Q5V2HL4R.js";import{a as n}from"/assets/chunk-RUGAHBZO.js";import{Ca as e}from"/assets/chunk-NACB77J4.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,2 +1,0 @@
-import{b as m,e as n}from"/assets/chunk-Z5UPOKZC.js";import{Ca as r,Ga as t,Rf as p,b as u,uc as e,vd as c}from"/assets/chunk-NACB77J4.js";var a=[["path",{d:"M12 5v14"}],["path",{d:"m19 12-7 7-7-7"}]];var f=[["path",{d:"m5 12 7-7 7 7"}],["path",{d:"M12 19V5"}]];function g({item:o}){let s=c(o.communityId);return r(u,{children:[m(o,-1,s)&&r(e,{icon:f,onClick:()=>n(o,-1,t),children:p.manage.moveUp}),m(o,1,s)&&r(e,{icon:a,onClick:()=>n(o,1,t),children:p.manage.moveDown})]})}export{g as a};
-/*! For license information please see /assets/chunk-IU6UCCJH.js.LEGAL.txt */

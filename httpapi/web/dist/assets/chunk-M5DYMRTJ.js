@@ -1,1 +1,0 @@
-import{a as t}from"/assets/chunk-E6NLOBO7.js";import{Ca as e,Rf as i}from"/assets/chunk-NACB77J4.js";var a=l=>e(t,{name:"email",inputMode:"email",autocomplete:"email",autocapitalize:"none",spellcheck:!1,pattern:".+@.+",title:i.form.email,required:!0,...l});export{a};

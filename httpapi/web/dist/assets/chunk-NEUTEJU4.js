@@ -1,1 +1,0 @@
-import{L as p}from"/assets/chunk-NACB77J4.js";async function s(r,o,t){let e=new FormData;return e.append("file",r,`picture.${r.type.split("/")[1]}`),e.append("resourceType",o),e.append("resourceId",t),(await p("POST","/api/file-upload",e)).id}export{s as a};

@@ -1,1 +1,0 @@
-import{$ as s,L as i}from"/assets/chunk-NACB77J4.js";async function a(o,t){let r=await o().catch(async e=>{let n=e.details?.secondStep;if(!n)throw e;return(await import("/assets/second-step-4XYECKZ4.js")).askForSecondFactor(n)});await s(r,t)}var c=(o,t,r)=>a(()=>i("POST","/api/auth/login",{username:o,password:t}),r);export{a,c as b};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-ZDX2FRH2.js";import"/assets/chunk-5XB5CZMD.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-TMAJ2U4L.js";import"/assets/chunk-RUGAHBZO.js";import"/assets/chunk-7NULX6T5.js";import{Qf as d}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

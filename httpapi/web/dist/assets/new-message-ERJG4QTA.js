@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-RS634TKV.js";import"/assets/chunk-I4NUADMM.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-PUW6Q2CB.js";import"/assets/chunk-N2MKW6WI.js";import"/assets/chunk-E6NLOBO7.js";import{Qf as c}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-5XBVX2OG.js";import"/assets/chunk-X7747E4G.js";import"/assets/chunk-2IZ7CANT.js";import"/assets/chunk-TMAJ2U4L.js";import"/assets/chunk-E6NLOBO7.js";import{Qf as b}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-ZV4EZFUU.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-DZKBWW3K.js";import{Qf as b}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

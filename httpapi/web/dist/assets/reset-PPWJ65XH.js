@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-2ZVFDZ6M.js";import"/assets/chunk-V3TPH35Z.js";import"/assets/chunk-3S3B4WRL.js";import"/assets/chunk-MDKJDTJF.js";import"/assets/chunk-TMAJ2U4L.js";import"/assets/chunk-G4THRMBR.js";import"/assets/chunk-E6NLOBO7.js";import{Qf as b}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-MGLHCJ3P.js";import"/assets/chunk-QOR5WXOL.js";import"/assets/chunk-MOMU6DUP.js";import"/assets/chunk-Q5V2HL4R.js";import"/assets/chunk-RUGAHBZO.js";import"/assets/chunk-7NULX6T5.js";import"/assets/chunk-6XIOMXTR.js";import{Qf as c}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

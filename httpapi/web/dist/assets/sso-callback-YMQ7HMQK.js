@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-H45267MK.js";import"/assets/chunk-T3UV6QHZ.js";import"/assets/chunk-FGOTYVXP.js";import"/assets/chunk-3S3B4WRL.js";import{Qf as b}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{Ca as o,Ld as r,Md as n,Qf as i}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";function s({name:p,spans:a,onClose:e}){return o(n,{title:`#${p}`,onClose:e,children:o(r,{spans:a})})}export{s as default,i as shell};

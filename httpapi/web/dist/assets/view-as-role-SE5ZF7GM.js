@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-7JQEVITN.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-OQDMPZ3V.js";import"/assets/chunk-AVJ3THWE.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-E6NLOBO7.js";import{Qf as d}from"/assets/chunk-NACB77J4.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
