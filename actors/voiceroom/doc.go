@@ -30,7 +30,7 @@
 //   - 10 s after an outage of the media server, so that its participants can reconnect (Config.ReconnectTime).
 //   - 20 s if the media server does not answer at all (Config.OutageTolerance).
 //   - None if the user's client said that the user left. If the media server still lists the connection after 5 s,
-//     another browser tab uses it, and the user is shown again (Config.LeaveTime).
+//     another browser tab uses it, and the user is shown again (Config.LeaveTime). This works once per connection.
 //
 // # Rights
 //

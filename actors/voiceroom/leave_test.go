@@ -26,6 +26,25 @@ func TestUserSaysThatTheyLeave(t *testing.T) {
 	w.wantUsers()
 }
 
+func TestRepeatedLeaveHidesNobody(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Hour})
+	a := w.participant(alice, "PA_1", 1)
+	w.setParticipants(a)
+	w.reconcile()
+	w.wantEvent("voiceChannelUserJoined")
+	w.ask(&protocol.VoiceHint{User: alice, HasLeft: true})
+	w.wantEvent("voiceChannelUserLeft")
+	w.ask(&protocol.VoiceHint{User: alice})
+	w.wantEvent("voiceChannelUserJoined")
+
+	w.ask(&protocol.VoiceHint{User: alice, HasLeft: true})
+	w.setParticipants(a, w.participant(bob, "PA_2", 2))
+	w.reconcile()
+	w.wantEvent("voiceChannelUserJoined") // bob; no event says that alice left
+	w.wantUsers(alice, bob)
+}
+
 // TestAnotherTabLeaves checks that a user who leaves in one tab but stays in another is shown again.
 func TestAnotherTabLeaves(t *testing.T) {
 	t.Parallel()

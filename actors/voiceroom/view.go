@@ -72,6 +72,7 @@ func (s *State) applyResult(t turn.Turn, completed *reconciliation) []protocol.V
 	// the media server still mutes its user, and the timeout triggers another reconciliation, which unmutes the user.
 	maps.DeleteFunc(s.timeouts, func(_ protocol.UserID, until protocol.Instant) bool { return until <= completed.startedAt })
 	maps.DeleteFunc(s.leaving, func(_ string, until protocol.Instant) bool { return until <= completed.startedAt })
+	maps.DeleteFunc(s.hiddenOnce, func(u protocol.UserID, sid string) bool { return s.connections[u] != sid })
 	maps.DeleteFunc(s.deafened, func(u protocol.UserID, d deafening) bool {
 		_, connected := s.connections[u]
 		return !connected && elapsed(t.Now, d.at) > deafenedLifetime

@@ -92,9 +92,13 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 		if _, claimed := s.claims[hint.User]; !connected && !claimed { // the user was not in the call
 			return turn.Outcome{}, nil
 		}
-		s.markLeaving(t, hint.User) // hides the user for Config.LeaveTime
-		if hint.Await {
+		if isByModerator := hint.Await; isByModerator {
+			s.markLeaving(t, hint.User)
 			return s.enforceNow(t), nil
+		}
+		if s.hiddenOnce[hint.User] != sid || s.isUnconfirmed(hint.User) { // repeating it must not let a user listen unseen
+			s.markLeaving(t, hint.User)
+			s.hiddenOnce[hint.User] = sid
 		}
 		return s.reconcile(t), nil
 	}

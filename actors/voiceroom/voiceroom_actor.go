@@ -78,6 +78,7 @@ type State struct {
 	users       []protocol.VoiceUser                 // in the call, as last published
 	connections map[protocol.UserID]string           // each user's SID; the user's id stands in for an unknown SID
 	leaving     map[string]protocol.Instant          // by SID: until when to ignore the connection of a user who left
+	hiddenOnce  map[protocol.UserID]string           // the SID of the connection that a user's own hint has hidden
 	deafened    map[protocol.UserID]deafening        // whether each user has turned off the sound of the call
 	muted       map[protocol.UserID]bool             // users who are muted until this call ends
 	timeouts    map[protocol.UserID]protocol.Instant // see persistence.VoiceProfile.SilencedUntil
@@ -140,7 +141,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		cfg: cfg, db: env.DB, ask: env.Node.Ask, hasOlderNodes: func() bool { return env.Node.View().HasOlderRelease() },
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
-		seats: map[protocol.UserID]protocol.Instant{},
+		seats: map[protocol.UserID]protocol.Instant{}, hiddenOnce: map[protocol.UserID]string{},
 	}
 	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {
