@@ -139,23 +139,18 @@ func TestHints(t *testing.T) {
 	w.wantEvent("voiceChannelUserJoined")
 	w.setParticipants(w.participant(alice, "PA_1", 1))
 	const many = 200
-	for range many { // of a user who is shown
-		w.ask(&protocol.VoiceHint{User: alice})
-	}
-	if n := len(w.listed); n != 0 {
-		t.Errorf("%d reconciliations for a user who is shown", n)
-	}
 	for range many {
 		w.ask(&protocol.VoiceHint{User: bob, HasLeft: true})
 	}
 	if n := len(w.listed); n != 0 {
 		t.Errorf("%d reconciliations for a user who leaves but is not in the call", n)
 	}
-	for range many { // of a user who is not
+	for range many {
+		w.ask(&protocol.VoiceHint{User: alice}) // shown, so only the tracks are checked (TestTracks)
 		w.ask(&protocol.VoiceHint{User: bob})
 	}
 	if n := len(w.listed); n >= many {
-		t.Errorf("%d reconciliations for %d hints", n, many)
+		t.Errorf("%d requests to the media server for %d hints of each user", n, many)
 	}
 	w.awaitReconciliation()
 	w.ask(&protocol.VoiceHint{User: bob, HasLeft: true}) // of a user who was never shown
