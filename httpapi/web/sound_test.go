@@ -89,12 +89,14 @@ func TestSoundboard(t *testing.T) {
 	for _, p := range []*webtest.Person{bea, oskar} {
 		p.Until(`globalThis.heardStart && !!elementWith(1500)`)
 	}
+	const showsSpeaker = `!!document.querySelector("figure[class*=speaks]")`
+	bea.Until(showsSpeaker)
 	oskar.Screenshot("soundboard-phone")
 	oskar.Click("Stop sound")
 	if !webtest.Eval[bool](oskar, `!document.querySelector("dialog [aria-pressed=true]")`) {
 		t.Error("the sound is still playing")
 	}
-	bea.Until(`!elementWith(1500)`)
+	bea.Until(`!elementWith(1500) && !` + showsSpeaker)
 
 	bea.Click("Soundboard")
 	setField(bea, "Soundboard volume", "50")

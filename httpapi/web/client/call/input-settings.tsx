@@ -63,6 +63,7 @@ function MicrophoneTest() {
 function hearYourself(onFailure: () => void) {
   isTesting.value = true;
   const input = openInput((reason) => {
+    void input.setRunning(false); // or an update that is waiting would ask for the microphone again
     toast(explainDevice(reason, deviceText.noMicrophone), "error");
     onFailure();
   });

@@ -27,6 +27,7 @@ import { setAmplifierOutput, setVolumeOf } from "./loudness";
 import { publishMicrophone } from "./microphone";
 import { changePreference, preference, volumeOf } from "./preference";
 import { followStreamQuality, screenOf, toggleScreenOf } from "./screen";
+import { watchSoundPlayers } from "./soundboard-activity";
 import { connectSoundboard } from "./soundboard-player";
 import { keepSubscribed } from "./subscription";
 import { playCue } from "./tone";
@@ -182,8 +183,9 @@ function watchRoom(room: Room, where: Conversation) {
     const speakers = room.activeSpeakers.filter(
       (speaker) => speaker.isLocal || room.remoteParticipants.has(speaker.identity),
     );
-    speaking.value = new Set(speakers.map(({ identity }) => identity));
+    speaking.value = new Set([...speakers.map(({ identity }) => identity), ...soundPlayers]);
   };
+  const soundPlayers = watchSoundPlayers(room, () => currentRoom === room && updateSpeaking());
   room.on(RoomEvent.ActiveSpeakersChanged, updateSpeaking);
   room.on(RoomEvent.ParticipantDisconnected, updateSpeaking);
   room.on(RoomEvent.AudioPlaybackStatusChanged, () => {

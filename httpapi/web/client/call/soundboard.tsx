@@ -58,7 +58,7 @@ export default function Soundboard({ communityId, onClose }: { communityId: stri
         ))}
       </div>
       <p class={css.actions}>
-        <Button icon={Square} disabled={!playing.value} onClick={stopSound}>
+        <Button icon={Square} aria-disabled={!playing.value} onClick={stopSound}>
           {soundTexts.stop}
         </Button>
         {mayAdd && (

@@ -1,9 +1,12 @@
 import { nameWithTime } from "../attachment/file-type";
 import { createMp3Encoder, mp3Type } from "../attachment/mp3";
 import { describeSound, peaksOf } from "../attachment/wave";
+import { capture, explainDevice } from "../call/capture";
+import { preference } from "../call/preference";
 import { toast } from "../parts/toast";
-import { addWorklet, mediaDevices } from "../state/secure";
+import { addWorklet } from "../state/secure";
 import { text } from "../text";
+import { deviceText } from "../text/devices";
 import type { Memo } from "../wire/types";
 import captureUrl from "./capture.worklet.js";
 
@@ -22,14 +25,17 @@ export interface Recorded {
  * if nothing was recorded, or if the reason to stop is "discard".
  */
 export async function record(stop: AbortSignal, onProgress: (seconds: number) => void): Promise<Recorded | undefined> {
-  const microphone = await mediaDevices?.getUserMedia({ audio: true }).catch(() => undefined);
-  if (!microphone) return void toast(text.message.noMicrophone, "error");
+  const microphone = await capture("audio", preference.value.audioinput).catch(
+    (reason) => void toast(explainDevice(reason, deviceText.noMicrophone), "error"),
+  );
+  if (!microphone) return undefined;
+  if (microphone.isFallback) toast(deviceText.usingDefault);
   const context = new AudioContext(); // after the microphone, which permits it to start, and can change the rate on iOS
   context.resume().catch(() => undefined); // Safari may create it suspended; this fails if it closes first
   try {
-    return await encode(context.createMediaStreamSource(microphone), stop, onProgress);
+    return await encode(context.createMediaStreamSource(new MediaStream([microphone.track])), stop, onProgress);
   } finally {
-    for (const track of microphone.getTracks()) track.stop();
+    microphone.track.stop();
     void context.close();
   }
 }
@@ -40,8 +46,8 @@ async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onP
   const [encoder] = await Promise.all([createMp3Encoder(), addWorklet(context, captureUrl)]);
   if (stop.aborted) return undefined;
   encoder.configure({ ...format, sampleRate: context.sampleRate });
-  const capture = new AudioWorkletNode(context, "capture", { channelCount: 1, channelCountMode: "explicit" });
-  source.connect(capture).connect(context.destination); // its output is silent, but keeps it running
+  const tap = new AudioWorkletNode(context, "capture", { channelCount: 1, channelCountMode: "explicit" });
+  source.connect(tap).connect(context.destination); // its output is silent, but keeps it running
 
   const frames: BlobPart[] = [];
   const peaks: number[] = [];
@@ -50,7 +56,7 @@ async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onP
   await new Promise<unknown>((end) => {
     stop.addEventListener("abort", end);
     mediaStream.getTracks()[0]?.addEventListener("ended", end);
-    capture.port.onmessage = ({ data: samples }: MessageEvent<Float32Array>) => {
+    tap.port.onmessage = ({ data: samples }: MessageEvent<Float32Array>) => {
       frames.push(encoder.encode([samples]).slice()); // the encoder reuses its buffer
       peaks.push(...peaksOf(samples, 1));
       seconds += samples.length / context.sampleRate;
@@ -58,9 +64,9 @@ async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onP
       if (seconds >= maxSeconds) end(undefined);
     };
   });
-  capture.port.onmessage = null;
+  tap.port.onmessage = null;
   if (stop.reason === "discard") return undefined;
-  if (seconds === 0) return void toast(text.message.noMicrophone, "error");
+  if (seconds === 0) return void toast(deviceText.noMicrophone, "error");
   const file = new File([...frames, encoder.finalize().slice()], nameWithTime(text.message.memo, "mp3"), {
     type: mp3Type,
   });

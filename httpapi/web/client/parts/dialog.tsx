@@ -22,7 +22,7 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
     element?.showModal();
     // Without this, the browser would focus the close button.
     const firstField = element?.querySelector<HTMLElement>(
-      "[autofocus], input:not([type=radio], [type=checkbox]), textarea",
+      "[autofocus], input:not([type=radio], [type=checkbox], [type=range]), textarea",
     );
     (firstField ?? element)?.focus();
   }, []);

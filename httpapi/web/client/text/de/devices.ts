@@ -41,7 +41,7 @@ export const devices: typeof english = {
   mouseButton: (n) => `Maustaste ${n}`,
   releaseDelay: "Nachlaufzeit",
   releaseDelayHint: "So lange bleibt dein Mikrofon nach dem Loslassen an.",
-  threshold: "Eingangsempfindlichkeit",
+  threshold: "Empfindlichkeit",
   thresholdHint: "Was unter der Marke im Eingangspegel bleibt, wird nicht gesendet.",
   noThresholdHint: "Alles wird gesendet.",
   suppression: "Geräuschunterdrückung",

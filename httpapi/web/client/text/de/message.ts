@@ -66,7 +66,6 @@ export const message: Texts["message"] = {
   discardMemo: "Aufnahme verwerfen",
   memoNeedsHttps:
     "Aufnahmen brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
-  noMicrophone: "Der Browser gibt kein Mikrofon frei.",
 };
 
 const left = (seconds: number) => {

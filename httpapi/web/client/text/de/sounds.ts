@@ -6,7 +6,8 @@ export const soundTexts: typeof english = {
   orDrop: "oder Audiodateien hierher ziehen",
   hint: "MP3, WAV, M4A, Ogg, FLAC oder ein Video, bis 25 MB. Von jeder Datei kannst du bis zu 30 Sekunden behalten.",
   problems: {
-    noAudio: (file) => `${file} lässt sich nicht als Audio lesen. Speichere die Datei als MP3 oder WAV.`,
+    noAudio: (file) =>
+      `${file} lässt sich nicht als Audio lesen. Prüf, ob sich die Datei abspielen lässt, oder wandle sie in MP3 um.`,
     tooLarge: (file) => `${file} ist größer als 25 MB. Kürze die Datei und versuche es erneut.`,
   },
   reading: (file) => `${file} wird gelesen…`,

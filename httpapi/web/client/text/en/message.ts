@@ -65,7 +65,6 @@ export const message = {
   finishMemo: "Finish recording",
   discardMemo: "Discard recording",
   memoNeedsHttps: "Recording needs HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
-  noMicrophone: "Couldn't access your microphone.",
 };
 
 const left = (seconds: number) => {

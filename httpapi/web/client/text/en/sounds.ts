@@ -4,7 +4,7 @@ export const soundTexts = {
   orDrop: "or drop audio files here",
   hint: "MP3, WAV, M4A, Ogg, FLAC or a video, up to 25 MB. You can keep up to 30 seconds of each file.",
   problems: {
-    noAudio: (file: string) => `Couldn't read ${file} as audio. Save it as MP3 or WAV and try again.`,
+    noAudio: (file: string) => `Couldn't read ${file} as audio. Check that it plays, or convert it to MP3.`,
     tooLarge: (file: string) => `${file} is larger than 25 MB. Shorten it and try again.`,
   },
   reading: (file: string) => `Reading ${file}…`,
