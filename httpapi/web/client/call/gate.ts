@@ -1,8 +1,8 @@
 import { effect, signal } from "@preact/signals";
 import { loadCode } from "../parts/code";
+import { preference } from "../state/call-preference";
 import { addWorklet } from "../state/secure";
 import workletUrl from "./gate.worklet.js";
-import { preference } from "./preference";
 import { isTalking, listenForTalkKey } from "./push-to-talk";
 
 /** How loud the microphone is after noise suppression, from 0 to 100, and whether the gate lets it through. */

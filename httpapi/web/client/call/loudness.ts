@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { type RemoteAudioTrack, type RemoteParticipant, Track } from "livekit-client";
-import { preference } from "./preference";
+import { preference } from "../state/call-preference";
 
 const { ScreenShareAudio, Unknown: Soundboard } = Track.Source;
 

@@ -2,8 +2,8 @@ import { computed } from "@preact/signals";
 import { LocalAudioTrack, type Room, Track } from "livekit-client";
 import { toast } from "../parts/toast";
 import { muted, silenced } from "../state/call";
+import { explainDevice } from "../state/capture";
 import { callText } from "../text/calling";
-import { explainDevice } from "./capture";
 import { type Input, isTesting, openInput } from "./input";
 
 const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value);

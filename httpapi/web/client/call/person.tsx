@@ -5,6 +5,7 @@ import { Menu, MenuItem } from "../parts/menu";
 import { Range } from "../parts/range";
 import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
+import { setVolume, volumeOf } from "../state/call-preference";
 import { channelsIn } from "../state/channel";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
@@ -19,7 +20,6 @@ import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import { channelOfCall } from "./moderated";
 import * as css from "./person.module.css";
-import { setVolume, volumeOf } from "./preference";
 
 interface Props {
   user: User;

@@ -1,10 +1,10 @@
 import { computed, effect, signal } from "@preact/signals";
 import { toast } from "../parts/toast";
+import { preference, suppression } from "../state/call-preference";
+import { capture } from "../state/capture";
 import { mediaDevices } from "../state/secure";
 import { deviceText } from "../text/devices";
-import { capture } from "./capture";
 import { createGate, mono } from "./gate";
-import { preference, suppression } from "./preference";
 
 /** Whether a microphone feeds the pipeline. */
 export const isCapturing = signal(false);

@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
+import { preference } from "../state/call-preference";
 import { textFields } from "../state/key";
-import { preference } from "./preference";
 
 /** Whether the key or button for push to talk is down, or its release delay is running. */
 export const isTalking = signal(false);

@@ -1,7 +1,7 @@
 import { Gamepad2, Type } from "lucide";
 import { Menu, MenuItem } from "../parts/menu";
+import { changePreference, preference } from "../state/call-preference";
 import { callText } from "../text/calling";
-import { changePreference, preference } from "./preference";
 
 export const qualityIcons = { smooth: Gamepad2, sharp: Type };
 

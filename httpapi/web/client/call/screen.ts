@@ -9,8 +9,8 @@ import {
 } from "livekit-client";
 import { toast } from "../parts/toast";
 import { silenced } from "../state/call";
+import { preference } from "../state/call-preference";
 import { callText } from "../text/calling";
-import { preference } from "./preference";
 
 const { ScreenShare, ScreenShareAudio } = Track.Source;
 

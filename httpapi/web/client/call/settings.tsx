@@ -2,11 +2,11 @@ import { Dialog } from "../parts/dialog";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { Heading } from "../settings/heading";
+import { changePreference, preference } from "../state/call-preference";
 import { deviceText } from "../text/devices";
 import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
 import { InputSettings } from "./input-settings";
-import { changePreference, preference } from "./preference";
 import { SoundboardVolume } from "./soundboard-volume";
 
 /** The user's settings for calls in this browser. They apply to the current call and the next ones. */

@@ -1,7 +1,7 @@
 import { Range } from "../parts/range";
 import { Row } from "../parts/rows";
+import { changePreference, preference } from "../state/call-preference";
 import { soundTexts } from "../text/sounds";
-import { changePreference, preference } from "./preference";
 
 export const SoundboardVolume = () => (
   <Row title={soundTexts.volume} hint={soundTexts.volumeHint}>

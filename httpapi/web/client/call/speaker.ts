@@ -1,4 +1,4 @@
-import { preference } from "./preference";
+import { preference } from "../state/call-preference";
 
 /** Whether pages can choose the speaker. On most phones, only the system can. */
 export const canChooseSpeaker = "setSinkId" in HTMLMediaElement.prototype;

@@ -2,9 +2,9 @@ import { Mic } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { muted, silenced } from "../state/call";
+import { preference } from "../state/call-preference";
 import { onKeys } from "../state/key";
 import { deviceText } from "../text/devices";
-import { preference } from "./preference";
 import { isTalking, press, release } from "./push-to-talk";
 import * as css from "./talk-button.module.css";
 

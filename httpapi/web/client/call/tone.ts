@@ -1,5 +1,5 @@
+import { preference } from "../state/call-preference";
 import type { Cue } from "./cue";
-import { preference } from "./preference";
 import { playOnSpeaker } from "./speaker";
 
 /** The notes of each sound, in Hz. They rise when something starts, and fall when it ends. */

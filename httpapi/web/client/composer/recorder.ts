@@ -1,9 +1,9 @@
 import { nameWithTime } from "../attachment/file-type";
 import { createMp3Encoder, mp3Type } from "../attachment/mp3";
 import { describeSound, peaksOf } from "../attachment/wave";
-import { capture, explainDevice } from "../call/capture";
-import { preference } from "../call/preference";
 import { toast } from "../parts/toast";
+import { preference } from "../state/call-preference";
+import { capture, explainDevice } from "../state/capture";
 import { addWorklet } from "../state/secure";
 import { text } from "../text";
 import { deviceText } from "../text/devices";

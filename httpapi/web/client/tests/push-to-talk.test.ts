@@ -1,8 +1,8 @@
 import "./browser";
 import assert from "node:assert/strict";
 import { mock, test } from "node:test";
-import { changePreference } from "../call/preference";
 import { isTalking, listenForTalkKey } from "../call/push-to-talk";
+import { changePreference } from "../state/call-preference";
 
 const listeners = new Map<string, (event: object) => void>();
 Object.assign(globalThis, { addEventListener: listeners.set.bind(listeners) });

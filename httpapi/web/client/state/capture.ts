@@ -1,5 +1,5 @@
-import { mediaDevices } from "../state/secure";
 import { callText } from "../text/calling";
+import { mediaDevices } from "./secure";
 
 /** Opens a microphone or camera. If the chosen device is unplugged or busy, it opens the system's default. */
 export async function capture(kind: "audio" | "video", id: string | undefined, wishes: MediaTrackConstraints = {}) {
