@@ -93,7 +93,7 @@ func TestSoundboard(t *testing.T) {
 	bea.Until(showsSpeaker)
 	oskar.Screenshot("soundboard-phone")
 	oskar.Click("Stop sound")
-	if !webtest.Eval[bool](oskar, `!document.querySelector("dialog [aria-pressed=true]")`) {
+	if !webtest.Eval[bool](oskar, `!document.querySelector("dialog:modal [aria-pressed=true]")`) {
 		t.Error("the sound is still playing")
 	}
 	bea.Until(`!elementWith(1500) && !` + showsSpeaker)
