@@ -49,7 +49,13 @@ func (r *reconciliation) announceCall(ctx context.Context) error {
 func (r *reconciliation) resumesCall() bool {
 	m := &r.room.callMessage
 	isBack := func(user protocol.UserID) bool { return indexOf(r.users, user) >= 0 }
-	return slices.ContainsFunc(m.Users, isBack) && elapsed(r.startedAt, m.EmptySince) < resumeTime
+	isSameCall := slices.ContainsFunc(m.Users, isBack) || slices.ContainsFunc(r.users, r.keptConnection)
+	return isSameCall && elapsed(r.startedAt, m.EmptySince) < resumeTime
+}
+
+// keptConnection reports whether a user still has their previous connection. On a slow device it outlasts hanging up.
+func (r *reconciliation) keptConnection(u protocol.VoiceUser) bool {
+	return !r.noParticipants && r.connections[u.ID] == r.room.connections[u.ID]
 }
 
 func (r *reconciliation) announceEnd(ctx context.Context) error {

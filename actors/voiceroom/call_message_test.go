@@ -13,7 +13,7 @@ import (
 // TestCallKeepsItsMessage follows a call from a restart after a long outage, over a lost connection, to the next call.
 func TestCallKeepsItsMessage(t *testing.T) {
 	t.Parallel()
-	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, ReconnectTime: time.Millisecond})
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour, LeaveTime: time.Hour, ReconnectTime: time.Millisecond})
 	room := protocol.ChannelID{7}
 	stored := persistence.CallMessage{
 		ID: protocol.MessageID{1}, IsPosted: true, Users: []protocol.UserID{alice}, SeenAt: protocol.InstantOf(time.Now().Add(-24 * time.Hour)),
@@ -43,6 +43,11 @@ func TestCallKeepsItsMessage(t *testing.T) {
 	}{
 		{name: "restart", do: func() { w.askIn(room, &protocol.AskVoice{}) }, hasEnded: true},
 		{name: "back after the restart", do: func() { connect("a") }},
+		{name: "hung up slowly", do: func() { disconnect(true) }, hasEnded: true},
+		{name: "still connected", do: func() {
+			w.askIn(room, &protocol.VoiceHint{User: alice})
+			w.wantEvent("dmVoiceCallStarted")
+		}},
 		{name: "connection lost", do: func() { disconnect(false) }, hasEnded: true},
 		{name: "reconnected", do: func() { connect("b") }},
 		{name: "hung up", do: func() { disconnect(true) }, hasEnded: true},
