@@ -89,6 +89,19 @@ func TestCall(t *testing.T) {
 	oskar.Press("Escape")
 	bea.See("oskar is speaking")
 
+	// Another tab mutes and unmutes.
+	oskar.Until(`localStorage.muted = "yes", dispatchEvent(new StorageEvent("storage", { key: "muted" }))`)
+	bea.SeeNot("oskar is speaking")
+	oskar.Until(`localStorage.muted = "no", dispatchEvent(new StorageEvent("storage", { key: "muted" }))`)
+	bea.See("oskar is speaking")
+
+	bea.Click("general")
+	bea.Click("Voice message")
+	oskar.SeeNot("bea is speaking")
+	bea.Click("Finish recording")
+	oskar.See("bea is speaking")
+	bea.Click("voice-chat")
+
 	bea.Click("Options for oskar")
 	setField(bea, "oskar's volume", "50")
 	bea.Until(`voice.muted && Math.abs(gain.value - 0.5) < 0.01`)

@@ -1,5 +1,6 @@
 import { type Participant, type Room, Track } from "livekit-client";
 import { type Caller, callers, muted, silenced, type VideoTrack } from "../state/call";
+import { recordings } from "../state/capture";
 
 const { Camera, ScreenShare } = Track.Source;
 
@@ -15,7 +16,7 @@ export function updateCallers(room: Room) {
 const callerOf = (participant: Participant): Caller => ({
   id: participant.identity,
   // The user's own microphone takes a moment to start, so his choice counts instead of its state.
-  muted: participant.isLocal ? muted.value || silenced.value : !participant.isMicrophoneEnabled,
+  muted: participant.isLocal ? muted.value || silenced.value || recordings.value > 0 : !participant.isMicrophoneEnabled,
   camera: participant.isCameraEnabled ? videoOf(participant, Camera) : undefined,
   sharing: !!participant.getTrackPublication(ScreenShare),
   screen: videoOf(participant, ScreenShare),

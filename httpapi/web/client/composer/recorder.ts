@@ -3,7 +3,7 @@ import { createMp3Encoder, mp3Type } from "../attachment/mp3";
 import { describeSound, peaksOf } from "../attachment/wave";
 import { toast } from "../parts/toast";
 import { preference } from "../state/call-preference";
-import { capture, explainDevice } from "../state/capture";
+import { capture, explainDevice, recordings } from "../state/capture";
 import { addWorklet } from "../state/secure";
 import { text } from "../text";
 import { deviceText } from "../text/devices";
@@ -32,11 +32,13 @@ export async function record(stop: AbortSignal, onProgress: (seconds: number) =>
   if (microphone.isFallback) toast(deviceText.usingDefault);
   const context = new AudioContext(); // after the microphone, which permits it to start, and can change the rate on iOS
   context.resume().catch(() => undefined); // Safari may create it suspended; this fails if it closes first
+  recordings.value++;
   try {
     return await encode(context.createMediaStreamSource(new MediaStream([microphone.track])), stop, onProgress);
   } finally {
     microphone.track.stop();
     void context.close();
+    recordings.value--;
   }
 }
 

@@ -1,5 +1,9 @@
+import { signal } from "@preact/signals";
 import { callText } from "../text/calling";
 import { mediaDevices } from "./secure";
+
+/** How many voice messages are being recorded. They are meant for other people, so a call must not hear them. */
+export const recordings = signal(0);
 
 /** Opens a microphone or camera. If the chosen device is unplugged or busy, it opens the system's default. */
 export async function capture(kind: "audio" | "video", id: string | undefined, wishes: MediaTrackConstraints = {}) {
