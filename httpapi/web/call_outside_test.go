@@ -47,6 +47,7 @@ func TestCallFromOutside(t *testing.T) {
 
 	bea.Click("Hide chat")
 	bea.SeeNot("Anyone around?")
+	bea.Until(`document.activeElement.matches("main h1")`)
 	oskar.Say("Call me")
 	bea.Click("Show chat, ")
 	bea.See("Call me")
@@ -85,4 +86,12 @@ func TestCallFromOutside(t *testing.T) {
 	bea.See("Call ended after")
 	bea.Until(`document.querySelectorAll("main [data-message]").length === 2`)
 	bea.Screenshot("call-lines")
+
+	// A call that fails returns to the DM only after the user has read why.
+	bea.Until(blockSignaling)
+	bea.Click("Call")
+	bea.See("blocking the call's WebSocket connection")
+	bea.Until(`location.pathname === "/call"`)
+	bea.Press("Escape")
+	bea.See("Call ended after")
 }

@@ -11,6 +11,7 @@ import { lacks } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
+import { explainFacts } from "../text/failure";
 import type { Channel } from "../wire/types";
 import * as css from "./channel.module.css";
 import { join } from "./join";
@@ -20,6 +21,8 @@ const People = lazily(() => import("./people").then((part) => part.CallPeople));
 /** The localStorage entry that exists while the user wants to see calls without their chat. */
 export const hidesChat = "hidesCallChat";
 
+const isFull = ({ id, userLimit }: Channel) => userLimit && peopleInCall({ kind: "channel", id }).length >= userLimit;
+
 /** Joins the call of a voice channel, or shows the call if the user is in it. */
 export function enterChannel(channel: Channel) {
   const { id, communityId } = channel;
@@ -27,6 +30,9 @@ export function enterChannel(channel: Channel) {
     panel.value = undefined;
     go(wide.value && !recall(hidesChat) && !lacks("READ_MESSAGE", channel) ? pathOf.channel(communityId, id) : "/call");
   } else if (lacks("JOIN_CHANNEL", channel)) toast(text.trouble.noPermissionToJoin);
+  // The server would refuse only after the user has left their current call.
+  else if (call.value && isFull(channel) && lacks("MUTE_PARTICIPANT", channel))
+    toast(explainFacts({ code: "forbidden", errorCode: "CHANNEL_FULL" }));
   else join({ kind: "channel", id }, { communityId }).catch(toastFailure);
 }
 

@@ -19,7 +19,11 @@ joinFailure.subscribe((failure) => {
   if (!failure) return;
   const { attempt, reason } = failure;
   if (reason instanceof ConnectFailure) reportToOperator(attempt, reason);
-  prompt(({ onClose }) => <JoinFailure failed={attempt} reason={reason} onClose={onClose} />).catch(toastFailure);
+  prompt(({ onClose }) => <JoinFailure failed={attempt} reason={reason} onClose={onClose} />)
+    .catch(toastFailure)
+    .finally(() => {
+      if (joinFailure.value === failure) joinFailure.value = undefined;
+    });
 });
 
 function explainJoinFailure(reason: unknown) {

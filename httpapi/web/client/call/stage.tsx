@@ -5,7 +5,7 @@ import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { Later } from "../parts/later";
-import { type Call, type Caller, call, callers, soundBlocked } from "../state/call";
+import { type Call, type Caller, call, callers, joinFailure, soundBlocked } from "../state/call";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
@@ -28,13 +28,18 @@ import { watched } from "./watching";
 export default function Stage() {
   const current = call.value;
   useLeavePage(current);
+  const heading = useRef<HTMLHeadingElement>(null);
+  // The button that opened this page may be gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) heading.current?.focus();
+  }, []);
   if (!current) return <NoCall />;
   if (cutting.value) return <Later key="cut" load={() => import("./cut")} />;
   const group = current.where.kind === "group";
   return (
     <>
       <header class={css.head}>
-        <h1>
+        <h1 ref={heading} tabIndex={-1}>
           <Icon of={group ? Phone : Volume2} />
           <span>{placeName(current)}</span>
         </h1>
@@ -101,13 +106,15 @@ function CallView({ of: current }: { of: Call }) {
 
 /** When the call ends, this opens its community or direct messages. */
 function useLeavePage(current: Call | undefined) {
-  const previousCall = useRef<Call | undefined>(undefined);
+  const previousCall = useRef(current);
+  const hasFailed = !!joinFailure.value;
   useEffect(() => {
+    if (hasFailed) return; // leaving would close the dialog that says why
     const { where, community } = previousCall.current ?? {};
     previousCall.current = current;
     if (current || !where) return;
     go(community ? pathOf.community(community) : pathOf.group(where.id), { replace: true });
-  }, [current]);
+  }, [current, hasFailed]);
 }
 
 const NoCall = () => (

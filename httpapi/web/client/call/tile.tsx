@@ -1,4 +1,4 @@
-import { Ellipsis, Maximize, MicOff, PictureInPicture2 } from "lucide";
+import { Ellipsis, HeadphoneOff, Maximize, MicOff, PictureInPicture2 } from "lucide";
 import { useRef, useState } from "preact/hooks";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { Bird, hueOf } from "../parts/bird";
@@ -38,7 +38,11 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
   const video = screen ? isWatched && caller.screen : caller.camera;
   const userName = nameIn(call.value?.community, user);
   const name = screen ? callText.screenOf(userName, isOwn) : isOwn ? callText.you(userName) : userName;
-  const isSilenced = !!call.value && peopleInCall(call.value.where).some((p) => p.id === caller.id && p.isServerMuted);
+  const person = call.value && !screen ? peopleInCall(call.value.where).find(({ id }) => id === caller.id) : undefined;
+  const isSilenced = person?.isServerMuted;
+  const deafenedText = person?.isServerDeafened
+    ? callText.isServerDeafened
+    : person?.isDeafened && text.call.isDeafened;
   const mutedText = !screen && (isSilenced ? text.call.isSilenced : caller.muted && text.call.isMuted);
   const openMenu = (event: MouseEvent) => {
     if (isOwn) return;
@@ -82,9 +86,11 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
       )}
       <figcaption class={isSilenced ? css.silenced : undefined} title={mutedText || undefined}>
         {screen && <Avatar user={user} size="tiny" />}
+        {deafenedText && <Icon of={HeadphoneOff} />}
         {mutedText && <Icon of={MicOff} />}
         <span>{name}</span>
         {mutedText && <span class="hidden">{mutedText}</span>}
+        {deafenedText && <span class="hidden">{deafenedText}</span>}
       </figcaption>
       <div class={css.tools}>
         {video && <PictureInPictureButton frame={frame} />}
