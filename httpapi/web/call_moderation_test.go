@@ -18,6 +18,18 @@ const recordPlayback = `(() => {
 
 const hearsSomeone = `played.some((audio) => audio.srcObject?.getAudioTracks().some((track) => track.readyState === "live" && !track.muted))`
 
+// hearsTone measures what the page plays. A steady tone that began before the page joined may not show as speaking.
+const hearsTone = `played.some((audio) => {
+	if (!audio.srcObject?.active) return false;
+	if (!audio.meter) {
+		const context = new AudioContext();
+		audio.meter = context.createMediaStreamSource(audio.srcObject).connect(context.createAnalyser());
+	}
+	const samples = new Float32Array(audio.meter.fftSize);
+	audio.meter.getFloatTimeDomainData(samples);
+	return Math.max(...samples) > 0.1;
+})`
+
 // TestCallModeration has bea run a stage, and then deafen, move and disconnect oskar.
 func TestCallModeration(t *testing.T) {
 	server := webtest.StartWithCalls(t)
@@ -76,8 +88,9 @@ func TestCallModeration(t *testing.T) {
 	oskar.Until(`document.querySelector("[aria-label='In voice-chat']")`)
 	oskar.Click("town-hall")
 	oskar.See("This voice channel is full") // and he stays in his call
+	webtest.Eval[bool](bea, recordPlayback)
 	bea.Click("voice-chat")
-	bea.See("oskar is speaking")
+	bea.Until(hearsTone)
 	bea.Go(path.Dir(bea.PathOf("general")) + "/settings/bans")
 	bea.Click("Undeafen member")
 	oskar.Until(hearsSomeone)
