@@ -46,7 +46,7 @@ func TestCallKeepsItsMessage(t *testing.T) {
 		{name: "hung up slowly", do: func() { disconnect(true) }, hasEnded: true},
 		{name: "still connected", do: func() {
 			w.askIn(room, &protocol.VoiceHint{User: alice})
-			w.wantEvent("dmVoiceCallStarted")
+			w.wantEvent("dmVoiceUserJoined") // nothing rings
 		}},
 		{name: "connection lost", do: func() { disconnect(false) }, hasEnded: true},
 		{name: "reconnected", do: func() { connect("b") }},

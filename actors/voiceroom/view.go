@@ -117,7 +117,8 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	}
 	for i, u := range users {
 		if old := indexOf(before, u.ID); old < 0 {
-			if rings := !isChannel && len(before) == 0 && i == 0; rings {
+			_, hasHungUp := s.hiddenOnce[u.ID] // and is still connected, as on a slow device
+			if rings := !isChannel && len(before) == 0 && i == 0 && !hasHungUp; rings {
 				call := s.callStartedBy(u)
 				add(protocol.EventDMVoiceCallStarted.With(call))
 				s.cfg.OnCallStarted(call)
