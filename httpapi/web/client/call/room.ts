@@ -178,16 +178,23 @@ function watchRoom(room: Room, where: Conversation) {
     if (track.detach().some((element) => element === document.pictureInPictureElement)) closePictureInPicture();
     update();
   });
-  // The library still reports people as speaking who have left while they spoke.
+  // The library still reports people as speaking who have left or lost their microphone while they spoke.
   const updateSpeaking = () => {
     const speakers = room.activeSpeakers.filter(
-      (speaker) => speaker.isLocal || room.remoteParticipants.has(speaker.identity),
+      (speaker) => speaker.isMicrophoneEnabled && (speaker.isLocal || room.remoteParticipants.has(speaker.identity)),
     );
     speaking.value = new Set([...speakers.map(({ identity }) => identity), ...soundPlayers]);
   };
   const soundPlayers = watchSoundPlayers(room, () => currentRoom === room && updateSpeaking());
-  room.on(RoomEvent.ActiveSpeakersChanged, updateSpeaking);
-  room.on(RoomEvent.ParticipantDisconnected, updateSpeaking);
+  for (const event of [
+    RoomEvent.ActiveSpeakersChanged,
+    RoomEvent.ParticipantDisconnected,
+    RoomEvent.TrackSubscribed,
+    RoomEvent.TrackUnmuted,
+    RoomEvent.TrackUnpublished,
+    RoomEvent.LocalTrackUnpublished,
+  ] as const)
+    room.on(event, updateSpeaking);
   room.on(RoomEvent.AudioPlaybackStatusChanged, () => {
     soundBlocked.value = !room.canPlaybackAudio;
   });
