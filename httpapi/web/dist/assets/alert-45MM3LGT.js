@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-7VQN4RDP.js";import"/assets/chunk-CNZKVWHI.js";import"/assets/chunk-6VZDTBQS.js";import"/assets/chunk-6A7IK4NV.js";import"/assets/chunk-SCTEONK6.js";import"/assets/chunk-Q64NNFKX.js";import{$f as d}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as alertUser,d as shell,c as showOnDesktop,b as soundAlert};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-UBD5VYXM.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-YSMLUXM2.js";import"/assets/chunk-HU7WV5IO.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

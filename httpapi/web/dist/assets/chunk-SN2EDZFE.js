@@ -1,1 +1,0 @@
-import{ag as a,bg as t}from"/assets/chunk-EB3UPPCF.js";var{managing:m}=await(t==="de"?import("/assets/managing-TX3NELAZ.js"):import("/assets/managing-OFS6IGCF.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-FNDYZLEK.js";import{b as t}from"/assets/chunk-7BN7CHBA.js";import{a as n}from"/assets/chunk-QGYIUKAK.js";import{O as e}from"/assets/chunk-EB3UPPCF.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

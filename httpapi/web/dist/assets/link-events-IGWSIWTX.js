@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-UYVLG32U.js";import"/assets/chunk-CZSHQ37V.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-FNDYZLEK.js";import"/assets/chunk-QGYIUKAK.js";import"/assets/chunk-RZWKANUG.js";import{$f as d}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-TU3TPGVF.js";import"/assets/chunk-BCEVVXTP.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-EMUROY2R.js";import"/assets/chunk-5OSREEJB.js";import"/assets/chunk-TW3RRHJS.js";import{$f as c}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-35L3ETCF.js";import"/assets/chunk-AGCAJIIC.js";import"/assets/chunk-EPBICVLH.js";import"/assets/chunk-4WRYUUB5.js";import"/assets/chunk-PORMPCRV.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as PersonMenu,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-Y3FKBL6V.js";import"/assets/chunk-I7GB6EEV.js";import"/assets/chunk-T6AOWIPN.js";import"/assets/chunk-FNDYZLEK.js";import"/assets/chunk-TW3RRHJS.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-WGM4C55A.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-SN2EDZFE.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

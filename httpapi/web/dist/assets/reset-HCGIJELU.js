@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-2VZJSBR2.js";import"/assets/chunk-VBC547QE.js";import"/assets/chunk-CKVWMSMI.js";import"/assets/chunk-OUHSI6YF.js";import"/assets/chunk-FNDYZLEK.js";import"/assets/chunk-3FA2GYQ2.js";import"/assets/chunk-TW3RRHJS.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-LATNEDG5.js";import"/assets/chunk-AGNVK5MQ.js";import"/assets/chunk-A7XN4XTF.js";import"/assets/chunk-7BN7CHBA.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-QGYIUKAK.js";import"/assets/chunk-RZWKANUG.js";import{$f as c}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-U64C256V.js";import"/assets/chunk-MWVMWTWW.js";import"/assets/chunk-DF3VZZQF.js";import"/assets/chunk-CKVWMSMI.js";import{$f as b}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

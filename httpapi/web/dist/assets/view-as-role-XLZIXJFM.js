@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-VWK6Y6U2.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-6JSWUDFH.js";import"/assets/chunk-I4HO27K2.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-TW3RRHJS.js";import{$f as d}from"/assets/chunk-EB3UPPCF.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
