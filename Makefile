@@ -66,7 +66,7 @@ check: postgres $(WEB)/node_modules check-bots ## format, vet, lint and the quic
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	go vet ./...
 	go run $(GOLANGCI) run
-	cd $(WEB) && npx tsc && npx biome check --error-on-warnings .
+	cd $(WEB) && npm run --silent check
 	node --test $(WEB)/tests/compat/compat.test.mjs
 	go run ./httpapi/web/bundle -tests bin/webtests && node --test bin/webtests/
 	go test -short -timeout 5m ./protocol/... ./actors/rules/... ./actors/turn/...

@@ -6,6 +6,7 @@ class Capture extends AudioWorkletProcessor {
   block = new Float32Array(blockSize);
   filled = 0;
 
+  /** @param {Float32Array[][]} inputs */
   process(inputs) {
     const samples = inputs[0]?.[0] ?? [];
     this.block.set(samples, this.filled);
