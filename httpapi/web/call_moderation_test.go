@@ -62,6 +62,7 @@ func TestCallModeration(t *testing.T) {
 	}
 	oskar.Screenshot("hand-raised")
 	bea.Click("Invite to speak: oskar")
+	bea.Until(`!document.querySelector("[aria-label^='Invite to speak']") && document.activeElement !== document.body`)
 	oskar.See("Unmute when you're ready")
 	if !webtest.Eval[bool](oskar, `microphones.length === 0`) {
 		t.Error("the microphone has opened by itself")

@@ -31,7 +31,7 @@ func TestVoiceMessage(t *testing.T) {
 	bea.Until(hasRecordedTwoSeconds)
 	bea.Screenshot("memo-recording")
 	bea.Press("Enter") // the button has kept the focus
-	bea.Until(`document.querySelector("audio")`)
+	bea.Until(`document.querySelector("audio") && document.activeElement.matches("textarea")`)
 	bea.Resize(webtest.Phone)
 	bea.Until(`document.querySelector("audio").closest("li").offsetHeight < 80`)
 	bea.Resize(webtest.Desktop)

@@ -11,13 +11,12 @@ import { callModeration } from "../text/call-moderation";
 import { command } from "../wire/connection";
 import type { VoiceUser } from "../wire/types";
 import * as css from "./hands.module.css";
-import { channelOfCall, ownStanding, raisedHands } from "./moderated";
+import { channelOfCall, ownStanding } from "./moderated";
 
 /** The raised hands in the user's call, and what keeps the user from speaking or listening. */
-export function Hands() {
+export function Hands({ hands }: { hands: readonly VoiceUser[] }) {
   const channel = channelOfCall();
   if (!channel) return null;
-  const hands = raisedHands();
   return (
     <>
       {hands.length > 0 && (

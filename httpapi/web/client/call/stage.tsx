@@ -4,6 +4,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { useKeptFocus } from "../parts/kept-focus";
 import { Later } from "../parts/later";
 import { type Call, type Caller, call, callers, joinFailure, soundBlocked } from "../state/call";
 import { me } from "../state/me";
@@ -18,6 +19,7 @@ import { HideChat, ShowChat } from "./chat-switch";
 import { Controls } from "./controls";
 import { Hands } from "./hands";
 import { allowSound } from "./join";
+import { raisedHands } from "./moderated";
 import { placeName } from "./place";
 import { cutting, replay } from "./replay";
 import * as css from "./stage.module.css";
@@ -83,14 +85,14 @@ const Tools = ({ children }: { children: ComponentChildren }) => (
 
 function CallView({ of: current }: { of: Call }) {
   return (
-    <div class={css.call}>
+    <div class={css.call} {...useKeptFocus<HTMLDivElement>()}>
       <Tiles />
       {callers.value.length < 2 && (
         <p class={css.alone}>
           <CallState of={current} />
         </p>
       )}
-      <Hands />
+      <Hands hands={raisedHands()} />
       {soundBlocked.value && (
         <p class={css.note}>
           {callText.allowSound}

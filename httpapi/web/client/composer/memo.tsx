@@ -6,6 +6,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import { formatSeconds } from "../text/format";
+import { focusTextBoxNow } from "./focus";
 import * as css from "./memo.module.css";
 import type { Recorded } from "./recorder";
 
@@ -14,6 +15,7 @@ import type { Recorded } from "./recorder";
  */
 export function MemoButton({ onMemo }: { onMemo: (recorded: Recorded) => void }) {
   const running = useRef<AbortController | null>(null);
+  const buttons = useRef<HTMLSpanElement>(null);
   const [seconds, setSeconds] = useState<number>();
   const finish = () => running.current?.abort();
   useEffect(() => finish, []);
@@ -28,13 +30,15 @@ export function MemoButton({ onMemo }: { onMemo: (recorded: Recorded) => void })
       .catch((reason) => void toastFailure(reason));
     running.current = null;
     setSeconds(undefined);
-    if (recorded) onMemo(recorded);
+    if (!recorded) return;
+    onMemo(recorded);
+    if (buttons.current?.contains(document.activeElement)) focusTextBoxNow(buttons.current); // so that Enter sends it
   };
 
   // The same button starts and finishes, so that it keeps the focus.
   const isOn = seconds !== undefined;
   return (
-    <span class={isOn ? css.recording : css.idle}>
+    <span ref={buttons} class={isOn ? css.recording : css.idle}>
       {isOn && (
         <>
           <i aria-hidden="true" />
