@@ -88,7 +88,8 @@ func (u *factorUser) logInWithApp(password string) factorReply {
 func TestEveryWayInNeedsTheSecondFactor(t *testing.T) {
 	t.Parallel()
 	for _, op := range protocol.Operations() {
-		if hasAccessToken(op.ResponseType()) && waysIn[op.Name] == nil {
+		isForMediaServer := op.Name == protocol.VoiceTest.Name // its tokens log nobody in
+		if hasAccessToken(op.ResponseType()) && !isForMediaServer && waysIn[op.Name] == nil {
 			t.Errorf("%s replies with an access token, but has no walk in waysIn", op.Name)
 		}
 	}
