@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-RNJT6SPK.js";import"/assets/chunk-2MZUP2EV.js";import"/assets/chunk-6VZDTBQS.js";import"/assets/chunk-CGV4PVXQ.js";import"/assets/chunk-PCYALBFZ.js";import"/assets/chunk-RIN2JEXA.js";import{$f as d}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as alertUser,d as shell,c as showOnDesktop,b as soundAlert};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-WONCSX5H.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-O52AO4WH.js";import"/assets/chunk-DTF3TOFW.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

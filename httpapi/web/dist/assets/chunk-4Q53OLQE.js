@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-DYHZ6USM.js";import{b as t}from"/assets/chunk-4CTMBMBS.js";import{a as n}from"/assets/chunk-44FI5BPY.js";import{O as e}from"/assets/chunk-PH6TRGLD.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

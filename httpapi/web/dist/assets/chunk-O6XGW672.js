@@ -1,1 +1,0 @@
-import{ag as a,bg as t}from"/assets/chunk-PH6TRGLD.js";var{managing:m}=await(t==="de"?import("/assets/managing-DOERURG3.js"):import("/assets/managing-HG7XD3IO.js")),o={...a.manage,...m};export{o as a};

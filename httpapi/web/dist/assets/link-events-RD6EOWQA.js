@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-FBYCUNP2.js";import"/assets/chunk-2SWRS66S.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-DYHZ6USM.js";import"/assets/chunk-44FI5BPY.js";import"/assets/chunk-NSHQJPYJ.js";import{$f as d}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-W4VJCSD3.js";import"/assets/chunk-DJT773VQ.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-BZON3RBF.js";import"/assets/chunk-BY6G7FSG.js";import"/assets/chunk-HVRUGKHW.js";import{$f as c}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-7QT6FVMM.js";import"/assets/chunk-M7MN6SOQ.js";import"/assets/chunk-SWTXD3RW.js";import"/assets/chunk-HORBTZ25.js";import"/assets/chunk-P7472YAB.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as PersonMenu,b as shell};

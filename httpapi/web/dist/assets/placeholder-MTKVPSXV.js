@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-B6EFW55O.js";import"/assets/chunk-RNPRFPHH.js";import"/assets/chunk-LXZYZICA.js";import"/assets/chunk-DYHZ6USM.js";import"/assets/chunk-HVRUGKHW.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-I43TJATD.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-O6XGW672.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-5JVMXUJB.js";import"/assets/chunk-IA7IQNQI.js";import"/assets/chunk-2VBEOL4L.js";import"/assets/chunk-RQZWUUUN.js";import"/assets/chunk-DYHZ6USM.js";import"/assets/chunk-HJI26MXQ.js";import"/assets/chunk-HVRUGKHW.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-6NEBL3C4.js";import"/assets/chunk-6JCQIQKE.js";import"/assets/chunk-PM3ASFW4.js";import"/assets/chunk-4CTMBMBS.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-44FI5BPY.js";import"/assets/chunk-NSHQJPYJ.js";import{$f as c}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

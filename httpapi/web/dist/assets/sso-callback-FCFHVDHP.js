@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BASN4V2M.js";import"/assets/chunk-3XXB4K6Z.js";import"/assets/chunk-OITIPHDP.js";import"/assets/chunk-2VBEOL4L.js";import{$f as b}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

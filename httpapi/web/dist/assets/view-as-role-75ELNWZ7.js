@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-Q2LKTMO6.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-2V4CABNM.js";import"/assets/chunk-7CXD37SV.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-HVRUGKHW.js";import{$f as d}from"/assets/chunk-PH6TRGLD.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
