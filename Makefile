@@ -88,7 +88,7 @@ fuzz: ## fuzz every decoder for 20 seconds each
 		echo "$$p $$f"; go test -run '^$$' -fuzz "^$$f$$" -fuzztime 20s $$p || exit 1; done; done
 
 .PHONY: soak
-soak: postgres redis node chromium nspawn build ## the fault and load tests at full length, and property tests with new cases
+soak: postgres redis node $(WEB)/node_modules ffmpeg chromium nspawn bots build ## the fault and load tests at full length, and property tests with new cases
 	RAPID_CHECKS=500 go test -timeout 20m -count=1 $$(git grep -l 'rapid\.Check(' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
 	ROOKERY_TEST_SOAK=1 go test -timeout 90m -count=1 -parallel 1 -v ./cmd/rookery/servertest ./deploy/package ./actors/community ./persistence -run 'Test(Package|LargeCommunity|NotifyLargeCommunity|UnreadSize|Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Rolling|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway)'
 
