@@ -33,6 +33,7 @@ func TestInvalidConfig(t *testing.T) {
 
 // A node starts although one seed is the node itself and the others do not answer.
 func TestSeedsWithoutOthers(t *testing.T) {
+	cluster.SkipWithRaceDetector(t) // the node of TestProcesses may still be closing its connections
 	self, err := freeport.Addr()
 	if err != nil {
 		t.Fatal(err)
