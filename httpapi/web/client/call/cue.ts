@@ -35,7 +35,7 @@ function watchSelf(play: (cue: Cue) => void) {
   return computed(() => [muted.value, deafened.value]).subscribe(() => queueMicrotask(compare));
 }
 
-/** Whoever is in the call after `quietMs` makes no sound. */
+/** Anyone who is in the call after `quietMs` makes no sound. */
 function watchOthers(play: (cue: Cue) => void, quietMs: number) {
   let known: Set<string> | undefined;
   const compare = () => {

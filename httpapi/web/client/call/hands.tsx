@@ -54,7 +54,7 @@ function RaisedHand({ channel, person }: { channel: ChannelRef; person: VoiceUse
   );
 }
 
-/** What a user without the permission to speak is told, and can do next. */
+/** What a user without the permission to speak sees, and can do next. */
 function handStep({ isInvitedToSpeak, handRaisedAt, isAudience }: VoiceUser) {
   if (isInvitedToSpeak) return { note: callModeration.youAreInvited, action: callModeration.stepDown, raised: false };
   if (handRaisedAt) return { note: callModeration.handIsUp, action: callModeration.lowerHand, raised: false };
