@@ -53,7 +53,7 @@ func (a *announcer) wakeUp() {
 	}
 }
 
-// setAnnouncers starts and stops announcers after a change of the view. Nodes of an older release send everything.
+// setAnnouncers starts and stops announcers after a change of the view.
 func (n *Node) setAnnouncers(v *View) {
 	own := &n.interest
 	own.update(func() {
@@ -64,7 +64,7 @@ func (n *Node) setAnnouncers(v *View) {
 			}
 		}
 		for m := range v.others() {
-			if m.isOlder || own.announcers[m.ID] != nil {
+			if own.announcers[m.ID] != nil {
 				continue
 			}
 			a := &announcer{self: v.self, peer: *m, wake: make(chan struct{}, 1), changed: make(map[Key]struct{}, len(own.keys))}

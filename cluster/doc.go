@@ -54,6 +54,5 @@
 // # Security
 //
 // Config.Secret encrypts gossip. Remoting uses mutual TLS, with a key that is derived from that secret or with the
-// certificates of Config.TLS. plaintext.go describes the only exception, for releases that lack this. A node
-// trusts every node that passes these checks.
+// certificates of Config.TLS. A node trusts every node that passes these checks.
 package cluster

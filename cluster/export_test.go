@@ -37,9 +37,6 @@ func SkipWithRaceDetector(t testing.TB) {
 // DeriveTLS is a function of tls.go.
 var DeriveTLS = deriveTLS
 
-// IsPlaintextPeer reports whether the node makes an exception from TLS for the remoting at this address.
-func (n *Node) IsPlaintextPeer(address string) bool { return n.plaintextPeers.has(address) }
-
 // Admit makes a node that gossip knows a member, although it has not answered the hello.
 func (n *Node) Admit(id string) {
 	n.membership.mu.Lock()

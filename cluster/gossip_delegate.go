@@ -12,24 +12,22 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // gossipMeta describes a node in gossip. memberlist allows 512 bytes.
 type gossipMeta struct {
-	Host     string   `json:"h"` // of remoting
-	Port     int      `json:"p"` // of remoting
-	Draining bool     `json:"d,omitempty"`
-	Kinds    []string `json:"k"`           // of actors that the node can run
-	Name     string   `json:"n,omitempty"` // Config.Name
-	TLS      bool     `json:"t,omitempty"` // remoting requires TLS; see plaintext.go for nodes without it
-	Revision int      `json:"r,omitempty"`
+	Host     string            `json:"h"` // of remoting
+	Port     int               `json:"p"` // of remoting
+	Draining bool              `json:"d,omitempty"`
+	Kinds    []string          `json:"k"`           // of actors that the node can run
+	Name     string            `json:"n,omitempty"` // Config.Name
+	TLS      bool              `json:"t,omitempty"` // always true; without it, nodes of revision 1 connect in plaintext
+	Revision protocol.Revision `json:"r,omitempty"`
 }
 
-// revision rises with each release that must behave differently while older nodes are members. Release 1fa4d355 has 0.
-const revision = 1
-
-// isTooOld reports whether the node runs release 2671042, which has neither a name nor TLS in its description.
-func (m gossipMeta) isTooOld() bool { return m.Name == "" && !m.TLS }
+func (m gossipMeta) isTooOld() bool { return m.Revision < protocol.OldestRevision }
 
 func (m gossipMeta) address() string { return net.JoinHostPort(m.Host, strconv.Itoa(m.Port)) }
 
@@ -145,7 +143,8 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	self := d.membership.selfMember()
 	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{
-		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name, TLS: true, Revision: revision,
+		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name,
+		TLS: true, Revision: protocol.CurrentRevision,
 	})
 	if err != nil || len(b) > limit {
 		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+

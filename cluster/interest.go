@@ -109,7 +109,7 @@ func (n *Node) ExtendInterest(ctx context.Context, from, to Key) {
 	defer cancel()
 	var all sync.WaitGroup
 	for _, m := range n.InterestedNodes([]Key{from}) {
-		if !m.isSelf && !m.isOlder {
+		if !m.isSelf {
 			all.Go(func() {
 				n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalExtendInterest, Body: slices.Concat(from[:], to[:])})
 			})

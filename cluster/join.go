@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"context"
+	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,10 +28,9 @@ const (
 // joinProgress shows how far the node has come in joining others. membership.mu guards it.
 type joinProgress struct {
 	startedAt   time.Time
-	joined      bool   // this node's view has contained another node at least once
-	reachedSelf bool   // an address in Config.Join is that of this node
-	lastErr     error  // of an address that did not answer
-	tooOld      string // address of a node whose release cannot work with this one; empty: none was seen
+	joined      bool  // this node's view has contained another node at least once
+	reachedSelf bool  // an address in Config.Join is that of this node
+	lastErr     error // of an address that did not answer
 }
 
 // HasJoined reports whether the node has joined the cluster that Config.Join names. Until then it should get no
@@ -92,7 +92,7 @@ func (g *membership) logIfAlone() {
 }
 
 // finishJoining waits at most admissionTimeout until all nodes in gossip are admitted. Then this node may own actors.
-// It fails if the only nodes that it has found are too old, because both sides would serve the same database apart.
+// It fails if one of them is too old, because both would run the same actors on the same database.
 func (g *membership) finishJoining(ctx context.Context) error {
 	for deadline := time.Now().Add(admissionTimeout); !g.allAdmitted() && time.Now().Before(deadline); {
 		sleep(ctx, viewDelay) // a pause of 20 ms between checks
@@ -101,9 +101,12 @@ func (g *membership) finishJoining(ctx context.Context) error {
 		}
 	}
 	g.mu.Lock()
-	if progress := g.joinProgress; progress.tooOld != "" && !progress.joined {
-		g.mu.Unlock()
-		return fmt.Errorf("cluster: the node at %s is too old for this one; %s", progress.tooOld, tooOldRemedy)
+	for _, peer := range g.delegate.aliveMembers() {
+		var meta gossipMeta
+		if json.Unmarshal(peer.Meta, &meta) == nil && meta.isTooOld() {
+			g.mu.Unlock()
+			return fmt.Errorf("cluster: the node at %s is too old for this one; %s", meta.address(), tooOldRemedy)
+		}
 	}
 	g.joining = false
 	g.mu.Unlock()

@@ -217,9 +217,7 @@ func (g *membership) updateView() {
 		g.mu.Unlock()
 		return
 	}
-	alive := g.delegate.aliveMembers()
-	g.node.plaintextPeers.set(g.withoutTLS(alive)) // first, because admittedMembers connects to new nodes
-	view := newView(g.id, append(g.admittedMembers(alive), g.selfMember()))
+	view := newView(g.id, append(g.admittedMembers(g.delegate.aliveMembers()), g.selfMember()))
 	if len(view.Members) > 1 {
 		g.joinProgress.joined = true
 	}
@@ -234,26 +232,6 @@ func (g *membership) updateView() {
 	}
 	g.mu.Unlock()
 	g.node.setView(view)
-}
-
-// withoutTLS returns the ids of the other nodes whose remoting has no TLS, by its address. The caller holds mu.
-func (g *membership) withoutTLS(peers []memberlist.Node) map[string]string {
-	if g.node.cfg.TLS != nil { // all releases use the operator's certificates
-		return nil
-	}
-	ids := map[string]string{}
-	for _, peer := range peers { // after a restart gossip has two nodes at one address for a while; the later one counts
-		var meta gossipMeta
-		switch {
-		case json.Unmarshal(peer.Meta, &meta) != nil:
-		case meta.TLS, meta.isTooOld():
-			delete(ids, meta.address())
-		default:
-			ids[meta.address()] = peer.Name
-		}
-	}
-	delete(ids, g.selfMember().Address()) // this node before its upgrade
-	return ids
 }
 
 // admittedMembers returns the other nodes in gossip that were admitted. For a node that it sees for the first time, it
@@ -273,7 +251,7 @@ func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
 		}
 		member := Member{
 			ID: id, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining,
-			kinds: meta.Kinds, isOlder: meta.Revision < revision,
+			kinds: meta.Kinds, revision: meta.Revision,
 		}
 		hasAnswered, wasAsked := g.admitted[id]
 		switch {
@@ -281,7 +259,6 @@ func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
 			members = append(members, member)
 		case !wasAsked && meta.isTooOld():
 			g.admitted[id] = false
-			g.joinProgress.tooOld = member.Address()
 			g.node.log.Error("a node is too old for this cluster and is not admitted; "+tooOldRemedy, "address", member.Address())
 		case !wasAsked:
 			g.admitted[id] = false

@@ -2,12 +2,8 @@ package cluster
 
 import (
 	"encoding/binary"
-	"encoding/json"
-	"maps"
 	"testing"
 	"time"
-
-	"github.com/hashicorp/memberlist"
 
 	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/protocol/wirepb"
@@ -120,29 +116,6 @@ func TestJoinedWithoutOthers(t *testing.T) {
 		}
 		if err := n.Stop(t.Context()); err != nil {
 			t.Error(err)
-		}
-	}
-}
-
-// When a node restarts with another release, gossip has both its ids for a while.
-func TestLatestNodeAtAddressDecidesAboutTLS(t *testing.T) {
-	at := func(id string, port int, hasTLS bool) memberlist.Node {
-		meta, _ := json.Marshal(gossipMeta{Name: id, Host: "127.0.0.1", Port: port, TLS: hasTLS})
-		return memberlist.Node{Name: id, Meta: meta}
-	}
-	g := &membership{node: &Node{}, host: "127.0.0.1", advertisedRemotingPort: 1}
-	for name, row := range map[string]struct {
-		peers []memberlist.Node
-		want  map[string]string
-	}{
-		"two nodes":      {[]memberlist.Node{at("old", 2, false), at("new", 3, true)}, map[string]string{"127.0.0.1:2": "old"}},
-		"upgrade":        {[]memberlist.Node{at("old", 2, false), at("new", 2, true)}, nil},
-		"downgrade":      {[]memberlist.Node{at("new", 2, true), at("old", 2, false)}, map[string]string{"127.0.0.1:2": "old"}},
-		"own upgrade":    {[]memberlist.Node{at("self", 1, true), at("old", 1, false)}, nil},
-		"no description": {[]memberlist.Node{{Name: "unknown"}}, nil},
-	} {
-		if got := g.withoutTLS(row.peers); !maps.Equal(got, row.want) {
-			t.Errorf("%s: got %v, want %v", name, got, row.want)
 		}
 	}
 }

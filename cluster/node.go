@@ -30,8 +30,6 @@ type Node struct {
 	membership *membership    // nil for a single node
 	topology   atomic.Pointer[topology]
 
-	plaintextPeers *plaintextPeers // the nodes with which remoting works without TLS
-
 	activations *activations
 	namedActors namedActors
 	spawning    sync.Map // name in protoactor-go -> *hostedActor; a starting actor finds its own hostedActor here
@@ -95,7 +93,6 @@ func newNode(cfg Config) *Node {
 		n.kindNames = append(n.kindNames, k.Name)
 	}
 	n.stopOnPanic, n.restartOnPanic = newSupervisorStrategies(cfg.Log)
-	n.plaintextPeers = &plaintextPeers{log: cfg.Log, systemIDs: map[string]string{}}
 	n.activations = newActivations(n)
 	n.askFilter = &askFilter{answeredAt: map[askID]time.Time{}}
 	n.namedActors.actors = map[string]*hostedActor{}

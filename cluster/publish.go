@@ -36,14 +36,13 @@ func (m *Member) wantsAnyOf(keys []Key) bool {
 // Publish is SendToNodes for this node and for the others that are interested in at least one of the keys.
 func (n *Node) Publish(keys []Key, name string, msg any) {
 	view := n.topology.Load().view
-	toAll := view.HasOlderRelease() // its actors do not call ExtendInterest, so the interest of any node may come too late
 	outgoing := outgoingMessage{value: msg}
 	// The lock lasts until msg is in the queues. So when a node's new key is confirmed, all messages that the node has
 	// missed are on their way to the other nodes, from which it can take them over.
 	n.peerInterestMu.RLock()
 	defer n.peerInterestMu.RUnlock()
 	for i := range view.Members {
-		if m := &view.Members[i]; toAll || m.wantsAnyOf(keys) {
+		if m := &view.Members[i]; m.wantsAnyOf(keys) {
 			n.sendToMember(m, actorKey{id: name}, &outgoing)
 		}
 	}
@@ -52,10 +51,9 @@ func (n *Node) Publish(keys []Key, name string, msg any) {
 // InterestedNodes returns the members to which Publish sends a message with these keys.
 func (n *Node) InterestedNodes(keys []Key) []Member {
 	view := n.topology.Load().view
-	toAll := view.HasOlderRelease()
 	n.peerInterestMu.RLock()
 	defer n.peerInterestMu.RUnlock()
-	return slices.DeleteFunc(slices.Clone(view.Members), func(m Member) bool { return !toAll && !m.wantsAnyOf(keys) })
+	return slices.DeleteFunc(slices.Clone(view.Members), func(m Member) bool { return !m.wantsAnyOf(keys) })
 }
 
 // handleAnnouncement applies the announcement of another node. If that node is no member yet, it tries again later.

@@ -28,7 +28,7 @@ func (n *Node) startRemoting() error {
 	if err != nil {
 		return err
 	}
-	creds := peerCredentials{credentials.NewTLS(mutualTLS), n.plaintextPeers}
+	creds := credentials.NewTLS(mutualTLS)
 	m := n.membership
 	isPortMapped := m.advertisedGossipPort != 0 // other nodes connect through NAT or a published container port
 	portsToTry := 64
@@ -89,7 +89,7 @@ func (n *Node) remoteConfig(port int, creds credentials.TransportCredentials) *r
 			grpc.Creds(creds),
 			grpc.ConnectionTimeout(10*time.Second), // for the handshake, so that strangers cannot keep connections open
 			grpc.UnaryInterceptor(refuseUnary),
-			grpc.ChainStreamInterceptor(n.recoverStream, n.plaintextPeers.checkInbound),
+			grpc.ChainStreamInterceptor(n.recoverStream),
 			grpc.MaxRecvMsgSize(maxGRPCMessage),
 			// Pings find a dead connection within 8 seconds. MinTime must be below the clients' ping interval of 5 seconds.
 			grpc.KeepaliveParams(keepalive.ServerParameters{Time: 5 * time.Second, Timeout: 3 * time.Second}),
@@ -101,7 +101,7 @@ func (n *Node) remoteConfig(port int, creds credentials.TransportCredentials) *r
 			grpc.WithKeepaliveParams(keepalive.ClientParameters{Time: 5 * time.Second, Timeout: 3 * time.Second}),
 			grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: 2 * time.Second}),
 			grpc.WithNoProxy(),
-			grpc.WithChainStreamInterceptor(n.connectionEnds.interceptStream, n.plaintextPeers.watchOutbound),
+			grpc.WithChainStreamInterceptor(n.connectionEnds.interceptStream),
 		),
 	)
 	config.MaxRetryCount = 1 // one attempt to connect: remoting sleeps for two seconds after each failure, while messages wait

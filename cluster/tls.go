@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"bytes"
-	"context"
 	"crypto/ed25519"
 	"crypto/hkdf"
 	"crypto/rand"
@@ -11,11 +9,6 @@ import (
 	"crypto/x509"
 	"errors"
 	"fmt"
-	"io"
-	"net"
-
-	"google.golang.org/grpc/credentials"
-	"google.golang.org/grpc/credentials/insecure"
 )
 
 // mutualTLS returns the TLS configuration of remoting, which serves for both ends of a connection.
@@ -65,48 +58,3 @@ func deriveTLS(secret []byte) (*tls.Config, error) {
 		},
 	}, nil
 }
-
-// peerCredentials secure each connection of remoting with TLS, except those of plaintextPeers.
-type peerCredentials struct {
-	credentials.TransportCredentials // TLS
-	plaintextPeers                   *plaintextPeers
-}
-
-func (c peerCredentials) Clone() credentials.TransportCredentials {
-	return peerCredentials{c.TransportCredentials.Clone(), c.plaintextPeers}
-}
-
-// ClientHandshake never falls back to plaintext after a failure, which anyone on the network could cause.
-func (c peerCredentials) ClientHandshake(ctx context.Context, address string, conn net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	if c.plaintextPeers.has(address) {
-		return insecure.NewCredentials().ClientHandshake(ctx, address, conn)
-	}
-	return c.TransportCredentials.ClientHandshake(ctx, address, conn)
-}
-
-// tlsHandshakeRecord is the first byte of every TLS connection (RFC 8446, section 5.1).
-const tlsHandshakeRecord = 22
-
-// ServerHandshake leaves it to plaintextPeers.checkInbound to find out who has opened a plaintext connection.
-func (c peerCredentials) ServerHandshake(conn net.Conn) (net.Conn, credentials.AuthInfo, error) {
-	first := make([]byte, 1)
-	if _, err := io.ReadFull(conn, first); err != nil {
-		return nil, nil, err
-	}
-	conn = peekedConn{conn, io.MultiReader(bytes.NewReader(first), conn)}
-	switch {
-	case first[0] == tlsHandshakeRecord:
-		return c.TransportCredentials.ServerHandshake(conn)
-	case c.plaintextPeers.awaitAny():
-		return insecure.NewCredentials().ServerHandshake(conn)
-	}
-	return nil, nil, errPlaintext
-}
-
-// peekedConn is a connection that returns the bytes again that were already read from it.
-type peekedConn struct {
-	net.Conn
-	fromStart io.Reader
-}
-
-func (c peekedConn) Read(b []byte) (int, error) { return c.fromStart.Read(b) }

@@ -11,6 +11,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -22,13 +23,13 @@ type Member struct {
 	Port     int    // port for remoting
 	Draining bool   // runs no actors, because it is about to leave or has not joined completely
 
-	isSelf   bool          // the member is this node
-	isOlder  bool          // the node runs an older release than this one
-	kinds    []string      // kinds of actors that the node can run
-	idHash   uint64        // hash of ID; used to choose nodes and to address envelopes
-	endpoint *actor.PID    // the node's inbound endpoint
-	sent     *sentMessages // counts messages to the node's named actors; set by setView
-	interest *peerInterest // set by setView
+	isSelf   bool              // the member is this node
+	revision protocol.Revision // of the release that the node runs
+	kinds    []string          // kinds of actors that the node can run
+	idHash   uint64            // hash of ID; used to choose nodes and to address envelopes
+	endpoint *actor.PID        // the node's inbound endpoint
+	sent     *sentMessages     // counts messages to the node's named actors; set by setView
+	interest *peerInterest     // set by setView
 }
 
 // Address returns the host:port of the member's remoting.
@@ -81,9 +82,13 @@ func (v View) IDs() []string {
 	return ids
 }
 
-// HasOlderRelease reports whether a member runs an older release than this node, as during an upgrade.
-func (v View) HasOlderRelease() bool {
-	return slices.ContainsFunc(v.Members, func(m Member) bool { return m.isOlder })
+// LowestRevision returns the revision of the oldest release among the members.
+func (v View) LowestRevision() protocol.Revision {
+	lowest := protocol.CurrentRevision
+	for m := range v.others() {
+		lowest = min(lowest, m.revision)
+	}
+	return lowest
 }
 
 func (v *View) find(id string) *Member {

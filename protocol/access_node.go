@@ -12,7 +12,7 @@ type AskAccess struct {
 type Access struct {
 	User         UserID          `json:"u"`
 	Actions      ActionSet       `json:"a"`  // what the user may do; empty when the user cannot see the channel
-	HasSplits    bool            `json:"h"`  // false: the community's node knows no splits, so Actions lacks them
+	HasSplits    bool            `json:"h"`  // always true; without it, nodes of revision 1 add all splits to Actions
 	Mentionable  *[]RoleID       `json:"r"`  // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
 	Member       bool            `json:"m"`  // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"`  // a moderator forbids the user to write until this time; 0: no timeout

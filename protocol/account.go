@@ -11,8 +11,6 @@ type ChangePassword struct {
 	// since the check, the password does not change.
 	VerifiedHash string `json:"-" cbor:"proven"`
 	Hash         string `json:"-" cbor:"hash"` // of NewPassword
-	// EndOwnLogin is always true. Only nodes of release 1fa4d355 read it: without it, they keep the caller's login valid.
-	EndOwnLogin bool `json:"-" cbor:"anew"`
 }
 
 // DeleteOwnAccount deletes the caller's account.

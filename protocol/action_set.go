@@ -103,12 +103,11 @@ func (s *ActionSet) UnmarshalJSON(b []byte) error {
 }
 
 // Between nodes, a set is the CBOR integer low. If high has actions, the integer has a tag whose number is high with the
-// bit highTagMark. Nodes whose sets have only 64 bits skip a tag that they don't know, so they read the actions that
-// they do know. They would refuse the whole message for a list or a bignum.
+// bit highTagMark.
 const (
 	cborInteger = 0 << 5 // major types (RFC 8949, section 3.1)
 	cborTag     = 6 << 5
-	cborEight   = 27 // the additional information for an argument of eight bytes; 24 to 26 mean one, two and four
+	cborEight   = 27 // the additional information for an argument of eight bytes
 
 	highTagMark = 1 << 63 // keeps the number away from those of the tags that decoders know
 )
@@ -122,24 +121,18 @@ func (s ActionSet) MarshalCBOR() ([]byte, error) {
 	return binary.BigEndian.AppendUint64(append(b, cborInteger|cborEight), s.low), nil
 }
 
-var errActionSetEncoding = errors.New("a set of actions must be an unsigned integer")
+var errActionSetEncoding = errors.New("a set of actions must be an unsigned integer of eight bytes")
 
-// UnmarshalCBOR reads a set from another node, whose integer may have any length.
+// UnmarshalCBOR reads a set from another node.
 func (s *ActionSet) UnmarshalCBOR(b []byte) error {
 	var set ActionSet
 	if len(b) > 9 && b[0] == cborTag|cborEight {
 		set.high, b = binary.BigEndian.Uint64(b[1:])&^highTagMark, b[9:]
 	}
-	switch {
-	case len(b) == 1 && b[0] < 24: // a small integer is its own first byte
-		set.low = uint64(b[0])
-	case len(b) > 1 && b[0] >= 24 && b[0] <= cborEight && len(b) == 1+1<<(b[0]-24):
-		for _, digit := range b[1:] {
-			set.low = set.low<<8 | uint64(digit)
-		}
-	default:
+	if len(b) != 9 || b[0] != cborInteger|cborEight {
 		return errActionSetEncoding
 	}
+	set.low = binary.BigEndian.Uint64(b[1:])
 	*s = set
 	return nil
 }

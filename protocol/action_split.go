@@ -60,7 +60,7 @@ func (s ActionSet) WithSplits() ActionSet {
 }
 
 // WithoutSplits returns the names that are not those of splits, in the same order. It never returns nil. Only these
-// may be stored in role.actions, because nodes of earlier releases refuse to assign a role with an unknown action.
+// are stored in role.actions.
 func WithoutSplits(names []string) []string {
 	return slices.DeleteFunc(append([]string{}, names...), func(name string) bool {
 		return slices.ContainsFunc(splits, func(s Split) bool { return s.Action.String() == name })

@@ -85,6 +85,3 @@ var (
 		Home: KindEdge, Permission: ActionReadInstanceSettings, OwnersOnly: true,
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListAudit) NeedsCurrentRelease() bool { return true }

@@ -56,18 +56,12 @@ type CreateAutoModRule struct {
 	ID AnyID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: the channels of an older node would ignore the rule.
-func (*CreateAutoModRule) NeedsCurrentRelease() bool { return true }
-
 // UpdateAutoModRule replaces all settings of a rule.
 type UpdateAutoModRule struct {
 	CommunityID CommunityID     `path:"communityId" json:"communityId" rule:"pathUUID"`
 	RuleID      AnyID           `path:"ruleId" json:"ruleId" rule:"pathUUID"`
 	Rule        AutoModSettings `json:"rule" rule:"object"`
 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UpdateAutoModRule) NeedsCurrentRelease() bool { return true }
 
 // DeleteAutoModRule deletes a rule.
 type DeleteAutoModRule struct {

@@ -145,24 +145,3 @@ var (
 	ErrNotForBots  = Forbidden(ReasonNotForBots, "Bots cannot use this operation")
 	ErrTargetIsBot = Conflict(ReasonTargetIsBot, "This is not possible with a bot")
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CreateBot) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UpdateBot) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ResetBotToken) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeleteBot) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*AddBot) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListCommunityBots) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*RemoveBot) NeedsCurrentRelease() bool { return true }

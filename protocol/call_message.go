@@ -13,9 +13,6 @@ type CallSummary struct {
 // LeaveGroupVoice says that the caller hangs up. Without it, a user who returns soon continues the same call.
 type LeaveGroupVoice ListGroupVoice
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*LeaveGroupVoice) NeedsCurrentRelease() bool { return true }
-
 // VoiceLeaveGroup is VoiceLeave for a direct message group.
 var VoiceLeaveGroup = Define[LeaveGroupVoice, None](Operation{
 	Name: "voice.leaveGroup", Method: "POST", Path: "/api/dm-groups/{dmGroupId}/voice-presence/leave", Status: 204,

@@ -193,9 +193,3 @@ type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`
 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (r *CreateChannel) NeedsCurrentRelease() bool { return ValueOr(r.UserLimit, 0) > 0 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (r *UpdateChannel) NeedsCurrentRelease() bool { return ValueOr(r.UserLimit, 0) > 0 }

@@ -177,6 +177,3 @@ var (
 	ReasonCommandNotFound = defineReason("COMMAND_NOT_FOUND")
 	ErrCommandNotFound    = NotFound(ReasonCommandNotFound, "Command not found")
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListCommands) NeedsCurrentRelease() bool { return true }

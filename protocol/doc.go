@@ -24,6 +24,7 @@
 // A feature's file, such as member.go, has what clients see. The file beside it, member_node.go, has the grants and the other
 // messages that only actors and nodes send each other. "The answer is *Done" names the reply to such a message.
 // Nodes of two releases run side by side during an upgrade, so json names and the names in wireTypes never change.
+// What is new in a release names its Revision.
 //
 // # Tags
 //

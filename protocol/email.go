@@ -37,12 +37,6 @@ type ForgotPassword struct {
 	Email string `json:"email" rule:"trim,email"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: older nodes don't know links that were sent by email.
-func (*ForgotPassword) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SetEmail) NeedsCurrentRelease() bool { return true }
-
 // EmailDeliveries counts the emails of the last 24 hours.
 type EmailDeliveries struct {
 	Sent      int     `json:"sent"`

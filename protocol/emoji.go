@@ -55,9 +55,6 @@ type CreateEmoji struct {
 	ID EmojiID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: an older node would refuse the messages that use the emoji.
-func (*CreateEmoji) NeedsCurrentRelease() bool { return true }
-
 // RenameEmoji changes the name of a custom emoji. Earlier messages keep showing it.
 type RenameEmoji struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`

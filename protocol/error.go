@@ -55,7 +55,7 @@ func (c Code) Status() int {
 // Error is an error that clients may see. Nodes exchange it unchanged. Clients see any other error as ErrInternal.
 type Error struct {
 	Code         Code          `json:"code"`
-	Reason       Reason        `json:"reason,omitempty"` // empty from nodes of the previous release
+	Reason       Reason        `json:"reason,omitempty"`
 	Message      string        `json:"message"`
 	OmitErrorKey bool          `json:"plain,omitempty"`      // leave "error" out of the HTTP body; existing clients expect that for some 401s
 	Fields       []FieldError  `json:"fields,omitempty"`     // only for CodeInvalid, in the order in which clients expect them

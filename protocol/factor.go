@@ -49,9 +49,6 @@ type AddAuthenticator struct {
 	Code string `json:"code" rule:"max=128,string,nonempty"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: an older node would accept the password alone.
-func (*AddAuthenticator) NeedsCurrentRelease() bool { return true }
-
 // BackupCodes are shown once, because the server stores only their hashes.
 type BackupCodes struct {
 	Codes []string `json:"backupCodes"` // empty if the account keeps its codes, as when it adds another factor

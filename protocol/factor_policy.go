@@ -10,9 +10,6 @@ type FactorPolicy struct {
 	Required bool `json:"required" rule:"bool"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: an older node would ignore the rule.
-func (p *FactorPolicy) NeedsCurrentRelease() bool { return p.Required }
-
 // Operations on the server's rule for second factors.
 var (
 	InstanceFactorPolicy = Define[None, FactorPolicy](Operation{

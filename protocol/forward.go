@@ -25,8 +25,5 @@ var MessageForward = Define[ForwardMessage, Message](Operation{
 	Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionCreateMessage,
 })
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ForwardMessage) NeedsCurrentRelease() bool { return true }
-
 // IsForward reports whether the message is a copy of another one.
 func (m *Message) IsForward() bool { return m.Extra != nil && m.Extra.Forwarded != nil }

@@ -311,18 +311,3 @@ func (m *Message) IsPrivateAnswer() bool {
 func (e *MessageExtra) IsThinking() bool {
 	return e != nil && e.Interaction != nil && e.Interaction.Thinking
 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UseCommand) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CompleteCommand) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UseComponent) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SubmitModal) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListPrivateAnswers) NeedsCurrentRelease() bool { return true }

@@ -86,12 +86,3 @@ var (
 		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList, Audit: Logged(),
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*GetMemberRecord) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CreateMemberNote) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeleteMemberNote) NeedsCurrentRelease() bool { return true }

@@ -46,9 +46,3 @@ var (
 		Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionReadMessage,
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*FindMessages) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListMessageRange) NeedsCurrentRelease() bool { return true }

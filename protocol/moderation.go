@@ -259,6 +259,3 @@ type (
 		Reason      *string     `json:"reason,omitempty"`
 	}
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*GetBan) NeedsCurrentRelease() bool { return true }

@@ -62,15 +62,3 @@ var (
 		Home: KindCommunity, Key: "communityId", Permission: ActionViewBanList,
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*MuteMember) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeafenMember) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UndeafenMember) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListDeafenedMembers) NeedsCurrentRelease() bool { return true }

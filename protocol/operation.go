@@ -155,6 +155,8 @@ type Operation struct {
 	BotsOnly   bool     // only bots may call it
 	Reauth     bool     // the session must have reauthenticated recently, see SessionReauthenticate
 
+	Revision Revision // what all nodes of the cluster must have; 0: any
+
 	Audit *Audit // what the audit log records; required for every change that needs a privilege
 
 	Debug  bool // only if the operator has enabled debugging, and only for instance owners

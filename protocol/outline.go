@@ -70,12 +70,3 @@ var (
 		Home: KindCommunity, Key: "communityId", BotsOnly: true,
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*GetOutline) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListMemberIDs) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DescribeMembers) NeedsCurrentRelease() bool { return true }

@@ -166,9 +166,3 @@ var (
 	ReasonRulesNotAccepted  = defineReason("RULES_NOT_ACCEPTED")
 	ReasonUpgradeInProgress = defineReason("UPGRADE_IN_PROGRESS")
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ChangeOverrides) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ChangeCategoryOverrides) NeedsCurrentRelease() bool { return true }

@@ -3,7 +3,6 @@ package protocol
 // AskOverview asks a user actor for the user's communities and direct message groups. They are needed for "ready", the
 // first event of a native websocket session. The answer is *Overview.
 type AskOverview struct {
-	Owner  bool `json:"o"` // the user is an instance owner; only nodes of release 1fa4d355 read it
 	Unread bool `json:"u"` // also count unread messages
 }
 

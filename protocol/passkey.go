@@ -38,14 +38,8 @@ type AddPasskey struct {
 	Passkey json.RawMessage `json:"passkey" rule:"object"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent: an older node would accept the password alone.
-func (*AddPasskey) NeedsCurrentRelease() bool { return true }
-
 // BeginPasskey asks for the challenge with which a device creates a passkey.
 type BeginPasskey struct{}
-
-// NeedsCurrentRelease implements ReleaseDependent, so that no device creates a passkey that AddPasskey would refuse.
-func (*BeginPasskey) NeedsCurrentRelease() bool { return true }
 
 // RenamePasskey renames one of the caller's passkeys.
 type RenamePasskey struct {

@@ -161,6 +161,3 @@ func (p *Poll) size() int {
 	}
 	return size
 }
-
-// NeedsCurrentRelease reports true, because a node of the previous release can't count votes.
-func (*CreatePoll) NeedsCurrentRelease() bool { return true }

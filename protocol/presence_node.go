@@ -14,7 +14,6 @@ type IsOnline struct {
 // AskOnlineCount asks a community how many of its members are online. The answer is *PresenceAnswer, whose field Online
 // holds the count.
 type AskOnlineCount struct {
-	// Roster also asks for parts of the member list. It is not a message of its own, so that a node of release 1fa4d355
-	// ignores it instead of failing.
+	// Roster also asks for parts of the member list.
 	Roster *RosterQuery `json:"r,omitempty"`
 }

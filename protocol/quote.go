@@ -111,13 +111,3 @@ func cutAt(spans []Span, index int, rest string) []Span {
 	last.Literal = last.Literal || !isMarkdown && !last.hasFlags() // the spans with flags may all come later
 	return append(slices.Clone(spans[:index]), last)
 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (r *SendMessage) NeedsCurrentRelease() bool {
-	return r.ReplyToID != nil || hasFormatFlags(r.Spans)
-}
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (r *SendThreadReply) NeedsCurrentRelease() bool {
-	return r.ReplyToID != nil || hasFormatFlags(r.Spans)
-}

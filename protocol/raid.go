@@ -200,21 +200,3 @@ var EventHoldChanged = DefineEvent[HoldChanged]("holdChanged")
 type HoldChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*GetRaidProtection) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UpdateRaidSettings) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SetLockdown) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ReviewNewcomers) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ReleaseMembers) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*BanRaiders) NeedsCurrentRelease() bool { return true }

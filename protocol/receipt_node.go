@@ -19,8 +19,7 @@ type ReadGrant struct {
 	Members []UserID     `json:"u,omitempty"` // of a group, only after MarkRead
 }
 
-// PendingRead means that the actor of a channel stores a mark within a few seconds. Nodes of release 1fa4d355 neither send
-// nor read it, so a mark that passes through one of them is stored at once.
+// PendingRead means that the actor of a channel stores a mark within a few seconds.
 type PendingRead struct {
 	At           Instant `json:"a"` // when the user has read the message
 	MentionedSeq int64   `json:"m"` // no later message or reply mentions the user

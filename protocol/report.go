@@ -191,21 +191,3 @@ type ReportsChanged struct {
 	CommunityID *CommunityID `json:"communityId"`                                       // null: the server's queue
 	Opened      string       `json:"opened,omitempty" enum:"message,user,automod,raid"` // the kind of a new or reopened entry
 }
-
-// NeedsCurrentRelease implements ReleaseDependent. An older node would delete the files of the evidence.
-func (*ReportMessage) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ReportUser) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListReports) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CloseReports) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CloseServerReports) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeleteReportedMessage) NeedsCurrentRelease() bool { return true }

@@ -26,9 +26,3 @@ var (
 		Audit: LoggedChange(AuditRole),
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SetMemberRoles) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ForceDeleteRole) NeedsCurrentRelease() bool { return true }

@@ -96,7 +96,7 @@ var (
 		Name: "search.community", Method: "GET", Path: "/api/messages/search/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionReadMessage,
 	})
-	// Search needs the grant of SearchInCommunity or SearchInGroup, which actors of all releases give.
+	// Search needs the grant of SearchInCommunity or SearchInGroup.
 	Search = Define[SearchMessages, SearchPage](Operation{
 		Name: "search.messages", Method: "GET", Path: "/api/search/messages", Home: KindEdge,
 	})

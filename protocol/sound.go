@@ -55,15 +55,6 @@ type DeleteSound struct {
 // UploadForSound asks whether the caller may upload the file of a sound.
 type UploadForSound UploadForCommunity
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListSounds) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CreateSound) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UploadForSound) NeedsCurrentRelease() bool { return true }
-
 // Operations on sounds.
 var (
 	SoundList = DefineGranted[ListSounds, SoundsGrant, []Sound](Operation{

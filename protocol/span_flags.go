@@ -98,11 +98,3 @@ func spansWithFlags(spans []Span) []Span {
 	}
 	return converted
 }
-
-// hasFormatFlags reports whether a node of the previous release would drop the formatting of spans.
-func hasFormatFlags(spans []SpanInput) bool {
-	return slices.ContainsFunc(spans, func(s SpanInput) bool { return s.Bold || s.Italic || s.Strikethrough || s.Code })
-}
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (r *EditMessage) NeedsCurrentRelease() bool { return hasFormatFlags(ValueOr(r.Spans, nil)) }

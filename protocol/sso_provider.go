@@ -100,15 +100,6 @@ type RequireSSO struct {
 	Required bool `json:"required" rule:"bool"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SaveSSOProvider) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeleteSSOProvider) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*RequireSSO) NeedsCurrentRelease() bool { return true }
-
 // Operations on identity providers. They are for instance owners only, because whoever controls a provider can log in to
 // all accounts that are linked to it.
 var (

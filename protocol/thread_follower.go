@@ -40,12 +40,3 @@ var (
 		Audit: Logged(),
 	})
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListFollowers) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*AddFollower) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*RemoveFollower) NeedsCurrentRelease() bool { return true }

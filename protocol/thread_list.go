@@ -18,6 +18,3 @@ var ThreadsInCommunity = DefineGranted[ListCommunityThreads, SearchGrant, []Mess
 	Name: "thread.inCommunity", Method: "POST", Path: "/api/community/{communityId}/threads/list", Status: 200,
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMessage,
 })
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListCommunityThreads) NeedsCurrentRelease() bool { return true }

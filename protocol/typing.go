@@ -11,6 +11,3 @@ var TypingShow = Define[ShowTyping, None](Operation{
 	Name: "typing.show", Method: "POST", Path: "/api/messages/typing", Status: 204,
 	Home: KindChannel, Key: "channelId", Locate: LocatePlace, Permission: ActionCreateMessage,
 })
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ShowTyping) NeedsCurrentRelease() bool { return true }

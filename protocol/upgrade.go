@@ -1,16 +1,32 @@
 package protocol
 
-// ErrUpgrading refuses a request that a node of the previous release would not know, or carry out only in part.
+// A Revision says what a node can do. It rises with each release, and nodes tell each other theirs.
+//
+// During a rolling upgrade, any node may run the actor of a request. So an operation that older nodes don't know, or whose
+// effect they would ignore, sets Operation.Revision to the number that introduced it. For a new field, the request
+// implements RevisionDependent. Write the number, because CurrentRevision rises, and delete it when OldestRevision reaches it.
+type Revision int
+
+const (
+	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1ae122e4.
+	OldestRevision Revision = 1
+	// CurrentRevision is the revision of this node.
+	CurrentRevision Revision = 2
+)
+
+// ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.
 var ErrUpgrading = Conflict(ReasonUpgradeInProgress, "This feature is not available until all nodes of the server have been upgraded")
 
-// ReleaseDependent is implemented by pointers to requests that can use something new in this release. While a cluster has
-// older nodes, the dispatcher refuses such a request with ErrUpgrading, because any of them may run its actor.
-type ReleaseDependent interface {
-	NeedsCurrentRelease() bool
+// RevisionDependent is implemented by pointers to requests with fields that are newer than their operation.
+type RevisionDependent interface {
+	// NeededRevision returns the revision of the newest field in use, or 0. The request may be invalid.
+	NeededRevision() Revision
 }
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (c *Command[Req]) NeedsCurrentRelease() bool {
-	req, isDependent := any(&c.Req).(ReleaseDependent)
-	return isDependent && req.NeedsCurrentRelease()
+// NeededRevision implements RevisionDependent.
+func (c *Command[Req]) NeededRevision() Revision {
+	if req, isDependent := any(&c.Req).(RevisionDependent); isDependent {
+		return req.NeededRevision()
+	}
+	return 0
 }

@@ -21,8 +21,6 @@ type Connected struct {
 	Topics   []Topic    `json:"t"`
 	Version  int64      `json:"v"` // rises when the user actor learns that the topics may have changed
 	Checksum int64      `json:"r"` // a hash of Topics that does not depend on their order
-	// IsCurrent is true in every answer with Topics. Only nodes of release 1fa4d355 read it: without it, they ask twice.
-	IsCurrent bool `json:"x,omitempty"`
 }
 
 // SyncTopics asks a user actor for the present topics of a socket. The answer is *Connected.

@@ -6,9 +6,6 @@ type StartConnectionTest struct {
 	Node *int `json:"node" rule:"optional,max=10000,min=1,int"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent. An older node would not forward the test's signaling.
-func (*StartConnectionTest) NeedsCurrentRelease() bool { return true }
-
 // ConnectionTest answers StartConnectionTest.
 type ConnectionTest struct {
 	URL string `json:"url,omitempty"` // see VoiceInfo

@@ -74,15 +74,3 @@ var (
 	ErrNotVoiceChannel = BadRequest(ReasonNotVoiceChannel, "This is not a voice channel")
 	ErrNoParticipant   = NotFound(ReasonParticipantNotFound, "The user is not in the call")
 )
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*MoveVoice) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DisconnectVoice) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*RaiseHand) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*SetSpeaker) NeedsCurrentRelease() bool { return true }

@@ -6,9 +6,6 @@ type DeafenGroupVoice struct {
 	IsDeafened bool    `json:"isDeafened" rule:"bool"`
 }
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeafenGroupVoice) NeedsCurrentRelease() bool { return true }
-
 // ReportJoinFailure tells the operator, in the server's log, why a client could not join a call.
 type ReportJoinFailure struct {
 	ErrorClass     string    `json:"errorClass" rule:"max=100,string"`

@@ -171,30 +171,6 @@ var (
 	})
 )
 
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListWebhooks) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListCommunityWebhooks) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*CreateWebhook) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*UpdateWebhook) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*RenewWebhook) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*DeleteWebhook) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*ListWebhookDeliveries) NeedsCurrentRelease() bool { return true }
-
-// NeedsCurrentRelease implements ReleaseDependent.
-func (*TestWebhook) NeedsCurrentRelease() bool { return true }
-
 // Events. All readers of the channel get them.
 var (
 	EventWebhookCreated = DefineEvent[WebhookChanged]("webhookCreated")

@@ -18,6 +18,7 @@ func TestWireTypesKeepTheirNames(t *testing.T) {
 	retired := []string{
 		"egressEnded", "graft", "notificationsRead", "reloadCommunity", "accountChanged:f", "onlineMembers:f",
 		"fanout:o", "fanout:o.k", "fanout:o.i", "prune:n", "prune:l", "prune:l.f", "prune:l.n", "syncRooms:v", "syncRooms:r",
+		"op/account.password:Req.anew", "askOverview:o", "connected:x",
 	}
 	text, err := os.ReadFile(releasedWireTypes)
 	if err != nil {

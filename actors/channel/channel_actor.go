@@ -21,7 +21,6 @@ type State struct {
 	filter       *automod.Filter   // the AutoMod rules that the community has sent last; may be nil
 	call         conversation.Call // sends requests to the voice room, which has the same id as the channel
 	db           *persistence.DB
-	isUpgrading  func() bool // reports whether some nodes run an older release
 }
 
 // New returns the definition from which package turn runs the actors of channels.
@@ -65,7 +64,6 @@ func load(ctx context.Context, env *turn.Env, t turn.Turn) (*State, error) {
 	}
 	s := newState(id, settings)
 	s.db = env.DB
-	s.isUpgrading = func() bool { return env.Node.View().HasOlderRelease() }
 	s.conversation = conversation.New(env, t, protocol.InChannel(s.id), s /* as Rules */, messages)
 	if settings.Voice { // a stored voice room means that a call is running
 		if s.call.MayBeRunning, err = env.DB.HasVoiceRoom(ctx, protocol.AnyID(s.id)); err != nil {

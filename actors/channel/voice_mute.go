@@ -24,26 +24,21 @@ func (s *State) muteVoice(t turn.Turn, req protocol.MuteVoice) (turn.Outcome, er
 		return turn.Outcome{}, errNoParticipant
 	}
 	room := s.call.VoiceRoom.String()
-	inThisCall := &protocol.SetVoiceMuted{User: user, Mute: req.Mute}
-	if req.Mute && s.isUpgrading() { // older nodes know only mutes that end with the call
-		return s.call.AskVoiceRoom(inThisCall, func(answer any) any { return answer }), nil
-	}
 	askCommunity := turn.Outcome{
 		Asks: []turn.Ask{{
 			Kind: protocol.KindCommunity, ID: s.settings.Community.String(), Timeout: muteTimeout,
 			Msg: &protocol.SetMemberMuted{Moderator: t.Caller, User: user, Mute: req.Mute},
 		}},
 		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-			err := answers[0].Err
-			mayBeOlderNode := s.isUpgrading() && !protocol.HasCode(err, protocol.CodeForbidden)
-			if err != nil && !mayBeOlderNode {
+			if err := answers[0].Err; err != nil {
 				return turn.Outcome{}, err
 			}
 			success := turn.Outcome{Reply: &protocol.VoiceMuted{Success: true}}
 			if req.Mute {
 				return success, nil
 			}
-			// The call may also have a mute from an older node. Its answer "not found" means that it has none.
+			// The call may also have a mute that an earlier release has stored. The answer "not found" means that it has none.
+			inThisCall := &protocol.SetVoiceMuted{User: user}
 			return turn.AskThen([]turn.Ask{{Kind: protocol.KindVoiceRoom, ID: room, Msg: inThisCall}}, success), nil
 		},
 	}

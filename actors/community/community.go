@@ -68,9 +68,6 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 		}},
 	}
 	if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
-		if s.isUpgrading() { // an older node would ignore the template's overrides
-			return rows, errUpgrading
-		}
 		applyTemplate(&rows, template, protocol.ValueOr(req.Language, ""))
 	}
 	return rows, cmp.Or(errAvatar, errBanner)

@@ -11,11 +11,8 @@ import (
 var errForumType = protocol.Invalid([]protocol.FieldError{{Field: "type", Rule: "isEnum", Message: "type of a forum must be TEXT"}})
 
 func (s *State) createForum(t turn.Turn, req protocol.CreateForum) (turn.Outcome, error) {
-	switch {
-	case req.Type != protocol.ChannelText:
+	if req.Type != protocol.ChannelText {
 		return turn.Outcome{}, errForumType
-	case s.isUpgrading(): // an older node would accept messages without making them posts
-		return turn.Outcome{}, errUpgrading
 	}
 	return s.addChannel(t, protocol.CreateChannel(req), protocol.NewForum())
 }

@@ -12,8 +12,6 @@ import (
 )
 
 var (
-	errUpgrading = protocol.Conflict(protocol.ReasonUpgradeInProgress,
-		"Channel permissions cannot be changed until all nodes of the server have been upgraded")
 	errLocksOut          = protocol.Conflict(protocol.ReasonLocksOut, "This change would hide the channel from you")
 	errHiddenFromEditor  = protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot change who sees a channel that is hidden from you")
 	errOverrideRole      = protocol.BadRequest(protocol.ReasonRoleNotFound, "An overwrite names a role that this community does not have")
@@ -307,9 +305,6 @@ func (s *State) planOverrides(caller protocol.Caller, old, next *rules.Overrides
 	}
 	if err := s.checkOverrideTargets(old, change.Overrides); err != nil {
 		return change, err
-	}
-	if s.isUpgrading() { // an older node would ignore the overrides when it runs the community
-		return change, errUpgrading
 	}
 	if caller.Owner {
 		return change, nil

@@ -99,9 +99,6 @@ func TestRefusedOverrides(t *testing.T) {
 	if p := w.permissionsIn(general, admin); !slices.Equal(p.Actions, []string{"MANAGE_CHANNEL_PERMISSIONS"}) {
 		t.Errorf("a manager in a hidden channel: %v", p.Actions)
 	}
-	w.s.isUpgrading = func() bool { return true }
-	wantError(t, w.setOverrides(admin, general).err, errUpgrading)
-	w.s.isUpgrading = func() bool { return false }
 	w.mustSucceed(w.setOverrides(admin, general))
 }
 

@@ -21,7 +21,6 @@ const generalChannel = "general"
 type State struct {
 	db             *persistence.DB
 	extendInterest extendInterest
-	isUpgrading    func() bool // reports whether some nodes run an older release
 	id             protocol.CommunityID
 
 	// These fields mirror what Postgres stores.
@@ -72,7 +71,7 @@ func load(ctx context.Context, db *persistence.DB, extend extendInterest, id pro
 	}
 	refused, _ := simplelru.NewLRU[protocol.UserID, struct{}](maxRefusedUsers, nil /* onEvict */) // never fails
 	s := &State{
-		db: db, extendInterest: extend, isUpgrading: func() bool { return false }, id: id,
+		db: db, extendInterest: extend, id: id,
 		accessVersion:   t.Lease.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,

@@ -70,7 +70,7 @@ func (native) greeting(ctx context.Context, l *loginAttempt) ([]byte, error) {
 
 // overview asks the user actor for the user's communities and, unless the client has opted out, for unread counts.
 func (l *loginAttempt) overview(ctx context.Context) (*protocol.Overview, error) {
-	ask := &protocol.AskOverview{Owner: l.caller.Owner, Unread: !l.withoutUnread} // Owner: the user administers the server
+	ask := &protocol.AskOverview{Unread: !l.withoutUnread}
 	userID := l.caller.UserID.String()
 	overview, err := cluster.ReplyAs[protocol.Overview](l.server.cfg.Node.Ask(ctx, string(protocol.KindUser), userID, ask))
 	if err == nil && overview.Communities == nil {

@@ -158,8 +158,9 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 }
 
 func (c *call) mustWaitForUpgrade() bool {
-	isUpgrading := c.d.cfg.IsUpgrading
-	return isUpgrading != nil && (c.caller.IsProgram() || c.command.(protocol.ReleaseDependent).NeedsCurrentRelease()) && isUpgrading()
+	needed := max(c.route.op.Revision, c.command.(protocol.RevisionDependent).NeededRevision())
+	lowest := c.d.cfg.LowestRevision
+	return needed > protocol.OldestRevision && lowest != nil && needed > lowest()
 }
 
 // checkReauthenticated enforces Operation.Reauth. It doesn't make users confirm a request that will be refused anyway.

@@ -28,7 +28,7 @@ type Config struct {
 	Log     *slog.Logger // nil: no logs
 	Debug   bool         // enables the debug operations
 
-	IsUpgrading func() bool // reports whether some nodes run an older release; nil: none does
+	LowestRevision func() protocol.Revision // of all nodes of the cluster; nil: the current one
 }
 
 // Dispatcher routes requests to actors and handlers. Use New to create one.

@@ -53,7 +53,6 @@ func (s *Service) preparePasswordChange(c command[protocol.ChangePassword]) (err
 	if c.Req.VerifiedHash, err = s.verifyOwnPassword(c, c.Caller, &c.Req.CurrentPassword, c.Invalid); err != nil {
 		return err
 	}
-	c.Req.EndOwnLogin = true
 	return s.hashInto(c, &c.Req.NewPassword, &c.Req.Hash, c.Invalid)
 }
 

@@ -50,9 +50,6 @@ func (s *State) setAvailability(_ turn.Turn, req protocol.SetAvailability) (turn
 	if s.noAccount {
 		return turn.Outcome{}, errNoUser
 	}
-	if req.Availability == protocol.AvailabilityInvisible && s.isUpgrading() { // an older node would show the user as online
-		return turn.Outcome{}, protocol.ErrUnavailable
-	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.SetAvailability(ctx, s.id, req.Availability)
 	}, func(t turn.Turn) (turn.Outcome, error) {

@@ -1,13 +1,11 @@
 package user
 
 import (
-	"errors"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -87,14 +85,5 @@ func TestInvisible(t *testing.T) {
 	}
 	if *w.s.user.LastSeen != lastSeen {
 		t.Errorf("last seen at %v, want %v", *w.s.user.LastSeen, lastSeen)
-	}
-}
-
-func TestNotInvisibleDuringUpgrade(t *testing.T) {
-	t.Parallel()
-	s := &State{isUpgrading: func() bool { return true }}
-	_, err := s.setAvailability(turn.Turn{}, protocol.SetAvailability{Availability: protocol.AvailabilityInvisible})
-	if !errors.Is(err, protocol.ErrUnavailable) {
-		t.Errorf("error %v, want a refusal", err)
 	}
 }

@@ -57,7 +57,6 @@ func (w *world) activate(id protocol.UserID) {
 		w.t.Fatal(err)
 	}
 	w.s.sendPush = func(context.Context, protocol.AnyID) error { return nil }
-	w.s.isUpgrading = func() bool { return false }
 	w.s.nodes = func() []string {
 		return slices.DeleteFunc([]string{"n1", "n2", "n3"}, func(n string) bool { return w.lostNodes[n] })
 	}

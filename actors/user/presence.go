@@ -10,10 +10,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// lastSeenIntervalInUpgrade replaces persistence.LastSeenInterval while nodes of release 1fa4d355 are in the cluster. When
-// they estimate who is online, they count only users whose last_seen is less than two minutes old.
-const lastSeenIntervalInUpgrade = time.Minute
-
 type (
 	gracePeriodTimer struct{ end protocol.Instant } // the grace period that ends at this time has expired
 	presenceTimer    struct{}                       // publish whether the user is online
@@ -167,11 +163,7 @@ func (s *State) presenceEvent(presence *protocol.MemberPresence, topics []protoc
 // reports to the communities again that the user is online, because communities forget that when they are loaded again.
 func (s *State) refreshPresence(t turn.Turn) turn.Outcome {
 	s.mayBeOnlineUntil = 0 // the user's other sockets have had time for a heartbeat
-	interval := persistence.LastSeenInterval
-	if s.isUpgrading() {
-		interval = lastSeenIntervalInUpgrade
-	}
-	if t.Now-s.lastSeenWritten >= milliseconds(interval) {
+	if t.Now-s.lastSeenWritten >= milliseconds(persistence.LastSeenInterval) {
 		s.recordSeen(t.Now)
 	}
 	publicationWillReport := s.published != s.appearance() || s.publishingPresence // a publication is pending or in progress

@@ -206,27 +206,21 @@ func TestOfflineAfterFailover(t *testing.T) {
 
 func TestLastSeenWrites(t *testing.T) {
 	t.Parallel()
-	for name, tt := range map[string]struct {
-		upgrading bool
-		want      int
-	}{"one release": {false, 1}, "with nodes of the previous release": {true, 11}} {
-		w := newWorld(t)
-		w.s.isUpgrading = func() bool { return tt.upgrading }
-		conn, r := w.connect("n1")
-		if w.s.user.LastSeen == nil {
-			t.Fatalf("%s: last_seen was not written at the connect", name)
+	w := newWorld(t)
+	conn, r := w.connect("n1")
+	if w.s.user.LastSeen == nil {
+		t.Fatal("last_seen was not written at the connect")
+	}
+	writes := 0
+	for range 22 { // 11 minutes, in steps of 30 s
+		w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
+		last := *w.s.user.LastSeen
+		if r = fireTimer[*sweepTimer](w, r); *w.s.user.LastSeen != last {
+			writes++
 		}
-		writes := 0
-		for range 22 { // 11 minutes, in steps of 30 s
-			w.run(w.s.heartbeat(w.turn(), &protocol.Heartbeat{Connect: protocol.Connect{Conn: conn, Node: "n1"}}))
-			last := *w.s.user.LastSeen
-			if r = fireTimer[*sweepTimer](w, r); *w.s.user.LastSeen != last {
-				writes++
-			}
-		}
-		if writes != tt.want {
-			t.Errorf("%s: %d writes, want %d", name, writes, tt.want)
-		}
+	}
+	if writes != 1 {
+		t.Errorf("%d writes, want 1", writes)
 	}
 }
 

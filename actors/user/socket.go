@@ -31,7 +31,7 @@ func (s *State) loadTopics(next turn.Continuation) (turn.Outcome, error) {
 			return s.loadTopics(next)
 		}
 		out, err := next(t)
-		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics), IsCurrent: true}
+		out.Reply = &protocol.Connected{User: s.user, Topics: topics, Version: version, Checksum: checksumOf(topics)}
 		return out, err
 	})
 }

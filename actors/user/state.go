@@ -11,11 +11,10 @@ import (
 
 // State is a user in memory.
 type State struct {
-	db          *persistence.DB
-	id          protocol.UserID
-	nodes       func() []string                                              // returns the ids of all nodes
-	sendPush    func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
-	isUpgrading func() bool                                                  // reports whether some nodes run an older release
+	db       *persistence.DB
+	id       protocol.UserID
+	nodes    func() []string                                              // returns the ids of all nodes
+	sendPush func(ctx context.Context, notification protocol.AnyID) error // sends a notification by web push
 
 	loadedAt      protocol.Instant
 	noAccount     bool // there is no such account

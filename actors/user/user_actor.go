@@ -34,7 +34,6 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 		}
 		s.sendPush = sendPush
 		s.nodes = func() []string { return env.Node.View().IDs() } // the ids of all nodes of the cluster
-		s.isUpgrading = func() bool { return env.Node.View().HasOlderRelease() }
 		return s, nil
 	}
 	k.LastTurn = func(s *State, t turn.Turn) turn.Outcome {

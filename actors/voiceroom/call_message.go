@@ -17,7 +17,7 @@ const resumeTime = 30 * time.Second
 func (r *reconciliation) announceCall(ctx context.Context) error {
 	room, m := &r.room, &r.room.callMessage
 	isOver := m.ID.IsZero() || m.EmptySince != 0
-	if room.place.Group.IsZero() || room.hasOlderNodes() || isOver && len(r.users) == 0 {
+	if room.place.Group.IsZero() || isOver && len(r.users) == 0 {
 		return nil
 	}
 	if len(r.users) == 0 {

@@ -38,8 +38,8 @@
 // participants, and removes participants who lost access. When a login ends, its tickets become invalid.
 //
 // Each reconciliation also reads timeouts, mutes, deafened members, raised hands and invitations to speak, and has the
-// media server refuse what protocol.VoiceGrant.Refused says. Mutes that end with the call (SetVoiceMuted) are for
-// clusters in which some nodes run an older release.
+// media server refuse what protocol.VoiceGrant.Refused says. Mutes that end with the call (SetVoiceMuted) exist only
+// in calls that began under an earlier release.
 //
 // The user limit counts seats (seat.go). A seat is held for Config.SeatTime for a user who connects, is moved here, or
 // has lost the connection. A token alone holds none.

@@ -87,9 +87,8 @@ type State struct {
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
 	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
-	tracks        trackCheck
-	callMessage   persistence.CallMessage
-	hasOlderNodes func() bool // they can't post the message of a call
+	tracks      trackCheck
+	callMessage persistence.CallMessage
 
 	reconciling bool              // a reconciliation is in progress
 	repeat      bool              // another reconciliation must follow soon
@@ -138,7 +137,7 @@ func New(cfg Config) *turn.Kind[State] {
 
 func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State, error) {
 	s := &State{
-		cfg: cfg, db: env.DB, ask: env.Node.Ask, hasOlderNodes: func() bool { return env.Node.View().HasOlderRelease() },
+		cfg: cfg, db: env.DB, ask: env.Node.Ask,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 		seats: map[protocol.UserID]protocol.Instant{}, hiddenOnce: map[protocol.UserID]string{},

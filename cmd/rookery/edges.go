@@ -35,7 +35,7 @@ func (s *server) openEdges(keys *secrets) error {
 	s.nodeDirectory = service.NewNodeDirectory(s.node, s.log) // sends requests to all nodes of the cluster
 	s.dispatcher = dispatch.New(dispatch.Config{
 		Cluster: s.node, DB: s.db, Log: s.log, Debug: s.cfg.debugPanel,
-		IsUpgrading: func() bool { return s.node.View().HasOlderRelease() },
+		LowestRevision: func() protocol.Revision { return s.node.View().LowestRevision() },
 	})
 	searchGIFs, gifRoutes := s.openGIFs(linkKey)
 	mailer, _ := s.newMailer()

@@ -80,10 +80,9 @@ func (s *server) stopPreviews() {
 	}
 }
 
-// fetchPreviews queues the links of a message, unless previews are off. Conversations call it. It also drops them during
-// an upgrade, because an older node would keep the preview when an edit removes its link.
+// fetchPreviews queues the links of a message, unless previews are off. Conversations call it.
 func (s *server) fetchPreviews(request protocol.PreviewRequest) {
-	if p := s.previews.Load(); p != nil && !s.node.View().HasOlderRelease() {
+	if p := s.previews.Load(); p != nil {
 		p.Request(request)
 	}
 }

@@ -1,0 +1,94 @@
+package cluster_test
+
+import (
+	"fmt"
+	"io"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/hashicorp/memberlist"
+
+	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence/freeport"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// gossipOnlyNode stands for a node of another release. TestUpgradeNodeByNode in cmd/rookery/servertest uses a real one.
+type gossipOnlyNode struct {
+	memberlist.Delegate
+
+	address  string // of remoting, where nothing listens
+	revision protocol.Revision
+	gossip   *memberlist.Memberlist
+}
+
+func startGossipOnlyNode(t *testing.T, id string, revision protocol.Revision, join ...string) *gossipOnlyNode {
+	t.Helper()
+	address, err := freeport.Addr()
+	if err != nil {
+		t.Fatal(err)
+	}
+	n := &gossipOnlyNode{address: address, revision: revision}
+	c := memberlist.DefaultLocalConfig()
+	c.Name, c.BindAddr, c.BindPort, c.AdvertiseAddr, c.AdvertisePort = id, "127.0.0.1", 0, "127.0.0.1", 0
+	c.SecretKey, c.Label, c.Delegate, c.LogOutput = clusterSecret, "rookery", n, io.Discard
+	if n.gossip, err = memberlist.Create(c); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = n.gossip.Shutdown() })
+	if _, err := n.gossip.Join(join); err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
+func (n *gossipOnlyNode) NodeMeta(int) []byte {
+	host, port, _ := strings.Cut(n.address, ":")
+	return fmt.Appendf(nil, `{"h":%q,"p":%s,"k":[],"n":"other","r":%d}`, host, port, n.revision)
+}
+func (*gossipOnlyNode) NotifyMsg([]byte)                {}
+func (*gossipOnlyNode) GetBroadcasts(int, int) [][]byte { return nil }
+func (*gossipOnlyNode) LocalState(bool) []byte          { return nil }
+
+// A running node doesn't admit one that is too old, and no node starts beside it, even if it could join the others.
+func TestTooOldNodeIsRefused(t *testing.T) {
+	cluster.SkipWithRaceDetector(t)
+	var log warnings
+	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Log: log.logger()})
+	old := startGossipOnlyNode(t, "old", protocol.OldestRevision-1, n.GossipAddr())
+	eventually(t, "the node logs the refusal", func() bool { return log.contain("too old") })
+	if ids := n.View().IDs(); len(ids) != 1 {
+		t.Errorf("members: %v", ids)
+	}
+	expectNoPlaintext(t, n)
+
+	next := cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}, Log: log.logger()}
+	if _, err := cluster.Start(t.Context(), next); err == nil || !strings.Contains(err.Error(), old.address+" is too old") {
+		t.Errorf("start beside the old node: %v", err)
+	}
+}
+
+func TestLowestRevision(t *testing.T) {
+	cluster.SkipWithRaceDetector(t)
+	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
+	awaitMembers(t, n, startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}}))
+	admit := func(id string, revision, wantLowest protocol.Revision) *gossipOnlyNode {
+		other := startGossipOnlyNode(t, id, revision, n.GossipAddr())
+		eventually(t, "the "+id+" node is a member", func() bool {
+			n.Admit(id) // it cannot answer the hello
+			_, isMember := n.View().Member(id)
+			return isMember
+		})
+		if got := n.View().LowestRevision(); got != wantLowest {
+			t.Errorf("beside the %s node: %d, want %d", id, got, wantLowest)
+		}
+		return other
+	}
+	admit("newer", protocol.CurrentRevision+1, protocol.CurrentRevision)
+	older := admit("older", protocol.OldestRevision, protocol.OldestRevision)
+	if err := older.gossip.Leave(time.Minute); err != nil {
+		t.Fatal(err)
+	}
+	eventually(t, "the revision rises", func() bool { return n.View().LowestRevision() == protocol.CurrentRevision })
+}
