@@ -49,6 +49,12 @@ var (
 	ensureChannelMembership = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by) VALUES ($1, $2, $3, $4, $5)
 		ON CONFLICT (user_id, channel_id) DO NOTHING`)
+
+	// ensureChannelMemberships skips accounts that were just deleted.
+	ensureChannelMemberships = query(`
+		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by)
+		SELECT gen_random_uuid(), $1, u.id, $3, $4 FROM app_user u WHERE u.id = ANY ($2)
+		ON CONFLICT (user_id, channel_id) DO NOTHING`)
 )
 
 // queueChannel adds the inserts of a channel and of its creator's membership to a batch. The memberships of a public
@@ -69,11 +75,10 @@ func (db *DB) CreateChannel(ctx context.Context, lease Lease, c protocol.Channel
 	return db.fencedBatch(ctx, lease, "create channel", b)
 }
 
-// UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. editor is the user who
-// changes the settings, or zero for an instance owner outside the community. If the channel becomes private,
-// UpdateChannel makes a non-zero editor a member of the channel, and returns all its members.
+// UpdateChannel stores the settings of a channel. It returns a conflict if the name is taken. If the channel becomes
+// private, UpdateChannel adds firstMembers in the name of editor, and returns all its members.
 func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated protocol.Channel,
-	editor protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
+	editor protocol.UserID, firstMembers []protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
 		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt, updated.UserLimit)
@@ -81,9 +86,7 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 		b.Queue(deleteUngatedMembers, []protocol.ChannelID{updated.ID})
 	}
 	if updated.IsPrivate && !old.IsPrivate {
-		if !editor.IsZero() {
-			b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), now, editor, updated.ID, editor /* added by */)
-		}
+		b.Queue(ensureChannelMemberships, now, firstMembers, updated.ID, editor)
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)
 	}
 	err = db.fencedBatch(ctx, lease, "update channel", b)

@@ -107,7 +107,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"create community":     db.CreateCommunity(ctx, stale, n),
 		"create channel":       db.CreateChannel(ctx, stale, n.Channels[0], ada, persistence.LayoutChange{}),
 		"add member":           last(db.AddMember(ctx, stale, persistence.NewMember{})),
-		"update channel":       last(db.UpdateChannel(ctx, stale, n.Channels[0], n.Channels[0], ada, at)),
+		"update channel":       last(db.UpdateChannel(ctx, stale, n.Channels[0], n.Channels[0], ada, nil, at)),
 		"move channels":        db.ChangeLayout(ctx, stale, persistence.LayoutChange{Moved: n.Channels}),
 		"delete channel":       db.DeleteChannel(ctx, stale, n.Channels[0].ID, at),
 		"update community":     db.UpdateCommunity(ctx, stale, n.Community, n.Community, ada, at),

@@ -159,10 +159,12 @@ type ChannelPermissionsUpdated struct {
 
 // Errors about what a member may do in a channel.
 var (
-	ReasonAttachNotAllowed  = defineReason("ATTACH_NOT_ALLOWED")
-	ReasonChannelArchived   = defineReason("CHANNEL_ARCHIVED")
-	ReasonDeniedInChannel   = defineReason("DENIED_IN_CHANNEL")
-	ReasonLocksOut          = defineReason("LOCKS_OUT")
-	ReasonRulesNotAccepted  = defineReason("RULES_NOT_ACCEPTED")
-	ReasonUpgradeInProgress = defineReason("UPGRADE_IN_PROGRESS")
+	ReasonAttachNotAllowed    = defineReason("ATTACH_NOT_ALLOWED")
+	ReasonChannelArchived     = defineReason("CHANNEL_ARCHIVED")
+	ReasonChannelHidden       = defineReason("CHANNEL_HIDDEN")
+	ReasonDeniedInChannel     = defineReason("DENIED_IN_CHANNEL")
+	ReasonHidesFromHigherRole = defineReason("HIDES_FROM_HIGHER_ROLE")
+	ReasonLocksOut            = defineReason("LOCKS_OUT")
+	ReasonRulesNotAccepted    = defineReason("RULES_NOT_ACCEPTED")
+	ReasonUpgradeInProgress   = defineReason("UPGRADE_IN_PROGRESS")
 )

@@ -160,6 +160,15 @@ func (s *State) accessibleChannel(caller protocol.Caller, id protocol.ChannelID)
 	return c, nil
 }
 
+// managedChannel is accessibleChannel for requests about the settings and members of a channel; see managesAllChannels.
+func (s *State) managedChannel(caller protocol.Caller, id protocol.ChannelID) (protocol.Channel, error) {
+	c, exists := s.channelByID(id)
+	if exists && s.managesAllChannels(s.callerAsMember(caller), s.callerActions(caller)) {
+		return c, nil
+	}
+	return s.accessibleChannel(caller, id)
+}
+
 // listMentionable replies with the channels that the caller may access, and therefore mention, sorted by name.
 func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.Outcome, error) {
 	list := s.channelsWhere(func(c protocol.Channel) bool { return s.channelActions(t.Caller, c).Has(protocol.ActionReadChannel) })
@@ -167,9 +176,9 @@ func (s *State) listMentionable(t turn.Turn, _ protocol.ListMentionable) (turn.O
 	return turn.Outcome{Reply: &list}, nil
 }
 
-// updateChannel changes the given fields. If the channel becomes private, the caller becomes its member.
+// updateChannel changes the given fields. If the channel becomes private, it gets its firstMembers.
 func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Outcome, error) {
-	old, err := s.accessibleChannel(t.Caller, req.ID)
+	old, err := s.managedChannel(t.Caller, req.ID)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -201,12 +210,14 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	if other, taken := s.channelNamed(updated.Name); taken && other.ID != updated.ID {
 		return turn.Outcome{}, errChannelNameTaken
 	}
-	var firstMember protocol.UserID    // used only if the channel becomes private; zero: nobody
-	if s.roster.has(t.Caller.UserID) { // false for an instance owner who is not a member
-		firstMember = t.Caller.UserID
+	var firstMembers []protocol.UserID
+	if updated.IsPrivate && !old.IsPrivate {
+		if firstMembers, err = s.firstMembers(t.Caller, old); err != nil {
+			return turn.Outcome{}, err
+		}
 	}
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.UserID, error) {
-		return s.db.UpdateChannel(ctx, t.Lease, old, updated, firstMember, t.Now)
+		return s.db.UpdateChannel(ctx, t.Lease, old, updated, t.Caller.UserID, firstMembers, t.Now)
 	}, func(t turn.Turn, members []protocol.UserID) (turn.Outcome, error) {
 		return s.channelUpdated(t, old, updated, members)
 	})
@@ -251,7 +262,7 @@ func (s *State) replaceChannels(changed ...protocol.Channel) {
 
 // deleteChannel marks a channel as deleted. Its messages are deleted later.
 func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Outcome, error) {
-	c, err := s.accessibleChannel(t.Caller, req.ID)
+	c, err := s.managedChannel(t.Caller, req.ID)
 	if err != nil {
 		return turn.Outcome{}, err
 	}

@@ -11,6 +11,7 @@ type viewer struct {
 	rules.Member
 	timedOutUntil *protocol.Instant
 	hold          *protocol.Hold
+	everywhere    protocol.ActionSet                   // what the member may do even with channels that they can't read
 	postingRoles  map[*rules.Overrides][]protocol.Role // those found so far
 }
 
@@ -22,6 +23,11 @@ func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
 	if hold := s.holdOf(m, now); hold.Until != 0 {
 		v.Held, v.hold = true, &hold
 	}
+	actions, managing := rules.CommunityActions(v.Member), protocol.NewActionSet(protocol.ActionManageChannelPermissions)
+	if s.managesAllChannels(m, actions) {
+		managing = managing.Union(channelManagement)
+	}
+	v.everywhere = managing.Without(managing.Without(actions))
 	return v
 }
 
@@ -88,10 +94,7 @@ func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
 }
 
 func (s *State) channelPermissions(v viewer, c protocol.Channel) protocol.ChannelPermissions {
-	actions := rules.ChannelActions(v.Member, s.channelForViewer(c, v))
-	if rules.CommunityActions(v.Member).Has(protocol.ActionManageChannelPermissions) { // also where they can do nothing else
-		actions = actions.Union(protocol.NewActionSet(protocol.ActionManageChannelPermissions))
-	}
+	actions := rules.ChannelActions(v.Member, s.channelForViewer(c, v)).Union(v.everywhere)
 	has := actions.Has
 	p := protocol.ChannelPermissions{
 		ChannelID: c.ID, Actions: actions.Names(), TimedOutUntil: v.timedOutUntil,

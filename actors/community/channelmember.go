@@ -2,6 +2,7 @@ package community
 
 import (
 	"context"
+	"maps"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -25,7 +26,7 @@ var (
 )
 
 func (s *State) addChannelMember(t turn.Turn, req protocol.AddChannelMember) (turn.Outcome, error) {
-	c, err := s.accessibleChannel(t.Caller, req.ChannelID) // fails unless the caller may access the channel
+	c, err := s.managedChannel(t.Caller, req.ChannelID) // so only the top role can add itself
 	switch {
 	case err != nil:
 		return turn.Outcome{}, err
@@ -94,7 +95,7 @@ func (s *State) getChannelMember(t turn.Turn, req protocol.GetChannelMember) (tu
 
 // authorizeChannelMemberRead allows package service to read the members of a private channel from Postgres.
 func (s *State) authorizeChannelMemberRead(t turn.Turn, id protocol.ChannelID, errPublic error) (turn.Outcome, error) {
-	c, err := s.accessibleChannel(t.Caller, id)
+	c, err := s.managedChannel(t.Caller, id)
 	switch {
 	case err != nil:
 		return turn.Outcome{}, err
@@ -105,8 +106,15 @@ func (s *State) authorizeChannelMemberRead(t turn.Turn, id protocol.ChannelID, e
 }
 
 func (s *State) removeChannelMember(t turn.Turn, req protocol.RemoveChannelMember) (turn.Outcome, error) {
-	c, err := s.accessibleChannel(t.Caller, req.ChannelID)
+	c, err := s.managedChannel(t.Caller, req.ChannelID)
 	if err != nil {
+		return turn.Outcome{}, err
+	}
+	remove := func(draft *State) {
+		draft.privateMembers[c.ID] = maps.Clone(draft.privateMembers[c.ID])
+		delete(draft.privateMembers[c.ID], req.UserID)
+	}
+	if err := s.checkSight(t.Caller, s.draft(t.Caller, c), remove); err != nil {
 		return turn.Outcome{}, err
 	}
 	return s.endChannelMembership(t, req.UserID, c)

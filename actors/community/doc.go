@@ -32,6 +32,7 @@
 //   - All members are in memory: 100,000 take a few megabytes, because there are few combinations of roles.
 //   - A synced channel has a copy of its category's overrides, so neither the rule nor SQL needs to know categories.
 //   - Nobody may grant or revoke actions that they do not have. Otherwise UPDATE_MEMBER could obtain every other action.
+//   - Nobody may hide a channel from a higher rank, or open one for themselves, except the top role (sight_check.go).
 //   - The client's node generates the id of each new object. If the id exists already, the request is a retry.
 //   - A new activation does not know which channels cached rights and assumes that all did.
 package community

@@ -12,8 +12,6 @@ import (
 )
 
 var (
-	errLocksOut          = protocol.Conflict(protocol.ReasonLocksOut, "This change would hide the channel from you")
-	errHiddenFromEditor  = protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot change who sees a channel that is hidden from you")
 	errOverrideRole      = protocol.BadRequest(protocol.ReasonRoleNotFound, "An overwrite names a role that this community does not have")
 	errOverrideMember    = protocol.BadRequest(protocol.ReasonMemberNotFound, "An overwrite names a user who is not a member of this community")
 	errSyncNeedsCategory = protocol.BadRequest(protocol.ReasonCategoryNotFound, "The channel is in no category")
@@ -315,17 +313,7 @@ func (s *State) planOverrides(caller protocol.Caller, old, next *rules.Overrides
 	if err := s.overrideEditor(caller).CheckChange(old, next); err != nil {
 		return change, err
 	}
-	sees := func(o *rules.Overrides) bool {
-		return rules.ChannelActions(s.callerAsMember(caller), rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
-	}
-	// Otherwise no channel could be hidden from moderators. Someone must be able to undo a mistake, so the top role may.
-	if change.ViewChanged && old.Hide() && !sees(old) && !s.roster.order.IsTop(s.callerStanding(caller)) {
-		return change, errHiddenFromEditor
-	}
-	if keepAccess && sees(old) && !sees(next) {
-		return change, errLocksOut
-	}
-	return change, nil
+	return change, s.checkSightWithOverrides(caller, old, next, keepAccess)
 }
 
 // checkOverrideTargets refuses unknown roles, and users who are not members unless they have an override already.

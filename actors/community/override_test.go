@@ -96,7 +96,7 @@ func TestRefusedOverrides(t *testing.T) {
 	wantError(t, w.setOverrides(mod, general).err, errHiddenFromEditor)
 	forModerator := protocol.Override{TargetType: "MEMBER", UserID: &mod.UserID, Allow: view}
 	wantError(t, w.setOverrides(mod, general, hidden[0], forModerator).err, errHiddenFromEditor)
-	if p := w.permissionsIn(general, admin); !slices.Equal(p.Actions, []string{"MANAGE_CHANNEL_PERMISSIONS"}) {
+	if p := w.permissionsIn(general, mod); !slices.Equal(p.Actions, []string{"MANAGE_CHANNEL_PERMISSIONS"}) {
 		t.Errorf("a manager in a hidden channel: %v", p.Actions)
 	}
 	w.mustSucceed(w.setOverrides(admin, general))

@@ -41,6 +41,23 @@ func (s *State) lists(caller protocol.Caller, c protocol.Channel) bool {
 	return rules.ListsChannel(s.callerAsMember(caller), s.channelFor(c, caller.UserID))
 }
 
+// channelManagement has the actions of the requests that use managedChannel.
+var channelManagement = protocol.NewActionSet(protocol.ActionUpdateChannel, protocol.ActionDeleteChannel,
+	protocol.ActionReadMember, protocol.ActionCreateMember, protocol.ActionDeleteMember)
+
+// managesAllChannels reports whether a member with these actions in the community also manages the private and hidden
+// channels that they can't read. People with the top role do, so that they can undo whatever hid a channel.
+func (s *State) managesAllChannels(m rules.Member, actions protocol.ActionSet) bool {
+	isTop := func(id protocol.RoleID) bool {
+		return s.roster.order.IsTop(rules.Standing{Rank: s.roster.rights[id].rank})
+	}
+	if !actions.Has(protocol.ActionUpdateChannel) || !slices.ContainsFunc(m.Roles, isTop) {
+		return false
+	}
+	_, isBot := s.roleOfBot(m.User)
+	return !isBot
+}
+
 // mayRequest reports whether the caller has the permission of an operation. An override can show a channel to a member
 // whose roles show none. So one channel suffices for the permissions to read, and handlers check each channel.
 func (s *State) mayRequest(caller protocol.Caller, permission protocol.Action) bool {

@@ -195,6 +195,9 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	if err := s.checkRoleChange(t, old, role, req.Actions != nil); err != nil {
 		return turn.Outcome{}, err
 	}
+	if err := s.checkSightEverywhere(t.Caller, func(draft *State) { draft.replaceRoles(role) }); err != nil {
+		return turn.Outcome{}, err
+	}
 	changed := []protocol.Role{role}
 	if role.Position != old.Position {
 		changed = append(changed, rules.MakeRoomFor(s.roles, role)...)
@@ -351,6 +354,9 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 	if err := cmp.Or(s.checkCallerHasActions(t, lost.Union(gained).Names()), errRank); err != nil {
 		return turn.Outcome{}, err
 	}
+	if err := s.checkSightEverywhere(t.Caller, func(draft *State) { draft.replaceRoles(changed...) }); err != nil {
+		return turn.Outcome{}, err
+	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, added)
 	}, func(t turn.Turn) (turn.Outcome, error) {
@@ -374,6 +380,9 @@ func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, 
 		return s.refuseNonMember(req.UserID, errNotInCommunity) // uses another error if the user does not exist at all
 	case slices.Contains(s.roster.rolesOf(req.UserID), role.ID):
 		return turn.Outcome{}, errRoleAssigned
+	}
+	if err := s.checkSightWithRoles(t.Caller, req.UserID, append(s.otherRoles(req.UserID, role.ID), role.ID)); err != nil {
+		return turn.Outcome{}, err
 	}
 	return s.addAssignment(t, req.UserID, role)
 }
@@ -405,6 +414,9 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 	if err := s.checkAssignment(t, role, req.UserID); err != nil {
 		return turn.Outcome{}, err
 	}
+	if err := s.checkSightWithRoles(t.Caller, req.UserID, s.otherRoles(req.UserID, role.ID)); err != nil {
+		return turn.Outcome{}, err
+	}
 	return s.removeAssignment(t, req.UserID, role)
 }
 
@@ -426,9 +438,13 @@ func (s *State) removeAssignment(t turn.Turn, user protocol.UserID, role protoco
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UnassignRole(ctx, t.Lease, s.id, user, role.ID, lastAdminRefusal(t.Caller, role))
 	}, func(t turn.Turn) (turn.Outcome, error) {
-		remaining := slices.DeleteFunc(slices.Clone(s.roster.rolesOf(user)), func(id protocol.RoleID) bool { return id == role.ID })
-		return s.setMemberRoles(t, user, remaining, s.roleUnassignedEvent(user, role))
+		return s.setMemberRoles(t, user, s.otherRoles(user, role.ID), s.roleUnassignedEvent(user, role))
 	})
+}
+
+// otherRoles returns a copy of a member's roles without one.
+func (s *State) otherRoles(user protocol.UserID, role protocol.RoleID) []protocol.RoleID {
+	return slices.DeleteFunc(slices.Clone(s.roster.rolesOf(user)), func(id protocol.RoleID) bool { return id == role })
 }
 
 // setMemberRoles replaces the roles of a member in the state after the change was stored, and publishes the events. It

@@ -49,6 +49,9 @@ func (s *State) replaceMemberRoles(t turn.Turn, req protocol.SetMemberRoles) (tu
 	case len(given) > 0 && len(roles) > maxRolesOfMember:
 		return turn.Outcome{}, errTooManyRolesOfMember
 	}
+	if err := s.checkSightWithRoles(t.Caller, user, roles); err != nil {
+		return turn.Outcome{}, err
+	}
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.ChangeAssignments(ctx, t.Lease, s.id, user, given, taken, errIfLastAdmin)
 	}, func(t turn.Turn) (turn.Outcome, error) {
@@ -84,7 +87,10 @@ func (s *State) checkRoleDeletion(t turn.Turn, role protocol.Role) error {
 	case role.BotID != nil:
 		return rules.ErrManagedRole
 	}
-	return s.checkAboveRole(t, role)
+	if err := s.checkAboveRole(t, role); err != nil {
+		return err
+	}
+	return s.checkSightEverywhere(t.Caller, func(draft *State) { draft.forgetRole(role.ID) })
 }
 
 // dropRole takes a role from all members.

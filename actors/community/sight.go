@@ -63,7 +63,9 @@ func (s *State) watchSight(channels ...protocol.ChannelID) func() sightChange {
 		return func() sightChange { return sightChange{} }
 	}
 	before := s.sightFacts(channels)
-	return func() sightChange { return sightChange{channels, s.compareSight(before, s.sightFacts(channels))} }
+	return func() sightChange {
+		return sightChange{channels, s.compareSight(before, s.sightFacts(channels), anyRoles)}
+	}
 }
 
 // sightFacts is a copy of what decides who sees some channels.
@@ -142,9 +144,11 @@ func named(facts ...sightFacts) (map[protocol.RoleID]bool, map[protocol.UserID]b
 	return roles, users
 }
 
-// compareSight groups the members whose sight differs. It evaluates the rule once for each member that the facts name,
-// and once for each combination of the roles that they name. All other members cost one lookup.
-func (s *State) compareSight(before, after sightFacts) (groups []*sightGroup) {
+func anyRoles(*roleSet) bool { return true }
+
+// compareSight groups the members whose sight differs, among those whose roles match. It evaluates the rule once for each
+// member that the facts name, and once for each combination of the roles that they name. All other members cost one lookup.
+func (s *State) compareSight(before, after sightFacts, matches func(*roleSet) bool) (groups []*sightGroup) {
 	namedRoles, namedUsers := named(before, after)
 	maps.Copy(namedUsers, s.instanceOwners)
 	bySight := map[string]*sightGroup{}
@@ -170,6 +174,9 @@ func (s *State) compareSight(before, after sightFacts) (groups []*sightGroup) {
 	}
 	byClass, bySet := map[class]*sightGroup{}, make(map[*roleSet]*sightGroup, len(s.roster.sets))
 	for _, set := range s.roster.sets {
+		if !matches(set) {
+			continue
+		}
 		roles := slices.DeleteFunc(slices.Clone(set.roles), func(id protocol.RoleID) bool { return !namedRoles[id] })
 		c := class{before.actions[set], after.actions[set], keyOf(roles)}
 		if _, isKnown := byClass[c]; !isKnown {
@@ -178,8 +185,8 @@ func (s *State) compareSight(before, after sightFacts) (groups []*sightGroup) {
 		bySet[set] = byClass[c]
 	}
 	for u, set := range s.roster.members {
-		g := bySet[set]
-		if namedUsers[u] {
+		g, isMatch := bySet[set]
+		if isMatch && namedUsers[u] {
 			g = groupOf(s.member(u), set)
 		}
 		if g != nil {
@@ -223,7 +230,7 @@ func (s *State) movesSince(before sightFacts, channels []protocol.ChannelID) (li
 	if len(channels) == 0 {
 		return nil
 	}
-	for _, g := range s.compareSight(before, s.sightFacts(channels)) {
+	for _, g := range s.compareSight(before, s.sightFacts(channels), anyRoles) {
 		if m := s.move(g, channels); len(m.Join)+len(m.Leave) > 0 {
 			list = append(list, m)
 		}

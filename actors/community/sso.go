@@ -2,7 +2,6 @@ package community
 
 import (
 	"context"
-	"slices"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
@@ -11,7 +10,7 @@ import (
 
 // setMappedRole assigns or removes a role with the authority of the instance owner who has mapped it.
 func (s *State) setMappedRole(t turn.Turn, m *protocol.SetMappedRole) (turn.Outcome, error) {
-	roles := slices.DeleteFunc(slices.Clone(s.roster.rolesOf(m.User)), func(id protocol.RoleID) bool { return id == m.Role })
+	roles := s.otherRoles(m.User, m.Role)
 	if m.Assigned {
 		roles = append(roles, m.Role)
 	}

@@ -1,13 +1,14 @@
 package web_test
 
 import (
+	"path"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
 // TestChannelPermissions has the owner make a channel read-only, hide it, and show it to one member again. The member's
-// page follows each change.
+// page follows each change. As an admin, the member then joins a private channel.
 func TestChannelPermissions(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -34,6 +35,7 @@ func TestChannelPermissions(t *testing.T) {
 	openPermissions()
 	bea.Click("Moderators only")
 	oskar.SeeNot("tides")
+	bea.See("Can be assigned by Admin")
 	pickRadio(bea, "Section", "Check member")
 	bea.Fill("Member", "oskar")
 	bea.Click("Add oskar")
@@ -67,6 +69,25 @@ func TestChannelPermissions(t *testing.T) {
 	oskar.Until(`document.querySelector("form [aria-label*='permission to attach']")?.disabled`)
 	bea.Resize(webtest.Phone)
 	bea.Screenshot("overrides-phone")
+
+	type object = map[string]any
+	community := path.Base(path.Dir(oskar.PathOf("tides")))
+	roles, oskarID := "/api/roles/community/"+community, webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	webtest.Ask[any](bea, "POST", "/api/channels", object{"name": "budget", "type": "TEXT", "isPrivate": true, "communityId": community})
+	for _, role := range webtest.Ask[struct{ Roles []struct{ ID, Kind string } }](bea, "GET", roles, nil).Roles {
+		if role.Kind == "COMMUNITY_ADMIN" {
+			webtest.Ask[any](bea, "POST", roles+"/assign", object{"userId": oskarID, "roleId": role.ID})
+		}
+	}
+	oskar.See("budget")
+	oskar.Open(oskar.PathOf("budget"))
+	oskar.See("You can give yourself access in the channel's settings.")
+	oskar.Click("Actions for budget")
+	oskar.Click("Channel settings")
+	oskar.Fill("Add members", "oskar")
+	oskar.Click("Add oskar")
+	closeDialogs(oskar)
+	oskar.See("No messages yet")
 }
 
 // pickRadio selects a radio button in a group.

@@ -26,7 +26,10 @@ export function whyUnavailable(messages: MessageWindow, communityId?: string): E
     return channels || isRefused ? { title: trouble.channelGone, more: trouble.channelGoneHint } : undefined;
   if (!isRefused && permissionsOf(channel)?.actions.includes("READ_MESSAGE") !== false) return undefined;
   // Members who manage channels find all private channels in their list.
-  const more = channel.isPrivate ? trouble.privateChannelHint : trouble.noPermissionToRead;
+  const hint = channel.isPrivate ? trouble.privateChannelHint : trouble.noPermissionToRead;
+  const permissions = permissionsOf(channel);
+  const more =
+    !permissions?.view && permissions?.actions.includes("UPDATE_CHANNEL") ? trouble.managedChannelHint : hint;
   return { title: trouble.noAccessTo(`#${channel.name}`), more };
 }
 

@@ -15,6 +15,7 @@ import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Category, Channel, ChannelOverrides } from "../wire/types";
 import { openDialog } from "./open";
+import { OpeningRoles } from "./opening-roles";
 import { countChanges, type Override, withEveryone, withoutEmpty } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
 import * as css from "./page.module.css";
@@ -99,6 +100,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
         onChange={setDraft}
         onLeave={changes > 0 ? undefined : onClose}
       />
+      <OpeningRoles communityId={communityId} overrides={draft ?? savedOverrides} />
       <SaveBar changes={changes} onUndo={() => setDraft(undefined)} onSave={saveDraft} />
     </div>
   );

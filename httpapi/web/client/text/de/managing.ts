@@ -46,7 +46,8 @@ export const managing: typeof english = {
   create: "Anlegen",
   done: "Fertig",
   private: "Privat",
-  privateHint: "Nur wer hereingelassen wird, sieht ihn.",
+  privateHint:
+    "Nur seine Mitglieder sehen ihn. Wer über dir steht, behält bestehenden Zugriff, und die höchste Rolle kann immer beitreten.",
   slowMode: "Langsamer Modus",
   userLimit: "Benutzerlimit",
   userLimitHint: "Moderatoren kommen auch in einen vollen Kanal.",

@@ -43,6 +43,12 @@ export const overrides: typeof english = {
   deniesOwnViewing: "Auch du kannst das dann nicht sehen. Erlaube es dir oder deiner Rolle.",
   deniesOwnSending: "Auch du kannst hier dann keine Nachrichten senden. Erlaube es dir oder deiner Rolle.",
 
+  openingRoles: "Rollen, die Zugriff geben",
+  openingRolesNote:
+    "Wer eine höhere Rolle hat und Rollen vergeben darf, kann diese Rollen anderen geben, auch ohne selbst Zugriff zu haben.",
+  assignedBy: (roles) => `Kann von ${roles} vergeben werden`,
+  anyoneTakes: "Jedes Mitglied kann diese Rolle wählen",
+
   overrides: "Ausnahmen",
   order:
     "Die Ausnahme für ein Mitglied geht vor denen für Rollen, und diese vor der für alle. Unter Rollen gewinnt „Erlauben“.",

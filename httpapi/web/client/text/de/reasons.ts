@@ -98,11 +98,15 @@ export const reasons: ReasonTexts = {
   AUTOMOD_BLOCKED: ({ autoMod }) =>
     `Von AutoMod blockiert: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
   TOO_MANY_AUTOMOD_RULES: "Eine Community kann bis zu 20 AutoMod-Regeln haben.",
+  HIDES_FROM_HIGHER_ROLE:
+    "Das würde einen Kanal vor einem Mitglied mit höherer Rolle verbergen. Lass ihm den Zugriff oder bitte es um die Änderung.",
   INVITES_PAUSED: "Diese Community hat Einladungen pausiert. Behalte deinen Link und versuche es später noch einmal.",
   MEMBER_HELD: "Neue Mitglieder müssen gerade warten. Vorerst kannst du nur lesen.",
   MEMBER_UNVERIFIED: "Bis zum Ende der Wartezeit kannst du in dieser Community nur lesen.",
   DM_WHILE_HELD: "Mitgliedern dieser Community kannst du erst nach deiner Wartezeit schreiben.",
   UPGRADE_IN_PROGRESS: "Der Server wird gerade aktualisiert. Versuche es danach noch einmal.",
+  CHANNEL_HIDDEN:
+    "Du kannst den Zugriff auf einen Kanal, der vor dir verborgen ist, nicht ändern. Frag ein Mitglied mit der höchsten Rolle.",
   CHANNEL_NAME_TAKEN:
     "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
   CHANNEL_NOT_PRIVATE: "Das geht nur in privaten Kanälen.",

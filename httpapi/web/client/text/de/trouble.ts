@@ -25,6 +25,7 @@ export const trouble: Texts["trouble"] = {
   channelGone: "Kanal nicht verfügbar",
   channelGoneHint: "Er wurde gelöscht, oder du hast keinen Zugriff darauf.",
   noAccessTo: (channel) => `Du hast keinen Zugriff auf ${channel}`,
+  managedChannelHint: "Du kannst dir in den Einstellungen des Kanals Zugriff geben.",
   privateChannelHint:
     "Dieser Kanal ist privat. Du siehst ihn, weil du Kanäle verwaltest. Bitte eines seiner Mitglieder, dich hinzuzufügen.",
   noPermissionToRead: "Deine Rollen oder die Rechte des Kanals erlauben es nicht, Nachrichten zu lesen.",

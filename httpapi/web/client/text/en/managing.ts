@@ -49,7 +49,8 @@ export const managing = {
   create: "Create channel",
   done: "Done",
   private: "Private",
-  privateHint: "Only members you add can see this channel.",
+  privateHint:
+    "Only its members can see this channel. Members above you keep access they already have, and the top role can always join.",
   slowMode: "Slow mode",
   userLimit: "User limit",
   userLimitHint: "Moderators can join a full channel.",

@@ -42,6 +42,12 @@ export const overrides = {
   deniesOwnViewing: "You won't be able to view this either. Allow it for yourself or your role.",
   deniesOwnSending: "You won't be able to send messages here either. Allow it for yourself or your role.",
 
+  openingRoles: "Roles that give access",
+  openingRolesNote:
+    "Anyone with a higher role and permission to assign roles can give these roles to others, even without having access.",
+  assignedBy: (roles: string) => `Can be assigned by ${roles}`,
+  anyoneTakes: "Any member can choose this role",
+
   overrides: "Permission overrides",
   order: "A member's override beats those of roles, which beat the one for everyone. Between roles, Allow wins.",
   everyone: "Everyone",

@@ -94,11 +94,14 @@ export const reasons: ReasonTexts = {
   AUTOMOD_BLOCKED: ({ autoMod }) =>
     `Blocked by AutoMod: ${autoMod?.explanation || autoModCauses[autoMod?.cause ?? "WORDS"]}`,
   TOO_MANY_AUTOMOD_RULES: "A community can have up to 20 AutoMod rules.",
+  HIDES_FROM_HIGHER_ROLE:
+    "This would hide a channel from a member with a higher role. Keep their access, or ask them to make the change.",
   INVITES_PAUSED: "This community has paused its invites. Keep your link and try again later.",
   MEMBER_HELD: "New members are on hold. For now, you can only read.",
   MEMBER_UNVERIFIED: "You can only read until this community's waiting period ends.",
   DM_WHILE_HELD: "You can message this community's members once your waiting period ends.",
   UPGRADE_IN_PROGRESS: "The server is being upgraded. Try again when the upgrade is complete.",
+  CHANNEL_HIDDEN: "You can't change access to a channel that's hidden from you. Ask a member with the top role.",
   CHANNEL_NAME_TAKEN:
     "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
   CHANNEL_NOT_PRIVATE: "This only works in private channels.",

@@ -22,6 +22,7 @@ export const trouble = {
   channelGone: "Channel not available",
   channelGoneHint: "It was deleted, or you don't have access to it.",
   noAccessTo: (channel: string) => `You don't have access to ${channel}`,
+  managedChannelHint: "You can give yourself access in the channel's settings.",
   privateChannelHint:
     "This channel is private. It's in your list because you manage channels. Ask one of its members to add you.",
   noPermissionToRead: "Your roles or this channel's permissions don't allow reading messages.",

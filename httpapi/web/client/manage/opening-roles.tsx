@@ -1,0 +1,38 @@
+import { Row, Rows } from "../parts/rows";
+import { roleName, roleSummaries } from "../state/member-role";
+import { mayInCommunity } from "../state/permission";
+import { isMemberRole, rolesIn } from "../state/role";
+import { list } from "../text/format";
+import { overrideText } from "../text/overrides";
+import type { RoleSummary } from "../wire/types";
+import type { Override } from "./override-draft";
+import * as css from "./page.module.css";
+import { assignersOf } from "./role-assigner";
+
+/** Lists the roles that overrides let view a channel, and who can hand them out. */
+export function OpeningRoles({ communityId, overrides }: { communityId: string; overrides: readonly Override[] }) {
+  const allowed = new Set(overrides.filter(({ allow }) => allow.includes("READ_CHANNEL")).map(({ roleId }) => roleId));
+  const opening = roleSummaries(communityId).value?.filter((r) => allowed.has(r.id) && !isMemberRole(r) && !r.botId);
+  if (!opening?.length) return null;
+  const roles = (mayInCommunity("READ_ROLE", communityId) && rolesIn(communityId).value) || [];
+  const whoAssigns = (role: RoleSummary) => {
+    if (role.selfAssignable) return overrideText.anyoneTakes;
+    const names = assignersOf(role, roles).map((assigner) => roleName(assigner));
+    return names.length > 0 ? overrideText.assignedBy(list(names)) : undefined;
+  };
+  return (
+    <>
+      <div>
+        <h3>
+          <b>{overrideText.openingRoles}</b>
+        </h3>
+        <p class={css.note}>{overrideText.openingRolesNote}</p>
+      </div>
+      <Rows>
+        {opening.map((role) => (
+          <Row key={role.id} title={roleName(role)} hint={whoAssigns(role)} />
+        ))}
+      </Rows>
+    </>
+  );
+}
