@@ -22,13 +22,17 @@ func (s *State) askForScreen(c protocol.Caller, a *cachedAccess) turn.Verdict {
 	if filter != nil {
 		question.KnownDigest = filter.Digest
 	}
+	compile := func(reply any) {
+		if screening := reply.(*protocol.Screening); len(screening.Rules) > 0 {
+			filter = automod.Shared(screening.Digest, screening.Rules)
+		}
+	}
 	return turn.Verdict{
 		Key: c.UserID, // as for the access, so that the user's requests keep their order
-		Ask: &turn.Ask{Kind: protocol.KindCommunity, ID: s.settings.Community.String(), Msg: question},
+		Ask: &turn.Ask{Kind: protocol.KindCommunity, ID: s.settings.Community.String(), Msg: question, Prepare: compile},
 		StoreAnswer: func(_ turn.Turn, answer turn.Answer) {
 			screening := answer.Reply.(*protocol.Screening)
 			if len(screening.Rules) > 0 {
-				filter = automod.Shared(screening.Digest, screening.Rules)
 				s.filter = filter
 			}
 			a.screen = &automod.Screen{Filter: filter, Applying: screening.Applying, RegisteredAt: screening.RegisteredAt}

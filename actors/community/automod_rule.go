@@ -57,7 +57,7 @@ func (s *State) updateAutoModRule(t turn.Turn, req protocol.UpdateAutoModRule) (
 }
 
 func (s *State) putAutoModRule(t turn.Turn, id protocol.AnyID, sent protocol.AutoModSettings) (turn.Outcome, error) {
-	settings, err := automod.Validate(sent)
+	settings, err := automod.CheckSettings(sent)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -76,7 +76,7 @@ func (s *State) putAutoModRule(t turn.Turn, id protocol.AnyID, sent protocol.Aut
 		}
 		list[i] = stored
 	}
-	return s.changeAutoModRules(list, &reply, func(ctx context.Context) error { return s.db.PutAutoModRule(ctx, t.Lease, s.id, stored) })
+	return s.changeAutoModRules(list, &settings, &reply, func(ctx context.Context) error { return s.db.PutAutoModRule(ctx, t.Lease, s.id, stored) })
 }
 
 func (s *State) deleteAutoModRule(t turn.Turn, req protocol.DeleteAutoModRule) (turn.Outcome, error) {
@@ -85,12 +85,20 @@ func (s *State) deleteAutoModRule(t turn.Turn, req protocol.DeleteAutoModRule) (
 		return turn.Outcome{}, errNoAutoModRule
 	}
 	remaining := slices.Delete(slices.Clone(s.autoMod.rules), i, i+1)
-	return s.changeAutoModRules(remaining, nil /* reply */, func(ctx context.Context) error { return s.db.DeleteAutoModRule(ctx, t.Lease, req.RuleID) })
+	return s.changeAutoModRules(remaining, nil /* unchecked */, nil /* reply */, func(ctx context.Context) error { return s.db.DeleteAutoModRule(ctx, t.Lease, req.RuleID) })
 }
 
-// changeAutoModRules stores a change, compiles the rules outside the turn, and replies when no channel has the old ones.
-func (s *State) changeAutoModRules(list []protocol.AutoModRule, reply any, store func(context.Context) error) (turn.Outcome, error) {
+// changeAutoModRules checks the entries of a new rule and compiles all rules outside the turn. Then it stores the change, and
+// replies when no channel has the old rules.
+func (s *State) changeAutoModRules(
+	list []protocol.AutoModRule, unchecked *protocol.AutoModSettings, reply any, store func(context.Context) error,
+) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (autoMod, error) {
+		if unchecked != nil {
+			if err := automod.CheckEntries(unchecked); err != nil {
+				return autoMod{}, err
+			}
+		}
 		return newAutoMod(list), store(ctx)
 	}, func(t turn.Turn, changed autoMod) (turn.Outcome, error) {
 		s.autoMod = changed

@@ -155,6 +155,9 @@ type Ask struct {
 	ID      string
 	Msg     any
 	Timeout time.Duration // how long to wait for the answer; 0 means 5 s
+
+	// Prepare, if set, does slow work with a successful reply before the actor gets it. It must not touch the state.
+	Prepare func(reply any)
 }
 
 // Answer is the result of an Ask.

@@ -7,7 +7,9 @@ import (
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cluster/trace"
+	"github.com/rookery-chat/rookery/cluster/workers"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
 // maxWaiting limits each queue of requests that wait.
@@ -167,6 +169,11 @@ func (a *activation[S]) waitForVerdict(v Verdict, r request) {
 // ask sends a request to another actor. onAnswer runs on this actor's goroutine, with the answer or the error.
 func (a *activation[S]) ask(q Ask, onAnswer func(*activation[S], Answer)) {
 	a.env.Node.AskAsync(string(q.Kind), q.ID, q.Msg, cmp.Or(q.Timeout, askTimeout), func(reply any, err error) {
-		a.post(func(a *activation[S]) { onAnswer(a, Answer{reply, err}) })
+		deliver := func(err error) { a.post(func(a *activation[S]) { onAnswer(a, Answer{reply, err}) }) }
+		if err != nil || q.Prepare == nil {
+			deliver(err)
+			return
+		}
+		workers.Go(func() { deliver(panics.Catch(func() { q.Prepare(reply) })) })
 	})
 }

@@ -2,13 +2,8 @@ package automod
 
 import (
 	"bytes"
-	"crypto/sha256"
-	"encoding/hex"
-	"encoding/json"
-	"runtime"
 	"slices"
 	"sync"
-	"weak"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -24,42 +19,17 @@ type Filter struct {
 	hasLinks bool
 }
 
-// Compile compiles at most protocol.MaxAutoModRules rules, whether they are enabled or not.
+// Compile compiles at most protocol.MaxAutoModRules rules, whether they are enabled or not. It can take too long for a turn.
 func Compile(rules ...protocol.AutoModRule) *Filter {
 	f := &Filter{Rules: rules}
 	for i := range rules {
 		switch settings := &rules[i].AutoModSettings; settings.Kind {
 		case protocol.AutoModWords:
-			f.words[i] = newWordMatcher(settings)
+			f.words[i] = sharedMatchers.get(Digest(rules[i:i+1]), func() *wordMatcher { return newWordMatcher(settings) })
 		case protocol.AutoModLinks, protocol.AutoModInvites:
 			f.links[i], f.hasLinks = newLinkMatcher(settings), true
 		}
 	}
-	return f
-}
-
-// Digest identifies a list of rules.
-func Digest(rules []protocol.AutoModRule) string {
-	encoded, _ := json.Marshal(rules) // has only texts, numbers and ids
-	sum := sha256.Sum256(encoded)
-	return hex.EncodeToString(sum[:16])
-}
-
-// inUse has a weak.Pointer[Filter] for each digest, so a filter lives only as long as an actor has it.
-var inUse sync.Map
-
-// Shared is like Compile, but returns the filter that another actor of this node already has for the same rules.
-func Shared(digest string, rules []protocol.AutoModRule) *Filter {
-	if entry, exists := inUse.Load(digest); exists {
-		if f := entry.(weak.Pointer[Filter]).Value(); f != nil {
-			return f
-		}
-	}
-	f := Compile(rules...)
-	f.Digest = digest
-	entry := weak.Make(f)
-	inUse.Store(digest, entry)
-	runtime.AddCleanup(f, func(digest string) { inUse.CompareAndDelete(digest, entry) }, digest)
 	return f
 }
 

@@ -2,6 +2,7 @@ package automod
 
 import (
 	"errors"
+	"regexp"
 	"regexp/syntax"
 	"slices"
 	"strings"
@@ -26,9 +27,19 @@ type pattern struct {
 }
 
 func compilePattern(source string) (*pattern, error) {
-	tree, err := syntax.Parse(source, syntax.Perl|syntax.FoldCase)
+	rewritten, err := unfoldWideRanges(source)
 	if err != nil {
 		return nil, err
+	}
+	tree, err := syntax.Parse(rewritten, syntax.Perl|syntax.FoldCase)
+	if mistake, ok := errors.AsType[*syntax.Error](err); ok && rewritten != source {
+		mistake.Expr = source
+	}
+	if err != nil {
+		return nil, err
+	}
+	if caseFlagOff.MatchString(source) && needsCapitals(tree) {
+		return nil, errPatternCase
 	}
 	if err := normalizeLiterals(tree); err != nil {
 		return nil, err
@@ -45,9 +56,6 @@ func compilePattern(source string) (*pattern, error) {
 
 // normalizeLiterals spells the literals of a pattern as readings do, so that "straße" finds "strasse".
 func normalizeLiterals(tree *syntax.Regexp) error {
-	if (tree.Op == syntax.OpLiteral || tree.Op == syntax.OpCharClass) && needsCapitals(tree) {
-		return errPatternCase
-	}
 	if tree.Op == syntax.OpLiteral {
 		const guard = "一" // keeps the spaces and marks at the ends
 		text := normalize(guard + strings.Map(unfold, string(tree.Rune)) + guard)
@@ -67,8 +75,13 @@ func normalizeLiterals(tree *syntax.Regexp) error {
 // unfold returns the small letter for the form in which the parser stores it, which for ι is a combining mark.
 func unfold(r rune) rune { return unicode.ToLower(unicode.ToUpper(r)) }
 
+var caseFlagOff = regexp.MustCompile(`\(\?\w*-\w*i`)
+
 // needsCapitals reports whether a literal or class follows (?-i) and names only capitals, which no reading has.
 func needsCapitals(tree *syntax.Regexp) bool {
+	if tree.Op != syntax.OpLiteral && tree.Op != syntax.OpCharClass {
+		return slices.ContainsFunc(tree.Sub, needsCapitals)
+	}
 	return tree.Flags&syntax.FoldCase == 0 && slices.ContainsFunc(tree.Rune, unicode.IsUpper) && !slices.ContainsFunc(tree.Rune, unicode.IsLower)
 }
 

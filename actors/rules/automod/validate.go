@@ -29,8 +29,26 @@ const (
 	maxTimeout     = 28 * 24 * 60 * 60
 )
 
-// Validate checks a rule. It returns the rule without blank and repeated entries, and without what its kind doesn't use.
+// Validate is CheckSettings followed by CheckEntries.
 func Validate(sent protocol.AutoModSettings) (protocol.AutoModSettings, error) {
+	r, err := CheckSettings(sent)
+	if err != nil {
+		return r, err
+	}
+	return r, CheckEntries(&r)
+}
+
+// CheckEntries checks the words, patterns and sites of a rule that CheckSettings has returned. It can take too long for a turn.
+func CheckEntries(r *protocol.AutoModSettings) error {
+	if r.Kind == protocol.AutoModWords {
+		return cmp.Or(wordEntries.check("words", r.Words), patternEntries.check("patterns", r.Patterns), wordEntries.check("allowed", r.Allowed))
+	}
+	return cmp.Or(siteEntries.check("sites", r.Sites), siteEntries.check("allowed", r.Allowed))
+}
+
+// CheckSettings checks the rest of a rule. It returns the rule without blank and repeated entries, and without what its kind
+// doesn't use.
+func CheckSettings(sent protocol.AutoModSettings) (protocol.AutoModSettings, error) {
 	r := sent
 	r.Name, r.Explanation = names.Clean(r.Name), names.Clean(r.Explanation)
 	r.Words, r.Patterns, r.Sites, r.Allowed, r.Limit = nil, nil, nil, nil, 0
@@ -54,16 +72,13 @@ func setTrigger(r, sent *protocol.AutoModSettings) error {
 	switch r.Kind {
 	case protocol.AutoModWords:
 		r.Words, r.Patterns, r.Allowed = tidy(sent.Words), tidy(sent.Patterns), tidy(sent.Allowed)
-		return cmp.Or(
-			require("words", len(r.Words)+len(r.Patterns) > 0, "the rule needs words or patterns"),
-			wordEntries.check("words", r.Words), patternEntries.check("patterns", r.Patterns), wordEntries.check("allowed", r.Allowed),
-		)
+		return require("words", len(r.Words)+len(r.Patterns) > 0, "the rule needs words or patterns")
 	case protocol.AutoModLinks:
 		r.Sites, r.Allowed = tidy(sent.Sites), tidy(sent.Allowed)
-		return cmp.Or(siteEntries.check("sites", r.Sites), siteEntries.check("allowed", r.Allowed))
+		return nil
 	case protocol.AutoModInvites:
 		r.Allowed = tidy(sent.Allowed)
-		return siteEntries.check("allowed", r.Allowed)
+		return nil
 	case protocol.AutoModMentions, protocol.AutoModRepeats:
 		r.Limit = sent.Limit
 		return checkRange("limit", r.Limit, 1, maxLimit)
