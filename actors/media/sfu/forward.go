@@ -3,6 +3,7 @@ package sfu
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
 	"net/http/httputil"
 	"net/url"
@@ -40,6 +41,7 @@ func (s *Server) Forwarder(locate func(context.Context, *Token) (string, error))
 			http.Error(w, "voice is not available", http.StatusServiceUnavailable)
 			return
 		}
+		r.Body = http.MaxBytesReader(w, r.Body, MaxSignalMessage)
 		s.reverseProxy(target, token.Room).ServeHTTP(w, r)
 	}
 }
@@ -50,9 +52,13 @@ func (s *Server) reverseProxy(target *url.URL, room string) *httputil.ReversePro
 		Rewrite: func(p *httputil.ProxyRequest) {
 			p.SetURL(target)
 			p.SetXForwarded()
-			p.Out.Header.Del("Cookie") // cookies are for this server only
+			p.Out.Header.Del("Cookie")                   // cookies are for this server only
+			p.Out.Header.Del("Sec-WebSocket-Extensions") // compression would get around MaxSignalMessage
 		},
 		ModifyResponse: func(res *http.Response) error {
+			if conn, isUpgraded := res.Body.(io.ReadWriteCloser); isUpgraded {
+				res.Body = &limitedSignaling{ReadWriteCloser: conn}
+			}
 			for name := range res.Header {
 				if strings.HasPrefix(name, "Access-Control-") { // Rookery has already set its own CORS headers
 					res.Header.Del(name)
