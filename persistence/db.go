@@ -28,13 +28,6 @@ const (
 	pingTimeout    = 5 * time.Second // for the ping of an idle connection before its next use
 )
 
-// prepareConnection sets timeouts: if this node is unreachable or a transaction stays idle, Postgres ends the connection and
-// releases its locks within a minute. It also selects the Postgres process ID, because PgBouncer gives pgx a fake one.
-var prepareConnection = query(`
-	SELECT pg_backend_pid(), set_config('tcp_keepalives_idle', '20', false),
-		set_config('tcp_keepalives_interval', '5', false), set_config('tcp_keepalives_count', '4', false),
-		set_config('idle_in_transaction_session_timeout', '60s', false)`)
-
 // Config describes the database to open. Only URL is required.
 type Config struct {
 	URL      string          // a Postgres connection URL or keyword/value string
@@ -117,11 +110,7 @@ func (db *DB) configure(pc *pgxpool.Config, cfg Config) error {
 	pc.ConnConfig.Tracer = cfg.Tracer
 	pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
 		db.failover.connected(c.PgConn())
-		var process int32
-		// The simple protocol takes one round trip and prepares nothing. Nil skips a column.
-		err := c.QueryRow(ctx, prepareConnection, pgx.QueryExecModeSimpleProtocol).Scan(&process, nil, nil, nil, nil)
-		c.PgConn().CustomData()[serverProcessKey] = process
-		return err
+		return applySessionSettings(ctx, c)
 	}
 	return nil
 }

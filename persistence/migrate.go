@@ -56,6 +56,9 @@ func (db *DB) LockMigrations(ctx context.Context, f func() error) error {
 		return OneLine(fmt.Errorf("connect to migrate: %w", err))
 	}
 	defer func() { _ = conn.Close(context.WithoutCancel(ctx)) }() // this also releases the lock
+	if err := applySessionSettings(ctx, conn); err != nil {
+		return OneLine(fmt.Errorf("connect to migrate: %w", err))
+	}
 	if err := AwaitLock(ctx, conn, tryMigrationLock, migrationLock); err != nil {
 		return OneLine(fmt.Errorf("lock migrations: %w", err))
 	}
@@ -67,7 +70,7 @@ func (db *DB) migrate(ctx context.Context, version int64) error {
 	if err := db.refuseForeignDatabase(ctx); err != nil {
 		return err
 	}
-	sqlDB := stdlib.OpenDB(*db.pool.Config().ConnConfig)
+	sqlDB := stdlib.OpenDB(*db.pool.Config().ConnConfig, stdlib.OptionAfterConnect(applySessionSettings))
 	defer func() { _ = sqlDB.Close() }()
 	sqlDB.SetMaxOpenConns(migrationConns)
 	provider, err := goose.NewProvider(goose.DialectPostgres, sqlDB, Migrations(),

@@ -191,6 +191,18 @@ func TestReplica(t *testing.T) {
 	s.add("needle")
 	s.index()
 
+	t.Run("gets the session settings", func(t *testing.T) {
+		n := newReplicaNode(t, primary, standby, patient)
+		n.awaitUsable()
+		var isSet bool
+		err := persistence.ReadPreferringReplica(n.DB, t.Context(), time.Minute, func(ctx context.Context, tx pgx.Tx) error {
+			return tx.QueryRow(ctx, `SELECT pg_is_in_recovery() AND setting = 'off' AND source = 'session' FROM pg_settings WHERE name = 'jit'`).Scan(&isSet)
+		})
+		if err != nil || !isSet {
+			t.Errorf("JIT is not turned off: %v", err)
+		}
+	})
+
 	t.Run("works", func(t *testing.T) {
 		n := newReplicaNode(t, primary, standby, patient)
 		n.awaitUsable()

@@ -63,8 +63,7 @@ func openReplicas(url string, times replicaTimes) ([]*replica, error) {
 		pc.AfterConnect = func(ctx context.Context, c *pgx.Conn) error {
 			ctx, cancel := context.WithTimeout(ctx, times.answer)
 			defer cancel()
-			_, err := c.Exec(ctx, prepareConnection)
-			return err
+			return applySessionSettings(ctx, c)
 		}
 		pool, err := pgxpool.NewWithConfig(context.Background(), pc)
 		if err != nil {
