@@ -5,6 +5,7 @@ SHELL := /bin/bash
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
 # On macOS the media server needs cgo.
 CGO := $(if $(filter Darwin,$(shell uname)),1,0)
 # As the server is built, so that nothing is compiled twice.
@@ -81,6 +82,11 @@ check-bots: bots $(WEB)/node_modules
 	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles
 	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(TOURS)
 	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js
+
+.PHONY: audit
+audit: go ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet
+	$(call need,npm,/usr/bin/npm,nodejs npm)
+	status=0; go run $(GOVULNCHECK) ./cmd/rookery || status=1; npm --prefix $(WEB) audit || status=1; exit $$status
 
 .PHONY: fuzz
 fuzz: ## fuzz every decoder for 20 seconds each

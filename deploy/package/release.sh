@@ -18,3 +18,9 @@ for platform in linux/amd64 linux/arm64 darwin/arm64; do
 done
 (cd dist && sha256sum -- * >SHA256SUMS)
 ls -l dist
+
+go_version=$(go env GOVERSION)
+fixed_go=go1.26.9
+if ! printf '%s\n' "$fixed_go" "$go_version" | sort -CV; then
+	echo "warning: $go_version has known vulnerabilities in its HTTP/2 server; build releases with $fixed_go or newer" >&2
+fi
