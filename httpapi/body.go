@@ -14,11 +14,11 @@ import (
 	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Limits of request bodies.
 const (
-	maxJSONDepth  = 100 // no operation needs more than a few levels
 	maxFormFields = 1000
 	bodyTimeout   = 30 * time.Second
 )
@@ -114,8 +114,8 @@ func validateJSON(body []byte) (json.RawMessage, error) {
 		first, _ := utf8.DecodeRune(body)
 		return nil, malformedBody(fmt.Sprintf("Unexpected token %q, the body must be a JSON object or array", string(first)))
 	}
-	if exceedsDepth(body, maxJSONDepth) {
-		return nil, malformedBody("JSON is nested too deep")
+	if err := boundedjson.Check(body, nil); err != nil {
+		return nil, malformedBody(err.Error())
 	}
 	if !json.Valid(body) {
 		syntaxErr := json.Unmarshal(body, new(any)) // json.Valid does not say what is wrong
@@ -136,29 +136,6 @@ func describeJSONError(err error) string {
 		return fmt.Sprintf("%s in JSON at position %d", syntax.Error(), syntax.Offset)
 	}
 	return "Unexpected end of JSON input"
-}
-
-// exceedsDepth reports whether objects and arrays are nested more than limit levels deep. It runs before
-// the JSON is parsed, because the parser uses memory for each level.
-func exceedsDepth(b []byte, limit int) bool {
-	depth := 0
-	for i := 0; i < len(b); i++ {
-		switch b[i] {
-		case '"': // skip the string
-			for i++; i < len(b) && b[i] != '"'; i++ {
-				if b[i] == '\\' { // skip the escaped character, which might be a quote
-					i++
-				}
-			}
-		case '{', '[':
-			if depth++; depth > limit {
-				return true
-			}
-		case '}', ']':
-			depth--
-		}
-	}
-	return false
 }
 
 // formToJSON converts a form to a JSON object. A value becomes a string, or an array of strings if the

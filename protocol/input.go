@@ -3,6 +3,8 @@ package protocol
 import (
 	"context"
 	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Input is a request before it is decoded into its Go type. REST requests use all fields, and sockets only Body.
@@ -51,10 +53,10 @@ func PeerOf(ctx context.Context) Peer {
 	return p
 }
 
-// BodyFields returns the fields of the body. It returns nil if the body is empty or an array.
+// BodyFields returns the fields of the body. It returns nil if the body is empty, an array, or over a limit.
 func (in Input) BodyFields() map[string]any {
 	var fields map[string]any
-	if json.Unmarshal(in.Body, &fields) != nil {
+	if boundedjson.Unmarshal(in.Body, &fields) != nil {
 		return nil
 	}
 	return fields

@@ -1,5 +1,9 @@
 package protocol
 
+import (
+	"reflect"
+)
+
 // ValueOr returns the value of an optional field, or byDefault if the field is absent or null.
 func ValueOr[T any](field *T, byDefault T) T {
 	if field == nil {
@@ -14,6 +18,9 @@ type Patch[T any] struct {
 	Given bool `json:"g"` // false: the field is absent
 	Value *T   `json:"v"` // nil: the field is null or absent
 }
+
+// WrappedType implements boundedjson.Wrapper.
+func (Patch[T]) WrappedType() reflect.Type { return reflect.TypeFor[T]() }
 
 // To returns a patch that sets a value.
 func To[T any](v T) Patch[T] { return Patch[T]{Given: true, Value: &v} }

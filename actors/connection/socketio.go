@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
@@ -177,13 +178,13 @@ func isForGroup(payload json.RawMessage) bool {
 		Channel any `json:"channelId"`
 		Group   any `json:"directMessageGroupId"`
 	}
-	return json.Unmarshal(payload, &m) == nil && m.Channel == nil && m.Group != nil
+	return boundedjson.Unmarshal(payload, &m) == nil && m.Channel == nil && m.Group != nil
 }
 
 // checkTextFields returns an error that lists the fields with a value that is not a string, or nil if there are none.
 func checkTextFields(payload json.RawMessage, names ...string) *protocol.Error {
 	var fields map[string]any
-	_ = json.Unmarshal(payload, &fields) // anything but an object has no fields
+	_ = boundedjson.Unmarshal(payload, &fields) // anything but an object has no fields
 	var invalid []protocol.FieldError
 	for _, name := range names {
 		if _, isString := fields[name].(string); fields[name] != nil && !isString {

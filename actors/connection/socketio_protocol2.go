@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
@@ -44,7 +45,7 @@ func (c *conn) reauthenticate(packet *socketio.Packet) {
 	var request struct {
 		Token string `json:"token"`
 	}
-	_ = json.Unmarshal(packet.Payload, &request) // otherwise the token is empty
+	_ = boundedjson.Unmarshal(packet.Payload, &request) // otherwise the token is empty
 	token, user, ackID, cfg := strings.TrimPrefix(request.Token, "Bearer "), c.caller.UserID, packet.AckID, &c.server.cfg
 	var answer any = map[string]any{"ok": false, "error": authFailed}
 	c.runInBackground(func() {

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // setPresence records whether the user is idle: {"idle":true} means idle, and any other payload means active. Clients
@@ -12,8 +13,8 @@ func (c *conn) setPresence(payload json.RawMessage) {
 	var m struct {
 		Idle any `json:"idle"`
 	}
-	_ = json.Unmarshal(payload, &m) // after an error, m says active
-	idle := m.Idle == true          // Idle can be any JSON value
+	_ = boundedjson.Unmarshal(payload, &m) // after an error, m says active
+	idle := m.Idle == true                 // Idle can be any JSON value
 	if idle != c.idle {
 		c.idle = idle
 		c.refresh() // sends c.idle to the user actor
@@ -27,7 +28,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		Channel *string `json:"channelId"`
 		Group   *string `json:"directMessageGroupId"`
 	}
-	if json.Unmarshal(payload, &m) != nil {
+	if boundedjson.Unmarshal(payload, &m) != nil {
 		return
 	}
 	kind, idText := protocol.TopicKindChannel, m.Channel

@@ -8,6 +8,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/rookeryws"
 )
 
@@ -76,7 +77,7 @@ func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMe
 // setWindow opens, moves or closes a window. It returns the request that reads the rows, or nil if it has already replied.
 func (c *conn) setWindow(r *rookeryws.Request) *request {
 	var options windowOptions
-	switch err := json.Unmarshal(r.D, &options); { // r.D is the body of the request
+	switch err := boundedjson.Unmarshal(r.D, &options); { // r.D is the body of the request
 	case err != nil || !options.valid():
 		c.replyError(r.ID, errWindow)
 		return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/gobwas/ws"
 
 	"github.com/rookery-chat/rookery/actors/connection"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -62,19 +63,19 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 		Op   *discord.Opcode `json:"op"`
 		Data json.RawMessage `json:"d"`
 	}
-	if json.Unmarshal(data, &frame) != nil || frame.Op == nil {
+	if boundedjson.Unmarshal(data, &frame) != nil || frame.Op == nil {
 		return nil, refuse(discord.CloseDecodeError, "A message must be a JSON object with a number in op.")
 	}
 	switch *frame.Op {
 	case discord.OpHeartbeat:
 		var m heartbeat
-		_ = json.Unmarshal(frame.Data, &m.lastEvent) // a heartbeat without a number confirms nothing
+		_ = boundedjson.Unmarshal(frame.Data, &m.lastEvent) // a heartbeat without a number confirms nothing
 		return m, nil
 	case discord.OpIdentify:
 		return decodeIdentify(frame.Data)
 	case discord.OpResume:
 		var m resume
-		if json.Unmarshal(frame.Data, &m) != nil {
+		if boundedjson.Unmarshal(frame.Data, &m) != nil {
 			return nil, refuse(discord.CloseDecodeError, "Resume needs token, session_id and seq.")
 		}
 		return m, nil
@@ -90,7 +91,7 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 		var m struct {
 			Channel any `json:"channel_id"`
 		}
-		if json.Unmarshal(frame.Data, &m) == nil && m.Channel == nil {
+		if boundedjson.Unmarshal(frame.Data, &m) == nil && m.Channel == nil {
 			return leaveVoice{}, nil
 		}
 		return voiceRequest{*frame.Op}, nil
@@ -108,14 +109,14 @@ func decodeIdentify(data []byte) (any, *connection.Refusal) {
 		Shard    []int           `json:"shard"`
 		Presence json.RawMessage `json:"presence"`
 	}
-	if json.Unmarshal(data, &m) != nil {
+	if boundedjson.Unmarshal(data, &m) != nil {
 		return nil, refuse(discord.CloseDecodeError, "Identify has a field of the wrong type.")
 	}
 	if len(m.Shard) > 0 && !slices.Equal(m.Shard, []int{0, 1}) {
 		return nil, refuse(discord.CloseInvalidShard, "Rookery does not support sharding. Use one shard: [0, 1].")
 	}
 	var number json.Number // also accepts a number in quotes
-	_ = json.Unmarshal(m.Intents, &number)
+	_ = boundedjson.Unmarshal(m.Intents, &number)
 	intents, err := strconv.ParseUint(number.String(), 10, 64)
 	if err != nil {
 		return nil, refuse(discord.CloseInvalidIntents, "Identify needs intents, a number from 0.")

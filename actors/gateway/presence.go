@@ -8,6 +8,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -51,7 +52,7 @@ func decodePresence(data []byte) presence {
 		Activities []activity `json:"activities"`
 		Game       activity   `json:"game"` // discord.py and discordgo still use it in identify
 	}
-	_ = json.Unmarshal(data, &m)
+	_ = boundedjson.Unmarshal(data, &m)
 	if len(m.Activities) > 0 {
 		m.Game = m.Activities[0]
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 func init() {
@@ -215,8 +216,8 @@ func (s *Service) findAnswer(ctx context.Context, bot protocol.Caller, req proto
 func (a *answering) send(ctx context.Context, content json.RawMessage, isPrivate bool) (*protocol.Message, error) {
 	fields := map[string]any{}
 	if len(content) > 0 {
-		if err := json.Unmarshal(content, &fields); err != nil {
-			return nil, err
+		if err := boundedjson.Unmarshal(content, &fields); err != nil {
+			return nil, protocol.BadRequest(protocol.ReasonValidationFailed, err.Error())
 		}
 	}
 	fields["channelId"], fields["directMessageGroupId"], fields["parentMessageId"] = a.In.Channel.Ptr(), a.In.Group.Ptr(), a.Parent.Ptr()

@@ -1,10 +1,10 @@
 package discordapi
 
 import (
-	"encoding/json"
 	"slices"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -38,6 +38,6 @@ func describedFiles(payload string) []discord.AttachmentRequest {
 		Answer message `json:"data"`
 		Post   message `json:"message"`
 	}
-	_ = json.Unmarshal([]byte(payload), &body) // the route reports malformed JSON
+	_ = boundedjson.Unmarshal([]byte(payload), &body) // the route reports malformed JSON
 	return slices.Concat(body.Attachments, body.Answer.Attachments, body.Post.Attachments)
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
@@ -188,7 +189,7 @@ func decode(body []byte, into any) error {
 	if len(bytes.TrimSpace(body)) == 0 {
 		return nil
 	}
-	err := json.Unmarshal(body, into)
+	err := boundedjson.Unmarshal(body, into)
 	if _, isSyntax := errors.AsType[*json.SyntaxError](err); isSyntax {
 		return discord.ErrInvalidJSON
 	}

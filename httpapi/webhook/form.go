@@ -4,8 +4,11 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"net/url"
+	"reflect"
 
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
@@ -50,4 +53,14 @@ func FormPayload(form url.Values) ([]byte, error) {
 	}
 	payload, err := json.Marshal(fields)
 	return loosejson.Repair(payload), err
+}
+
+// decode skips values of the wrong type. The limits of loosejson alone are too high, because they are meant for imports.
+func decode(payload []byte, into any) error {
+	payload = bytes.TrimLeft(payload, "\ufeff") // Check would stop at a byte order mark
+	if err := boundedjson.Check(payload, reflect.TypeOf(into)); err != nil {
+		return fmt.Errorf("its %w", err)
+	}
+	_, err := loosejson.Decode(payload, into)
+	return err
 }

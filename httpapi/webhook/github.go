@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol/discord"
-	"github.com/rookery-chat/rookery/protocol/loosejson"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
@@ -91,7 +90,7 @@ type gitHubItem struct {
 // actions that aren't shown. Errors are as for Slack.
 func GitHub(name string, payload []byte) (*discord.WebhookMessageRequest, error) {
 	var e gitHubEvent
-	if _, err := loosejson.Decode(payload, &e); err != nil {
+	if err := decode(payload, &e); err != nil {
 		return nil, err
 	}
 	embed := e.describe(name)

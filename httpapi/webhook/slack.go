@@ -41,14 +41,14 @@ func (m *slackMessage) cards() []slack.Card {
 // IsSlack reports whether a payload has content in the format of Slack or Mattermost.
 func IsSlack(payload []byte) bool {
 	var m slackMessage
-	_, err := loosejson.Decode(payload, &m)
+	err := decode(payload, &m)
 	return err == nil && len(m.Text)+len(m.Blocks)+len(m.cards()) > 0
 }
 
 // Slack decodes a message in Slack's format. The error completes the sentence "The payload is refused because".
 func Slack(payload []byte) (*discord.WebhookMessageRequest, error) {
 	var m slackMessage
-	if _, err := loosejson.Decode(payload, &m); err != nil {
+	if err := decode(payload, &m); err != nil {
 		return nil, err
 	}
 	converter := &slack.Converter{}
@@ -59,7 +59,7 @@ func Slack(payload []byte) (*discord.WebhookMessageRequest, error) {
 // Mattermost decodes a message in Mattermost's format, which is Slack's with Markdown as its text. Errors are as for Slack.
 func Mattermost(payload []byte) (*discord.WebhookMessageRequest, error) {
 	var m slackMessage
-	if _, err := loosejson.Decode(payload, &m); err != nil {
+	if err := decode(payload, &m); err != nil {
 		return nil, err
 	}
 	return m.request(mattermostEveryone.ReplaceAllString(mattermostText(string(m.Text)), "$1@everyone"), func(card slack.Card) protocol.Embed {

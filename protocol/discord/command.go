@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Values of Command.Contexts and Interaction.Context.
@@ -49,7 +50,7 @@ func (c *Command) With(changes map[string]json.RawMessage) (edited Command, err 
 	if err == nil {
 		encoded, err = json.Marshal(fields)
 	}
-	if err == nil && json.Unmarshal(encoded, &edited) != nil {
+	if err == nil && boundedjson.Unmarshal(encoded, &edited) != nil {
 		err = ErrInvalidForm
 	}
 	return edited, err

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Values of Component.Type.
@@ -91,7 +93,7 @@ func (s *Scalar) UnmarshalJSON(b []byte) error {
 // SentComponents returns the components of a request as they are.
 func (r *MessageRequest) SentComponents() (components []Component, err error) {
 	if r.Components.Value != nil {
-		if err := json.Unmarshal(*r.Components.Value, &components); err != nil {
+		if err := boundedjson.Unmarshal(*r.Components.Value, &components); err != nil {
 			return nil, Invalid("components", err.Error())
 		}
 	}

@@ -3,6 +3,8 @@ package discord
 import (
 	"encoding/json"
 	"errors"
+
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Opcode says what a message of the gateway is.
@@ -98,7 +100,7 @@ func DecodeMemberRequests(data []byte) ([]MemberRequest, error) {
 		Presences bool         `json:"presences"`
 		Nonce     any          `json:"nonce"`
 	}
-	switch err := json.Unmarshal(data, &m); {
+	switch err := boundedjson.Unmarshal(data, &m); {
 	case err != nil:
 		return nil, errors.New("a field has the wrong type")
 	case len(m.Guilds) == 0 || len(m.Guilds) > MaxRequestedGuilds:

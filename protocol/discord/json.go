@@ -3,6 +3,7 @@ package discord
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"strconv"
 	"strings"
 	"time"
@@ -46,6 +47,9 @@ type Optional[T any] struct {
 
 // Some returns a field that has a value.
 func Some[T any](v T) Optional[T] { return Optional[T]{Given: true, Value: &v} }
+
+// WrappedType implements boundedjson.Wrapper.
+func (Optional[T]) WrappedType() reflect.Type { return reflect.TypeFor[T]() }
 
 // UnmarshalJSON implements json.Unmarshaler.
 func (o *Optional[T]) UnmarshalJSON(b []byte) error {

@@ -3,6 +3,8 @@ package rookeryws
 import (
 	"encoding/json"
 	"slices"
+
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Mode determines which events a session receives.
@@ -84,7 +86,7 @@ type Focus struct {
 func DecodeHello(d json.RawMessage) (Hello, error) {
 	var h Hello
 	if len(d) > 0 {
-		if err := json.Unmarshal(d, &h); err != nil {
+		if err := boundedjson.Unmarshal(d, &h); err != nil {
 			return Hello{}, ErrContent
 		}
 	}
@@ -112,7 +114,7 @@ func DecodeFocus(d json.RawMessage) (Focus, error) {
 	if len(d) == 0 {
 		return f, nil
 	}
-	if err := json.Unmarshal(d, &f); err != nil {
+	if err := boundedjson.Unmarshal(d, &f); err != nil {
 		return Focus{}, ErrContent
 	}
 	if len(f.Channels) > MaxFocus {

@@ -1,6 +1,10 @@
 package socketio
 
-import "encoding/json"
+import (
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
+)
 
 // Kind is the type of an inbound packet.
 type Kind uint8
@@ -67,7 +71,7 @@ func DecodeAuth(raw json.RawMessage) (Auth, error) {
 		Offset   any `json:"offset"`
 		Protocol any `json:"protocol"`
 	}
-	if err := json.Unmarshal(raw, &members); err != nil {
+	if err := boundedjson.Unmarshal(raw, &members); err != nil {
 		return Auth{}, ErrAuth
 	}
 	var a Auth

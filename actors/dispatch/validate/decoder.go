@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
 
@@ -105,6 +106,7 @@ type Result struct {
 type requestErrors struct {
 	parameter *protocol.Error       // a bad path or query parameter, or a NUL character; if set, the client gets only this error
 	fields    []protocol.FieldError // of fields that break rules
+	overLimit *protocol.Error       // if set, no list or object is decoded
 }
 
 // Decode builds the command of a request. The command of an invalid request has the error and only the valid fields.
@@ -116,6 +118,9 @@ func (d *Decoder) Decode(caller protocol.Caller, in protocol.Input) Result {
 	req := cmd.Field(d.reqField)
 	inBody := d.splitBody(in.Body)
 	var errs requestErrors
+	if err := boundedjson.Check(in.Body, req.Type()); err != nil {
+		errs.overLimit = protocol.BadRequest(protocol.ReasonValidationFailed, err.Error())
+	}
 	for i := range d.fields {
 		field := &d.fields[i]
 		v := field.valueIn(in, inBody[i])
@@ -130,7 +135,7 @@ func (d *Decoder) Decode(caller protocol.Caller, in protocol.Input) Result {
 	if hasNUL(in.Body) { // field.convert checks only top-level strings, not those inside arrays and objects
 		errs.parameter = errNUL
 	}
-	result.Invalid = cmp.Or(errs.parameter, protocol.Invalid(errs.fields))
+	result.Invalid = cmp.Or(errs.parameter, protocol.Invalid(errs.fields), errs.overLimit)
 	*cmd.Field(d.invalidField).Addr().Interface().(**protocol.Error) = result.Invalid
 	if d.newIDField >= 0 {
 		result.NewID = protocol.NewID[protocol.AnyID]()
@@ -148,6 +153,9 @@ func (f *field) decode(v jsonValue, dst reflect.Value, errs *requestErrors) {
 	}
 	if failed := f.rules.failures(f.name, v); failed != nil {
 		errs.fields = append(errs.fields, failed...)
+		return
+	}
+	if errs.overLimit != nil && v.Type == gjson.JSON {
 		return
 	}
 	isNullOrMissing := v.Type == gjson.Null
