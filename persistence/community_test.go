@@ -120,7 +120,7 @@ func TestStructuralWritesAreFenced(t *testing.T) {
 		"assign role":          db.AssignRole(ctx, stale, n.Community.ID, ada, protocol.RoleID{}),
 		"unassign role":        db.UnassignRole(ctx, stale, n.Community.ID, ada, protocol.RoleID{}, nil),
 		"new instance role":    db.CreateInstanceRole(ctx, stale, protocol.Role{}),
-		"delete instance role": db.DeleteInstanceRole(ctx, stale, protocol.RoleID{}, nil),
+		"delete instance role": db.DeleteInstanceRole(ctx, stale, protocol.UserID{}, protocol.RoleID{}, nil),
 		"create invite":        last(db.CreateInvite(ctx, stale, protocol.Invite{}, true)),
 		"set-up token":         db.PutSetupToken(ctx, stale, "x", at),
 		"set up":               db.SetUpInstance(ctx, stale, persistence.NewInstance{}),

@@ -2,7 +2,6 @@ package persistence
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/jackc/pgx/v5"
 
@@ -134,6 +133,14 @@ var (
 	selectHolderIDs     = query(`SELECT user_id FROM role_assignment WHERE role_id = $1 AND community_id IS NULL LIMIT $2`)
 	countHolders        = query(`SELECT count(*) FROM role_assignment WHERE role_id = $1`)
 
+	selectOwnerHolds = query(`
+		SELECT EXISTS (SELECT FROM role_assignment a JOIN app_user u ON u.id = a.user_id WHERE a.role_id = $1 AND u.role = 'OWNER')`)
+
+	selectRolesOfHolders = query(`
+		SELECT ` + roleColumns + ` FROM role r WHERE r.id IN (
+			SELECT other.role_id FROM role_assignment a JOIN role_assignment other ON other.user_id = a.user_id AND other.community_id IS NULL
+			WHERE a.role_id = $1)`)
+
 	// selectInstanceRights returns a row for each instance role of the user $1, or one row without a role.
 	selectInstanceRights = query(`
 		SELECT u.role = 'OWNER', u.banned, r.id, coalesce(r.name, ''), coalesce(r.actions, '{}'), r.created_at, coalesce(r.is_default, false),
@@ -261,20 +268,26 @@ func (db *DB) UpdateInstanceRole(
 	return updated, holders, err
 }
 
-// DeleteInstanceRole deletes a role of the instance. It calls check with the stored role, and deletes nothing if check
-// returns an error or if users have the role.
-func (db *DB) DeleteInstanceRole(ctx context.Context, lease Lease, id protocol.RoleID, check func(protocol.Role) error) error {
-	nobody := protocol.UserID{} // as the caller, because check does not look at the caller's rights
-	return db.changeInstanceRole(ctx, lease, nobody, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, _ InstanceRights, r protocol.Role) error {
-		if err := check(r); err != nil {
+// InstanceRoleHolders describes the users who have a role of the instance.
+type InstanceRoleHolders struct {
+	Count  int
+	Rights InstanceRights // of all of them together
+}
+
+// DeleteInstanceRole deletes a role of the instance and its assignments, unless check returns an error.
+func (db *DB) DeleteInstanceRole(ctx context.Context, lease Lease, caller protocol.UserID, id protocol.RoleID,
+	check func(callerRights InstanceRights, r protocol.Role, holders InstanceRoleHolders) error) error {
+	return db.changeInstanceRole(ctx, lease, caller, id, errNoRoleWithID(id), errNotInstanceRole, func(tx pgx.Tx, rights InstanceRights, r protocol.Role) error {
+		var holders InstanceRoleHolders
+		b := &pgx.Batch{}
+		queueRowOrZero(b, &holders.Count, countHolders, id)
+		queueRowOrZero(b, &holders.Rights.IsOwner, selectOwnerHolds, id)
+		queueList(b, &holders.Rights.Roles, scanStruct[protocol.Role], selectRolesOfHolders, id)
+		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err
 		}
-		var holders int
-		if err := tx.QueryRow(ctx, countHolders, id).Scan(&holders); err != nil {
+		if err := check(rights, r, holders); err != nil {
 			return err
-		}
-		if holders > 0 {
-			return protocol.BadRequest(protocol.ReasonRoleInUse, fmt.Sprintf("Cannot delete role with %d assigned user(s). Remove all role assignments first.", holders))
 		}
 		_, err := tx.Exec(ctx, deleteRole, id)
 		return err

@@ -113,6 +113,7 @@ type (
 		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		RoleID            RoleID      `path:"roleId" json:"roleId" rule:"pathUUID"`
 		ContinuationToken string      `query:"continuationToken" json:"continuationToken"` // id of the last user seen
+		Limit             int         `query:"limit" json:"limit" rule:"queryWindow=1000"`
 	}
 	// ListInstanceRoleUsers returns the users who have a role of the instance.
 	ListInstanceRoleUsers struct {
@@ -201,6 +202,8 @@ type (
 	// DeleteInstanceRole deletes a role of the instance.
 	DeleteInstanceRole struct {
 		RoleID RoleID `path:"roleId" json:"roleId" rule:"pathUUID"`
+		// With "true", users who have the role lose it. The caller must be allowed to take it from each of them.
+		Force string `query:"force" json:"force,omitempty" rule:"optionalBlank,enum=true;false"`
 	}
 	// AssignInstanceRole gives a role of the instance to a user.
 	AssignInstanceRole struct {
@@ -344,4 +347,12 @@ type RoleUnassigned struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
 	RoleID      RoleID      `json:"roleId"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *DeleteInstanceRole) NeededRevision() Revision {
+	if r.Force == "true" {
+		return 2
+	}
+	return 0
 }

@@ -1,7 +1,9 @@
 package instance
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -65,17 +67,30 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateInstanceRole) (turn.O
 	})
 }
 
-// deleteRole need not update the auth caches, because DeleteInstanceRole refuses to delete a role that any user has.
+// deleteRole deletes a role that users have only on request, and only if unassignRole would succeed for each of them.
 func (s *State) deleteRole(t turn.Turn, req protocol.DeleteInstanceRole) (turn.Outcome, error) {
-	check := func(r protocol.Role) error {
-		if r.Kind == protocol.RoleInstanceAdmin {
+	isForced := req.Force == "true"
+	check := func(callerRights persistence.InstanceRights, r protocol.Role, holders persistence.InstanceRoleHolders) error {
+		switch {
+		case r.Kind == protocol.RoleInstanceAdmin:
 			return errDeleteAdmin
+		case holders.Count == 0:
+			return nil
+		case !isForced:
+			return protocol.BadRequest(protocol.ReasonRoleInUse, fmt.Sprintf(
+				"Cannot delete role with %d assigned user(s). Remove all role assignments first.", holders.Count))
 		}
-		return nil
+		toUnassign := protocol.NewActionSet(protocol.InstanceRoleUnassign.Permission).Names()
+		return cmp.Or(rules.CheckGrant(callerRights.IsOwner, callerRights.Actions(), toUnassign),
+			checkRightsOverAccount(callerRights, holders.Rights, errChangeOwner))
+	}
+	then := turn.ReplyWith(nil /* success */)
+	if isForced {
+		then = invalidateAccount(protocol.Everybody)
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteInstanceRole(ctx, t.Lease, req.RoleID, check)
-	}, turn.ReplyWith(nil /* success */))
+		return s.db.DeleteInstanceRole(ctx, t.Lease, t.Caller.UserID, req.RoleID, check)
+	}, then)
 }
 
 // checkRoleAssignment returns an error unless the caller may assign and remove the role r.

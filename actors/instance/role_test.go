@@ -149,7 +149,6 @@ func TestInstanceRoles(t *testing.T) {
 		wantError(t, remove(unknown), notFound)
 		wantError(t, remove(inCommunity), notInstance)
 		wantError(t, remove(admin.ID), errDeleteAdmin)
-		// No account needs to be dropped after a deletion, because nobody can have the role.
 		wantError(t, remove(auditor.ID), protocol.BadRequest(protocol.ReasonRoleInUse, "Cannot delete role with 1 assigned user(s). Remove all role assignments first."))
 		if s, err := w.db.AccountState(t.Context(), mia.ID, w.now); err != nil || !s.Actions.Has(protocol.ActionReadUser) {
 			t.Errorf("account after the refused deletion = %+v, %v", s, err)
@@ -196,4 +195,44 @@ func TestLostRightsDoNotComeBack(t *testing.T) {
 	}
 	w.exec(`UPDATE app_user SET banned = true WHERE id = $1`, mia.UserID)
 	wantError(t, w.unassign(mia, admin.ID, mia.UserID).err, lacks("UPDATE_USER", "UPDATE_INSTANCE_SETTINGS"))
+}
+
+func TestForcedRoleDeletion(t *testing.T) {
+	t.Parallel()
+	w, owner, _ := newWorldAfterSetup(t)
+	newRole := func(name string, holder protocol.UserID, actions ...string) protocol.RoleID {
+		req := protocol.CreateInstanceRole{ID: protocol.NewID[protocol.RoleID](), Name: name, Actions: actions}
+		for _, r := range []result{w.run(w.s.createRole(w.turn(owner), req)), w.assign(owner, req.ID, holder)} {
+			if r.err != nil {
+				t.Fatal(r.err)
+			}
+		}
+		return req.ID
+	}
+	newUser := func(name string, actions ...string) protocol.UserID {
+		id := w.newUser(name, w.newInvite(owner, protocol.CreateInvite{}).Code).ID
+		newRole(name, id, actions...)
+		return id
+	}
+	manager, reader, deleter := newUser("mia", "READ_USER", "UPDATE_USER"), newUser("eva", "READ_USER"), newUser("noor", "DELETE_USER")
+	for _, c := range []struct {
+		name       string
+		by, holder protocol.UserID
+		action     string
+		isDeleted  bool
+	}{
+		{"allowed", manager, reader, "READ_USER", true},
+		{"may not unassign", reader, reader, "READ_USER", false},
+		{"stronger holder", manager, deleter, "READ_USER", false},
+		{"held by an owner", manager, owner.UserID, "READ_USER", false},
+		{"stronger role", manager, reader, "DELETE_USER", false},
+		{"by an owner", owner.UserID, deleter, "DELETE_USER", true},
+	} {
+		id := newRole(c.name, c.holder, c.action)
+		r := w.run(w.s.deleteRole(w.turn(protocol.Caller{UserID: c.by}), protocol.DeleteInstanceRole{RoleID: id, Force: "true"}))
+		left, err := w.db.RoleHolders(t.Context(), id, protocol.UserID{}, 10)
+		if err != nil || (r.err == nil) != c.isDeleted || (len(left) == 0) != c.isDeleted || (len(r.invalidated) > 0) != c.isDeleted {
+			t.Errorf("%s: result = %+v, holders = %v, %v", c.name, r, left, err)
+		}
+	}
 }

@@ -29,11 +29,11 @@ func (s *Service) listInstanceRoles(c command[protocol.None]) ([]protocol.Role, 
 }
 
 func (s *Service) listInstanceRoleUsers(c command[protocol.ListInstanceRoleUsers]) ([]protocol.RoleHolder, error) {
-	return s.roleHolders(c, c.Req.RoleID, c.Req.ContinuationToken)
+	return s.roleHolders(c, c.Req.RoleID, c.Req.ContinuationToken, protocol.MaxRoleUsers)
 }
 
 func (s *Service) listRoleUsers(c command[protocol.ListRoleUsers], g *protocol.RoleUsersGrant) ([]protocol.RoleHolder, error) {
-	return s.roleHolders(c, g.RoleID, c.Req.ContinuationToken)
+	return s.roleHolders(c, g.RoleID, c.Req.ContinuationToken, c.Req.Limit)
 }
 
 func (s *Service) ownCommunityRoles(c command[protocol.MyCommunityRoles]) (protocol.UserRoles, error) {
@@ -60,8 +60,8 @@ func rolesReply(user protocol.UserID, resource *protocol.AnyID, kind string, rol
 }
 
 // roleHolders returns a page of the users who have a role. token is the continuation token; empty for the first page.
-func (s *Service) roleHolders(ctx context.Context, role protocol.RoleID, token string) ([]protocol.RoleHolder, error) {
+func (s *Service) roleHolders(ctx context.Context, role protocol.RoleID, token string, limit int) ([]protocol.RoleHolder, error) {
 	return readPage(token, func(after protocol.UserID) ([]protocol.RoleHolder, error) {
-		return s.cfg.DB.RoleHolders(ctx, role, after, protocol.MaxRoleUsers)
+		return s.cfg.DB.RoleHolders(ctx, role, after, limit)
 	})
 }
