@@ -27,9 +27,11 @@ var (
 	lockAccount = query(`SELECT role FROM app_user WHERE id = $1 FOR NO KEY UPDATE`)
 
 	// setBan bans the account $1 at the time $3, by the user $4. If $2 is false, it unbans, unless the account is being deleted.
+	// A second ban changes nothing.
 	setBan = query(`
 		UPDATE app_user u SET banned = $2 OR leaving_at IS NOT NULL OR erasing_at IS NOT NULL,
-			banned_at = CASE WHEN $2 THEN $3::timestamptz END, banned_by = CASE WHEN $2 THEN $4::uuid END
+			banned_at = CASE WHEN $2 AND banned THEN banned_at WHEN $2 THEN $3::timestamptz END,
+			banned_by = CASE WHEN $2 AND banned THEN banned_by WHEN $2 THEN $4::uuid END
 		WHERE u.id = $1
 		RETURNING ` + adminUserColumns)
 )

@@ -66,10 +66,11 @@ func (db *DB) ClipToPost(ctx context.Context, clip protocol.AnyID, user protocol
 const clipColumns = `r.id, r.file_id, r.channel_id, r.duration_seconds, r.is_public, r.captured_at, f.size, f.filename`
 
 var (
-	// selectClips returns all clips of the user $1, or only the public ones if $2 is true.
+	// selectClips returns the clips of the user $1 that follow the clip $4, or only the public ones if $2 is true.
 	selectClips = query(`
 		SELECT ` + clipColumns + ` FROM replay_clip r JOIN file f ON f.id = r.file_id
 		WHERE r.user_id = $1 AND (r.is_public OR NOT $2) AND f.deleted_at IS NULL
+			AND ($4::uuid IS NULL OR (r.captured_at, r.id) < (SELECT p.captured_at, p.id FROM replay_clip p WHERE p.id = $4 AND p.user_id = $1))
 		ORDER BY r.captured_at DESC, r.id DESC LIMIT $3`)
 
 	selectClip = query(`
@@ -93,9 +94,9 @@ func scanClip(row pgx.CollectableRow) (c protocol.Clip, err error) {
 	return c, err
 }
 
-// Clips lists the newest clips of a user, at most protocol.MaxClips; with publicOnly only those that all users may see.
-func (db *DB) Clips(ctx context.Context, user protocol.UserID, publicOnly bool) ([]protocol.Clip, error) {
-	return listRows(ctx, db, "list clips", scanClip, selectClips, user, publicOnly, protocol.MaxClips)
+// Clips lists a page of a user's clips, newest first; with publicOnly only those that all users may see.
+func (db *DB) Clips(ctx context.Context, user protocol.UserID, publicOnly bool, after protocol.AnyID) ([]protocol.Clip, error) {
+	return listRows(ctx, db, "list clips", scanClip, selectClips, user, publicOnly, protocol.MaxClips, after)
 }
 
 // Clip reads a clip of the user. It returns ErrNoClip if the user has no such clip.

@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -11,26 +12,35 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const keptBanReason = `CASE WHEN ` + isCurrentBan + ` AND b.reason <> '' THEN b.reason ELSE excluded.reason END`
+
 var (
 	insertModerationEntry = query(`
 		INSERT INTO moderation_log (id, community_id, moderator_id, target_user_id, action, reason, metadata, created_at, audited)
 		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)`)
 
+	// putBans keeps the reason of a current ban. The moderator and the time, which a BanCleanup reads, are those of the
+	// last ban that changed anything.
 	putBans = query(`
-		INSERT INTO community_ban (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active, delete_messages_since)
-		SELECT gen_random_uuid(), $1, target, $3, $4, $5, $6, true, $7 FROM unnest($2::uuid[]) AS target
+		INSERT INTO community_ban AS b (id, community_id, user_id, moderator_id, reason, created_at, expires_at, active, delete_messages_since)
+		SELECT gen_random_uuid(), $1, target, $4, $5, $2, $6, true, $7 FROM unnest($3::uuid[]) AS target
 		ON CONFLICT (community_id, user_id) DO UPDATE SET active = true, moderator_id = excluded.moderator_id,
-			reason = excluded.reason, created_at = excluded.created_at, expires_at = excluded.expires_at,
-			delete_messages_since = least(community_ban.delete_messages_since, excluded.delete_messages_since)`)
+			reason = ` + keptBanReason + `, created_at = excluded.created_at, expires_at = excluded.expires_at,
+			delete_messages_since = least(b.delete_messages_since, excluded.delete_messages_since)
+		WHERE (b.active, b.expires_at, b.reason) IS DISTINCT FROM (true, excluded.expires_at, ` + keptBanReason + `)
+			OR excluded.delete_messages_since IS NOT NULL`)
+
+	selectIsBannedAt = query(`SELECT EXISTS (SELECT FROM community_ban b WHERE b.community_id = $1 AND b.user_id = $3 AND ` + isCurrentBan + `)`)
 
 	selectNoSuchUser = query(`SELECT NOT EXISTS (SELECT FROM app_user WHERE id = $1 AND leaving_at IS NULL)`)
 
 	endBan = query(`UPDATE community_ban SET active = false WHERE community_id = $1 AND user_id = $2 AND active`)
 
 	putTimeout = query(`
-		INSERT INTO community_timeout (id, community_id, user_id, moderator_id, reason, created_at, expires_at)
+		INSERT INTO community_timeout AS t (id, community_id, user_id, moderator_id, reason, created_at, expires_at)
 		VALUES ($1, $2, $3, $4, $5, $6, $7)
-		ON CONFLICT (community_id, user_id) DO UPDATE SET moderator_id = excluded.moderator_id, reason = excluded.reason,
+		ON CONFLICT (community_id, user_id) DO UPDATE SET moderator_id = excluded.moderator_id,
+			reason = CASE WHEN excluded.reason <> '' OR t.expires_at <= $6 THEN excluded.reason ELSE t.reason END,
 			created_at = excluded.created_at, expires_at = excluded.expires_at`)
 
 	deleteTimeout = query(`DELETE FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
@@ -70,13 +80,22 @@ func (db *DB) moderate(ctx context.Context, lease Lease, act ModerationAct, b *p
 type BanTerms struct {
 	Until               protocol.Instant // 0: forever
 	DeleteMessagesSince protocol.Instant // starts a BanCleanup; 0: the messages stay
+	ErrIfShorter        error            // returned if a current ban ends after Until; nil: that ban is shortened
 }
 
 // BanMember stores a ban and ends the membership, if there is one. lost lists the user's former alias groups.
 func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, terms BanTerms) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
-	b.Queue(putBans, act.Community, []protocol.UserID{act.Target}, act.Moderator, act.Reason, act.At,
-		terms.Until, terms.DeleteMessagesSince)
+	if terms.Until != 0 {
+		b.Queue(selectIsBannedAt, act.Community, terms.Until, act.Target).QueryRow(func(row pgx.Row) error {
+			var isLonger bool
+			if err := row.Scan(&isLonger); err != nil || !isLonger {
+				return err
+			}
+			return terms.ErrIfShorter
+		})
+	}
+	b.Queue(putBans, act.Community, act.At, []protocol.UserID{act.Target}, act.Moderator, act.Reason, terms.Until, terms.DeleteMessagesSince)
 	queueRemoval(b, act.Community, &lost, act.Target)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
@@ -124,24 +143,47 @@ func (db *DB) IsInstanceOwner(ctx context.Context, user protocol.UserID) (bool, 
 	return readValueOrZero[bool](ctx, db, "read role of "+user.String(), selectIsInstanceOwner, user)
 }
 
-// sanctionListQuery builds the query for one page. $1 is the community, $2 the current time, $3 the last row of the
-// previous page (p) and $4 the limit. b is the ban, timeout or mute, u its target user, and o the moderator.
+// SanctionPage selects a page of the current bans, timeouts or mutes of a community, newest first.
+type SanctionPage struct {
+	Community protocol.CommunityID
+	Now       protocol.Instant
+	After     protocol.AnyID   // the last row of the previous page; zero: none
+	AfterTime protocol.Instant // when that row was created; 0: read it from the row
+	Limit     int
+	Search    string // part of the user's names or of the reason
+}
+
+// args returns $1 to $8 for a sanctionListQuery.
+func (p SanctionPage) args() []any {
+	return slices.Insert(nameArgs(p.Search), 1 /* after the query mode */, []any{p.Community, p.Now, p.After, p.AfterTime, p.Limit}...)
+}
+
+// sanctionQuery selects from the bans, timeouts or mutes b of the community $1. u is the target user, and o the moderator.
 // Each of the columns must end with a comma.
-func sanctionListQuery(table, columns, condition string) string {
+func sanctionQuery(table, columns, condition string) string {
 	return query(`
 		SELECT b.id, b.community_id, b.user_id, b.moderator_id, b.created_at, ` + columns + joinedUserColumns("u") + `, ` + joinedUserColumns("o") + `
 		FROM ` + table + ` b LEFT JOIN app_user u ON u.id = b.user_id LEFT JOIN app_user o ON o.id = b.moderator_id
-		WHERE b.community_id = $1 AND ` + condition + `
-			AND ($3::uuid IS NULL OR (b.created_at, b.id) < (SELECT p.created_at, p.id FROM ` + table + ` p WHERE p.id = $3))
-		ORDER BY b.created_at DESC, b.id DESC LIMIT $4`)
+		WHERE b.community_id = $1 AND ` + condition)
 }
 
+// sanctionListQuery is the sanctionQuery for a SanctionPage. reason is an SQL expression.
+func sanctionListQuery(table, columns, reason, condition string) string {
+	return sanctionQuery(table, columns, condition+`
+		AND (b.created_at, b.id) < (
+			CASE WHEN $3::uuid IS NULL THEN 'infinity' ELSE coalesce($4, (SELECT p.created_at FROM `+table+` p WHERE p.id = $3)) END,
+			coalesce($3, '00000000-0000-0000-0000-000000000000'))
+		AND ($6 = '%%' OR `+reason+` ILIKE $8 OR `+strings.NewReplacer("$1", "$6", "$2", "$7", "$3", "$8").Replace(nameContains)+`)
+		ORDER BY b.created_at DESC, b.id DESC LIMIT $5`)
+}
+
+// isCurrentBan is an SQL condition: the ban b applies at the time $2.
 const isCurrentBan = `b.active AND (b.expires_at IS NULL OR b.expires_at > $2)`
 
 var (
-	selectBanList       = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan)
-	selectBan           = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan+` AND b.user_id = $5`)
-	selectTimeoutList   = sanctionListQuery("community_timeout", "b.reason, b.expires_at, ", `b.expires_at > $2`)
+	selectBanList       = sanctionListQuery("community_ban", "b.reason, b.expires_at, ", "b.reason", isCurrentBan)
+	selectBan           = sanctionQuery("community_ban", "b.reason, b.expires_at, ", isCurrentBan+` AND b.user_id = $3`)
+	selectTimeoutList   = sanctionListQuery("community_timeout", "b.reason, b.expires_at, ", "b.reason", `b.expires_at > $2`)
 	selectTimeoutReason = query(`SELECT reason FROM community_timeout WHERE community_id = $1 AND user_id = $2`)
 
 	// In selectModerationLog, u is the target user and o the moderator. Either user may be missing.
@@ -199,25 +241,19 @@ func scanModerationEntry(row pgx.CollectableRow) (e protocol.ModerationEntry, er
 	return e, err
 }
 
-// Bans lists at most limit bans that have not expired, newest first.
-func (db *DB) Bans(ctx context.Context, community protocol.CommunityID, now protocol.Instant, after protocol.AnyID,
-	limit int) ([]protocol.Ban, error) {
-	return listRows(ctx, db, "list bans", scanBan, selectBanList, community, now, after, limit)
+// Bans lists a page of bans.
+func (db *DB) Bans(ctx context.Context, page SanctionPage) ([]protocol.Ban, error) {
+	return listRows(ctx, db, "list bans", scanBan, selectBanList, page.args()...)
 }
 
 // Ban returns the ban of a user, or nil if there is none or it has expired.
 func (db *DB) Ban(ctx context.Context, community protocol.CommunityID, user protocol.UserID, now protocol.Instant) (*protocol.Ban, error) {
-	bans, err := listRows(ctx, db, "read a ban", scanBan, selectBan, community, now, protocol.AnyID{} /* from the start */, 1, user)
-	if len(bans) == 0 {
-		return nil, err
-	}
-	return &bans[0], err
+	return readRowOrNil(ctx, db, "read a ban", scanBan, selectBan, community, now, user)
 }
 
-// Timeouts lists at most limit timeouts that have not expired, newest first.
-func (db *DB) Timeouts(ctx context.Context, community protocol.CommunityID, now protocol.Instant, after protocol.AnyID,
-	limit int) ([]protocol.Timeout, error) {
-	return listRows(ctx, db, "list timeouts", scanTimeout, selectTimeoutList, community, now, after, limit)
+// Timeouts lists a page of timeouts.
+func (db *DB) Timeouts(ctx context.Context, page SanctionPage) ([]protocol.Timeout, error) {
+	return listRows(ctx, db, "list timeouts", scanTimeout, selectTimeoutList, page.args()...)
 }
 
 // ModerationLog reads a page of the moderation log, newest first, and counts the entries of all pages. If action is not

@@ -23,7 +23,7 @@ func newVoiceSanction(table string) *VoiceSanction {
 			INSERT INTO ` + table + ` (id, community_id, user_id, moderator_id, created_at) VALUES ($1, $2, $3, $4, $5)
 			ON CONFLICT (community_id, user_id) DO NOTHING`),
 		remove: query(`DELETE FROM ` + table + ` WHERE community_id = $1 AND user_id = $2`),
-		list:   sanctionListQuery(table, "", `b.created_at <= $2`),
+		list:   sanctionListQuery(table, "", "''", `b.created_at <= $2`),
 	}
 }
 
@@ -38,11 +38,10 @@ func (db *DB) LiftVoiceSanction(ctx context.Context, lease Lease, kind *VoiceSan
 	return db.moderateIfChanged(ctx, lease, act, kind.remove, act.Community, act.Target)
 }
 
-// VoiceSanctions lists at most limit sanctions that began until now, newest first.
-func (db *DB) VoiceSanctions(ctx context.Context, kind *VoiceSanction, community protocol.CommunityID, now protocol.Instant,
-	after protocol.AnyID, limit int) ([]protocol.MemberMute, error) {
+// VoiceSanctions lists a page of sanctions.
+func (db *DB) VoiceSanctions(ctx context.Context, kind *VoiceSanction, page SanctionPage) ([]protocol.MemberMute, error) {
 	return listRows(ctx, db, "list voice sanctions", func(row pgx.CollectableRow) (m protocol.MemberMute, err error) {
 		err = scanWithUsers(row, &m.User, &m.Moderator, &m.ID, &m.CommunityID, &m.UserID, &m.ModeratorID, &m.CreatedAt)
 		return m, err
-	}, kind.list, community, now, after, limit)
+	}, kind.list, page.args()...)
 }

@@ -95,7 +95,7 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 		}
 		b := &pgx.Batch{}
 		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
-		b.Queue(putBans, act.Community, banned.Users, act.Moderator, act.Reason, act.At, nil /* forever */, ban.DeleteMessagesSince)
+		b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, ban.DeleteMessagesSince)
 		queueRemoval(b, act.Community, &banned.Lost, banned.Users...)
 		b.Queue(markRaidUndone, act.Community, ban.Raid)
 		return tx.SendBatch(ctx, b).Close()

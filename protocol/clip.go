@@ -1,6 +1,6 @@
 package protocol
 
-// MaxClips is the largest number of clips in one reply. Older clips are left out.
+// MaxClips is the largest number of clips in one reply.
 const MaxClips = 500
 
 // Destinations of a new clip. Whatever its destination, a clip is added to the library: the list of the user's clips.
@@ -12,11 +12,14 @@ const (
 
 // Requests about clips. A clip is an excerpt that a user has saved from the recording of their screen share.
 type (
-	// ListClips returns the caller's clips.
-	ListClips struct{}
+	// ListClips returns the caller's clips, the newest first, in pages of 500.
+	ListClips struct {
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // id of the previous page's last clip
+	}
 	// ListUserClips returns the public clips of a user.
 	ListUserClips struct {
-		UserID UserID `path:"userId" json:"userId" rule:"pathID"`
+		UserID            UserID `path:"userId" json:"userId" rule:"pathID"`
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"` // as in ListClips
 	}
 	// UpdateClip makes a clip of the caller public or private.
 	UpdateClip struct {

@@ -49,7 +49,8 @@ type Moderated struct {
 
 // Requests of moderators about members.
 type (
-	// BanMember prevents a user from joining, and removes them if they are a member. It replaces an earlier ban.
+	// BanMember prevents a user from joining, and removes them if they are a member. A current ban keeps its reason and
+	// gets the new end. An earlier end needs the permission UNBAN_USER.
 	BanMember struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID      UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -66,7 +67,8 @@ type (
 	}
 	// KickMember removes a member, who may join again. It has the same fields as UnbanMember.
 	KickMember UnbanMember
-	// TimeoutMember forbids a member to write and speak for some time. It replaces an earlier timeout.
+	// TimeoutMember forbids a member to write and speak for some time. It replaces a current timeout, whose
+	// reason stays unless there is a new one.
 	TimeoutMember struct {
 		CommunityID     CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 		UserID          UserID      `path:"userId" json:"userId" rule:"pathUUID"`
@@ -87,10 +89,13 @@ func (b BanMember) DeleteMessagesSince(now Instant) Instant {
 
 // Requests that read bans, timeouts and the moderation log.
 type (
-	// ListBans returns the current bans, the newest first. ContinuationToken is the id of the previous page's last entry.
+	// ListBans returns the current bans, the newest first.
 	ListBans struct {
-		CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
-		ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+		Search      string      `query:"search" json:"search,omitempty" rule:"optional,max=100,string"` // part of a username, display name or reason
+		Limit       int         `query:"limit" json:"limit" rule:"queryWindow=1000"`
+		// "<createdAt>,<id>" of the previous page's last entry. Its id alone works only while that entry exists.
+		ContinuationToken string `query:"continuationToken" json:"continuationToken"`
 	}
 	// GetBan returns the current ban of a user.
 	GetBan GetTimeout

@@ -148,6 +148,7 @@ var (
 	ReasonAdminPermissionRequired     = defineReason("ADMIN_PERMISSION_REQUIRED")
 	ReasonDefaultRole                 = defineReason("DEFAULT_ROLE")
 	ReasonLastAdmin                   = defineReason("LAST_ADMIN")
+	ReasonBanIsLonger                 = defineReason("BAN_IS_LONGER")
 	ReasonNotBanned                   = defineReason("NOT_BANNED")
 	ReasonNotTimedOut                 = defineReason("NOT_TIMED_OUT")
 	ReasonOutranked                   = defineReason("OUTRANKED")

@@ -14,7 +14,8 @@ type RoleSummary struct {
 	SelfAssignable bool     `json:"selfAssignable"`
 	Rank           int      `json:"rank"` // that the role gives; see MemberRoleIDs
 
-	BotID *UserID `json:"botId,omitempty"` // as in Role
+	BotID       *UserID `json:"botId,omitempty"`       // as in Role
+	MemberCount *int    `json:"memberCount,omitempty"` // see ListRoleSummaries
 }
 
 // MemberRoleIDs has the roles of a member. The member's rank is the highest among these roles, or 0 without one. Members
@@ -23,11 +24,16 @@ type MemberRoleIDs struct {
 	UserID        UserID   `json:"userId"`
 	RoleIDs       []RoleID `json:"roleIds"`
 	InstanceOwner bool     `json:"instanceOwner"`
+	TimedOutUntil *Instant `json:"timedOutUntil,omitempty"`
 }
 
 type (
 	// ListRoleSummaries returns the roles of a community, the highest first.
-	ListRoleSummaries ListRoles
+	ListRoleSummaries struct {
+		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+		// With "true", a caller who may list the members of roles also gets their numbers.
+		MemberCounts string `query:"memberCounts" json:"memberCounts,omitempty" rule:"optionalBlank,enum=true;false"`
+	}
 	// ListMemberRoleIDs returns the roles of up to 100 members. It leaves out users who are not members.
 	ListMemberRoleIDs struct {
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`

@@ -15,6 +15,7 @@ var (
 	errNotMember   = protocol.NotFound(protocol.ReasonMemberNotFound, "User is not a member of this community")
 	errLiftRank    = protocol.Forbidden(protocol.ReasonOutranked, "Cannot remove the timeout of a user with equal or higher role")
 	errNotBanned   = protocol.NotFound(protocol.ReasonNotBanned, "User is not banned")
+	errBanIsLonger = protocol.Forbidden(protocol.ReasonBanIsLonger, "User is already banned for longer. Shortening a ban needs UNBAN_USER")
 	errOwnTimeout  = protocol.Forbidden(protocol.ReasonTargetIsSelf, "Cannot remove your own timeout")
 	errNotTimedOut = protocol.NotFound(protocol.ReasonNotTimedOut, "User is not timed out")
 
@@ -53,6 +54,9 @@ func (s *State) banMember(t turn.Turn, req protocol.BanMember) (turn.Outcome, er
 	entry := s.logEntry(t, req.UserID, protocol.LogBan, req.Reason)
 	entry.ErrIfOwner, entry.ErrIfNoUser, entry.Metadata = errBanRank, errNoUser, details.JSON()
 	terms := persistence.BanTerms{Until: protocol.ValueOr(req.ExpiresAt, 0), DeleteMessagesSince: req.DeleteMessagesSince(t.Now)}
+	if !s.callerActions(t.Caller).Has(protocol.ActionUnbanUser) {
+		terms.ErrIfShorter = errBanIsLonger
+	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.LostAccess, error) {
 		return s.db.BanMember(ctx, t.Lease, entry, terms)
 	}, func(t turn.Turn, lost persistence.LostAccess) (turn.Outcome, error) {
@@ -157,9 +161,14 @@ func (s *State) removeTimeout(t turn.Turn, req protocol.RemoveTimeout) (turn.Out
 }
 
 func (s *State) timeoutStatus(t turn.Turn, req protocol.GetTimeout) (turn.Outcome, error) {
-	status := &protocol.TimeoutStatus{}
-	if until := s.timeouts[req.UserID]; until > t.Now {
-		status.IsTimedOut, status.ExpiresAt = true, &until
+	until := s.timedOutUntil(req.UserID, t.Now)
+	return turn.Outcome{Reply: &protocol.TimeoutStatus{IsTimedOut: until != nil, ExpiresAt: until}}, nil
+}
+
+// timedOutUntil returns the end of a user's current timeout, or nil.
+func (s *State) timedOutUntil(user protocol.UserID, now protocol.Instant) *protocol.Instant {
+	if until := s.timeouts[user]; until > now {
+		return new(until)
 	}
-	return turn.Outcome{Reply: status}, nil
+	return nil
 }

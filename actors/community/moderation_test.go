@@ -169,7 +169,7 @@ func TestBan(t *testing.T) {
 		if e := w.lastEntry(); !strings.Contains(string(e.Metadata), `"expiresAt"`) {
 			t.Errorf("metadata = %s", e.Metadata)
 		}
-		list, err := w.db.Bans(t.Context(), w.s.id, w.now, protocol.AnyID{}, 10)
+		list, err := w.db.Bans(t.Context(), w.firstPage())
 		if err != nil || len(list) != 1 || list[0].UserID != mia.UserID || !list[0].Active || *list[0].ExpiresAt != until ||
 			list[0].User.Username != "mia" || list[0].Moderator.Username != "ada" || *list[0].Reason != "noise" {
 			t.Errorf("bans = %+v, %v", list, err)
@@ -179,7 +179,7 @@ func TestBan(t *testing.T) {
 		if r := w.add(admin, mia); r.err != nil {
 			t.Errorf("after the end: %v", r.err)
 		}
-		list, err = w.db.Bans(t.Context(), w.s.id, w.now, protocol.AnyID{}, 10)
+		list, err = w.db.Bans(t.Context(), w.firstPage())
 		if err != nil || len(list) != 0 {
 			t.Errorf("bans = %+v, %v", list, err)
 		}
@@ -245,7 +245,7 @@ func TestTimeout(t *testing.T) {
 		t.Errorf("entry = %+v %s", e, e.Metadata)
 	}
 	w.wantModerated(w.timeout(admin, mia, 120), "User timed out successfully")
-	list, err := w.db.Timeouts(t.Context(), w.s.id, w.now, protocol.AnyID{}, 10)
+	list, err := w.db.Timeouts(t.Context(), w.firstPage())
 	if err != nil || len(list) != 1 || list[0].ExpiresAt != *status().ExpiresAt || list[0].User.Username != "mia" {
 		t.Errorf("timeouts = %+v, %v", list, err)
 	}
@@ -267,7 +267,7 @@ func TestTimeout(t *testing.T) {
 		w.wantModerated(w.run(w.s.removeTimeout(w.turn(admin), protocol.RemoveTimeout{UserID: mia.UserID})), "Timeout removed successfully")
 		w.timeout(admin, mia, 60)
 		w.now += 61_000
-		if list, err := w.db.Timeouts(t.Context(), w.s.id, w.now, protocol.AnyID{}, 10); err != nil || len(list) != 0 {
+		if list, err := w.db.Timeouts(t.Context(), w.firstPage()); err != nil || len(list) != 0 {
 			t.Errorf("timeouts = %+v, %v", list, err)
 		}
 		w.wantModerated(w.endTimeout(admin, mia), "Timeout removed successfully")

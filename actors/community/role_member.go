@@ -10,23 +10,30 @@ import (
 
 var errNotSelfAssignable = protocol.Forbidden(protocol.ReasonRoleNotSelfAssignable, "Members cannot choose this role themselves")
 
-func (s *State) listRoleSummaries(turn.Turn, protocol.ListRoleSummaries) (turn.Outcome, error) {
+func (s *State) listRoleSummaries(t turn.Turn, req protocol.ListRoleSummaries) (turn.Outcome, error) {
+	var counts map[protocol.RoleID]int
+	if req.MemberCounts == "true" && s.callerActions(t.Caller).Has(protocol.RoleUsers.Permission) {
+		counts = s.roster.membersByRole()
+	}
 	list := make([]protocol.RoleSummary, len(s.roles))
 	for i, r := range rules.HighestFirst(s.roles) {
 		list[i] = protocol.RoleSummary{
 			ID: r.ID, Name: r.Name, Kind: r.Kind, Position: r.Position, Color: r.Color, Mentionable: r.Mentionable,
 			SelfAssignable: s.isSelfAssignable(r), Rank: s.roster.order.Rank(r), BotID: r.BotID,
 		}
+		if counts != nil {
+			list[i].MemberCount = new(counts[r.ID])
+		}
 	}
 	return turn.Outcome{Reply: &list}, nil
 }
 
-func (s *State) listMemberRoleIDs(_ turn.Turn, req protocol.ListMemberRoleIDs) (turn.Outcome, error) {
+func (s *State) listMemberRoleIDs(t turn.Turn, req protocol.ListMemberRoleIDs) (turn.Outcome, error) {
 	list := []protocol.MemberRoleIDs{}
 	for _, u := range req.UserIDs {
 		if s.roster.has(u) {
 			roles := append([]protocol.RoleID{} /* not null */, s.roster.rolesOf(u)...)
-			list = append(list, protocol.MemberRoleIDs{UserID: u, RoleIDs: roles, InstanceOwner: s.instanceOwners[u]})
+			list = append(list, protocol.MemberRoleIDs{UserID: u, RoleIDs: roles, InstanceOwner: s.instanceOwners[u], TimedOutUntil: s.timedOutUntil(u, t.Now)})
 		}
 	}
 	return turn.Outcome{Reply: &list}, nil

@@ -155,6 +155,17 @@ func (r *roster) membersWithRole(role protocol.RoleID) int {
 	return n
 }
 
+// membersByRole is membersWithRole for all roles in one pass.
+func (r *roster) membersByRole() map[protocol.RoleID]int {
+	counts := map[protocol.RoleID]int{}
+	for _, set := range r.sets {
+		for _, role := range set.roles {
+			counts[role] += set.members
+		}
+	}
+	return counts
+}
+
 func (r *roster) has(user protocol.UserID) bool { return r.members[user] != nil }
 
 func (r *roster) roleSetOf(user protocol.UserID) *roleSet { return cmp.Or(r.members[user], noRoles) }

@@ -54,7 +54,7 @@ func TestMuteAndTimeoutOutlastMembership(t *testing.T) {
 		t.Errorf("entry = %+v %s, want %+v", e, e.Metadata, first)
 	}
 	rejoin()
-	if list, err := w.db.VoiceSanctions(t.Context(), persistence.VoiceMutes, w.s.id, w.now, protocol.AnyID{}, 10); err != nil || len(list) != 2 || !isSilent() {
+	if list, err := w.db.VoiceSanctions(t.Context(), persistence.VoiceMutes, w.firstPage()); err != nil || len(list) != 2 || !isSilent() {
 		t.Errorf("after rejoining: silent %t, mutes %+v, %v", isSilent(), list, err)
 	}
 	w.mustSucceed(w.run(w.s.unmuteMember(w.turn(mod), protocol.UnmuteMember{UserID: mia.UserID})))

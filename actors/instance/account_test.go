@@ -45,6 +45,11 @@ func TestBan(t *testing.T) {
 		t.Errorf("account = %+v, %v", s, err)
 	}
 
+	w.now += 1000
+	if again := ban(owner, mia.ID, true).reply.(*protocol.AdminUser); *again.BannedAt != *u.BannedAt {
+		t.Errorf("second ban = %+v", again)
+	}
+
 	r = ban(owner, mia.ID, false)
 	if u := r.reply.(*protocol.AdminUser); u.Banned || u.BannedAt != nil || u.BannedByID != nil || len(r.asks) != 0 || len(r.invalidated) != 1 {
 		t.Errorf("unban = %+v", r)

@@ -17,11 +17,15 @@ func init() {
 }
 
 func (s *Service) ownClips(c command[protocol.ListClips]) ([]protocol.Clip, error) {
-	return s.cfg.DB.Clips(c, c.Caller.UserID, false /* publicOnly */)
+	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Clip, error) {
+		return s.cfg.DB.Clips(c, c.Caller.UserID, false /* publicOnly */, after)
+	})
 }
 
 func (s *Service) publicClipsOf(c command[protocol.ListUserClips]) ([]protocol.Clip, error) {
-	return s.cfg.DB.Clips(c, c.Req.UserID, true /* publicOnly */)
+	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Clip, error) {
+		return s.cfg.DB.Clips(c, c.Req.UserID, true /* publicOnly */, after)
+	})
 }
 
 func (s *Service) updateClip(c command[protocol.UpdateClip]) (protocol.Clip, error) {

@@ -37,22 +37,29 @@ func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCl
 	}
 }
 
+// sanctionPage translates a request for a list. As in readPage, a malformed token selects nothing.
+func sanctionPage(req protocol.ListBans, g *protocol.TimedGrant) persistence.SanctionPage {
+	page := persistence.SanctionPage{Community: req.CommunityID, Now: g.Now, Limit: req.Limit, Search: req.Search}
+	if id, isID := parseOptionalID[protocol.AnyID](req.ContinuationToken); isID {
+		page.After = id
+	} else if cursor := protocol.ParseMemberCursor(req.ContinuationToken); !cursor.ID.IsZero() {
+		page.After, page.AfterTime = cursor.ID, cursor.JoinedAt
+	} else {
+		page.Limit = 0
+	}
+	return page
+}
+
 func (s *Service) listMemberMutes(c command[protocol.ListMemberMutes], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {
-	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.MemberMute, error) {
-		return s.cfg.DB.VoiceSanctions(c, persistence.VoiceMutes, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
-	})
+	return s.cfg.DB.VoiceSanctions(c, persistence.VoiceMutes, sanctionPage(protocol.ListBans(c.Req), g))
 }
 
 func (s *Service) listDeafenedMembers(c command[protocol.ListDeafenedMembers], g *protocol.TimedGrant) ([]protocol.MemberMute, error) {
-	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.MemberMute, error) {
-		return s.cfg.DB.VoiceSanctions(c, persistence.VoiceDeafens, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
-	})
+	return s.cfg.DB.VoiceSanctions(c, persistence.VoiceDeafens, sanctionPage(protocol.ListBans(c.Req), g))
 }
 
 func (s *Service) listBans(c command[protocol.ListBans], g *protocol.TimedGrant) ([]protocol.Ban, error) {
-	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Ban, error) {
-		return s.cfg.DB.Bans(c, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize) // without bans that ended before g.Now
-	})
+	return s.cfg.DB.Bans(c, sanctionPage(c.Req, g))
 }
 
 func (s *Service) getBan(c command[protocol.GetBan], g *protocol.TimedGrant) (*protocol.Ban, error) {
@@ -64,9 +71,7 @@ func (s *Service) getBan(c command[protocol.GetBan], g *protocol.TimedGrant) (*p
 }
 
 func (s *Service) listTimeouts(c command[protocol.ListTimeouts], g *protocol.TimedGrant) ([]protocol.Timeout, error) {
-	return readPage(c.Req.ContinuationToken, func(after protocol.AnyID) ([]protocol.Timeout, error) {
-		return s.cfg.DB.Timeouts(c, c.Req.CommunityID, g.Now, after, protocol.ModerationPageSize)
-	})
+	return s.cfg.DB.Timeouts(c, sanctionPage(protocol.ListBans(c.Req), g))
 }
 
 func (s *Service) moderationLog(c command[protocol.ListModerationLog], _ *protocol.TimedGrant) (protocol.ModerationLog, error) {

@@ -3,7 +3,6 @@ package discordapi
 import (
 	"cmp"
 	"net/http"
-	"slices"
 	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -22,7 +21,7 @@ func init() {
 }
 
 const (
-	maxListedBans = 10_000 // the newest; each page reads them all, because Discord orders them by user
+	maxListedBans = 100_000 // the newest; each page reads them all, because Discord orders them by user
 	maxBulkBans   = 200
 )
 
@@ -50,15 +49,16 @@ func listBans(r *request) (any, error) {
 			break
 		}
 	}
-	ids, err := r.IDs(translate.Refs(discord.KindUser, users...)...)
-	if err != nil {
+	if users, err = r.UsersAfter(users, after); err != nil {
 		return nil, err
 	}
-	idOf := func(user protocol.UserID) discord.Snowflake { return ids.Of(discord.KindUser, user) }
-	users = slices.DeleteFunc(users, func(user protocol.UserID) bool { return idOf(user) <= after || idOf(user) >= before })
-	slices.SortFunc(users, func(a, b protocol.UserID) int { return cmp.Compare(idOf(a), idOf(b)) })
 	if before != translate.Newest {
-		users = users[max(len(users)-limit, 0):]
+		later, err := r.UsersAfter(users, max(before, 1)-1)
+		if err != nil {
+			return nil, err
+		}
+		end := len(users) - len(later)
+		users = users[max(end-limit, 0):end]
 	}
 	users = users[:min(len(users), limit)]
 	profiles, err := r.Users(users...)
