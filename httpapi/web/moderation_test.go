@@ -7,7 +7,8 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// TestModerateMessages has a moderator delete selected messages, remove reactions, and ban a user who has left.
+// TestModerateMessages has a moderator delete selected messages, remove reactions, shorten a timeout, ban a user who has
+// left, and find that ban among many.
 func TestModerateMessages(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -54,8 +55,25 @@ func TestModerateMessages(t *testing.T) {
 	bea.Click("Remove all reactions")
 	oskar.SeeNot("🤡")
 
+	const mark = `document.querySelector('[data-message] [aria-label^="Timed out until"]')`
+	community := path.Base(path.Dir(general))
+	oskarID := webtest.Ask[struct{ ID string }](oskar, "GET", "/api/users/profile", nil).ID
+	timeout := "/api/moderation/timeout/" + community + "/" + oskarID
+	webtest.Ask[any](bea, "POST", timeout, map[string]int{"durationSeconds": 7 * 86400})
+	bea.Until("!!" + mark)
+	bea.Open(general)
+	bea.Until("!!" + mark)
+	menu(bea, "last spam")
+	bea.Click("Time out")
+	bea.See("oskar is already timed out until")
+	bea.Screenshot("second-timeout")
+	bea.Click("Shorten timeout")
+	bea.SeeNot("already timed out")
+	webtest.Ask[any](bea, "DELETE", timeout, nil)
+	bea.Until("!" + mark)
+
 	oskar.See("last spam")
-	webtest.Ask[any](oskar, "DELETE", "/api/membership/leave/"+path.Base(path.Dir(general)), nil)
+	webtest.Ask[any](oskar, "DELETE", "/api/membership/leave/"+community, nil)
 	bea.Go(path.Dir(general) + "/settings/bans")
 	bea.Click("Ban by username")
 	bea.Fill("Username", "oskar")
@@ -72,4 +90,17 @@ func TestModerateMessages(t *testing.T) {
 	bea.Go(general)
 	bea.See("The kettle is on")
 	bea.SeeNot("last spam")
+
+	server.ExecSQL(t, `WITH made AS (
+			INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'raider' || n, 'x' FROM generate_series(1, 1100) AS n RETURNING id)
+		INSERT INTO community_ban (id, community_id, user_id) SELECT gen_random_uuid(), c.id, made.id FROM made, community c`)
+	const listed = `[...document.querySelectorAll("button")].filter((button) => button.innerText === "Unban").length`
+	bea.Go(path.Dir(general) + "/settings/bans")
+	bea.Click("Show more")
+	bea.Until(listed + " === 100")
+	bea.Fill("Search by name or reason", "osk")
+	bea.Until(listed + " === 1")
+	bea.Screenshot("ban-search")
+	bea.Click("Unban")
+	bea.Until(listed + " === 0")
 }

@@ -8,6 +8,7 @@ import (
 )
 
 // TestRoleFromEditorToMention has the owner create and move a role, which a member then chooses and is mentioned by.
+// The owner deletes it while the member has it.
 func TestRoleFromEditorToMention(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -49,4 +50,11 @@ func TestRoleFromEditorToMention(t *testing.T) {
 	bea.Say("@Night watch, all well?")
 	bea.Until(`document.querySelector("main [style*=background]")?.innerText === "@Night watch"`)
 	bea.Screenshot("role-mention")
+
+	bea.Go(path.Dir(general) + "/settings/roles")
+	bea.ClickOn(`[...document.querySelectorAll("main nav button")].find((role) => /Night watch\s*1/.test(role.innerText))`)
+	bea.Click("Delete role")
+	bea.See("1 member will lose this role.")
+	bea.ClickOn(`document.querySelector("dialog[open] [type=submit]")`)
+	bea.SeeNot("Night watch")
 }

@@ -4,6 +4,7 @@ import { Avatar } from "../parts/avatar";
 import { anchorAt, contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { call, callers, speaking } from "../state/call";
 import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
@@ -50,6 +51,7 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
       >
         <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
         <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>
+        <TimeoutMark communityId={channel.communityId} userId={user.id} />
         {user.handRaisedAt && <Mark of={Hand} label={callText.hasRaisedHand} tone="live" />}
         {user.tracks?.isStreaming && <Mark of={ScreenShare} label={text.call.sharesScreen} tone="live" />}
         {user.tracks?.hasCamera && <Mark of={Video} label={callText.hasCamera} />}

@@ -8,6 +8,7 @@ import { MessageBoundary } from "../parts/boundary";
 import { Icon } from "../parts/icon";
 import { lazily } from "../parts/lazily";
 import { memo } from "../parts/memo";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { isPrivate } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
 import { editing } from "../state/editing";
@@ -218,6 +219,7 @@ function Head({ message }: { message: Message }) {
       ) : (
         <span class={css.nobody}>{extra?.name || text.chat.deletedUser}</span>
       )}
+      {authorId && <TimeoutMark communityId={communityIdOf(message)} userId={authorId} />}
       {extra?.bot && <span class={css.flag}>{text.message.bot}</span>}
       <time dateTime={message.sentAt} title={moment(message.sentAt)}>
         {clock(message.sentAt)}

@@ -51,7 +51,7 @@ export function Overview() {
       )}
       <div class={css.halves}>
         {storage && <Machine storage={storage} />}
-        {mayOnServer("READ_ALL_COMMUNITIES") && <Largest />}
+        {mayOnServer("READ_ALL_COMMUNITIES") && <Newest />}
       </div>
     </>
   );
@@ -124,14 +124,14 @@ const Gauge = ({ name, share }: { name: string; share: number }) => (
 /** The page lists this many communities. */
 const maxCommunities = 8;
 
-function Largest() {
-  const largest = useRead("communities", "community.pages", { limit: maxCommunities });
+function Newest() {
+  const newest = useRead("communities", "community.pages", { limit: maxCommunities });
   return (
     <section>
       <Heading>
         <a href="/instance/communities">{texts.instance.communities}</a>
       </Heading>
-      <Table rows={largest.value?.communities} source={largest} none={texts.instance.noCommunities}>
+      <Table rows={newest.value?.communities} source={newest} none={texts.instance.noCommunities}>
         {(community) => (
           <div key={community.id} class={`${table.row} ${css.community}`}>
             <Tile community={{ ...community, avatar: null }} size="small" />

@@ -1,8 +1,12 @@
+import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { useLoad } from "../parts/use-load";
+import { useSettled } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
+import { pageOf } from "../state/pages";
 import { mayInCommunity } from "../state/permission";
 import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
@@ -10,36 +14,56 @@ import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import type { Ban, MemberMute, Timeout } from "../wire/types";
 import { useReloadWhenModerated } from "./moderated";
 import { openDialog } from "./open";
 import * as css from "./page.module.css";
 import { PersonRow } from "./person";
 
+type Entry = Ban | Timeout | MemberMute;
+
+const limit = 50;
+
+const sections = () =>
+  [
+    {
+      list: "bans",
+      title: manage.bans,
+      none: manage.noBans,
+      end: "unban",
+      button: manage.unban,
+      permission: "UNBAN_USER",
+    },
+    {
+      list: "timeouts",
+      title: manage.timeouts,
+      none: manage.noTimeouts,
+      end: "removeTimeout",
+      button: manage.endTimeout,
+      permission: "TIMEOUT_USER",
+    },
+    {
+      list: "mutes",
+      title: moderating.mutes,
+      none: moderating.noMutes,
+      end: "unmute",
+      button: moderating.unmute,
+      permission: "MUTE_PARTICIPANT",
+    },
+    {
+      list: "deafened",
+      title: moderating.deafened,
+      none: moderating.noDeafened,
+      end: "undeafen",
+      button: moderating.undeafen,
+      permission: "MUTE_PARTICIPANT",
+    },
+  ] as const;
+
 /** The page with all current bans, timeouts and voice mutes. Moderators can end them here. */
 export function Bans({ communityId }: { communityId: string }) {
-  const sanctions = useLoad("bans", communityId, async () => {
-    const [bans, timeouts, mutes, deafened] = await Promise.all([
-      read("moderation.bans", { communityId }),
-      read("moderation.timeouts", { communityId }),
-      read("moderation.mutes", { communityId }),
-      read("moderation.deafened", { communityId }).catch((failure: Failure) => {
-        if (failure.errorCode === "UPGRADE_IN_PROGRESS") return []; // no one can be deafened yet
-        throw failure;
-      }),
-    ]);
-    keepUsers([...bans, ...timeouts, ...mutes, ...deafened].map(({ user }) => user));
-    return { bans, timeouts, mutes, deafened };
-  });
-  useReloadWhenModerated(communityId, sanctions);
-  const { bans, timeouts, mutes, deafened } = sanctions.value ?? {};
-  const endSanction = (op: `moderation.${"unban" | "removeTimeout" | "unmute" | "undeafen"}`, userId: string) =>
-    command(op, { communityId, userId }).then(() => sanctions.reload(), toastFailure);
-  const inCalls = [
-    { list: mutes, title: moderating.mutes, none: moderating.noMutes, end: "unmute" },
-    { list: deafened, title: moderating.deafened, none: moderating.noDeafened, end: "undeafen" },
-  ] as const;
+  const [query, setQuery] = useState("");
+  const search = useSettled(query.trim().replace(/^@/, ""));
   return (
     <>
       {mayInCommunity("BAN_USER", communityId) && (
@@ -47,74 +71,61 @@ export function Bans({ communityId }: { communityId: string }) {
           {moderating.banByName}
         </Button>
       )}
-      <LoadError of={sanctions} />
-      <section class={css.section}>
-        <h2>{manage.bans}</h2>
-        {bans?.length === 0 && <p class={css.note}>{manage.noBans}</p>}
-        <Rows>
-          {bans?.map((ban) => (
-            <PersonRow key={ban.id} userId={ban.userId} linkIn={communityId} about={<SanctionDetails of={ban} />}>
-              {mayInCommunity("UNBAN_USER", communityId) && (
-                <Button size="small" onClick={() => endSanction("moderation.unban", ban.userId)}>
-                  {manage.unban}
-                </Button>
-              )}
-            </PersonRow>
-          ))}
-        </Rows>
-      </section>
-      <section class={css.section}>
-        <h2>{manage.timeouts}</h2>
-        {timeouts?.length === 0 && <p class={css.note}>{manage.noTimeouts}</p>}
-        <Rows>
-          {timeouts?.map((timeout) => (
-            <PersonRow
-              key={timeout.id}
-              userId={timeout.userId}
-              linkIn={communityId}
-              about={<SanctionDetails of={timeout} />}
-            >
-              {mayInCommunity("TIMEOUT_USER", communityId) && (
-                <Button size="small" onClick={() => endSanction("moderation.removeTimeout", timeout.userId)}>
-                  {manage.endTimeout}
-                </Button>
-              )}
-            </PersonRow>
-          ))}
-        </Rows>
-      </section>
-      {inCalls.map(({ list, title, none, end }) => (
-        <section key={end} class={css.section}>
-          <h2>{title}</h2>
-          {list?.length === 0 && <p class={css.note}>{none}</p>}
-          <Rows>
-            {list?.map((mute) => (
-              <PersonRow
-                key={mute.id}
-                userId={mute.userId}
-                linkIn={communityId}
-                about={`${moment(mute.createdAt)} · ${byModerator(mute)}`}
-              >
-                {mayInCommunity("MUTE_PARTICIPANT", communityId) && (
-                  <Button size="small" onClick={() => endSanction(`moderation.${end}`, mute.userId)}>
-                    {moderating[end]}
-                  </Button>
-                )}
-              </PersonRow>
-            ))}
-          </Rows>
-        </section>
+      <div class={css.section}>
+        <TextField
+          name="query"
+          type="search"
+          label={moderating.search}
+          value={query}
+          maxLength={100}
+          autocomplete="off"
+          onInput={(event) => setQuery(event.currentTarget.value)}
+        />
+      </div>
+      {sections().map((section) => (
+        <Section key={section.list} communityId={communityId} search={search} {...section} />
       ))}
     </>
   );
 }
 
-const byModerator = ({ moderator }: Ban | Timeout | MemberMute) =>
-  manage.by(nameOf(moderator ?? undefined) || text.chat.deletedUser);
+type SectionProps = ReturnType<typeof sections>[number] & { communityId: string; search: string };
 
-/** When a ban or timeout ends, who has imposed it, and why. */
-function SanctionDetails({ of: sanction }: { of: Ban | Timeout }) {
-  const until = sanction.expiresAt ? manage.until(moment(sanction.expiresAt)) : manage.permanent;
-  const isAutomatic = !sanction.moderator && sanction.reason?.startsWith("AutoMod: ");
-  return <>{[until, !isAutomatic && byModerator(sanction), sanction.reason].filter(Boolean).join(" · ")}</>;
+function Section({ communityId, search, list, title, none, end, button, permission }: SectionProps) {
+  const { source, rows, more } = usePages("bans", `${communityId} ${search}`, async (continuationToken) => {
+    const entries: Entry[] = await read(`moderation.${list}`, { communityId, search, limit, continuationToken });
+    keepUsers(entries.map(({ user }) => user));
+    return pageOf(entries, limit, ({ createdAt, id }) => `${createdAt},${id}`);
+  });
+  useReloadWhenModerated(communityId, source);
+  const lift = (userId: string) =>
+    command(`moderation.${end}`, { communityId, userId }).then(() => source.reload(), toastFailure);
+  return (
+    <section class={css.section}>
+      <h2>{title}</h2>
+      <LoadError of={source} />
+      {rows?.length === 0 && <p class={css.note}>{search ? moderating.noResults : none}</p>}
+      <Rows>
+        {rows?.map((entry) => (
+          <PersonRow key={entry.id} userId={entry.userId} linkIn={communityId} about={detailsOf(entry)}>
+            {mayInCommunity(permission, communityId) && (
+              <Button size="small" onClick={() => lift(entry.userId)}>
+                {button}
+              </Button>
+            )}
+          </PersonRow>
+        ))}
+      </Rows>
+      {more && <Button onClick={more}>{manage.showMore}</Button>}
+    </section>
+  );
+}
+
+/** When a sanction ends, who has imposed it, and why. A mute has only a beginning. */
+function detailsOf(entry: Entry) {
+  const by = manage.by(nameOf(entry.moderator ?? undefined) || text.chat.deletedUser);
+  if (!("expiresAt" in entry)) return `${moment(entry.createdAt)} · ${by}`;
+  const until = entry.expiresAt ? manage.until(moment(entry.expiresAt)) : manage.permanent;
+  const isAutomatic = !entry.moderator && entry.reason?.startsWith("AutoMod: ");
+  return [until, !isAutomatic && by, entry.reason].filter(Boolean).join(" · ");
 }

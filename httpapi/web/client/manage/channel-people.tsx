@@ -1,13 +1,13 @@
 import { X } from "lucide";
-import { IconButton } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { channelMembers, maxChannelMembers } from "../state/channel-member";
+import { paged } from "../parts/use-pages";
+import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { may } from "../state/permission";
-import { number } from "../text/format";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
@@ -18,7 +18,7 @@ import { PersonPicker, PersonRow } from "./person";
 export function ChannelPeople({ channel }: { channel: Channel }) {
   const { id: channelId, communityId } = channel;
   const members = channelMembers(channelId);
-  const people = members.value;
+  const { rows: people, more } = paged(members, channelMemberPages(channelId));
   const reload = () => members.reload();
   const add = (userId: string) => command("channelmember.add", { channelId, userId }).then(reload, toastFailure);
   const remove = (userId: string) => command("channelmember.remove", { channelId, userId }).then(reload, toastFailure);
@@ -41,9 +41,7 @@ export function ChannelPeople({ channel }: { channel: Channel }) {
           </PersonRow>
         ))}
       </Rows>
-      {people && people.length >= maxChannelMembers && (
-        <p class={css.note}>{manage.firstOnly(number(maxChannelMembers))}</p>
-      )}
+      {more && <Button onClick={more}>{manage.showMore}</Button>}
     </section>
   );
 }

@@ -76,8 +76,8 @@ interface Props {
 
 function standingOf({ isBanned, isMember, timeoutUntil }: MemberRecord) {
   if (isBanned) return reportTexts.banned;
-  if (!isMember) return reportTexts.notMember;
-  return timeoutUntil ? reportTexts.timedOutUntil(moment(timeoutUntil)) : reportTexts.member;
+  const timeout = timeoutUntil && text.manage.timedOutUntil(moment(timeoutUntil)); // it outlasts the membership
+  return [!isMember && reportTexts.notMember, timeout].filter(Boolean).join(" · ") || reportTexts.member;
 }
 
 function Standing({ communityId, record }: Props) {
@@ -94,7 +94,7 @@ function Standing({ communityId, record }: Props) {
             {manage.unban}
           </Button>
         )}
-        {isMember && timeoutUntil && mayInCommunity("TIMEOUT_USER", communityId) && (
+        {!isBanned && timeoutUntil && mayInCommunity("TIMEOUT_USER", communityId) && (
           <Button size="small" onClick={() => end("moderation.removeTimeout")}>
             {manage.endTimeout}
           </Button>

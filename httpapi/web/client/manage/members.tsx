@@ -8,12 +8,13 @@ import { Rows } from "../parts/rows";
 import { useSettled } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { rolesOf } from "../state/member-role";
-import { keepMembers, nameIn } from "../state/nickname";
+import { memberPages } from "../state/member-search";
+import { nameIn } from "../state/nickname";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
-import { on, read } from "../wire/connection";
+import { on } from "../wire/connection";
 import type { Membership } from "../wire/types";
 import { ModerationItems } from "./moderate";
 import * as css from "./page.module.css";
@@ -31,11 +32,7 @@ export function Members({ communityId }: { communityId: string }) {
     rows: members,
     source,
     more,
-  } = usePages("members", `${communityId} ${search}`, async (continuationToken) => {
-    const rows = await read("member.search", { communityId, query: search, limit: pageSize, continuationToken });
-    keepMembers(communityId, rows);
-    return { rows, next: rows.length < pageSize ? undefined : rows.at(-1)?.userId };
-  });
+  } = usePages("members", `${communityId} ${search}`, memberPages(communityId, search, pageSize));
   const departedIds = useDeparted(communityId);
   const shown = members?.filter(({ userId }) => !departedIds.has(userId));
   return (

@@ -6,9 +6,11 @@ import { TextField } from "../parts/field";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { Row } from "../parts/rows";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { useLoad, useSettled } from "../parts/use-load";
 import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
+import { pageOf, readPages } from "../state/pages";
 import { keepUsers, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { manage } from "../text/managing";
@@ -36,7 +38,7 @@ export function PersonRow({ userId: id, about, linkIn, children }: RowProps) {
       title={
         <>
           {user && linkIn ? <MemberLink communityId={linkIn} userId={id} /> : nameHere(user) || text.common.somebody}{" "}
-          <BotTag of={user} />
+          <BotTag of={user} /> <TimeoutMark communityId={linkIn} userId={id} />
         </>
       }
       hint={about ?? usernameIfDifferent(user)}
@@ -62,6 +64,7 @@ interface PickerProps {
 }
 
 const maxResults = 6;
+const limit = 50;
 
 /** A search field for members. A click on a result picks the member, and Enter picks the first one. */
 export function PersonPicker({ label, placeholder, action = manage.add, communityId, without, onPick }: PickerProps) {
@@ -72,11 +75,18 @@ export function PersonPicker({ label, placeholder, action = manage.add, communit
   const settled = useSettled(wanted, 150);
   const search = useLoad("members", `${communityId} ${settled}`, async () => {
     if (!settled) return null;
-    const members = communityId
-      ? await read("member.search", { communityId, query: settled, limit: 20 })
-      : (await read("user.search", { q: settled, limit: 20 })).map((user) => ({ user, userId: user.id }));
-    keepUsers(members.map(({ user }) => user));
-    return { members, query: settled };
+    const { rows } = await readPages(async (continuationToken) => {
+      const members = communityId
+        ? await read("member.search", { communityId, query: settled, limit, continuationToken })
+        : (await read("user.search", { q: settled, limit, continuationToken })).map((user) => ({
+            user,
+            userId: user.id,
+          }));
+      keepUsers(members.map(({ user }) => user));
+      const page = pageOf<{ userId: string }>(members, limit, ({ userId }) => userId);
+      return { ...page, rows: page.rows.filter(({ userId }) => !without?.has(userId)) };
+    }, maxResults);
+    return { members: rows, query: settled };
   });
   const found = wanted ? search.value : undefined;
   const results = found?.members.filter(({ userId }) => !without?.has(userId)).slice(0, maxResults);

@@ -6,11 +6,12 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { memo } from "../parts/memo";
 import { SelectField } from "../parts/select";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { toast, toastFailure } from "../parts/toast";
 import { usePages } from "../parts/use-pages";
 import { mayInCommunity } from "../state/permission";
 import { nameOf } from "../state/user";
-import { brief } from "../text/format";
+import { brief, number } from "../text/format";
 import { manage } from "../text/managing";
 import { raids } from "../text/raids";
 import { command, read } from "../wire/connection";
@@ -99,6 +100,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
         <IconButton icon={RefreshCw} label={raids.refresh} onClick={() => source.retry()} />
       </div>
       <LoadError of={source} />
+      {rows && more && <p class={page.note}>{manage.firstOnly(number(rows.length))}</p>}
       {rows && shown.length === 0 && <p class={page.note}>{raids.noJoins}</p>}
       {shown.length > 0 && (
         <>
@@ -137,6 +139,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
                   onChange={(event) => select([row.user.id], event.currentTarget.checked)}
                 />
                 <Account of={row} />
+                <TimeoutMark communityId={communityId} userId={row.user.id} />
               </label>
             ))}
           </div>

@@ -2,6 +2,7 @@ import { Bot, Flag, Siren, UserRound } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { Markdown } from "../markdown/markdown";
 import { Icon } from "../parts/icon";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
 import { ago, moment } from "../text/format";
@@ -24,6 +25,7 @@ export function ReportEntry(props: EntryProps) {
         <Icon of={icons[kind]} />
         <b>{reportTexts.kinds[kind]}</b>
         {userId && <MemberLink communityId={communityId} userId={userId} />}
+        {userId && <TimeoutMark communityId={communityId} userId={userId} withText />}
         <small>{placeOf(props)}</small>
         <time dateTime={report.updatedAt} title={moment(report.updatedAt)}>
           {ago(report.updatedAt)}

@@ -4,7 +4,7 @@ import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
 import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
-import { useLoad } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
 import { PageHead } from "../settings/table";
 import { communityOf } from "../state/community";
 import { recountReports, reportCounts } from "../state/report";
@@ -62,27 +62,20 @@ interface Filter {
   userId?: string;
 }
 
-/** Reads all pages that are shown, so that a change by another moderator doesn't shorten the list. */
-async function readPages({ communityId, ...filter }: Filter, count: number) {
-  const reports: Report[] = [];
-  let continuationToken: string | undefined;
-  for (let index = 0; index < count && (index === 0 || continuationToken); index++) {
-    const next = await (communityId
-      ? read("report.list", { communityId, ...filter, continuationToken })
-      : read("report.listOnServer", { ...filter, continuationToken }));
-    reports.push(...next.reports);
-    continuationToken = next.continuationToken;
-  }
-  return { reports, hasMore: !!continuationToken };
-}
-
 /** Entries of a queue, kept up to date. */
-export function ReportList(filter: Filter) {
-  const { communityId, status } = filter;
-  const [pages, setPages] = useState(1);
-  const list = useLoad("reports", String(pages), () => readPages(filter, pages));
+export function ReportList({ communityId, status, userId }: Filter) {
+  const {
+    source: list,
+    rows: reports = [],
+    more,
+  } = usePages("reports", [communityId, status, userId].join(" "), async (continuationToken) => {
+    const query = { status, userId, continuationToken };
+    const found = await (communityId
+      ? read("report.list", { communityId, ...query })
+      : read("report.listOnServer", query));
+    return { rows: found.reports, next: found.continuationToken };
+  });
   useReloadWhenModerated(communityId ?? "", list);
-  const { reports = [], hasMore } = list.value ?? {};
   const confirmDismissal = () =>
     openDialog(() => import("./confirm"), {
       title: reportTexts.dismissTitle(reports.length),
@@ -93,14 +86,14 @@ export function ReportList(filter: Filter) {
   return (
     <div class={css.list} {...useKeptFocus<HTMLDivElement>()}>
       <LoadError of={list} />
-      {list.value?.reports.length === 0 && <p class={status ? page.none : page.note}>{reportTexts.none}</p>}
+      {list.value?.rows.length === 0 && <p class={status ? page.none : page.note}>{reportTexts.none}</p>}
       {reports.map((report) => (
         <Boundary key={report.id}>
           <ReportEntry report={report} communityId={communityId} />
         </Boundary>
       ))}
       <div class={css.actions}>
-        {hasMore && <Button onClick={() => setPages(pages + 1)}>{text.common.more}</Button>}
+        {more && <Button onClick={more}>{text.common.more}</Button>}
         {status === "open" && reports.length > 1 && (
           <Button kind="quiet" onClick={confirmDismissal}>
             {reportTexts.dismissAll}

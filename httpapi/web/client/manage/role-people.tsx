@@ -1,26 +1,24 @@
 import { X } from "lucide";
-import { IconButton } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
+import { paged } from "../parts/use-pages";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { mayChangeRolesOf, mayManageRole } from "../state/rank";
-import { holdersOf } from "../state/role";
-import { number } from "../text/format";
+import { holderCounts, holderPages, holdersOf } from "../state/role";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
-import * as page from "./page.module.css";
 import { PersonPicker, PersonRow } from "./person";
 import * as css from "./roles.module.css";
-
-const maxShown = 200;
 
 /** The members with a role. Users with the permission can give and take the role. */
 export function RolePeople({ communityId, role }: { communityId: string; role: Role }) {
   const holders = holdersOf(communityId, role.id);
-  const people = holders.value;
+  const { rows: people, more } = paged(holders, holderPages(communityId, role.id));
   if (!people) return <LoadError of={holders} />;
+  const count = more ? holderCounts(communityId).value?.get(role.id) : people.length;
   const roleFields = { communityId, roleId: role.id };
   const mayGive =
     !role.botId &&
@@ -29,7 +27,7 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
     mayManageRole(communityId, role);
   return (
     <section class={css.people}>
-      <h2>{manage.roleHolders(people.length)}</h2>
+      <h2>{count === undefined ? manage.pages.members : manage.roleHolders(count)}</h2>
       {mayGive && (
         <PersonPicker
           label={manage.giveRole}
@@ -39,7 +37,7 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
         />
       )}
       <Rows>
-        {people.slice(0, maxShown).map(({ userId, displayName, username }) => (
+        {people.map(({ userId, displayName, username }) => (
           <PersonRow key={userId} userId={userId}>
             {mayGive && mayChangeRolesOf(communityId, userId) && (
               <IconButton
@@ -51,7 +49,7 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
           </PersonRow>
         ))}
       </Rows>
-      {people.length > maxShown && <p class={page.note}>{manage.firstOnly(number(maxShown))}</p>}
+      {more && <Button onClick={more}>{manage.showMore}</Button>}
     </section>
   );
 }

@@ -2,10 +2,9 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Rows } from "../parts/rows";
-import { toastFailure } from "../parts/toast";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";
-import { createRole, holdersOf, isMemberRole } from "../state/role";
+import { createRole, holderCounts, isMemberRole } from "../state/role";
 import { manage } from "../text/managing";
 import { roleTexts } from "../text/roles";
 import { command } from "../wire/connection";
@@ -139,19 +138,12 @@ function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolea
 }
 
 async function confirmDeletion(communityId: string, role: Role) {
-  const holders = holdersOf(communityId, role.id);
-  const people = await holders.settled();
-  if (!people) return toastFailure(holders.failure);
+  const count = (await holderCounts(communityId).reload())?.get(role.id);
   return openDialog(() => import("./confirm"), {
     title: manage.deleteRoleTitle(role.name),
-    note: manage.deleteRoleNote(people.length),
+    note: count === undefined ? manage.deleteRoleUncounted : manage.deleteRoleNote(count),
     button: manage.deleteRole,
-    action: async () => {
-      // The server deletes only roles without members. It accepts 120 requests in 10 seconds, so at most 100 members
-      // are removed.
-      for (const { userId } of people.slice(0, 100))
-        await command("role.unassign", { communityId, userId, roleId: role.id });
-      await command("role.delete", { communityId, roleId: role.id });
-    },
+    // Deleting a role without members doesn't need the permissions that it gives.
+    action: () => command(count === 0 ? "role.delete" : "role.forceDelete", { communityId, roleId: role.id }),
   });
 }

@@ -4,10 +4,9 @@ import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { mayInCommunity } from "../state/permission";
 import { isAboveRole } from "../state/rank";
-import { holdersOf, isMemberRole, rolesIn } from "../state/role";
+import { holderCounts, isMemberRole, rolesIn } from "../state/role";
 import { manage } from "../text/managing";
 import { roleTexts } from "../text/roles";
-import type { Role } from "../wire/types";
 import { openDialog } from "./open";
 import { RoleEditor } from "./role";
 import { RoleDot } from "./role-dot";
@@ -17,9 +16,6 @@ import * as css from "./roles.module.css";
 
 /** The value of `chosen` while the user creates a role. */
 const newRole = "new";
-
-/** With more roles than this, only the chosen one shows its number of members, because each is a request. */
-const maxCounted = 20;
 
 /** The page with the roles of a community, and the permissions and members of the chosen one. */
 export function Roles({ communityId }: { communityId: string }) {
@@ -34,9 +30,7 @@ export function Roles({ communityId }: { communityId: string }) {
           <button key={r.id} type="button" aria-current={r.id === role?.id} onClick={() => setChosen(r.id)}>
             <RoleDot color={r.color} />
             <span>{roleName(r)}</span>
-            {!isMemberRole(r) && (roles.length <= maxCounted || r === role) && (
-              <HolderCount communityId={communityId} role={r} />
-            )}
+            {!isMemberRole(r) && <small>{holderCounts(communityId).value?.get(r.id)}</small>}
           </button>
         ))}
         <div class={css.buttons}>
@@ -62,7 +56,3 @@ export function Roles({ communityId }: { communityId: string }) {
     </div>
   );
 }
-
-const HolderCount = ({ communityId, role }: { communityId: string; role: Role }) => (
-  <small>{holdersOf(communityId, role.id).value?.length}</small>
-);

@@ -36,7 +36,7 @@ import type { Action } from "../wire/types";
 import { Amount } from "./amount";
 import { Cards } from "./cards";
 import { formatDuration } from "./duration";
-import { reportModerated } from "./moderated";
+import { reportModerated, useReloadWhenModerated } from "./moderated";
 import { ReasonField } from "./reason";
 import { roleName } from "./role-name";
 import * as css from "./sanction.module.css";
@@ -81,10 +81,17 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const seconds = kind === "timeout" ? timeoutSeconds : banSeconds;
+  const source = useCurrentSanctions(communityId, userId);
+  const current = kind === "kick" ? undefined : source.value?.[kind];
+  const shortens = kind !== "kick" && !!current && outlasts(current, seconds);
+  const isRefused = shortens && kind === "ban" && !mayInCommunity("UNBAN_USER", communityId);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     setBusy(true);
     try {
+      // A quick moderator must not get ahead of the warning.
+      const latest = kind !== "kick" && (await source.settled())?.[kind];
+      if (latest && !shortens && outlasts(latest, seconds)) return setBusy(false);
       await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds, historySeconds);
       reportModerated({ communityId });
       toast(manage.sanctions[kind].done(name));
@@ -101,6 +108,7 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
         <div class={css.columns}>
           <div class={css.form}>
             <MemberSummary userId={userId} summary={summary} />
+            <LoadError of={source} />
             <Cards
               label={manage.whatToDo}
               value={kind}
@@ -147,6 +155,16 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
           </div>
           <Effects kind={kind} name={name} seconds={seconds} historySeconds={historySeconds} isMember={isMember} />
         </div>
+        {current && (
+          <p class={shortens ? css.error : css.current} role="status">
+            {moderating[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
+              name,
+              current.expiresAt ? moment(current.expiresAt) : "",
+            )}{" "}
+            {shortens && (isRefused ? moderating.mayNotShorten : moderating.shortens[kind])}{" "}
+            {current.reason && moderating.keptReason(current.reason)}
+          </p>
+        )}
         {error && (
           <p class={css.error} role="alert" ref={reveal}>
             {error}
@@ -157,8 +175,15 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
             <Button kind="quiet" onClick={onClose}>
               {text.common.cancel}
             </Button>
-            <Button kind={kind === "timeout" ? "primary" : "danger"} icon={icons[kind]} type="submit" disabled={busy}>
-              <span class={css.button}>{manage.sanctions[kind].button(name, formatDuration(seconds))}</span>
+            <Button
+              kind={kind === "timeout" ? "primary" : "danger"}
+              icon={icons[kind]}
+              type="submit"
+              disabled={busy || isRefused}
+            >
+              <span class={css.button}>
+                {shortens ? moderating.shorten[kind] : manage.sanctions[kind].button(name, formatDuration(seconds))}
+              </span>
             </Button>
           </DialogActions>
         </div>
@@ -166,6 +191,25 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
     </Dialog>
   );
 }
+
+/** The timeout and the ban that a new one would change, as far as the moderator may see them. */
+function useCurrentSanctions(communityId: string, userId: string) {
+  const source = useLoad("bans", `${communityId} ${userId}`, async () => {
+    const who = { communityId, userId };
+    const unlessRefused = (failure: Failure) => (isRefusal(failure) ? undefined : Promise.reject(failure));
+    const [timeout, ban] = await Promise.all([
+      read("moderation.timeoutStatus", who).catch(unlessRefused),
+      read("moderation.getBan", who).catch(unlessRefused),
+    ]);
+    return { timeout: timeout?.isTimedOut ? timeout : undefined, ban };
+  });
+  useReloadWhenModerated(communityId, source);
+  return source;
+}
+
+/** Whether a sanction ends later than one that begins now. 0 seconds are forever. */
+const outlasts = ({ expiresAt }: { expiresAt?: string | null }, seconds: number) =>
+  seconds > 0 && (!expiresAt || Date.parse(expiresAt) > Date.now() + 1000 * seconds);
 
 /** Sends the request. `seconds` is the length of a timeout or ban. */
 function impose(

@@ -1,6 +1,9 @@
+import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
-import { channelMembers, maxChannelMembers } from "../state/channel-member";
+import { paged } from "../parts/use-pages";
+import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import type { Channel } from "../wire/types";
@@ -11,7 +14,7 @@ import { SidePanel } from "./panel";
 /** The panel with the people who can read a private channel. */
 export function ChannelPeople({ channel: { id, communityId } }: { channel: Channel }) {
   const list = channelMembers(id);
-  const members = list.value;
+  const { rows: members, more } = paged(list, channelMemberPages(id));
   return (
     <SidePanel label={contacts.members}>
       <LoadError of={list} />
@@ -19,12 +22,20 @@ export function ChannelPeople({ channel: { id, communityId } }: { channel: Chann
         <ul class={css.all}>
           <li class={css.title}>
             <span>{contacts.members}</span>
-            {members.length < maxChannelMembers ? number(members.length) : `${number(maxChannelMembers)}+`}
+            {number(members.length)}
+            {more && "+"}
           </li>
           {members.map(({ userId, user }) => {
             const member = userOf(userId) ?? user;
             return member && <MemberRow key={userId} user={member} communityId={communityId} />;
           })}
+          {more && (
+            <li>
+              <Button kind="quiet" wide onClick={more}>
+                {text.common.more}
+              </Button>
+            </li>
+          )}
         </ul>
       ) : (
         !list.failure && <Loading />

@@ -2,6 +2,7 @@ import type { ComponentChildren } from "preact";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { BotTag } from "../parts/bot-tag";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { nameStyle } from "../state/member-role";
 import { nameIn } from "../state/nickname";
 import { isOnline } from "../state/presence";
@@ -35,6 +36,7 @@ export const Person = ({ user, communityId }: PersonProps) => (
         user.status && <small dir="auto">{user.status}</small>
       )}
     </span>
+    <TimeoutMark communityId={communityId} userId={user.id} />
     <BotTag of={user} />
   </button>
 );

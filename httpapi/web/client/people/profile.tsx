@@ -3,6 +3,7 @@ import { Avatar, fileUrl } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { BotTag } from "../parts/bot-tag";
 import { lazily } from "../parts/lazily";
+import { TimeoutMark } from "../parts/timeout-mark";
 import { useLoadEffect, useRead } from "../parts/use-load";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
@@ -51,6 +52,7 @@ export function Profile({ user, community, anchor }: Props) {
           )}
           @{about.username} <BotTag of={about} />
         </p>
+        <TimeoutMark communityId={community} userId={user} withText />
         {about.status && (
           <p class={css.status} dir="auto">
             {about.status}

@@ -1,19 +1,22 @@
 import { read } from "../wire/connection";
 import type { ChannelMembership } from "../wire/types";
 import { resource } from "./loader";
+import { type Page, pageOf, readPages } from "./pages";
+import type { Resource } from "./resource";
 import { keepUsers } from "./user";
 
-/** The client shows at most this many members of a private channel. */
-export const maxChannelMembers = 200;
+const limit = 200;
 
-const lists = resource<readonly ChannelMembership[]>({
+export const channelMemberPages = (channelId: string) => async (after?: string) => {
+  const members = await read("channelmember.list", { channelId, limit, after });
+  keepUsers(members.map(({ user }) => user));
+  return pageOf(members, limit, ({ joinedAt, id }) => `${joinedAt},${id}`);
+};
+
+const lists: Resource<Page<ChannelMembership>> = resource({
   subject: "members",
   maxAge: 0,
-  async load(channelId) {
-    const members = await read("channelmember.list", { channelId, limit: maxChannelMembers });
-    keepUsers(members.map(({ user }) => user));
-    return members;
-  },
+  load: (channelId) => readPages(channelMemberPages(channelId), lists.at(channelId).peek()?.rows.length ?? 0),
 });
 
 /** The members of a private channel. */

@@ -1,9 +1,18 @@
 import { command, read } from "../wire/connection";
 import type { Clip } from "../wire/types";
 import { loadable } from "./loader";
+import { pageOf, readPages } from "./pages";
+
+const pageSize = 500;
+const loadPage = async (continuationToken?: string) =>
+  pageOf(await read("clip.list", { continuationToken }), pageSize, ({ id }) => id);
 
 /** The user's own clips, newest first. */
-export const clips = loadable<readonly Clip[]>({ subject: "clips", maxAge: 0, load: () => read("clip.list", {}) });
+export const clips = loadable<readonly Clip[]>({
+  subject: "clips",
+  maxAge: 0,
+  load: async () => (await readPages(loadPage)).rows,
+});
 
 /** Shows a clip on the user's profile, or hides it there. */
 export async function changeClip(id: string, isPublic: boolean) {

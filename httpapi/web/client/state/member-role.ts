@@ -39,7 +39,7 @@ export const roleSummaries = (communityId: string) => summaries.at(communityId);
 export const selfAssignableRoles = (communityId: string) =>
   roleSummaries(communityId).value?.filter((role) => role.selfAssignable) ?? [];
 
-/** The ids of a user's roles. The value is null for a user who is not a member. */
+/** The ids of a user's roles, and their timeout. The value is null for a user who is not a member. */
 export const memberRoleIds = (communityId: string, userId: string) => members.at(`${communityId} ${userId}`);
 
 /** The roles of a member that are loaded, the highest first. */
@@ -84,12 +84,18 @@ function setRole(change: { communityId: string; userId: string; roleId: string }
   const { communityId, userId, roleId } = change;
   members.find(`${communityId} ${userId}`)?.change((before) => {
     const others = before?.roleIds.filter((id) => id !== roleId) ?? [];
-    return { userId, instanceOwner: !!before?.instanceOwner, roleIds: has ? [...others, roleId] : others };
+    return { ...before, userId, instanceOwner: !!before?.instanceOwner, roleIds: has ? [...others, roleId] : others };
   });
 }
 
 on("roleAssigned", (event) => setRole(event, true));
 on("roleUnassigned", (event) => setRole(event, false));
+const setTimedOut = (event: { communityId: string; userId: string; expiresAt?: string }) =>
+  members
+    .find(`${event.communityId} ${event.userId}`)
+    ?.change((before) => before && { ...before, timedOutUntil: event.expiresAt });
+on("userTimedOut", setTimedOut);
+on("timeoutRemoved", setTimedOut);
 const forgetMember = ({ communityId, userId }: { communityId: string; userId: string }) =>
   members.find(`${communityId} ${userId}`)?.set(null);
 on("userKicked", forgetMember);

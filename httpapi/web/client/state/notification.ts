@@ -4,6 +4,7 @@ import type { NewNotification, UnreadNotification } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { hasInitialData, onInitialData } from "./initial-data";
 import { loadable } from "./loader";
+import { pageOf, readPages } from "./pages";
 import { route } from "./route";
 
 // The client keeps the unread notifications instead of their numbers. So an event can't count twice, and all badges agree.
@@ -13,12 +14,22 @@ export type UnreadItem = Pick<UnreadNotification, "id" | "type"> &
 
 /** The server keeps this many notifications of a user. */
 const maxItems = 500;
+const limit = 100;
+
+async function loadPage(from = "0") {
+  const offset = Number(from);
+  const { notifications } = await read("notification.list", { unreadOnly: "true", limit, offset });
+  return pageOf(notifications, limit, () => String(offset + limit));
+}
 
 /** The notifications that the user has not read, the newest first. */
 export const unreadItems = loadable<readonly UnreadItem[]>({
   subject: "notifications",
   enabled: hasInitialData,
-  load: async () => (await read("notification.list", { unreadOnly: "true", limit: 100 })).notifications,
+  async load() {
+    const { rows } = await readPages(loadPage, maxItems);
+    return [...new Map(rows.map((item) => [item.id, item])).values()]; // a new notification shifts the pages
+  },
 });
 unreadItems.follow();
 

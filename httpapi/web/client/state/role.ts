@@ -2,19 +2,39 @@ import { command, on, read } from "../wire/connection";
 import type { CreateRole, Role, RoleHolder } from "../wire/types";
 import { resource } from "./loader";
 import { onRolesChanged } from "./member-role";
+import { type Page, pageOf, readPages } from "./pages";
+import type { Resource } from "./resource";
 
 const lists = resource<readonly Role[]>({
   subject: "roles",
   load: async (communityId) => highestFirst((await read("role.list", { communityId })).roles),
 });
 
-const holders = resource<readonly RoleHolder[]>({
+const limit = 100;
+
+export const holderPages = (communityId: string, roleId: string) => async (continuationToken?: string) =>
+  pageOf(await read("role.users", { communityId, roleId, limit, continuationToken }), limit, ({ userId }) => userId);
+
+const holders: Resource<Page<RoleHolder>> = resource({
   subject: "members",
+  maxAge: 0, // members lose their roles without an event when they leave
   load(key) {
     const [communityId = "", roleId = ""] = key.split(" ");
-    return read("role.users", { communityId, roleId });
+    return readPages(holderPages(communityId, roleId), holders.at(key).peek()?.rows.length ?? 0);
   },
 });
+
+const counts = resource({
+  subject: "roles",
+  maxAge: 0,
+  async load(communityId) {
+    const roles = await read("role.summaries", { communityId, memberCounts: "true" });
+    return new Map(roles.map(({ id, memberCount }) => [id, memberCount]));
+  },
+});
+
+/** How many members have each role. A node of an older release doesn't say. */
+export const holderCounts = (communityId: string) => counts.at(communityId);
 
 /** Whether this is the role that every new member gets. */
 export const isMemberRole = ({ kind }: Pick<Role, "kind">) => kind === "MEMBER";
@@ -25,7 +45,7 @@ const highestFirst = (roles: readonly Role[]): Role[] =>
 /** The roles of a community with their permissions, the highest first. */
 export const rolesIn = (communityId: string) => lists.at(communityId);
 
-/** The members with a role, at most the first thousand. */
+/** The members with a role. */
 export const holdersOf = (communityId: string, roleId: string) => holders.at(`${communityId} ${roleId}`);
 
 /** Creates a role. When this returns, `rolesIn` contains it. */
@@ -42,9 +62,14 @@ export async function reorderRoles(communityId: string, roles: readonly Role[]) 
   rolesIn(communityId).set(await command("role.reorder", { communityId, roleIds: roles.map(({ id }) => id) }));
 }
 
-onRolesChanged((communityId) => rolesIn(communityId).invalidate());
+onRolesChanged((communityId) => {
+  rolesIn(communityId).invalidate();
+  holderCounts(communityId).invalidate();
+});
 
-const reloadHolders = ({ communityId, roleId }: { communityId: string; roleId: string }) =>
+function reloadHolders({ communityId, roleId }: { communityId: string; roleId: string }) {
   holdersOf(communityId, roleId).invalidate();
+  holderCounts(communityId).invalidate();
+}
 on("roleAssigned", reloadHolders);
 on("roleUnassigned", reloadHolders);

@@ -27,7 +27,7 @@ export const timeoutIn = (communityId: string): OwnTimeout | undefined => timeou
 
 const timers = new Map<string, number>();
 /** Browsers store the delay of a timer as a signed 32-bit number of milliseconds: less than 25 days. */
-const longestTimer = 2 ** 31 - 1;
+export const longestTimer = 2 ** 31 - 1;
 
 /** Asks the server again when a timeout should be over: half a second later, because its clock may differ. */
 function reloadAt(until: string, communityId: string) {
@@ -44,7 +44,7 @@ function reloadAt(until: string, communityId: string) {
 
 on("userTimedOut", ({ communityId, userId, expiresAt, reason }) => {
   if (userId !== me.peek()?.id) return;
-  timeouts.at(communityId).set({ until: expiresAt, reason });
+  timeouts.at(communityId).merge((before) => ({ until: expiresAt, reason: reason || before?.reason }));
   reloadAt(expiresAt, communityId);
 });
 on("timeoutRemoved", ({ communityId, userId }) => {

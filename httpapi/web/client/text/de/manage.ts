@@ -37,6 +37,7 @@ export const manage: Texts["manage"] = {
   changeRoles: "Rollen ändern",
 
   timeout: "Auszeit geben",
+  timedOutUntil: (time) => `Auszeit bis ${time}`,
   kick: "Rauswerfen",
   ban: "Sperren",
   removeMessage: "Als Moderator löschen",

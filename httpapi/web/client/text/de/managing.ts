@@ -92,7 +92,8 @@ export const managing: typeof english = {
   nobodyFound: "Niemand hier heißt so.",
   add: (name) => `${name} hinzufügen`,
   showMore: "Mehr zeigen",
-  firstOnly: (n) => `Nur die ersten ${n} sind zu sehen.`,
+  firstOnly: (n) =>
+    `Nur die ersten ${n} sind zu sehen. Lass dir mehr zeigen, um auch die übrigen zu durchsuchen und auszuwählen.`,
   since: (at) => `Hier seit ${at}`,
   member: "Mitglied",
   noMember: "Kein Mitglied mehr",
@@ -120,6 +121,7 @@ export const managing: typeof english = {
   takeRole: (name) => `${name} die Rolle nehmen`,
   deleteRole: "Rolle löschen",
   deleteRoleTitle: (name) => `Rolle ${name} löschen?`,
+  deleteRoleUncounted: "Alle mit dieser Rolle verlieren sie.",
   deleteRoleNote: (n) =>
     n === 0
       ? "Niemand hat sie."

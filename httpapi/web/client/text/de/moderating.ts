@@ -16,6 +16,15 @@ export const moderating: typeof english = {
   removeAllReactions: "Alle Reaktionen entfernen",
   noReactions: "Keine Reaktionen",
 
+  search: "Nach Name oder Grund suchen",
+  noResults: "Keine Treffer",
+  alreadyTimedOut: (name, until) => `${name} hat schon eine Auszeit bis ${until}.`,
+  alreadyBanned: (name, until) => `${name} ist schon ${until ? `bis ${until}` : "dauerhaft"} gesperrt.`,
+  keptReason: (reason) => `Die Sperre behält ihren Grund: ${reason}`,
+  shortens: { timeout: "Damit verkürzt du die Auszeit.", ban: "Damit verkürzt du die Sperre." },
+  shorten: { timeout: "Auszeit verkürzen", ban: "Sperre verkürzen" },
+  mayNotShorten: "Verkürzen kann die Sperre nur, wer Sperren aufheben darf.",
+
   banByName: "Nach Benutzername sperren",
   banByNameHint: "Das geht auch bei Leuten, die gegangen sind oder nie Mitglied waren.",
   username: "Benutzername",

@@ -128,6 +128,7 @@ export const reasons: ReasonTexts = {
   DEFAULT_ROLE: "Standardrollen lassen sich nicht umbenennen oder löschen.",
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
+  BAN_IS_LONGER: "Diese Person ist schon länger gesperrt. Verkürzen kann die Sperre nur, wer Sperren aufheben darf.",
   NOT_BANNED: "Diese Person ist nicht gesperrt.",
   REPORT_NOT_FOUND: "Die Meldung ist schon geschlossen oder ihre Nachricht wurde gelöscht.",
   TOO_MANY_REPORTS: "Du hast zu viele Meldungen gesendet. Versuche es später noch einmal.",

@@ -65,7 +65,6 @@ export const reportTexts: typeof english = {
   member: "Mitglied",
   notMember: "Kein Mitglied",
   banned: "Gesperrt",
-  timedOutUntil: (time) => `Auszeit bis ${time}`,
   registered: "Konto erstellt",
   joined: "Beigetreten",
   left: "Ausgeschieden",

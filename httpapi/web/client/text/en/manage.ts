@@ -37,6 +37,7 @@ export const manage = {
 
   // Moderation.
   timeout: "Time out",
+  timedOutUntil: (time: string) => `Timed out until ${time}`,
   kick: "Kick",
   ban: "Ban",
   removeMessage: "Delete as moderator",

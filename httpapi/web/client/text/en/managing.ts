@@ -97,7 +97,7 @@ export const managing = {
   nobodyFound: "No members found.",
   add: (name: string) => `Add ${name}`,
   showMore: "Show more",
-  firstOnly: (n: string) => `Showing the first ${n}.`,
+  firstOnly: (n: string) => `Showing the first ${n}. Show more to search and select the rest.`,
   since: (at: string) => `Joined ${at}`,
   member: "Member",
   noMember: "No longer a member",
@@ -126,6 +126,7 @@ export const managing = {
   takeRole: (name: string) => `Remove role from ${name}`,
   deleteRole: "Delete role",
   deleteRoleTitle: (name: string) => `Delete role ${name}?`,
+  deleteRoleUncounted: "Everyone with this role will lose it.",
   deleteRoleNote: (n: number) =>
     n === 0 ? "No one has this role." : n === 1 ? "1 member will lose this role." : `${n} members will lose this role.`,
   rolesOf: (name: string) => `${name}'s roles`,

@@ -14,6 +14,16 @@ export const moderating = {
   removeAllReactions: "Remove all reactions",
   noReactions: "No reactions",
 
+  search: "Search by name or reason",
+  noResults: "No results",
+  alreadyTimedOut: (name: string, until: string) => `${name} is already timed out until ${until}.`,
+  alreadyBanned: (name: string, until: string) =>
+    `${name} is already banned ${until ? `until ${until}` : "permanently"}.`,
+  keptReason: (reason: string) => `The ban keeps its reason: ${reason}`,
+  shortens: { timeout: "This will shorten the timeout.", ban: "This will shorten the ban." },
+  shorten: { timeout: "Shorten timeout", ban: "Shorten ban" },
+  mayNotShorten: "To shorten the ban, you need permission to unban members.",
+
   banByName: "Ban by username",
   banByNameHint: "Also works for users who have left or never joined.",
   username: "Username",

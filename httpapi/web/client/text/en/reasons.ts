@@ -122,6 +122,7 @@ export const reasons: ReasonTexts = {
   DEFAULT_ROLE: "Default roles can't be renamed or deleted.",
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
+  BAN_IS_LONGER: "This user is already banned for longer. To shorten the ban, you need permission to unban members.",
   NOT_BANNED: "This user isn't banned.",
   REPORT_NOT_FOUND: "This report is already closed, or its message was deleted.",
   TOO_MANY_REPORTS: "You've sent too many reports. Try again later.",

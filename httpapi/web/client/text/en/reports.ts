@@ -55,7 +55,6 @@ export const reportTexts = {
   member: "Member",
   notMember: "Not a member",
   banned: "Banned",
-  timedOutUntil: (time: string) => `Timed out until ${time}`,
   registered: "Account created",
   joined: "Joined",
   left: "Left",
