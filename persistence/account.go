@@ -18,7 +18,7 @@ var (
 	selectAccountStates = query(`
 		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now), b.owner_id, b.token_hash,
-			` + lacksFactor + `
+			` + lacksFactor("u.id") + `
 		FROM unnest(` + usersArg + `, (SELECT $2::timestamptz[])) AS k (user_id, now) JOIN app_user u ON u.id = k.user_id
 		LEFT JOIN bot b ON b.user_id = u.id`)
 
@@ -74,7 +74,7 @@ type AccountState struct {
 	Actions  protocol.ActionSet // what the user's instance roles allow; these roles are unrelated to the field Role
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
 
-	LacksFactor bool // the server requires a second factor for privileges, and the account has none
+	LacksFactor bool // see lacksFactor
 
 	BotOwner     protocol.UserID // zero for people
 	BotTokenHash []byte          // a protocol.BotTokenHash; nil: none

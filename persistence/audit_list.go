@@ -59,8 +59,7 @@ const isHiddenEntry = `(NOT $3::boolean AND CASE
 		e.was_private AND e.actor_id IS DISTINCT FROM $1::uuid) END)`
 
 // mayReadLog is an SQL condition: the user $1 may read the log of the row's community_id.
-var mayReadLog = `(` + isInstanceOwner + ` OR community_id IN (
-	SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", protocol.ActionViewModerationLogs) + `)))`
+var mayReadLog = hasPrivilege(protocol.ActionViewModerationLogs)
 
 // auditPage selects storedAuditEntry rows. The filter by user skips hidden entries, or it would reveal whom they are about.
 func auditPage(table, inLog string) string {

@@ -111,7 +111,8 @@ var (
 		SELECT i.created_by AS "createdBy", i.created_at AS "createdAt", i.max_uses AS "maxUses", i.uses, i.valid_until AS "expiresAt",
 			ARRAY (SELECT d.community_id FROM instance_invite_default_community d
 				WHERE d.invite_id = i.id AND target.community_id IS NULL ORDER BY 1) AS communities
-		FROM instance_invite i WHERE i.id = target.id OR i.code = target.code`)
+		FROM instance_invite i WHERE (i.id = target.id OR i.code = target.code) AND (target.community_id IS NULL
+			OR EXISTS (SELECT FROM instance_invite_default_community d WHERE d.invite_id = i.id AND d.community_id = target.community_id))`)
 
 	_ = auditSubject(protocol.AuditWebhook, `
 		SELECT w.name, w.channel_id AS channel, w.avatar_file_id AS "avatarFile", w.mentions_everyone AS "mentionsEveryone",

@@ -38,8 +38,8 @@ var (
 			WHERE (b.community_id IS NULL OR b.community_id = $1) AND ($4::uuid IS NULL OR b.id = $4)
 		) c WHERE c.total_size <= $5 ORDER BY c.name, c.id`)
 
-	selectIsCommunityAdmin = query(`
-		SELECT EXISTS (SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
+	selectActsAsAdmin = query(`
+		SELECT NOT ` + lacksFactor("$1") + ` AND EXISTS (SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
 			WHERE a.user_id = $1 AND a.community_id = $2 AND r.kind = $3)`)
 )
 
@@ -108,7 +108,7 @@ func (db *DB) OfferedCommands(ctx context.Context, in *protocol.InteractionGrant
 		in.Community, in.In.Channel, in.Members, only, protocol.MaxListedBytes)
 }
 
-// IsCommunityAdmin reports whether a user has the role Community Admin.
-func (db *DB) IsCommunityAdmin(ctx context.Context, user protocol.UserID, community protocol.CommunityID) (bool, error) {
-	return readValueOrZero[bool](ctx, db, "read roles", selectIsCommunityAdmin, user, community, protocol.RoleCommunityAdmin)
+// ActsAsAdmin reports whether a user has the role Community Admin, and can use its privileges.
+func (db *DB) ActsAsAdmin(ctx context.Context, user protocol.UserID, community protocol.CommunityID) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "read roles", selectActsAsAdmin, user, community, protocol.RoleCommunityAdmin)
 }

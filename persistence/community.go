@@ -153,7 +153,7 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 	c := created.Community
 	b := &pgx.Batch{}
 	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description)
-	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID, false /* no bot */)
+	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID, false /* no bot */, false /* not unasked */)
 	b.Queue(updateJoining, c.ID, created.Joining.Rules, created.Joining.JoinChannelID) // only now, or the founder would be pending
 	queueLayoutChange(b, LayoutChange{Categories: created.Categories})
 	for _, ch := range created.Channels {

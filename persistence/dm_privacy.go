@@ -16,11 +16,20 @@ func areFriends(a, b string) string {
 		AND greatest(f.user_a_id, f.user_b_id) = greatest(` + a + `.id, ` + b + `.id))`
 }
 
-// shareCommunity does not count a membership of the sender that waits for the rules to be accepted.
+// isChosen takes an alias of membership. It is false if someone else has added the member, who hasn't written there since.
+// Otherwise anyone could reach a user by adding them to a community.
+func isChosen(membership string) string {
+	return `(NOT ` + membership + `.unasked OR ` + RowExists(`FROM message written WHERE written.author_id = `+membership+`.user_id
+		AND written.channel_id = ANY (ARRAY (SELECT id FROM channel WHERE community_id = `+membership+`.community_id))
+		AND written.sent_at >= `+membership+`.joined_at AND written.extra -> 'announces' IS NULL`) + `)`
+}
+
+// shareCommunity counts a community if the recipient has chosen it, and the sender has no rules left to accept.
 func shareCommunity(recipient, sender string) string {
 	return `EXISTS (SELECT FROM membership theirs JOIN membership ours ON ours.community_id = theirs.community_id
 		JOIN community c ON c.id = theirs.community_id AND c.deleted_at IS NULL
-		WHERE theirs.user_id = ` + sender + `.id AND NOT theirs.pending AND ours.user_id = ` + recipient + `.id)`
+		WHERE theirs.user_id = ` + sender + `.id AND NOT theirs.pending AND ours.user_id = ` + recipient + `.id
+			AND ` + isChosen("ours") + `)`
 }
 
 func isBannedFromCommunityOf(recipient, sender string) string {

@@ -48,7 +48,7 @@ var withReadable = `
 	WITH readable AS MATERIALIZED (
 		SELECT ch.id, ch.name, o.id AS community_id, o.name AS community_name FROM channel ch JOIN community o ON o.id = ch.community_id
 		WHERE ch.id IN (SELECT id FROM readable_channels($1)
-			UNION ALL SELECT id FROM channel WHERE deleted_at IS NULL AND ` + isInstanceOwner + `) AND o.deleted_at IS NULL)`
+			UNION ALL SELECT id FROM channel WHERE deleted_at IS NULL AND ` + isInstanceOwner + ` AND NOT ` + lacksFactor("$1") + `) AND o.deleted_at IS NULL)`
 
 const (
 	// ownGroups is a query: the direct message groups of the user $1.
@@ -90,7 +90,8 @@ var exportParts = []exportPart{
 		FROM user_notification_settings WHERE user_id = $1`)},
 	{"memberships.jsonl", query(`
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,
-			'nickname', m.nickname, 'pending', m.pending, 'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
+			'nickname', m.nickname, 'pending', m.pending, 'addedUnasked', m.unasked,
+			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
 		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 AND c.deleted_at IS NULL
 		ORDER BY m.joined_at, m.id`)},

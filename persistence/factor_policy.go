@@ -8,14 +8,18 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// SQL conditions. In lacksFactor, u is the user.
-const (
-	factorRequired = `EXISTS (SELECT FROM instance_settings WHERE two_factor_required)`
-	lacksFactor    = factorRequired + ` AND (SELECT f.user_id FROM two_factor f WHERE f.user_id = u.id) IS NULL`
-)
+const factorRequired = `EXISTS (SELECT FROM instance_settings WHERE two_factor_required)`
+
+// lacksFactor is an SQL condition: protocol.FactorPolicy suspends the privileges of a user. For a bot, its owner's factor
+// counts. Requests carry the result in protocol.Caller, and a statement that grants a privilege by itself must check it.
+func lacksFactor(user string) string {
+	return `(` + factorRequired + ` AND (SELECT factor.user_id FROM two_factor factor
+		WHERE factor.user_id = coalesce((SELECT bot.owner_id FROM bot WHERE bot.user_id = ` + user + `), ` + user + `)) IS NULL)`
+}
 
 var (
 	selectFactorPolicy = query(`SELECT ` + factorRequired)
+	selectLacksFactor  = query(`SELECT ` + lacksFactor("$1"))
 	setFactorPolicy    = query(`UPDATE instance_settings SET two_factor_required = $1`)
 
 	selectUserWithBots = query(`SELECT $1::uuid UNION ALL SELECT user_id FROM bot WHERE owner_id = $1`)
@@ -39,6 +43,11 @@ func (db *DB) SetFactorPolicy(ctx context.Context, policy protocol.FactorPolicy)
 		return err
 	})
 	return TranslateError(err, "store two-factor policy")
+}
+
+// LacksFactor returns protocol.Caller.LacksFactor for a user or bot who isn't the caller.
+func (db *DB) LacksFactor(ctx context.Context, user protocol.UserID) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "check two-factor policy", selectLacksFactor, user)
 }
 
 // UserWithBots lists a user and the bots that the user owns.

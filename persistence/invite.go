@@ -24,6 +24,10 @@ func mayInviteToInstance(userID string) string {
 		OR NOT EXISTS (SELECT FROM app_user WHERE NOT placeholder))`
 }
 
+// invitesToInstance is an SQL condition: the invite i has its creator's privilege to invite to the instance. Requiring 2FA
+// doesn't affect older invites, or those of the command line.
+var invitesToInstance = `(` + mayInviteToInstance("i.created_by") + ` AND NOT (i.lacked_factor AND ` + lacksFactor("i.created_by") + `))`
+
 // isMember is an SQL condition: a user is a member of the community c. userID is an SQL expression.
 func isMember(userID string) string {
 	return `EXISTS (SELECT FROM membership m WHERE m.user_id = ` + userID + ` AND m.community_id = c.id)`
@@ -37,7 +41,7 @@ var mayInviteInto = `(u.role = 'OWNER' OR EXISTS (SELECT FROM membership m WHERE
 
 // creatorMayStillInvite is an SQL condition: the creator of the invite i may invite others to the instance, or into one of
 // the communities into which the invite leads. The schema calls these its default communities.
-var creatorMayStillInvite = `(` + mayInviteToInstance("i.created_by") + ` OR EXISTS (
+var creatorMayStillInvite = `(` + invitesToInstance + ` OR EXISTS (
 		SELECT FROM instance_invite_default_community d JOIN community c ON c.id = d.community_id AND c.deleted_at IS NULL
 			JOIN app_user u ON u.id = i.created_by AND NOT u.banned
 		WHERE d.invite_id = i.id AND ` + mayInviteInto + `))`
@@ -63,8 +67,8 @@ var (
 	selectInviteByCode = selectInvitesWhere(`code = $1`)
 
 	insertInvite = query(`
-		INSERT INTO instance_invite (id, code, created_by, max_uses, valid_until, created_at)
-		VALUES ($1, $2, $3, $4, $5, $6)`)
+		INSERT INTO instance_invite (id, code, created_by, max_uses, valid_until, created_at, lacked_factor)
+		VALUES ($1, $2, $3, $4, $5, $6, $7)`)
 	insertInviteCommunity = query(`
 		INSERT INTO instance_invite_default_community (id, invite_id, community_id) VALUES ($1, $2, $3)`)
 	insertInviteUsage = query(`
@@ -78,9 +82,9 @@ var (
 		UPDATE instance_invite i SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false)
 		WHERE code = $1 AND NOT disabled AND (valid_until IS NULL OR valid_until >= $2)
 			AND (max_uses IS NULL OR uses < max_uses)
-			AND (` + mayInviteToInstance("i.created_by") + `
+			AND (` + invitesToInstance + `
 				OR (($3 OR (SELECT member_invites FROM instance_settings)) AND ` + creatorMayStillInvite + `))
-		RETURNING id, CASE WHEN NOT ($3 OR ` + mayInviteToInstance("i.created_by") + `) THEN created_by END`)
+		RETURNING id, CASE WHEN NOT ($3 OR ` + invitesToInstance + `) THEN created_by END`)
 
 	// lockInviteForUser reads the invite $1 for the user $2, who has an account: whether the invite can be used at the
 	// time $3, whether the user has ever used it, and whether the user has used it after the time $4. It locks the invite.
@@ -93,6 +97,10 @@ var (
 
 	selectInviteLimitsReached = query(`
 		SELECT coalesce(uses >= max_uses, false), coalesce(valid_until < $2, false) FROM instance_invite WHERE code = $1`)
+
+	chooseInvitedCommunities = query(`
+		UPDATE membership SET unasked = false WHERE user_id = $2 AND unasked
+			AND community_id IN (SELECT community_id FROM instance_invite_default_community WHERE invite_id = $1)`)
 
 	countInviteUse = query(`
 		UPDATE instance_invite SET uses = uses + 1, disabled = coalesce(uses + 1 >= max_uses, false) WHERE id = $1`)
@@ -114,7 +122,7 @@ var (
 
 	// selectAllowsRegistration returns whether new users may register with the invite $1, assuming that it is valid.
 	selectAllowsRegistration = query(`
-		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND (s.member_invites OR ` + mayInviteToInstance("i.created_by") + `))
+		SELECT s.registration_mode = 'OPEN' OR (s.registration_mode <> 'CLOSED' AND (s.member_invites OR ` + invitesToInstance + `))
 		FROM instance_invite i, instance_settings s WHERE i.code = $1`)
 
 	// selectInvitedTo returns what clients show about the communities of an invite. Deleted ones have an empty name.
@@ -129,16 +137,13 @@ var (
 	deleteInvite     = query(`DELETE FROM instance_invite WHERE code = $1`)
 	lockInvite       = query(`SELECT created_by FROM instance_invite WHERE code = $1 FOR UPDATE`)
 
-	// selectLeadsElsewhere returns true unless the invite $1 exists and leads into the community $2.
-	selectLeadsElsewhere = query(`
-		SELECT NOT EXISTS (SELECT FROM instance_invite i JOIN instance_invite_default_community d ON d.invite_id = i.id
-			WHERE i.code = $1 AND d.community_id = $2)`)
 	selectHasInvites = query(`SELECT EXISTS (SELECT FROM instance_invite WHERE NOT disabled)`)
 )
 
 var (
 	errNoSuchInvite   = protocol.NotFound(protocol.ReasonInviteNotFound, "No invite found for the provided code.") // for users who want to use an invite
 	errInviteNotFound = protocol.NotFound(protocol.ReasonInviteNotFound, "Invite not found")                       // for users who read or delete it
+	errInviteNotOwned = protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite")
 )
 
 // scanInvite reads an invite with the names of its creator. If the creator's account was deleted, CreatedBy points to a
@@ -228,7 +233,7 @@ func checkInvitedCommunities(ctx context.Context, tx pgx.Tx, i protocol.Invite, 
 }
 
 func queueInvite(b *pgx.Batch, i protocol.Invite) {
-	b.Queue(insertInvite, i.ID, i.Code, i.CreatedByID, i.MaxUses, i.ValidUntil, i.CreatedAt)
+	b.Queue(insertInvite, i.ID, i.Code, i.CreatedByID, i.MaxUses, i.ValidUntil, i.CreatedAt, i.LackedFactor)
 	for _, c := range i.DefaultCommunities {
 		b.Queue(insertInviteCommunity, c.ID, c.InviteID, c.CommunityID)
 	}
@@ -284,22 +289,10 @@ func deleteInviteFor(ctx context.Context, tx pgx.Tx, code string, user protocol.
 		return replaceNoRows(err, errInviteNotFound)
 	}
 	if creator != user && !isInstanceOwner {
-		return protocol.Forbidden(protocol.ReasonInviteNotOwned, "Unauthorized to delete this invite")
+		return errInviteNotOwned
 	}
 	_, err := tx.Exec(ctx, deleteInvite, code)
 	return err
-}
-
-// DeleteCommunityInvite deletes an invite that leads into a community and that user has created.
-func (db *DB) DeleteCommunityInvite(ctx context.Context, lease Lease, community protocol.CommunityID, code string,
-	user protocol.UserID) error {
-	return db.fencedTx(ctx, lease, "delete invite", func(tx pgx.Tx) error {
-		if err := refuseIf(ctx, tx, errInviteNotFound, selectLeadsElsewhere, code, community); err != nil {
-			return err
-		}
-		const isInstanceOwner = false // to delete the invites of others, instance owners use DeleteInvite
-		return deleteInviteFor(ctx, tx, code, user, isInstanceOwner)
-	})
 }
 
 // InvitedCommunity is a community into which an invite leads.
@@ -337,6 +330,9 @@ func (db *DB) AcceptInvite(ctx context.Context, code string, user protocol.UserI
 			return err
 		}
 		communities = invited
+		if _, err := tx.Exec(ctx, chooseInvitedCommunities, invite, user); err != nil {
+			return err
+		}
 		isMember := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return c.IsMember })
 		canJoin := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned && !c.Paused })
 		mustWait := slices.ContainsFunc(invited, func(c InvitedCommunity) bool { return !c.IsMember && !c.Banned && c.Paused })

@@ -20,7 +20,7 @@ var (
 		) AS named WHERE c.id = $1`)
 
 	updateJoining = query(`UPDATE community SET rules = $2, join_channel_id = $3 WHERE id = $1`)
-	approveMember = query(`UPDATE membership SET pending = false WHERE community_id = $1 AND user_id = $2`)
+	approveMember = query(`UPDATE membership SET pending = false, unasked = unasked AND user_id IS DISTINCT FROM $3 WHERE community_id = $1 AND user_id = $2`)
 	approveAll    = query(`UPDATE membership SET pending = false WHERE community_id = $1 AND pending`)
 )
 
@@ -43,6 +43,6 @@ func (db *DB) UpdateJoining(ctx context.Context, lease Lease, community protocol
 }
 
 // ApproveMember stores that a member is no longer pending.
-func (db *DB) ApproveMember(ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID) error {
-	return db.fencedExec(ctx, lease, "approve member", approveMember, community, user)
+func (db *DB) ApproveMember(ctx context.Context, lease Lease, community protocol.CommunityID, user, by protocol.UserID) error {
+	return db.fencedExec(ctx, lease, "approve member", approveMember, community, user, by)
 }

@@ -57,8 +57,12 @@ var (
 
 	// insertMembership leaves it to a trigger whether a person must accept the rules. A bot ($5) never must.
 	insertMembership = query(`
-		INSERT INTO membership (id, joined_at, user_id, community_id, pending) VALUES ($1, $2, $3, $4, CASE WHEN $5 THEN false END)
-		RETURNING pending`)
+		INSERT INTO membership (id, joined_at, user_id, community_id, pending, unasked)
+		VALUES ($1, $2, $3, $4, CASE WHEN $5 THEN false END, $6) RETURNING pending`)
+
+	// selectBlocksAdder returns whether the user $1 blocks the user $2, or the owner of that bot.
+	selectBlocksAdder = query(`
+		SELECT EXISTS (SELECT FROM user_block WHERE blocker_id = $1 AND blocked_id IN ($2, (SELECT owner_id FROM bot WHERE user_id = $2)))`)
 
 	deleteMemberChannels = query(`
 		DELETE FROM channel_membership cm USING channel c
@@ -129,7 +133,7 @@ type NewMember struct {
 	Role       protocol.Role
 	CreateRole bool               // the community does not have this role any more, so AddMember must create it
 	Channel    protocol.ChannelID // zero: none
-	AddedBy    protocol.UserID    // stored as the user who has added the member to Channel
+	AddedBy    protocol.UserID    // zero: the user joins with an invite
 	Invite     string             // the code with which the user joins; empty: none
 
 	BotRole    *protocol.Role  // the new role of a bot; nil: the member must be a person
@@ -143,7 +147,7 @@ type AddedMember struct {
 }
 
 // AddMember stores a membership. It returns NotFound if the
-// user does not exist, Conflict if it is a placeholder, and Forbidden if the user is banned from the community.
+// user does not exist, Conflict if it is a placeholder, and Forbidden if the user is banned from the community or blocks AddedBy.
 func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added AddedMember, err error) {
 	m := n.Membership
 	err = db.fencedTx(ctx, lease, "add member", func(tx pgx.Tx) error {
@@ -159,8 +163,14 @@ func (db *DB) AddMember(ctx context.Context, lease Lease, n NewMember) (added Ad
 		case banned:
 			return protocol.Forbidden(protocol.ReasonBannedFromCommunity, "You are banned from this community")
 		}
+		isUnasked := !bot && !n.AddedBy.IsZero() && n.AddedBy != m.UserID
+		if isUnasked {
+			if err := refuseIf(ctx, tx, protocol.ErrForbidden, selectBlocksAdder, m.UserID, n.AddedBy); err != nil {
+				return err
+			}
+		}
 		b := &pgx.Batch{}
-		queueRowOrZero(b, &added.IsPending, insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot)
+		queueRowOrZero(b, &added.IsPending, insertMembership, m.ID, m.JoinedAt, m.UserID, m.CommunityID, bot, isUnasked)
 		b.Queue(recordJoin, m.UserID, m.CommunityID, n.Invite, n.AddedBy)
 		if n.CreateRole {
 			b.Queue(insertRole, roleArgs(m.CommunityID, n.Role)...)

@@ -58,8 +58,7 @@ var (
 	// exportMemberNotes has the notes by the user. Those about the user could name a reporter.
 	exportMemberNotes = query(`
 		SELECT json_build_object('communityId', community_id, 'userId', user_id, 'text', text, 'createdAt', ` + iso("created_at") + `)
-		FROM member_note WHERE author_id = $1
-			AND (` + isInstanceOwner + ` OR community_id IN (` + permittedCommunities("$1", protocol.MemberRecordGet.Permission) + `)) ORDER BY id`)
+		FROM member_note WHERE author_id = $1 AND ` + hasPrivilege(protocol.MemberRecordGet.Permission) + ` ORDER BY id`)
 )
 
 // MemberRecord reads a user's record as a moderator sees it. It returns NotFound if there is no such user.

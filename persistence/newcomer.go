@@ -51,7 +51,8 @@ var (
 	selectNewcomerReview = query(`
 		SELECT ` + publicUserColumns + `, u.created_at, n.joined_at,
 			NOT EXISTS (SELECT FROM membership WHERE community_id = $1 AND user_id = u.id), ` + isTrusted + `,
-			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.search_text, 200)
+			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.search_text, 200),
+			(SELECT ` + shortenedCode("j.invite_code") + ` FROM member_join j WHERE j.community_id = $1 AND j.user_id = u.id)
 		FROM (SELECT * ` + unbannedNewcomers + ` ORDER BY n.joined_at, n.user_id LIMIT $5 OFFSET $6) AS n
 		JOIN app_user u ON u.id = n.user_id
 		LEFT JOIN LATERAL (
@@ -74,7 +75,8 @@ var (
 					WHERE own.user_id = $1 AND other.user_id = m.user_id)
 				AND NOT EXISTS (SELECT FROM membership own JOIN membership other USING (community_id)
 					JOIN community c ON c.id = own.community_id AND c.deleted_at IS NULL
-					WHERE own.user_id = $1 AND NOT own.pending AND other.user_id = m.user_id AND c.id NOT IN (TABLE held)))`)
+					WHERE own.user_id = $1 AND NOT own.pending AND other.user_id = m.user_id AND c.id NOT IN (TABLE held)
+						AND ` + isChosen("other") + `))`)
 )
 
 // Newcomer is a person who has joined a community in the last protocol.NewcomerDays.

@@ -19,3 +19,9 @@ func readsChannel(user, channel string) string {
 func permittedCommunities(user string, permission protocol.Action) string {
 	return `SELECT community_id FROM community_permission(` + user + `, '` + permission.String() + `') WHERE granted`
 }
+
+// hasPrivilege returns an SQL condition: the user $1 can use a permission that needs a second factor, in the row's community_id.
+func hasPrivilege(permission protocol.Action) string {
+	return `(NOT ` + lacksFactor("$1") + ` AND (` + isInstanceOwner + ` OR community_id IN (
+		SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", permission) + `))))`
+}

@@ -244,6 +244,10 @@ type Interaction struct {
 	UserActions          ActionSet    `json:"userActions"` // in the conversation
 	BotActions           ActionSet    `json:"botActions"`
 
+	// If FactorPolicy suspends the privileges of the user or the bot, their roles allow more than the actions above.
+	UserLacksFactor bool `json:"userLacksFactor,omitempty"`
+	BotLacksFactor  bool `json:"botLacksFactor,omitempty"`
+
 	Command *UsedCommand `json:"command,omitempty"` // with COMMAND and AUTOCOMPLETE
 
 	// With COMPONENT, and with a MODAL that a component has opened, Message is the message of the component. With a

@@ -19,6 +19,8 @@ type Invite struct {
 	// AllowsRegistration says whether new users can register with the invite. If not, it is only for
 	// users who have an account. It is present only in the answer of InvitePublic.
 	AllowsRegistration *bool `json:"allowsRegistration,omitempty" cbor:"-"`
+
+	LackedFactor bool `json:"-" cbor:"-"` // Caller.LacksFactor of the request that creates it
 }
 
 // InviteCreator is the user who created an invite.
@@ -119,7 +121,33 @@ type ListCommunityInvites struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// DeleteCommunityInvite deletes one of the caller's own invites to a community.
+// MaxInvitePage is the highest limit of ListAllInvites.
+const MaxInvitePage = 1000
+
+// ListAllInvites returns everyone's invites to a community, newest first, without their usages and other communities.
+// If someone else's invite also leads to another community, or has the privilege to invite to the server, only instance
+// owners get its whole code: see ShownInviteCode.
+type ListAllInvites struct {
+	CommunityID       CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	Search            string      `query:"search" json:"search" rule:"optional,string"`           // an ID, a whole or shortened code, or part of the creator's name
+	Status            string      `query:"status" json:"status" rule:"optionalBlank,enum=usable"` // absent: also those that no longer work
+	Limit             int         `query:"limit" json:"limit" rule:"queryInt=50"`
+	ContinuationToken string      `query:"continuationToken" json:"continuationToken"`
+}
+
+// InvitePage is the answer to ListAllInvites.
+type InvitePage struct {
+	Invites           []Invite `json:"invites"`
+	ContinuationToken string   `json:"continuationToken,omitempty"`
+}
+
+// RevokeInvite deletes anyone's invite to a community. If it is someone else's and has other communities, it still leads to those.
+type RevokeInvite struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	InviteID    InviteID    `path:"inviteId" json:"inviteId" rule:"pathUUID"`
+}
+
+// DeleteCommunityInvite deletes one of the caller's own invites to a community. For managers, it is like RevokeInvite.
 type DeleteCommunityInvite struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Code        string      `path:"code" json:"code" rule:"trim"`
@@ -158,6 +186,15 @@ var (
 	CommunityInviteList = DefineGranted[ListCommunityInvites, InvitesGrant, []Invite](Operation{
 		Name: "communityInvite.list", Method: "GET", Path: "/api/invite/community/{communityId}",
 		Home: KindCommunity, Key: "communityId", Permission: ActionCreateInvite,
+	})
+	CommunityInviteListAll = DefineGranted[ListAllInvites, TimedGrant, InvitePage](Operation{
+		Name: "communityInvite.listAll", Method: "GET", Path: "/api/community-invites/{communityId}",
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: 2,
+	})
+	CommunityInviteRevoke = Define[RevokeInvite, None](Operation{
+		Name: "communityInvite.revoke", Method: "DELETE", Path: "/api/community-invites/{communityId}/{inviteId}", Status: 204,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: 2,
+		Audit: LoggedChange(AuditInvite),
 	})
 	CommunityInviteDelete = Define[DeleteCommunityInvite, None](Operation{
 		Name: "communityInvite.delete", Method: "DELETE", Path: "/api/invite/community/{communityId}/{code}", Status: 204,

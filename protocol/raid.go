@@ -123,6 +123,7 @@ type Newcomer struct {
 	HeldUntil        *Instant   `json:"heldUntil"`
 	MessageCount     int        `json:"messageCount"`
 	LastMessage      *string    `json:"lastMessage"` // its first 200 characters, in lower case
+	InviteCode       *string    `json:"inviteCode"`  // shortened: see ShownInviteCode
 }
 
 // ReleaseMembers ends the holds of members, including those of the verification level, until they join again.

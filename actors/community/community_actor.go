@@ -194,6 +194,8 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.CommunityInviteCreate, (*State).createInvite, turn.Structural)
 	turn.On(k, protocol.CommunityInviteList, grant[protocol.ListCommunityInvites, protocol.InvitesGrant])
 	turn.On(k, protocol.CommunityInviteDelete, (*State).deleteInvite, turn.Structural)
+	turn.On(k, protocol.CommunityInviteListAll, grantWithCurrentTime[protocol.ListAllInvites])
+	turn.On(k, protocol.CommunityInviteRevoke, (*State).revokeInvite, turn.Structural)
 
 	turn.On(k, protocol.SearchInCommunity, (*State).searchCommunity)
 	turn.On(k, protocol.FileForCommunity, grant[protocol.UploadForCommunity, protocol.None])

@@ -112,7 +112,7 @@ func (s *State) approveMember(t turn.Turn, req protocol.ApproveMember) (turn.Out
 		return turn.Outcome{Events: []protocol.Event{event}}, nil
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.ApproveMember(ctx, t.Lease, s.id, user)
+		return s.db.ApproveMember(ctx, t.Lease, s.id, user, t.Caller.UserID)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		delete(s.pending, user)
 		out, err := s.invalidateAccess(t, []protocol.UserID{user}, replyIfAcknowledged(turn.Outcome{} /* success */),

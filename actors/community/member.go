@@ -212,31 +212,6 @@ func (s *State) authorizeClaimLink(_ turn.Turn, req protocol.MakeMemberClaimLink
 	return turn.Outcome{Reply: &protocol.ClaimLinkGrant{}}, nil
 }
 
-func (s *State) createInvite(t turn.Turn, req protocol.CreateCommunityInvite) (turn.Outcome, error) {
-	invite, err := rules.NewInvite(protocol.CreateInvite{
-		ID: req.ID, MaxUses: req.MaxUses, ValidUntil: req.ValidUntil, CommunityIDs: []protocol.CommunityID{s.id},
-	}, t.Caller.UserID, t.Now)
-	if err != nil {
-		return turn.Outcome{}, err
-	}
-	isManager := s.callerActions(t.Caller).Has(protocol.ActionUpdateCommunity)
-	return turn.AwaitReply(func(ctx context.Context) (protocol.Invite, error) {
-		if !isManager {
-			if err := s.db.CheckOpenInvites(ctx, s.id, invite); err != nil {
-				return protocol.Invite{}, err
-			}
-		}
-		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner) // instance owners need not be members
-	})
-}
-
-// deleteInvite deletes an invite that the caller has created.
-func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (turn.Outcome, error) {
-	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteCommunityInvite(ctx, t.Lease, s.id, req.Code, t.Caller.UserID)
-	}, turn.ReplyWith(&protocol.None{}))
-}
-
 // memberRemoved updates the state after a membership was deleted, and publishes the events. It removes the user's
 // sockets from the topics, makes the channels drop the user's cached rights, and then replies.
 func (s *State) memberRemoved(

@@ -21,6 +21,10 @@ func TestPrivacyRule(t *testing.T) {
 		pending = `UPDATE membership SET pending = true WHERE user_id = $1 AND user_id <> $2`
 		banned  = `WITH joined AS (INSERT INTO membership (id, community_id, user_id) SELECT gen_random_uuid(), id, $2 FROM community WHERE name = 'two')
 			INSERT INTO community_ban (id, community_id, user_id) SELECT gen_random_uuid(), id, $1 FROM community WHERE name = 'two'`
+		unasked = `UPDATE membership SET unasked = true WHERE user_id = $2 AND user_id <> $1`
+		wrote   = `WITH c AS (INSERT INTO channel (id, name, community_id) SELECT $1, 'c', id FROM community WHERE name = 'one')
+			INSERT INTO message (id, channel_id, author_id, seq) VALUES ($1, $1, $2, 1)`
+		announced = `UPDATE message SET extra = '{"announces":"JOIN"}' WHERE id = $1 AND author_id = $2`
 		expired   = `UPDATE community_ban SET expires_at = now() - interval '1 hour' WHERE user_id = $1 AND user_id <> $2`
 		unbanned  = `UPDATE community_ban SET active = false WHERE user_id = $1 AND user_id <> $2`
 		friends   = `INSERT INTO friendship (id, user_a_id, user_b_id, status) VALUES (gen_random_uuid(), $2, $1, 'ACCEPTED')`
@@ -42,10 +46,14 @@ func TestPrivacyRule(t *testing.T) {
 		{"banned", "everyone", "everyone", []string{banned}, protocol.ErrDMNotAccepted},
 		{"banned, with another community", "everyone", "everyone", []string{banned, shared}, nil},
 		{"banned friend", "everyone", "everyone", []string{banned, friends}, nil},
+		{"bob was added", "everyone", "communities", []string{shared, unasked}, protocol.ErrDMNotAccepted},
+		{"banned, and bob was added", "everyone", "everyone", []string{shared, unasked, banned}, protocol.ErrDMNotAccepted},
+		{"bob was added and wrote", "everyone", "communities", []string{shared, unasked, wrote}, nil},
+		{"bob was added and announced", "everyone", "communities", []string{shared, unasked, wrote, announced}, protocol.ErrDMNotAccepted},
 		{"ban expired", "everyone", "everyone", []string{banned, expired}, nil},
 		{"unbanned", "everyone", "everyone", []string{banned, unbanned}, nil},
 	} {
-		db.exec(`DELETE FROM membership; DELETE FROM friendship; DELETE FROM community_ban`)
+		db.exec(`DELETE FROM membership; DELETE FROM friendship; DELETE FROM community_ban; DELETE FROM channel`)
 		db.exec(`UPDATE app_user SET dm_privacy = CASE id WHEN $1 THEN $2 WHEN $3 THEN $4 ELSE 'everyone' END`, alice, c.alices, bob, c.bobs)
 		for _, sql := range c.facts {
 			db.exec(sql, alice, bob)

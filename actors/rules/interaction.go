@@ -7,7 +7,7 @@ import (
 )
 
 // MayUseCommand reports whether a user who may write in a conversation may use a command there. isAdmin is true for
-// Community Admins and instance owners.
+// Community Admins and instance owners whose privileges aren't suspended.
 func MayUseCommand(c *protocol.CommandDefinition, in protocol.Place, actions protocol.ActionSet, isAdmin bool) bool {
 	if in.Kind() == protocol.KindDM {
 		return !c.NotInDMs

@@ -45,7 +45,7 @@ func (s *Service) usableCommands(
 		return !rules.MayUseCommand(&c.CommandDefinition, grant.In, grant.Actions, isAdmin)
 	}
 	if err == nil && !isAdmin && slices.ContainsFunc(commands, isRefused) {
-		isAdmin, err = s.cfg.DB.IsCommunityAdmin(ctx, user.UserID, grant.Community)
+		isAdmin, err = s.cfg.DB.ActsAsAdmin(ctx, user.UserID, grant.Community)
 	}
 	return slices.DeleteFunc(commands, isRefused), err
 }

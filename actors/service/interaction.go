@@ -172,7 +172,11 @@ func (s *Service) startInteraction(ctx context.Context, n *newInteraction) (*pro
 	}
 	event.ID, event.Token, event.User = protocol.NewID[protocol.AnyID](), protocol.InteractionTokenPrefix+rand.Text()+rand.Text(), users[0]
 	event.CommunityID, event.ChannelID, event.DirectMessageGroupID = n.grant.Community.Ptr(), in.Channel.Ptr(), in.Group.Ptr()
-	event.ParentMessageID, event.UserActions, event.BotActions = n.stored.Parent.Ptr(), n.grant.Actions, botGrant.Actions
+	event.ParentMessageID, event.UserActions, event.UserLacksFactor = n.stored.Parent.Ptr(), n.grant.Actions, n.user.LacksFactor
+	if event.BotLacksFactor, err = s.cfg.DB.LacksFactor(ctx, event.BotID); err != nil {
+		return nil, err
+	}
+	event.BotActions = protocol.Caller{LacksFactor: event.BotLacksFactor}.Usable(botGrant.Actions)
 	if !protocol.IsLocale(event.Locale) {
 		event.Locale = defaultLocale
 	}

@@ -14,6 +14,7 @@ func init() {
 	atEdge(protocol.InvitePublic, (*Service).publicInvite)
 	atEdge(protocol.InviteAccept, (*Service).acceptInvite)
 	afterActor(protocol.CommunityInviteList, (*Service).communityInvites)
+	afterActor(protocol.CommunityInviteListAll, (*Service).allInvites)
 }
 
 func (s *Service) getInvite(c command[protocol.GetInvite]) (protocol.Invite, error) {
@@ -55,6 +56,10 @@ func (s *Service) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, 
 func (s *Service) communityInvites(c command[protocol.ListCommunityInvites], _ *protocol.InvitesGrant) ([]protocol.Invite, error) {
 	list, err := s.cfg.DB.Invites(c, c.Caller.UserID)
 	return invitesTo(c.Req.CommunityID, list), err
+}
+
+func (s *Service) allInvites(c command[protocol.ListAllInvites], g *protocol.TimedGrant) (protocol.InvitePage, error) {
+	return s.cfg.DB.AllInvites(c, c.Caller, c.Req, g.Now)
 }
 
 func invitesTo(community protocol.CommunityID, list []protocol.Invite) []protocol.Invite {

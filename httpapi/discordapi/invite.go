@@ -2,7 +2,9 @@ package discordapi
 
 import (
 	"cmp"
+	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -10,7 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
 
-// An invite leads to a community and not to a channel, and a bot finds only those that it has created.
+// An invite leads to a community and not to a channel.
 func init() {
 	register(
 		route{method: "POST", path: "/channels/{channel}/invites", handle: createInvite},
@@ -25,7 +27,7 @@ func init() {
 func (r *request) inviteOf(o *translate.Outline, channel protocol.AnyID, i protocol.Invite) (discord.Invite, error) {
 	community := o.Native.Community
 	invite := discord.Invite{
-		Code: i.Code, GuildID: o.GuildID, CreatedAt: discord.Time(i.CreatedAt), ExpiresAt: discord.TimeOf(i.ValidUntil),
+		Code: inviteCodeOf(i), GuildID: o.GuildID, CreatedAt: discord.Time(i.CreatedAt), ExpiresAt: discord.TimeOf(i.ValidUntil),
 		MaxUses: protocol.ValueOr(i.MaxUses, 0), Uses: i.Uses,
 		Guild: discord.InviteGuild{
 			ID: o.GuildID, Name: community.Name, Description: community.Description,
@@ -71,14 +73,36 @@ func createInvite(r *request) (any, error) {
 	return r.inviteOf(c.outline, c.id, invite)
 }
 
-// openInvites returns the bot's invites to a community that can still be used.
-func (r *request) openInvites(community protocol.CommunityID) ([]protocol.Invite, error) {
-	list, err := translate.Do[[]protocol.Invite](r.View, protocol.CommunityInviteList, translate.Fields{"communityId": community})
-	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !i.IsOpen(protocol.InstantOf(time.Now())) }), err
+// openInvites returns the invites to a community that can still be used: everyone's if the bot manages the community, and
+// otherwise its own. search only narrows the former.
+func (r *request) openInvites(community protocol.CommunityID, search string) (list []protocol.Invite, isManager bool, err error) {
+	page, err := translate.Do[protocol.InvitePage](r.View, protocol.CommunityInviteListAll,
+		translate.Fields{"communityId": community, "search": search, "status": "usable", "limit": protocol.MaxInvitePage})
+	if !translate.IsRefusal(err) && !errors.Is(err, protocol.ErrUpgrading) {
+		return page.Invites, true, err
+	}
+	list, err = translate.Do[[]protocol.Invite](r.View, protocol.CommunityInviteList, translate.Fields{"communityId": community})
+	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !i.IsOpen(protocol.InstantOf(time.Now())) }), false, err
+}
+
+// inviteCodeOf replaces a shortened code with the invite's ID, because bots tell invites apart and delete them by code.
+func inviteCodeOf(i protocol.Invite) string {
+	if strings.HasSuffix(i.Code, "…") {
+		return i.ID.String()
+	}
+	return i.Code
 }
 
 func (r *request) listInvites(o *translate.Outline, channel protocol.AnyID) (any, error) {
-	list, err := r.openInvites(o.Native.Community.ID)
+	list, _, err := r.openInvites(o.Native.Community.ID, "")
+	if err != nil {
+		return nil, err
+	}
+	creators := make([]protocol.UserID, len(list))
+	for i := range list {
+		creators[i] = protocol.ValueOr(list[i].CreatedByID, protocol.UserID{})
+	}
+	_, err = r.Users(creators...) // fills the cache with one query
 	invites := make([]discord.Invite, len(list))
 	for i := 0; i < len(list) && err == nil; i++ {
 		invites[i], err = r.inviteOf(o, channel, list[i])
@@ -102,35 +126,46 @@ func listGuildInvites(r *request) (any, error) {
 	return r.listInvites(o, protocol.AnyID{})
 }
 
-// invite finds {code} among the bot's own invites, and sets r.community.
-func (r *request) invite() (discord.Invite, error) {
+// invite finds {code} among the openInvites of the bot's communities, and sets r.community. remove deletes the invite.
+func (r *request) invite() (invite discord.Invite, remove func() error, err error) {
 	communities, err := translate.Do[[]protocol.Community](r.View, protocol.CommunityMine, translate.Fields{})
 	if err != nil {
-		return discord.Invite{}, err
+		return invite, nil, err
 	}
+	code := r.params["code"]
 	for _, community := range communities {
-		list, err := r.openInvites(community.ID)
+		list, isManager, err := r.openInvites(community.ID, code)
 		if err != nil && !translate.IsRefusal(err) {
-			return discord.Invite{}, err
+			return invite, nil, err
 		}
-		if i := slices.IndexFunc(list, func(i protocol.Invite) bool { return i.Code == r.params["code"] }); i >= 0 {
-			r.community = community.ID
-			o, err := r.Outline(community.ID)
-			if err != nil {
-				return discord.Invite{}, err
+		i := slices.IndexFunc(list, func(i protocol.Invite) bool { return i.Code == code || i.ID.String() == code })
+		if i < 0 {
+			continue
+		}
+		r.community = community.ID
+		o, err := r.Outline(community.ID)
+		if err == nil {
+			invite, err = r.inviteOf(o, protocol.AnyID{}, list[i])
+		}
+		return invite, func() error {
+			if isManager {
+				return do(r, protocol.CommunityInviteRevoke, translate.Fields{"communityId": community.ID, "inviteId": list[i].ID})
 			}
-			return r.inviteOf(o, protocol.AnyID{}, list[i])
-		}
+			return do(r, protocol.CommunityInviteDelete, translate.Fields{"communityId": community.ID, "code": list[i].Code})
+		}, err
 	}
-	return discord.Invite{}, discord.ErrUnknownInvite
+	return invite, nil, discord.ErrUnknownInvite
 }
 
-func getInvite(r *request) (any, error) { return r.invite() }
+func getInvite(r *request) (any, error) {
+	invite, _, err := r.invite()
+	return invite, err
+}
 
 func deleteInvite(r *request) (any, error) {
-	invite, err := r.invite()
+	invite, remove, err := r.invite()
 	if err != nil {
 		return nil, err
 	}
-	return invite, do(r, protocol.CommunityInviteDelete, translate.Fields{"communityId": r.community, "code": invite.Code})
+	return invite, remove()
 }

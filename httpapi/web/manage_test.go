@@ -74,6 +74,15 @@ func TestManageCommunity(t *testing.T) {
 	noor.Click("Join")
 	noor.See("general")
 
+	code := link[strings.LastIndex(link, "/")+1:]
+	bea.Click("Invites")
+	bea.See("Created by oskar")
+	bea.Screenshot("invites")
+	bea.Fill("Search by code or creator", code[:3])
+	bea.SeeNot("Created by bea")
+	bea.Click("Delete " + code)
+	bea.See("No invites found.")
+
 	bea.Click("Members")
 	bea.Click("Actions for oskar")
 	bea.Click("Time out")

@@ -36,6 +36,7 @@ func TestRaid(t *testing.T) {
 	bea.Go(page)
 	bea.See("2 of 2 selected")
 	bea.See("claim your free prize")
+	bea.See("Invite " + invite[:3] + "…")
 	bea.Click("Release members")
 	bea.See("Release 2 members?")
 	bea.Click("Cancel")

@@ -153,7 +153,7 @@ var screens = []screen{
 	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
 	{"alias groups", openPath("C/settings/groups", "crew"), pane},
-	{"invites of the community", openPath("C/settings/invites", "Invite links you've created"), pane},
+	{"invites of the community", openPath("C/settings/invites", "Everyone's invite links"), pane},
 	{"bans", openPath("C/settings/bans", "noor"), pane},
 	{"log", openPath("C/settings/log", "noor"), pane},
 }

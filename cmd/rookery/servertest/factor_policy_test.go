@@ -8,8 +8,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 func expectRefusedWith(t *testing.T, what string, want *protocol.Error, answers ...answer) {
@@ -59,6 +62,18 @@ func TestFactorPolicy(t *testing.T) {
 			t.Errorf("needsFactor is %t before the promotion and %t after it", before, after)
 		}
 	})
+	t.Run("bots", func(t *testing.T) { checkBotsWithoutFactor(t, stage) })
+	t.Run("invite of an owner", func(t *testing.T) {
+		admin := stage.newFactorUser(t, 'A')
+		it := &interactionTest{scene: admin.scene, t: t, tokens: map[string]string{"me": admin.token}}
+		owner.does("user.role", "id", admin.vars["me"], "role", protocol.RoleOwner)
+		stage.exec(t, `UPDATE instance_settings SET registration_mode = 'INVITE_ONLY', member_invites = false`)
+		it.vars["code"] = it.must("me", "communityInvite.create", `{"communityId":"$community"}`).Get("code").Str
+		it.expect(it.must("me", "invite.public", `{"code":"$code"}`), "allowsRegistration", "false", "disabled", "false")
+		it.expect(it.must("me", "invite.public", `{"code":"$invite"}`), "allowsRegistration", "true")
+		admin.addAuthenticator()
+		it.expect(it.must("me", "invite.public", `{"code":"$code"}`), "allowsRegistration", "true")
+	})
 	t.Run("matrix", func(t *testing.T) { checkMatrixWithoutFactors(t, stage) })
 
 	// The owner has lost everything, and the server allows only single sign-on, without a provider that works.
@@ -80,9 +95,39 @@ func TestFactorPolicy(t *testing.T) {
 	expectCleanLogs(t, nodes...)
 }
 
+// checkBotsWithoutFactor has a Community Admin use their own bot, which has that role too.
+func checkBotsWithoutFactor(t *testing.T, stage *stage) {
+	admin := stage.newFactorUser(t, 'A')
+	admin.addAuthenticator()
+	it := newInteractionTestIn(t, admin.scene)
+	it.must("me", "role.assign", `{"communityId":"$community","userId":"$dice","roleId":"$adminRole"}`)
+	commands := it.must("dice", "command.set", nativeCommands)
+	it.vars["roll"], it.vars["kick"] = commands.Get("0.id").Str, commands.Get("1.id").Str
+	it.vars["panel"] = it.must("dice", "message.send", `{"channelId":"$general","attachments":[],`+textContent("Kick?", nativeButton)[1:]).Get("id").Str
+	gateway := connectTyped(t, stage.nodes[0], it.tokens["dice"], discord.IntentGuilds)
+	expectPrivileges := func(want bool, operation, request string) {
+		t.Helper()
+		it.must("me", operation, request)
+		got := gateway.Await(discord.EventInteractionCreate).Data
+		for _, field := range []string{"member.permissions", "channel.permissions", "app_permissions"} {
+			p := discord.Permissions(gjson.GetBytes(got, field).Uint())
+			if p.Has(discord.KickMembers) != want || p.Has(discord.Administrator) != want || !p.Has(discord.ViewChannel) {
+				t.Errorf("%s: %s is %b, want privileges: %t", operation, field, p, want)
+			}
+		}
+	}
+	const useKick = `{"channelId":"$general","commandId":"$kick"}`
+	expectPrivileges(true, "command.use", useKick)
+	admin.does("account.removeAuthenticator")
+	it.mustFail("me", "command.use", useKick, protocol.ReasonCommandNotFound)
+	it.expect(it.must("me", "command.list", `{"channelId":"$general"}`), "commands.#.name", `["Quote","roll"]`)
+	expectPrivileges(false, "command.use", useRoll)
+	expectPrivileges(false, "component.use", `{"channelId":"$general","messageId":"$panel","customId":"again"}`)
+}
+
 // harmlessWithoutFactor matches the rows of the matrix that members can't perform, but that need no second factor.
 var harmlessWithoutFactor = regexp.MustCompile(
-	`^(message\.(pin|unpin)|role\.(list|users)|permission\.mineInChannel|thread\.followers)\b|^communityInvite\.(create|list|delete$)`)
+	`^(message\.(pin|unpin)|role\.(list|users)|permission\.mineInChannel|thread\.followers)\b|^communityInvite\.(create|list|delete)$`)
 
 // checkMatrixWithoutFactors checks that the policy takes nothing from members, and leaves others only what members have.
 func checkMatrixWithoutFactors(t *testing.T, stage *stage) {

@@ -23,8 +23,12 @@ type interactionTest struct {
 
 func newInteractionTest(t *testing.T) *interactionTest {
 	t.Helper()
-	stage := sharedStage(t)
-	it := &interactionTest{scene: stage.newCommunity(t, personaOf('A')), t: t}
+	return newInteractionTestIn(t, sharedStage(t).newCommunity(t, personaOf('A')))
+}
+
+func newInteractionTestIn(t *testing.T, s *scene) *interactionTest {
+	t.Helper()
+	it, stage := &interactionTest{scene: s, t: t}, s.stage
 	it.tokens = map[string]string{"me": it.token}
 	for _, name := range []string{"target", "witness"} {
 		it.tokens[name] = stage.token(t, it.id(name), newID())

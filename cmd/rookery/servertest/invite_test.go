@@ -66,3 +66,17 @@ func TestInviteOfCommunityAdmin(t *testing.T) {
 		t.Errorf("accept it: %+v, %v", in, err)
 	}
 }
+
+// TestBotManagesInvites has a bot find and delete the invites of others, one of which has a shortened code.
+func TestBotManagesInvites(t *testing.T) {
+	t.Parallel()
+	it := newInteractionTestIn(t, sharedStage(t).newScene(t, personaOf('A')))
+	it.vars["token"] = "none"
+	it.must("me", "role.assign", `{"communityId":"$community","userId":"$dice","roleId":"$adminRole"}`)
+	it.vars["guild"] = it.discord("GET", "/users/@me/guilds", "").Get("0.id").Str
+	it.expect(it.discord("GET", "/guilds/$guild/invites", ""), "#", "2", `#(inviter.username=="owner").code`, "$communityInviteId")
+	for _, code := range []string{"$communityInviteId", "$ownCommunityInvite"} {
+		it.expect(it.discord("DELETE", "/invites/"+code, ""), "code", code)
+	}
+	it.expect(it.discord("GET", "/guilds/$guild/invites", ""), "#", "0")
+}

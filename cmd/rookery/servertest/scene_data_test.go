@@ -304,7 +304,7 @@ func (s *scene) addInvites() {
 	s.insertNew("instance_invite", "code,created_by", s.vars["ownersInvite"], s.stage.ownerID)
 	s.vars["communityInvite"] = newID().String()[:13] // like ownersInvite, with membership of the community
 	s.insertNew("instance_invite_default_community", "invite_id,community_id",
-		s.insertNew("instance_invite", "code,created_by", s.vars["communityInvite"], s.stage.ownerID), s.id("community"))
+		s.setVar("communityInviteId", s.insertNew("instance_invite", "code,created_by", s.vars["communityInvite"], s.stage.ownerID)), s.id("community"))
 	s.vars["ownCommunityInvite"] = newID().String()[:13] // of the caller
 	s.insertNew("instance_invite_default_community", "invite_id,community_id",
 		s.insertNew("instance_invite", "code,created_by", s.vars["ownCommunityInvite"], s.id("me")), s.id("community"))

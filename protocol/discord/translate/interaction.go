@@ -181,12 +181,12 @@ func (t *interactionTranslation) addGuild(out *discord.Interaction) (err error) 
 		}
 		member = discord.Member{User: &user, JoinedAt: discord.Time(protocol.InstantOf(i.ID.Time()))}
 	}
-	member.Permissions = new(t.withAdministrator(discord.PermissionsOf(i.UserActions), member))
+	member.Permissions = new(t.usablePermissions(i.UserActions, member, i.UserLacksFactor))
 	if i.UserActions == protocol.EveryAction() { // an instance owner
 		member.Permissions = new(discord.AllPermissions)
 	}
 	out.Member, out.Channel.Permissions = &member, member.Permissions
-	out.AppPermissions = t.withAdministrator(discord.PermissionsOf(i.BotActions), members[i.BotID])
+	out.AppPermissions = t.usablePermissions(i.BotActions, members[i.BotID], i.BotLacksFactor)
 	out.Guild, out.GuildLocale = &discord.InteractionGuild{ID: t.in.GuildID, Locale: discord.Locale}, discord.Locale
 	return nil
 }
@@ -199,6 +199,13 @@ func (t *interactionTranslation) rolePermissions(member discord.Member) (p disco
 		}
 	}
 	return p
+}
+
+func (t *interactionTranslation) usablePermissions(actions protocol.ActionSet, member discord.Member, lacksFactor bool) discord.Permissions {
+	if lacksFactor {
+		return discord.PermissionsOf(actions)
+	}
+	return t.withAdministrator(discord.PermissionsOf(actions), member)
 }
 
 func (t *interactionTranslation) withAdministrator(p discord.Permissions, member discord.Member) discord.Permissions {

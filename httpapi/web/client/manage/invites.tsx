@@ -1,57 +1,117 @@
 import { Copy, Trash2, UserPlus } from "lucide";
+import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
+import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { deleteInvite, invitesFor, isValid, linkOf } from "../state/invite";
+import { useSettled } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
+import { deleteInvite, invitesFor, isValid, lastCreatedInvite, linkOf } from "../state/invite";
 import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
+import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { openInvite } from "./menu";
 import * as css from "./page.module.css";
 
 /** The page with the invites into a community. */
 export function Invites({ communityId }: { communityId: string }) {
-  const invites = invitesFor(communityId);
-  const communityInvites = invites.value?.filter((i) =>
-    i.defaultCommunities.some((target) => target.communityId === communityId),
-  );
+  const isManager = mayInCommunity("UPDATE_COMMUNITY", communityId);
   return (
     <>
       <div class={css.toolbar}>
-        <p class={css.lead}>{manage.invitesLead}</p>
+        <p class={css.lead}>{isManager ? manage.allInvitesLead : manage.invitesLead}</p>
         {mayInvite(communityId) && (
           <Button icon={UserPlus} kind="primary" onClick={() => openInvite(communityId)}>
             {manage.invite}
           </Button>
         )}
       </div>
-      <LoadError of={invites} />
-      {communityInvites?.length === 0 && <p class={css.none}>{manage.noInvites}</p>}
+      {isManager ? <AllInvites communityId={communityId} /> : <OwnInvites communityId={communityId} />}
+    </>
+  );
+}
+
+function AllInvites({ communityId }: { communityId: string }) {
+  const [query, setQuery] = useState("");
+  const search = useSettled(query.trim(), 150);
+  const key = `${communityId} ${lastCreatedInvite.value} ${search}`;
+  const { rows, source, more, change } = usePages("invites", key, async (continuationToken) => {
+    const page = await read("communityInvite.listAll", { communityId, search, continuationToken });
+    return { rows: page.invites, next: page.continuationToken };
+  });
+  const revoke = async (inviteId: string) => {
+    await command("communityInvite.revoke", { communityId, inviteId });
+    change((invite) => (invite.id === inviteId ? undefined : invite));
+  };
+  return (
+    <>
+      <div class={css.toolbar}>
+        <TextField
+          name="query"
+          type="search"
+          label={manage.findInvite}
+          value={query}
+          autocomplete="off"
+          onInput={(event) => setQuery(event.currentTarget.value)}
+        />
+      </div>
+      <LoadError of={source} />
+      {rows?.length === 0 && !more && <p class={css.none}>{manage.noInviteFound}</p>}
       <Rows>
-        {communityInvites?.map((invite) => (
-          <InviteRow key={invite.id} invite={invite} communityId={communityId} />
+        {rows?.map((invite) => (
+          <InviteRow key={invite.id} invite={invite} onDelete={() => revoke(invite.id)} />
+        ))}
+      </Rows>
+      {more && (
+        <p class={css.none}>
+          <Button onClick={more}>{manage.showMore}</Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+function OwnInvites({ communityId }: { communityId: string }) {
+  const invites = invitesFor(communityId);
+  const rows = invites.value?.filter((i) => i.defaultCommunities.some((target) => target.communityId === communityId));
+  const mayDelete = mayOnServer("DELETE_INSTANCE_INVITE") || mayInCommunity("CREATE_INVITE", communityId);
+  return (
+    <>
+      <LoadError of={invites} />
+      {rows?.length === 0 && <p class={css.none}>{manage.noInvites}</p>}
+      <Rows>
+        {rows?.map((invite) => (
+          <InviteRow
+            key={invite.id}
+            invite={invite}
+            onDelete={mayDelete ? () => deleteInvite(invite, communityId) : undefined}
+          />
         ))}
       </Rows>
     </>
   );
 }
 
-function InviteRow({ invite, communityId }: { invite: Invite; communityId: string }) {
+function InviteRow({ invite, onDelete }: { invite: Invite; onDelete?: () => Promise<void> }) {
+  const { code, createdBy } = invite;
   const copy = () => copyAndConfirm(linkOf(invite));
   const valid = isValid(invite);
+  const isShortened = code.endsWith("…");
   const until = invite.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways;
+  const facts = [
+    createdBy && manage.inviteCreator(createdBy.username),
+    manage.uses(invite.uses, invite.maxUses),
+    valid ? until : manage.invalid,
+  ];
   return (
-    <Row title={invite.code} hint={`${manage.uses(invite.uses, invite.maxUses)} · ${valid ? until : manage.invalid}`}>
-      {valid && <IconButton icon={Copy} label={manage.copyInvite(invite.code)} onClick={copy} />}
-      {(mayOnServer("DELETE_INSTANCE_INVITE") || mayInCommunity("CREATE_INVITE", communityId)) && (
-        <IconButton
-          icon={Trash2}
-          label={manage.deleteNamed(invite.code)}
-          onClick={() => deleteInvite(invite, communityId).catch(toastFailure)}
-        />
+    <Row title={code} hint={facts.filter(Boolean).join(" · ")}>
+      {valid && !isShortened && <IconButton icon={Copy} label={manage.copyInvite(code)} onClick={copy} />}
+      {onDelete && (
+        <IconButton icon={Trash2} label={manage.deleteNamed(code)} onClick={() => onDelete().catch(toastFailure)} />
       )}
     </Row>
   );

@@ -159,8 +159,8 @@ function moveFocus(event: KeyboardEvent) {
   next.querySelector("input")?.focus();
 }
 
-const matches = ({ user, lastMessage }: Newcomer, query: string) =>
-  [user.username, user.displayName, lastMessage].some((text) =>
+const matches = ({ user, lastMessage, inviteCode }: Newcomer, query: string) =>
+  [user.username, user.displayName, lastMessage, inviteCode].some((text) =>
     text?.toLowerCase().includes(query.trim().toLowerCase()),
   );
 
@@ -171,6 +171,7 @@ const Account = memo(({ of: row }: { of: Newcomer }) => {
     nameOf(user) !== user.username && user.username,
     raids.joined(brief(row.joinedAt)),
     raids.created(brief(row.accountCreatedAt)),
+    row.inviteCode && raids.invite(row.inviteCode),
     raids.messages(row.messageCount),
   ];
   return (

@@ -13,7 +13,7 @@ const permissionsByPage = {
   emoji: ["MANAGE_EMOJIS"],
   soundboard: ["CREATE_SOUNDBOARD_SOUND", "DELETE_SOUNDBOARD_SOUND"],
   bots: ["UPDATE_COMMUNITY"],
-  invites: ["CREATE_INVITE"],
+  invites: ["CREATE_INVITE", "UPDATE_COMMUNITY"],
   reports: ["DELETE_ANY_MESSAGE"],
   automod: ["UPDATE_COMMUNITY"],
   raids: ["KICK_USER"],

@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { resource } from "./loader";
@@ -22,6 +23,9 @@ export interface InviteTerms {
   days?: number;
 }
 
+/** The ID of the invite that this page has created last. */
+export const lastCreatedInvite = signal("");
+
 const dayMs = 86_400_000;
 
 /** Returns an invite of the user that is as good as a new one with these terms, or creates a new one. */
@@ -42,6 +46,7 @@ export async function findOrCreateInvite(communityId: string, terms: InviteTerms
     ? command("communityInvite.create", { communityId, ...limits })
     : command("invite.create", { communityIds: [communityId], ...limits }));
   invites.change((all) => [made, ...all.filter(({ id }) => id !== made.id)]);
+  lastCreatedInvite.value = made.id;
   return made;
 }
 

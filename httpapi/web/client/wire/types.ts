@@ -101,6 +101,8 @@ export interface Operations {
   "communityInvite.create": { in: CreateCommunityInvite; out: Invite };
   "communityInvite.delete": { in: DeleteCommunityInvite; out: unknown };
   "communityInvite.list": { in: ListCommunityInvites; out: Invite[] };
+  "communityInvite.listAll": { in: ListAllInvites; out: InvitePage };
+  "communityInvite.revoke": { in: RevokeInvite; out: unknown };
   "component.use": { in: UseComponent; out: InteractionStarted };
   "console.get": { in: Record<string, never>; out: Console };
   "dm.addMembers": { in: AddDirectMembers; out: DirectGroup };
@@ -779,7 +781,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -2599,6 +2601,8 @@ export interface Interaction {
   parentMessageId?: string;
   userActions: Action[];
   botActions: Action[];
+  userLacksFactor?: boolean;
+  botLacksFactor?: boolean;
   command?: UsedCommand;
   message?: Message;
   messageSeq?: number;
@@ -2665,6 +2669,11 @@ export interface InviteOutcome {
   id: string;
   name: string;
   reason?: "already_member" | "banned" | "paused";
+}
+
+export interface InvitePage {
+  invites: Invite[];
+  continuationToken?: string;
 }
 
 export interface InviteUsage {
@@ -2768,6 +2777,14 @@ export interface ListAccounts {
 
 export interface ListAliases {
   communityId: string;
+}
+
+export interface ListAllInvites {
+  communityId: string;
+  search?: string;
+  status?: "usable";
+  limit?: number;
+  continuationToken?: string;
 }
 
 export interface ListAudit {
@@ -3538,6 +3555,7 @@ export interface Newcomer {
   heldUntil: string | null;
   messageCount: number;
   lastMessage: string | null;
+  inviteCode: string | null;
 }
 
 export interface NewcomerReview {
@@ -4348,6 +4366,11 @@ export interface ReviewNewcomers {
   communityId: string;
   minutes?: number;
   offset?: number;
+}
+
+export interface RevokeInvite {
+  communityId: string;
+  inviteId: string;
 }
 
 export interface RevokeSession {

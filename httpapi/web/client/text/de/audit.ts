@@ -78,6 +78,7 @@ export const audit: typeof english = {
     "nickname.set": "Spitzname geändert",
     "placeholder.memberLink": "Übernahmelink erstellt",
     "communityInvite.create": "Einladung erstellt",
+    "communityInvite.revoke": "Einladung gelöscht",
     "communityInvite.delete": "Einladung gelöscht",
     "message.delete": "Nachricht gelöscht",
     "message.remove": "Nachricht gelöscht",

@@ -26,6 +26,7 @@ export const raids: typeof english = {
   review: "Letzte Beitritte",
   period: "Zeitraum",
   lastRaid: "Letzter Raid",
+  invite: (code) => `Einladung ${code}`,
   filter: "Namen und Nachrichten suchen",
   refresh: "Aktualisieren",
   noJoins: "Keine Beitritte gefunden.",

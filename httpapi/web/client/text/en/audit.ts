@@ -76,6 +76,7 @@ export const audit = {
     "nickname.set": "Nickname changed",
     "placeholder.memberLink": "Claim link created",
     "communityInvite.create": "Invite created",
+    "communityInvite.revoke": "Invite deleted",
     "communityInvite.delete": "Invite deleted",
     "message.delete": "Message deleted",
     "message.remove": "Message deleted",

@@ -23,8 +23,12 @@ export const managing = {
   days: (n: number) => (n === 0 ? "Never" : n === 1 ? "1 day" : `${n} days`),
   validUntil: (at: string) => `Expires ${at}`,
   validAlways: "Never expires",
-  allInvites: "All your invites",
+  allInvites: "All invites",
   invitesLead: "Invite links you've created. Deleted links stop working immediately.",
+  allInvitesLead: "Everyone's invite links to this community. Deleted links stop working immediately.",
+  findInvite: "Search by code or creator",
+  noInviteFound: "No invites found.",
+  inviteCreator: (name: string) => `Created by ${name}`,
   accountsOnly: "This link only works for people who already have an account on this server.",
   noInvites: "No invites yet.",
   uses: (n: number, most: number | null) =>

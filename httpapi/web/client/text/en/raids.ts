@@ -20,6 +20,7 @@ export const raids = {
   review: "Recent joins",
   period: "Joined within",
   lastRaid: "Last raid",
+  invite: (code: string) => `Invite ${code}`,
   filter: "Search names and messages",
   refresh: "Refresh",
   noJoins: "No recent joins found.",
