@@ -42,7 +42,7 @@ var (
 		UPDATE file f SET deleted_at = coalesce(f.deleted_at, $2), user_id = NULL
 		WHERE f.user_id = $1 OR (f.uploaded_by = $1 AND ` + fileNotShown + `)`)
 
-	// deleteUserRow fires a trigger that reserves the username in deleted_account.
+	// deleteUserRow fires triggers that reserve the username in deleted_account, and remove mentions from the copies in reports.
 	deleteUserRow = query(`DELETE FROM app_user WHERE id = $1`)
 
 	selectUsernameReserved = query(`

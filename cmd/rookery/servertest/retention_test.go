@@ -18,6 +18,9 @@ func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
 	var id int64
 	err := db.QueryRow(within(t), `INSERT INTO river.river_job (kind, args, max_attempts, state, queue, priority, scheduled_at)
 		VALUES ($1, jsonb_build_object('due', now()), 10, 'available', 'default', 1, now()) RETURNING id`, kind).Scan(&id)
+	if err == nil { // otherwise the job waits for the next poll
+		_, err = db.Exec(within(t), `SELECT pg_notify('river.river_insert', '{"queue":"default"}')`)
+	}
 	if err != nil {
 		t.Fatal(err)
 	}

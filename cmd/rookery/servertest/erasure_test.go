@@ -1,0 +1,83 @@
+package servertest
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+)
+
+// tablesWith lists the tables that have a word in any text or JSON.
+func (s *stage) tablesWith(t *testing.T, word string) []string {
+	t.Helper()
+	rows, _ := s.db.Query(within(t), `SELECT tablename FROM pg_tables WHERE CASE WHEN schemaname IN ('public', 'river') THEN
+		query_to_xml(format('SELECT 1 FROM %I.%I x WHERE x::text ~* %L LIMIT 1', schemaname, tablename, $1::text), false, true, '')::text <> '' END`, word)
+	tables, err := pgx.CollectRows(rows, pgx.RowTo[string])
+	if err != nil {
+		t.Fatal(err)
+	}
+	return tables
+}
+
+// TestErasedWordsStayNowhere spreads the words of a user ("zorble") and of a community ("quaffle"), deletes both, and
+// searches all tables. A feature that copies text belongs here.
+func TestErasedWordsStayNowhere(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	n := startCluster(t, database, 1)[0]
+	stage := newStage(t, database, n, n)
+	it := newInteractionTestIn(t, stage.newCommunity(t, personaOf('A')))
+	it.bot = dialNative(t, n, it.tokens["dice"])
+	it.bot.awaitEvent("ready")
+	it.vars["roll"] = it.must("dice", "command.set", nativeCommands).Get("0.id").Str
+	it.start("command.use", useRoll)
+	stage.exec(t, `UPDATE app_user SET username = 'zorble' WHERE id = $1`, it.id("witness"))
+	const (
+		mention = `"spans":[{"type":"PLAINTEXT","text":"scam "},{"type":"USER_MENTION","text":"@zorble","userId":"$witness"},
+			{"type":"PLAINTEXT","text":" "},{"type":"USER_MENTION","text":"@(R&D) \"Zorble\"","userId":"$witness"}]`
+		inGeneral   = `{"channelId":"$general","attachments":[],`
+		inCommunity = `{"communityId":"$community",`
+	)
+	for _, step := range []struct{ caller, operation, request, idName string }{
+		{"me", "community.update", `{"id":"$community","description":"quaffle"}`, ""},
+		{"me", "joining.update", inCommunity + `"rules":"quaffle"}`, ""},
+		{"me", "automod.create", inCommunity + `"rule":{"name":"quaffle","kind":"WORDS","enabled":true,"words":["scam"],"alert":true}}`, ""},
+		{"witness", "profile.update", `{"displayName":"Zorble Z","bio":"zorble"}`, ""},
+		{"me", "nickname.set", inCommunity + `"userId":"$witness","nickname":"(R&D) \"Zorble\""}`, ""},
+		{"witness", "message.send", inGeneral + `"spans":[{"type":"PLAINTEXT","text":"zorble scam"}]}`, "own"},
+		{"witness", "thread.update", `{"parentMessageId":"$own","name":"zorble"}`, ""},
+		{"me", "thread.update", `{"parentMessageId":"$own","name":"Tides"}`, ""},
+		{"me", "message.forward", `{"channelId":"$second","messageId":"$own"}`, ""},
+		{"target", "message.send", inGeneral + mention + `}`, "mention"},
+		{"target", "message.forward", `{"channelId":"$second","messageId":"$mention"}`, ""},
+		{"witness", "report.message", `{"messageId":"$mention","category":"spam"}`, ""},
+		{"dice", "interaction.answer", `{"id":"$interaction","type":"MESSAGE","private":true,"content":{` + mention + `}}`, ""},
+	} {
+		it.vars[step.idName] = it.must(step.caller, step.operation, step.request).Get("id").Str
+	}
+	const queue = inCommunity + `"userId":"$target"}`
+	await(t, "the alerts are stored", func() bool { return it.must("me", "report.list", queue).Get("reports.#").Int() == 3 })
+	if tables := stage.tablesWith(t, "zorble"); !slices.Contains(tables, "report") || !slices.Contains(tables, "private_answer") {
+		t.Fatalf("before the erasure, the search finds only %v", tables)
+	}
+
+	it.must("witness", "account.erase", `{"currentPassword":"`+load.Password+`"}`)
+	stage.exec(t, `UPDATE app_user SET erasing_at = erasing_at - interval '1 minute' WHERE id = $1`, it.id("witness"))
+	runJob(t, stage.db, "account.erase")
+	await(t, "the account is deleted", func() bool { return !slices.Contains(stage.tablesWith(t, "zorble"), "app_user") })
+	runJob(t, stage.db, "forward.clear")
+	if tables := stage.tablesWith(t, "zorble"); len(tables) > 0 {
+		t.Errorf("the user's words stay in %v", tables)
+	}
+	it.expect(it.must("me", "report.list", queue), `reports.#(kind=="automod").evidence.0.text`, "scam @Deleted user @Deleted user",
+		`reports.#(kind=="message").evidence.0.spans.1.text`, "@Deleted user")
+
+	it.must("me", "community.delete", `{"id":"$community"}`)
+	runJob(t, stage.db, "community.purge")
+	if tables := stage.tablesWith(t, "quaffle"); len(tables) > 0 {
+		t.Errorf("the community's words stay in %v", tables)
+	}
+}
