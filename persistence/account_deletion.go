@@ -78,6 +78,7 @@ var detachStatements = []string{
 	deleteRows("thread_subscriber", "user_id"),
 	deleteRows("post_read", "user_id"),
 	removeThreadCreator,
+	removeThreadNamer,
 	deleteRows("read_receipt", "user_id"),
 	deleteRows("notification", "user_id"), // not withdrawn, because the user has no device to inform any more
 	withdrawBatch(`SELECT id FROM notification WHERE author_id = $1 LIMIT $2 FOR UPDATE SKIP LOCKED`), // caused by the user

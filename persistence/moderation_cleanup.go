@@ -21,6 +21,18 @@ var (
 			AND m.sent_at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = m.author_id), 'infinity')
 		ORDER BY m.sent_at DESC LIMIT $4`)
 
+	// selectAdditionsOfBanned is selectMessagesOfBanned for thread names and reactions.
+	selectAdditionsOfBanned = query(`
+		SELECT a.channel_id, a.id, a.user_id, a.emoji FROM (
+			SELECT m.channel_id, m.id, ` + threadNamer + ` AS user_id, '' AS emoji,
+				coalesce((m.extra -> 'thread' ->> 'namedAt')::timestamptz, m.sent_at) AS at
+			FROM message m WHERE ` + isNamedBy(`ANY ($2)`) + `
+			UNION ALL SELECT m.channel_id, m.id, r.user_id, r.emoji, r.created_at
+			FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = ANY ($2)
+		) AS a JOIN channel c ON c.id = a.channel_id AND c.community_id = $1 AND c.deleted_at IS NULL
+		WHERE a.at >= $3 AND a.at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = a.user_id), 'infinity')
+		LIMIT $4`)
+
 	// finishBanCleanup changes nothing if the user was banned again in the meantime.
 	finishBanCleanup = query(`
 		UPDATE community_ban SET delete_messages_since = NULL WHERE community_id = $1 AND user_id = ANY ($2) AND created_at = $3`)
@@ -44,6 +56,12 @@ func (db *DB) BanCleanups(ctx context.Context, limit int) ([]BanCleanup, error) 
 // MessagesOfBanned lists at most limit messages and thread replies that a cleanup has yet to delete, the newest first.
 func (db *DB) MessagesOfBanned(ctx context.Context, c BanCleanup, limit int) ([]PlacedMessage, error) {
 	return listByIndex(ctx, db, "list messages of a banned user", scanStruct[PlacedMessage], selectMessagesOfBanned,
+		c.Community, c.Users, c.Since, limit)
+}
+
+// AdditionsOfBanned lists at most limit thread names and reactions that a cleanup has yet to remove.
+func (db *DB) AdditionsOfBanned(ctx context.Context, c BanCleanup, limit int) ([]PlacedAddition, error) {
+	return listByIndex(ctx, db, "list thread names and reactions of a banned user", scanStruct[PlacedAddition], selectAdditionsOfBanned,
 		c.Community, c.Users, c.Since, limit)
 }
 

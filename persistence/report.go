@@ -34,16 +34,21 @@ func (s queueStatements) forQueue(q ReportQueue) string {
 // isEvidence is an SQL condition: the row of the table file must keep its bytes, even if it is marked as deleted.
 const isEvidence = `EXISTS (SELECT FROM report_file kept WHERE kept.file_id = file.id)`
 
+// isOfThreadName is protocol.Report.OfThreadName for the entry r.
+const isOfThreadName = `starts_with(r.subject, '` + threadNameSubject + `')`
+
 var (
 	selectReports = forQueues(func(isInQueue string) string {
 		return `
 		SELECT r.id, r.kind, r.status, r.community_id, CASE WHEN $2::uuid IS NOT NULL THEN r.channel_id END,
-			(SELECT m.id FROM message m WHERE m.id = r.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `),
+			(SELECT m.id FROM message m WHERE m.id = r.message_id AND m.deleted_at IS NULL AND ` + threadVisible + `
+				AND CASE WHEN ` + isOfThreadName + ` THEN ` + hasThreadName + ` AND ` + threadNamer + ` IS NOT DISTINCT FROM r.user_id
+					ELSE m.extra -> 'thread' -> 'emptied' IS NULL OR ` + hasThreadName + ` AND ` + threadNamer + ` = r.user_id END),
 			r.user_id, r.count, r.evidence,
 			to_json(ARRAY (SELECT json_build_object('reporterId', CASE WHEN NOT r.anonymous THEN c.reporter_id END,
 					'category', c.category, 'comment', c.comment, 'createdAt', ` + iso("c.created_at") + `)
 				FROM report_complaint c WHERE c.report_id = r.id ORDER BY c.created_at DESC, c.id DESC LIMIT $7)),
-			r.automod, r.raid, r.created_at, r.updated_at, r.closed_by
+			r.automod, r.raid, r.created_at, r.updated_at, r.closed_by, ` + isOfThreadName + `
 		FROM report r WHERE ` + isInQueue + ` AND ($3 = '' OR r.status = $3) AND ($4::uuid IS NULL OR r.user_id = $4)
 			AND ($5::uuid IS NULL OR r.id < $5) ORDER BY r.id DESC LIMIT $6`
 	})
@@ -70,7 +75,8 @@ var (
 		FROM app_user u WHERE u.id = $1`)
 
 	selectReportedMessage = query(`
-		SELECT m.id, m.channel_id, m.direct_message_group_id FROM report r JOIN message m ON m.id = r.message_id
+		SELECT m.id, m.channel_id, m.direct_message_group_id, ` + isOfThreadName + `, r.user_id
+		FROM report r JOIN message m ON m.id = r.message_id
 		WHERE r.id = $2 AND r.status = 'open' AND ` + seesOnServer("$1"))
 
 	deleteOldReports = query(`
@@ -131,8 +137,15 @@ func (db *DB) CloseReports(ctx context.Context, lease Lease, q ReportQueue, ids 
 	return changes, err
 }
 
+// ReportTarget is the message that an entry is about.
+type ReportTarget struct {
+	PlacedMessage
+	OfThreadName bool
+	Accused      protocol.UserID
+}
+
 // ReportedMessage returns the message of an open entry in the server's queue, for an admin who is about to delete it.
-func (db *DB) ReportedMessage(ctx context.Context, lease Lease, admin protocol.UserID, report protocol.AnyID) (m PlacedMessage, err error) {
+func (db *DB) ReportedMessage(ctx context.Context, lease Lease, admin protocol.UserID, report protocol.AnyID) (m ReportTarget, err error) {
 	err = db.fencedTx(ctx, lease, "find reported message", func(tx pgx.Tx) error {
 		return replaceNoRows(tx.QueryRow(ctx, selectReportedMessage, admin, report).Scan(fieldPointers(&m)...), errNoOpenReport)
 	})

@@ -73,11 +73,18 @@ type NewComplaint struct {
 	Message   protocol.MessageID // zero: it is about the user
 	Accused   protocol.UserID    // zero: a webhook or a deleted account
 	Evidence  protocol.Evidence
+
+	OfThreadName bool // as in protocol.Report
 }
+
+const threadNameSubject = "thread name "
 
 func (c *NewComplaint) kindAndSubject() (kind, subject string) {
 	if c.Message.IsZero() {
 		return protocol.ReportOfUser, "user " + c.Accused.String() + " " + c.Community.String()
+	}
+	if c.OfThreadName {
+		return protocol.ReportOfMessage, threadNameSubject + c.Message.String() + " " + c.Accused.String()
 	}
 	return protocol.ReportOfMessage, "message " + c.Message.String()
 }

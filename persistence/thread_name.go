@@ -1,8 +1,12 @@
 package persistence
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"context"
 
-// ThreadRow stores the changed named thread of a message, and the fallback text with its name.
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// ThreadRow stores the changed or removed named thread of a message, and the fallback text with its name.
 type ThreadRow struct {
 	Message *protocol.Message
 }
@@ -17,7 +21,7 @@ var updateThreads = newStatement(Statement{
 	Args: func(rows []Row) []any {
 		return []any{
 			Column(rows, func(r *ThreadRow) protocol.MessageID { return r.Message.ID }),
-			Column(rows, func(r *ThreadRow) []byte { return r.Message.Extra.AppendJSON(nil) }),
+			Column(rows, func(r *ThreadRow) []byte { return (*MessageRow)(r).ExtraJSON() }),
 			Column(rows, func(r *ThreadRow) *string { return r.Message.SearchText }),
 			Column(rows, func(r *ThreadRow) []byte { return protocol.AppendSpans(nil, r.Message.Spans) }),
 		}
@@ -35,7 +39,7 @@ func (r *ThreadRow) Size() int {
 	return messageSize(r.Message.Spans, r.Message.SearchText) + r.Message.Extra.Size()
 }
 
-// EmptiedRow deletes what belongs to a message whose named thread outlives it: files, reactions, a poll, mentions and
+// EmptiedRow deletes what belongs to a message whose thread outlives it: files, reactions, a poll, mentions and
 // notifications. A ThreadRow must follow, which replaces the text.
 type EmptiedRow struct {
 	ID       protocol.MessageID
@@ -72,23 +76,53 @@ func (*EmptiedRow) Statement() *Statement { return emptyMessages }
 // Key implements Keyed.
 func (r *EmptiedRow) Key() any { return r.ID }
 
-// replaceThreadCreator returns a statement that changes up to $2 threads that the user $1 has named. newThread is an SQL
-// expression in which "old" is the thread as jsonb.
-func replaceThreadCreator(newThread string) string {
+// replaceThreadCreator returns a statement that changes up to $2 threads whose listing has the user $1 in a column.
+// newThread is an SQL expression in which "old" is the thread as jsonb.
+func replaceThreadCreator(column, newThread string) string {
 	return query(`
 		UPDATE message m SET extra = (SELECT jsonb_set(m.extra::jsonb, '{thread}', ` + newThread + `) FROM (SELECT m.extra::jsonb -> 'thread') AS t (old))::json
 		WHERE id = ANY (ARRAY (
-			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM thread_listing WHERE creator_id = $1 LIMIT $2))
+			SELECT id FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM thread_listing WHERE ` + column + ` = $1 LIMIT $2))
 			FOR NO KEY UPDATE SKIP LOCKED))`)
 }
 
+// hasThreadName and threadNamer are SQL expressions about the message m. The second is protocol.Message.ThreadNamer.
+const (
+	hasThreadName = `m.extra -> 'thread' ->> 'name' <> ''`
+	threadNamer   = `CASE WHEN m.extra -> 'thread' -> 'namedAt' IS NOT NULL THEN (m.extra -> 'thread' ->> 'namedBy')::uuid
+		ELSE coalesce((m.extra -> 'thread' ->> 'creatorId')::uuid, m.author_id) END`
+)
+
+// isNamedBy returns an SQL condition: a user wrote the name of the thread below the message m. It leaves out titles that
+// were sent with their message. user can be "ANY (...)".
+func isNamedBy(user string) string {
+	return `m.id = ANY (ARRAY (SELECT message_id FROM thread_listing WHERE namer_id = ` + user + ` OR creator_id = ` + user + `))
+		AND ` + hasThreadName + ` AND ` + threadNamer + ` = ` + user
+}
+
 var (
-	removeThreadCreator = replaceThreadCreator(`old - 'creatorId'`)
-	moveThreadCreator   = replaceThreadCreator(`old || jsonb_build_object('creatorId', $3::uuid)`)
+	removeThreadCreator = replaceThreadCreator("creator_id", `old - 'creatorId'`)
+	moveThreadCreator   = replaceThreadCreator("creator_id", `old || jsonb_build_object('creatorId', $3::uuid)`)
+	removeThreadNamer   = replaceThreadCreator("namer_id", `old - 'namedBy'`)
+
+	selectThreadNamesToErase = query(`
+		SELECT m.channel_id, m.id, $1::uuid, '' FROM message m JOIN channel c ON c.id = m.channel_id AND c.deleted_at IS NULL
+		WHERE ` + isNamedBy(`$1`) + ` LIMIT $2`)
 
 	// exportThreadNames has the names that the user $1 gave to threads below others' messages. Their own messages have the rest.
 	exportThreadNames = query(withReadable + `
 		SELECT json_build_object('messageId', m.id, 'channelId', m.channel_id, 'name', m.extra -> 'thread' ->> 'name', ` + channelNames + `)
 		FROM message m JOIN readable ON readable.id = m.channel_id
-		WHERE m.id IN (SELECT message_id FROM thread_listing WHERE creator_id = $1) ORDER BY m.id`)
+		WHERE ` + isNamedBy(`$1`) + ` AND m.author_id IS DISTINCT FROM $1 ORDER BY m.id`)
 )
+
+// PlacedAddition is an addition with the channel of its message.
+type PlacedAddition struct {
+	Channel protocol.ChannelID
+	protocol.Addition
+}
+
+// ThreadNamesToErase lists up to limit names that an account has given to threads.
+func (db *DB) ThreadNamesToErase(ctx context.Context, user protocol.UserID, limit int) ([]PlacedAddition, error) {
+	return listByIndex(ctx, db, "list thread names to erase", scanStruct[PlacedAddition], selectThreadNamesToErase, user, limit)
+}

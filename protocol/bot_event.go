@@ -67,6 +67,7 @@ type (
 		Message json.RawMessage `json:"message"` // the Message that the thread belongs to
 		Seq     int64           `json:"seq"`
 		Created bool            `json:"created,omitempty"`
+		Deleted bool            `json:"deleted,omitempty"` // the message stays
 	}
 	// MessagesDeleted is the payload of messagesDeleted. It doesn't list the replies of deleted threads.
 	MessagesDeleted struct {

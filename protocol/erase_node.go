@@ -1,17 +1,31 @@
 package protocol
 
 // EraseMessages asks a conversation to delete messages, because their retention period has ended, because their
-// author erases them, or because of a ban. The answer is *Done when they are deleted in Postgres.
+// author erases them, or for a moderator. Other replies in their threads stay. The answer is *Done when they are deleted in Postgres.
 type EraseMessages struct {
 	Messages []MessageID `json:"m"`           // at most MaxErased
 	Expired  bool        `json:"e"`           // true if retention is the reason; then pinned messages and those with replies stay
-	Removal  *Removal    `json:"r,omitempty"` // set for a ban; then the text stays in Postgres as a record
+	Removal  *Removal    `json:"r,omitempty"` // set for a ban or a removed thread; then the text stays in Postgres as a record
 }
 
 // Removal says which moderator has removed messages, and why.
 type Removal struct {
-	By     UserID  `json:"b"`
-	Reason *string `json:"r"`
+	By       UserID  `json:"b"`
+	Reason   *string `json:"r"`
+	OfThread bool    `json:"t,omitempty"` // they are the replies of a thread whose deletion bots have already received
+}
+
+// An Addition is what a user has added to anyone's message: a reaction, or the name of its thread.
+type Addition struct {
+	Message MessageID `json:"m"`
+	User    UserID    `json:"u"`
+	Emoji   string    `json:"e,omitempty"` // empty: the name
+}
+
+// EraseAdditions is EraseMessages for additions. It spares a name that someone else has replaced. Nodes of revision 1
+// refuse it, so jobs repeat it until the upgrade is done.
+type EraseAdditions struct {
+	Additions []Addition `json:"a"` // at most MaxErased
 }
 
 // MaxErased is the largest number of messages in one EraseMessages.

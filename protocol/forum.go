@@ -17,7 +17,7 @@ const (
 type Forum struct {
 	Guidelines  string     `json:"guidelines"` // formatted like a message
 	Tags        []ForumTag `json:"tags"`
-	TagRequired bool       `json:"tagRequired"` // does not apply to posts from clients that don't know forums
+	TagRequired bool       `json:"tagRequired"` // then only CreatePost can start a post
 	DefaultSort string     `json:"defaultSort" enum:"ACTIVITY,CREATION"`
 }
 

@@ -132,8 +132,13 @@ type EditMessage struct {
 	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
 }
 
-// DeleteMessage deletes a message with its thread, reactions and attachments.
-type DeleteMessage GetMessage
+// DeleteMessage deletes a message with its reactions and attachments. If its replies stay, so does the message, without
+// content: see NamedThread.Emptied.
+type DeleteMessage struct {
+	ID MessageID `path:"id" json:"id" rule:"pathUUID"`
+	// Without KeepReplies, the replies of a thread without a name are deleted too, as in Semaphore Chat.
+	KeepReplies bool `json:"keepReplies" rule:"optional,bool"`
+}
 
 // AddReaction adds an emoji to a message.
 type AddReaction struct {

@@ -2,8 +2,9 @@ package protocol
 
 // RemoveMessage deletes a message of another user and records that in the moderation log.
 type RemoveMessage struct {
-	MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
-	Reason    *string   `json:"reason" rule:"optional,string"`
+	MessageID   MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
+	Reason      *string   `json:"reason" rule:"optional,string"`
+	KeepReplies bool      `json:"keepReplies" rule:"optional,bool"` // otherwise the whole thread is deleted
 }
 
 // MessageDeleteByModerator works even on messages of users with a higher role.
@@ -14,7 +15,7 @@ var MessageDeleteByModerator = Define[RemoveMessage, Moderated](Operation{
 })
 
 // RemoveMessages is RemoveMessage for up to 100 messages and thread replies of one channel, with one entry in the
-// moderation log. It skips those that do not exist there, and fails if none does.
+// moderation log. It skips those that do not exist there, and fails if none does. Other replies stay.
 type RemoveMessages struct {
 	ChannelID  ChannelID   `path:"channelId" json:"channelId" rule:"pathUUID"`
 	MessageIDs []MessageID `json:"messageIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`

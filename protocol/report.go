@@ -56,6 +56,9 @@ type Report struct {
 	CreatedAt   Instant       `json:"createdAt"`
 	UpdatedAt   Instant       `json:"updatedAt"`
 	ClosedBy    *UserID       `json:"closedBy"`
+
+	// OfThreadName means that the entry is about the name of the thread below the message. MessageID is null once that name is gone.
+	OfThreadName bool `json:"ofThreadName,omitempty"`
 }
 
 // Complaint is what one user says about a message or user.
@@ -110,6 +113,8 @@ type (
 		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
 		Category  string    `json:"category" rule:"enum=spam;harassment;inappropriate;impersonation;other"`
 		Comment   string    `json:"comment" rule:"optional,trim,atMost=1000,string"`
+
+		ThreadName bool `json:"threadName" rule:"optional,bool"` // reports the name of its thread instead, and whoever wrote that
 	}
 	// ReportUser reports a user to one of the caller's communities. Without a community, or if the user was never a
 	// member there, the report goes to the server's admins.
@@ -144,11 +149,19 @@ type (
 		ReportIDs []AnyID `json:"reportIds" rule:"arrayMax=100,arrayMin=1,eachUUID,array"`
 		Status    string  `json:"status" rule:"enum=resolved;dismissed"`
 	}
-	// DeleteReportedMessage deletes the message of an open entry in the server's queue.
+	// DeleteReportedMessage deletes the message or the thread name of an open entry in the server's queue.
 	DeleteReportedMessage struct {
 		ReportID AnyID `path:"reportId" json:"reportId" rule:"pathUUID"`
 	}
 )
+
+// NeededRevision implements RevisionDependent. An older node would delete the message in place of the name.
+func (r *ReportMessage) NeededRevision() Revision {
+	if r.ThreadName {
+		return 2
+	}
+	return 0
+}
 
 // Operations on reports.
 var (

@@ -1,5 +1,7 @@
 package protocol
 
+import "cmp"
+
 // Limits of a named thread.
 const (
 	MaxThreadName = 100 // characters
@@ -8,14 +10,18 @@ const (
 
 // NamedThread is the name and the state of the thread below a message in a channel. In a forum it makes the message a post.
 type NamedThread struct {
-	Name   string  `json:"name"`             // empty if it went with the first message or with its creator's messages
+	Name   string  `json:"name"`             // empty if it was removed, or if the thread only has a state
 	TagIDs []AnyID `json:"tagIds,omitempty"` // clients ignore those that the forum no longer has
 	Locked bool    `json:"locked,omitempty"` // only members with MANAGE_THREADS can reply or change the thread
 	Solved bool    `json:"solved,omitempty"`
 
-	CreatorID *UserID `json:"creatorId,omitempty"` // who named the thread, if that was not the message's author
+	CreatorID *UserID `json:"creatorId,omitempty"` // who gave the thread its first name, if that was not the message's author
 	Emptied   bool    `json:"emptied,omitempty"`   // the message was deleted, and stays without content for the sake of its replies
 	Automatic bool    `json:"automatic,omitempty"` // no one chose the name: it follows the text of the message
+
+	// Who wrote the current name, and when. Without NamedAt it was the creator, or else the message's author.
+	NamedBy *UserID  `json:"namedBy,omitempty"`
+	NamedAt *Instant `json:"namedAt,omitempty"`
 }
 
 // Thread returns the named thread below the message, or nil.
@@ -24,6 +30,20 @@ func (m *Message) Thread() *NamedThread {
 		return nil
 	}
 	return m.Extra.Thread
+}
+
+// ThreadNamer returns who wrote the name of the thread below the message. It is zero for a webhook or a deleted account.
+func (m *Message) ThreadNamer() UserID {
+	thread := ValueOr(m.Thread(), NamedThread{})
+	if thread.NamedAt != nil {
+		return ValueOr(thread.NamedBy, UserID{})
+	}
+	return ValueOr(cmp.Or(thread.CreatorID, m.AuthorID), UserID{})
+}
+
+// HasForeignThreadName reports whether someone other than the message's author wrote the name of its thread.
+func (m *Message) HasForeignThreadName() bool {
+	return m.Thread() != nil && m.ThreadNamer() != ValueOr(m.AuthorID, UserID{})
 }
 
 // UpdateThread names the thread below a message in a channel, or changes a named thread. Absent fields keep their value.
@@ -37,8 +57,14 @@ type UpdateThread struct {
 	Solved          *bool     `json:"solved" rule:"optional,bool"`
 }
 
-// RemoveThread removes a named thread with its first message and all replies, as RemoveMessage does. DeleteMessage
-// only empties the first message of a named thread that has replies.
+// RemoveThreadName removes the name of a thread or the title of a post. Those who can change the thread can do that, and
+// members with DELETE_ANY_MESSAGE.
+type RemoveThreadName struct {
+	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
+}
+
+// RemoveThread removes the name and all replies of a thread. Its first message stays, except in a forum. The last replies
+// of a long thread disappear after the request has ended.
 type RemoveThread struct {
 	ParentMessageID MessageID `path:"parentMessageId" json:"parentMessageId" rule:"pathUUID"`
 	Reason          *string   `json:"reason" rule:"optional,max=500,string"`
@@ -54,6 +80,11 @@ var (
 	ThreadRemove = Define[RemoveThread, Moderated](Operation{
 		Name: "thread.remove", Method: "DELETE", Path: "/api/threads/{parentMessageId}",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionManageThreads,
-		Audit: Logged(),
+		Audit: Logged(), Revision: 2,
+	})
+	ThreadRemoveName = Define[RemoveThreadName, Message](Operation{
+		Name: "thread.removeName", Method: "DELETE", Path: "/api/threads/{parentMessageId}/name",
+		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReadMessage,
+		Audit: Logged(), Revision: 2,
 	})
 )

@@ -59,6 +59,7 @@ var wireTypes = typesOf(map[string]any{
 	"endLogins":           EndSessions{},
 	"endVoice":            EndVoice{},
 	"enterVoice":          PrepareVoiceRoom{},
+	"eraseAdditions":      EraseAdditions{},
 	"eraseMessages":       EraseMessages{},
 	"eventPublished":      EventPublished{},
 	"expirePoll":          ExpirePoll{},

@@ -158,7 +158,7 @@ func (s *State) startReplay(t turn.Turn, req protocol.StartReplay) (turn.Outcome
 // checkClipTarget replies with an error if a user may not post a clip in this channel now.
 func (s *State) checkClipTarget(t turn.Turn, m *protocol.CheckClipTarget) (turn.Outcome, error) {
 	return s.runAsPoster(t, protocol.Caller{UserID: m.User, Owner: m.Owner}, func(t turn.Turn) (turn.Outcome, error) {
-		return turn.Outcome{}, cmp.Or(s.conversation.CheckSend(t), s.CheckAttach(t.Caller))
+		return turn.Outcome{}, cmp.Or(s.conversation.CheckSend(t), s.CheckAttach(t.Caller), s.conversation.CheckUntagged(t.Caller))
 	})
 }
 

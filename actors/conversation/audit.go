@@ -32,12 +32,15 @@ func ownsThread(user protocol.UserID, first *protocol.Message) bool {
 // auditThread records the change of the thread below first, unless the caller could have made it without a privilege.
 func (s *State) auditThread(t turn.Turn, first *protocol.Message, req protocol.UpdateThread, after protocol.NamedThread) {
 	before := protocol.ValueOr(first.Thread(), protocol.NamedThread{})
-	_, errAsMember := rules.ChangeThread(first, req, s.rules.Forum(), t.Caller.UserID, protocol.ActionSet{})
+	_, errAsMember := rules.ChangeThread(first, req, s.rules.Forum(), t.Caller.UserID, protocol.ActionSet{}, t.Now)
 	if errAsMember == nil || reflect.DeepEqual(before, after) {
 		t.Audit.Skip()
 		return
 	}
 	auditAuthor(t, first.AuthorID)
+	if before.Name != after.Name {
+		t.Audit.SetUser(first.ThreadNamer()) // the entry loses the old name with that account
+	}
 	t.Audit.Add("threadName", chosenName(before), chosenName(after))
 	t.Audit.Add("locked", before.Locked, after.Locked)
 	t.Audit.Add("solved", before.Solved, after.Solved)

@@ -33,7 +33,7 @@ func (s *State) screen(t turn.Turn, message protocol.MessageID, content *automod
 	return actions, refusal
 }
 
-// screenLabel is screen for a text that the caller adds to anyone's message.
+// screenLabel is screen for a reaction.
 func (s *State) screenLabel(t turn.Turn, label string) ([]turn.Message, error) {
 	return s.screen(t, protocol.MessageID{}, &automod.Content{Label: label})
 }
@@ -46,10 +46,26 @@ func (s *State) screenEdit(t turn.Turn, old, edited *protocol.Message, req *prot
 	if req.Spans != nil {
 		content.Spans = rules.OwnSpans(edited)
 	}
-	if req.Rich != nil {
-		content.Extra = edited.Extra
+	if req.Rich != nil && edited.Extra != nil {
+		content.Extra = new(*edited.Extra)
+		content.Extra.Thread = nil
 	}
+	addNewName(&content, old, edited)
 	return s.screen(t, old.ID, &content)
+}
+
+// screenName is screen for a change of the thread below anyone's message.
+func (s *State) screenName(t turn.Turn, old, changed *protocol.Message) ([]turn.Message, error) {
+	var content automod.Content
+	addNewName(&content, old, changed)
+	return s.screen(t, protocol.MessageID{}, &content)
+}
+
+func addNewName(content *automod.Content, old, changed *protocol.Message) {
+	if threadName(changed) != threadName(old) {
+		content.Extra = new(protocol.ValueOr(content.Extra, protocol.MessageExtra{}))
+		content.Extra.Thread = changed.Thread()
+	}
 }
 
 func (s *State) toCommunity(msg any) turn.Message {

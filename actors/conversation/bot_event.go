@@ -23,7 +23,7 @@ func (s *State) messageChangedEvents(e *entry, pinChanged bool) []protocol.Event
 
 func (s *State) threadChangedEvents(parent *entry, created bool) []protocol.Event {
 	return toBots(s, protocol.EventThreadChanged, func() protocol.ThreadChanged {
-		return protocol.ThreadChanged{Message: parent.encoded(), Seq: parent.msg.Seq, Created: created}
+		return protocol.ThreadChanged{Message: parent.encoded(), Seq: parent.msg.Seq, Created: created, Deleted: !parent.msg.Ref().HasThread}
 	})
 }
 

@@ -116,7 +116,7 @@ func TestEventsForBots(t *testing.T) {
 			{"a deletion", func() { conv.mustDelete(by(ada), poll) }, []string{"deleted 4 thread:false"}},
 			{"several deletions", func() {
 				must(do(conv, (*State).deleteMany, by(ada), protocol.RemoveMessages{ChannelID: conv.channel, MessageIDs: []protocol.MessageID{second, third}}))
-			}, []string{"deleted 2 thread:true 3 thread:false"}},
+			}, []string{"deleted 2 thread:false", "thread 2 created:false", "deleted 3 thread:false"}},
 		} {
 			step.do()
 			if !hasBots {

@@ -116,6 +116,8 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.PinList, stateOf, (*State).listPins)
 	onOperation(k, protocol.ThreadsInChannel, stateOf, (*State).listThreads)
 	onOperation(k, protocol.ThreadUpdate, stateOf, (*State).updateThread, turn.WritesRows)
+	onOperation(k, protocol.ThreadRemoveName, stateOf, (*State).removeThreadName, turn.WritesRows)
+	onMessage(k, stateOf, (*State).eraseAdditions, turn.WritesRows)
 	onOperation(k, protocol.ThreadRemove, stateOf, (*State).removeThread, turn.WritesRows)
 	onOperation(k, protocol.ThreadFollowers, stateOf, (*State).listFollowers)
 	onOperation(k, protocol.ThreadAddFollower, stateOf, (*State).addFollower)

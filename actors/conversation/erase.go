@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -39,7 +38,7 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
-			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || req.Removal == nil {
+			if loaded, err = s.storage.messages(ctx, req.Messages); err != nil || req.Expired {
 				return err
 			}
 			return s.storage.addParents(ctx, loaded)
@@ -48,7 +47,7 @@ func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Ou
 	}), nil
 }
 
-// erase deletes messages, with their replies, from memory and Postgres. loaded lacks the messages that clients no longer
+// erase deletes messages, or empties those that have replies. loaded lacks the messages that clients no longer
 // see, such as those that a moderator has hidden. Their rows are deleted without events. When erase deletes a thread
 // reply, clients receive the new reply count only if the parent is in memory or in loaded.
 func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMessages) turn.Outcome {
@@ -57,25 +56,24 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 		OnRefused: stopActivation,
 	}
 	var notices, deletions []persistence.Row
-	var published []*protocol.Message
+	var deleted, published []*protocol.Message
 	intervalWasRunning := s.erasures.published > 0
 	removedAt := permanently
 	if req.Removal != nil {
 		removedAt = t.Now
 	}
-	for _, id := range req.Messages {
+	for _, id := range loaded.repliesFirst(req.Messages) {
 		wasInMemory := s.byID[id] != nil
 		if e := s.findWithParent(id, loaded); e != nil { // nil if the message is already hidden or deleted
 			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
 				continue // pinned messages and messages with replies do not expire
 			}
-			if req.Removal == nil && rules.OutlivesFirstMessage(e.msg) {
-				emptied := s.emptyFirstMessage(t, e, true /* erased */)
-				out.Rows, out.Events = append(out.Rows, emptied.Rows...), append(out.Events, emptied.Events...)
-				loaded[id] = &persistence.MessageWithReactions{Message: *e.msg} // see removeLoaded
+			if e.msg.ReplyCount > 0 {
+				s.emptyLoaded(t, &out, e, loaded, true /* erased */)
 				continue
 			}
 			s.removeLoaded(e, loaded, removedAt)
+			deleted = append(deleted, e.msg)
 			if wasInMemory || s.erasures.published < maxErasureEvents {
 				s.erasures.published++
 				out.Events, published = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(published, e.msg)
@@ -91,10 +89,13 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 		}
 		notices, deletions = append(notices, &persistence.DeleteNoticesRow{Message: id}), append(deletions, deletion)
 	}
-	out.Events = append(out.Events, s.messagesDeletedEvents(published...)...)
+	if req.Removal == nil || !req.Removal.OfThread {
+		out.Events = append(out.Events, s.messagesDeletedEvents(published...)...)
+	}
 	out.Rows = slices.Concat(out.Rows, notices, deletions) // rows of one kind in a row share a statement
 	out.Rows = append(out.Rows, s.keepSeqRow(t))           // if the newest message was deleted, its seq must not be reused
 	s.storage.pageCache.Clear()                            // any cached page may show a reply count that has changed
+	s.removeEmptyThreads(t, &out, loaded, deleted...)
 	if !intervalWasRunning && s.erasures.published > 0 {
 		out.Timers = []turn.Timer{{After: erasureInterval, Msg: &erasureTimer{}}}
 	}

@@ -51,7 +51,7 @@ func TestExpiredMessages(t *testing.T) {
 	conv.events = nil
 
 	conv.expire(plain, pinned, parent, first, newest)
-	want := []string{"deleteMessage", "deleteMessage", "deleteThreadReply", "threadReplyCountUpdated", "deleteMessage"}
+	want := []string{"deleteMessage", "deleteThreadReply", "threadReplyCountUpdated", "deleteMessage", "deleteMessage"}
 	if got := eventNames(conv.events); !slices.Equal(got, want) {
 		t.Errorf("events = %v, want %v", got, want)
 	}
@@ -73,15 +73,15 @@ func TestExpiredMessages(t *testing.T) {
 	}
 }
 
-// An author who erases his messages also erases pinned messages and the replies to his messages.
+// Nothing stays of a thread in which only the erased author has written.
 func TestErasedMessages(t *testing.T) {
 	t.Parallel()
 	env := newEnvironment(t)
 	conv := env.newGroup(t)
 	parent := conv.send(env.users[0], "parent")
-	conv.reply(env.users[1], parent.ID, "reply")
+	reply := conv.reply(env.users[0], parent.ID, "reply")
 	other := conv.send(env.users[1], "other")
-	conv.erase(parent)
+	conv.erase(parent, reply)
 	if n := conv.countWithReplies(parent.ID); n != 0 {
 		t.Errorf("%d rows of the thread are left", n)
 	}

@@ -143,11 +143,11 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
 		auditUnlessOwn(t, e.msg.AuthorID)
-		if rules.OutlivesFirstMessage(e.msg) {
+		if e.msg.ReplyCount > 0 && (req.KeepReplies || e.msg.Thread() != nil) {
 			return s.emptyFirstMessage(t, e, false /* not erased */), nil
 		}
 		s.removeWithReplies(e, permanently)
-		return turn.Outcome{
+		out := turn.Outcome{
 			Reply: &protocol.None{},
 			Rows: []persistence.Row{
 				&persistence.DeleteNoticesRow{Message: req.ID}, &persistence.DeleteMessageRow{ID: req.ID, At: t.Now}, s.keepSeqRow(t),
@@ -155,7 +155,9 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			OnStored:  s.storage.wakeNotice, // package notice withdraws the notifications about the message
 			Events:    s.deletionEvents(t, e.msg),
 			OnRefused: stopActivation,
-		}, nil
+		}
+		s.removeEmptyThreads(t, &out, nil /* loaded */, e.msg)
+		return out, nil
 	})
 }
 

@@ -10,6 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const messageRemoved = "Message deleted successfully"
+
 var errRemoved = protocol.Conflict(protocol.ReasonMessageDeleted, "Message is already deleted")
 
 // moderationOutcome returns the outcome of a moderator's change to the message id. text is the confirmation in the reply.
@@ -27,30 +29,43 @@ func (s *State) moderationRow(t turn.Turn, id protocol.MessageID, action string,
 	}
 }
 
-// deleteByModerator deletes a message and its replies. Unlike deleteMessage, it leaves the text in Postgres as a record.
+// deleteByModerator deletes a message. Unlike deleteMessage, it leaves the text in Postgres as a record, unless replies stay.
 func (s *State) deleteByModerator(t turn.Turn, req protocol.RemoveMessage) (turn.Outcome, error) {
 	return s.withMessageAndParent(t, req.MessageID, protocol.MessageDeleteByModerator.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if e == nil {
 			return s.replyNotFound(req.MessageID)
 		}
-		return s.removeAsModerator(t, e, req.Reason), nil
+		if !req.KeepReplies || e.msg.ReplyCount == 0 {
+			return s.removeAsModerator(t, e, req.Reason), nil
+		}
+		if isEmptied(e.msg) {
+			return turn.Outcome{}, errRemoved
+		}
+		out := s.emptyFirstMessage(t, e, false /* not erased */)
+		out.Reply, out.Rows = &protocol.Moderated{Success: true, Message: messageRemoved}, append(out.Rows, s.logRemoval(t, e.msg, req.Reason))
+		return out, nil
 	})
 }
 
-func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Outcome {
-	auditAuthor(t, e.msg.AuthorID)
-	s.removeWithReplies(e, t.Now) // HideMessageRow hides the replies too
-	metadata := encode(struct {
+// logRemoval completes the audit entry, and returns the entry of the moderation log.
+func (s *State) logRemoval(t turn.Turn, m *protocol.Message, reason *string) persistence.Row {
+	auditAuthor(t, m.AuthorID)
+	return s.moderationRow(t, m.ID, protocol.LogDeleteMessage, reason, encode(struct {
 		AuthorID *protocol.UserID `json:"authorId"`
-	}{e.msg.AuthorID})
+	}{m.AuthorID}))
+}
+
+func (s *State) removeAsModerator(t turn.Turn, e *entry, reason *string) turn.Outcome {
+	s.removeWithReplies(e, t.Now) // HideMessageRow hides the replies too
 	rows := []persistence.Row{
 		&persistence.DeleteNoticesRow{Message: e.msg.ID},
 		&persistence.HideMessageRow{ID: e.msg.ID, At: t.Now, By: t.Caller.UserID, Reason: rules.TruncateReason(reason)},
-		s.moderationRow(t, e.msg.ID, protocol.LogDeleteMessage, reason, metadata),
+		s.logRemoval(t, e.msg, reason),
 	}
-	out := s.moderationOutcome(e.msg.ID, "Message deleted successfully", rows, s.deletionEvents(t, e.msg))
+	out := s.moderationOutcome(e.msg.ID, messageRemoved, rows, s.deletionEvents(t, e.msg))
 	out.OnStored = s.storage.wakeNotice // wakes package notice, which withdraws the notifications about the message
 	out.OnRefused = stopActivation
+	s.removeEmptyThreads(t, &out, nil /* loaded */, e.msg)
 	return out
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// deleteMany is deleteByModerator for several messages. Clients get the same events as for single deletions.
+// deleteMany is deleteByModerator for several messages, whose other replies stay. Clients get the same events as for single deletions.
 func (s *State) deleteMany(t turn.Turn, req protocol.RemoveMessages) (turn.Outcome, error) {
 	var loaded storedMessages
 	return s.loadThenRun(loadJob{
@@ -35,22 +35,26 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 	var deleted []*protocol.Message
 	var details protocol.LogDetails
 	reason := rules.TruncateReason(req.Reason)
-	for _, id := range req.MessageIDs {
+	for _, id := range loaded.repliesFirst(req.MessageIDs) {
 		e := s.findWithParent(id, loaded)
-		if e == nil {
+		switch {
+		case e == nil || e.msg.ReplyCount > 0 && isEmptied(e.msg):
 			continue
+		case e.msg.ReplyCount > 0:
+			s.emptyLoaded(t, &out, e, loaded, false /* not erased */)
+		default:
+			s.removeLoaded(e, loaded, t.Now)
+			out.Events, deleted = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(deleted, e.msg)
+			out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id})
+			hidden = append(hidden, &persistence.HideMessageRow{ID: id, At: t.Now, By: t.Caller.UserID, Reason: reason})
 		}
-		s.removeLoaded(e, loaded, t.Now)
-		out.Events, deleted = append(out.Events, s.deletionEventsForAll(t, e.msg)...), append(deleted, e.msg)
-		out.Rows = append(out.Rows, &persistence.DeleteNoticesRow{Message: id})
-		hidden = append(hidden, &persistence.HideMessageRow{ID: id, At: t.Now, By: t.Caller.UserID, Reason: reason})
 		if details.MessageCount++; details.MessageCount == 1 {
 			details.AuthorID = e.msg.AuthorID
 		} else if details.AuthorID != nil && (e.msg.AuthorID == nil || *e.msg.AuthorID != *details.AuthorID) {
 			details.AuthorID = nil
 		}
 	}
-	if len(hidden) == 0 {
+	if details.MessageCount == 0 {
 		return turn.Outcome{}, errNoMessage
 	}
 	auditAuthor(t, details.AuthorID)
@@ -58,7 +62,21 @@ func (s *State) deleteLoaded(t turn.Turn, req protocol.RemoveMessages, loaded st
 	out.Events = append(out.Events, s.messagesDeletedEvents(deleted...)...)
 	out.Rows = append(out.Rows, hidden...) // after all notices, so that each kind of row takes one statement
 	out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
+	s.removeEmptyThreads(t, &out, loaded, deleted...)
 	return out, nil
+}
+
+// repliesFirst orders messages for deletion, so that one whose replies are all among them needn't be emptied.
+func (loaded storedMessages) repliesFirst(ids []protocol.MessageID) []protocol.MessageID {
+	var replies, others []protocol.MessageID
+	for _, id := range ids {
+		if m := loaded[id]; m != nil && m.ParentMessageID != nil {
+			replies = append(replies, id)
+		} else {
+			others = append(others, id)
+		}
+	}
+	return append(replies, others...)
 }
 
 // addParents adds the parents of the thread replies among the loaded messages.

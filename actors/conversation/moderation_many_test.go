@@ -38,12 +38,14 @@ func TestDeleteMany(t *testing.T) {
 	if _, err := do(conv, (*State).deleteMany, by(moderator), protocol.RemoveMessages{MessageIDs: ids}); err != nil {
 		t.Fatal(err)
 	}
-	want := []string{"messageUnpinned", "deleteMessage", "deleteMessage", "deleteThreadReply", "threadReplyCountUpdated"}
+	want := []string{
+		"deleteMessage", "deleteThreadReply", "threadReplyCountUpdated", "deleteMessage", "deleteThreadReply", "threadReplyCountUpdated", "deleteMessage",
+	}
 	if got := eventNames(conv.events); !slices.Equal(got, want) {
 		t.Errorf("events = %v, want %v", got, want)
 	}
 	log := conv.moderationLog(env)
-	if wantDetails := `{"authorId": "` + spammer.String() + `", "messageCount": 2}`; len(log) != 1 || string(log[0].Metadata) != wantDetails {
+	if wantDetails := `{"authorId": "` + spammer.String() + `", "messageCount": 3}`; len(log) != 1 || string(log[0].Metadata) != wantDetails {
 		t.Errorf("log = %+v, want one entry with %s", log, wantDetails)
 	}
 	for _, when := range []string{"in memory", "after a restart"} {

@@ -9,22 +9,35 @@ import (
 
 // createPost sends the first message of a post.
 func (s *State) createPost(t turn.Turn, req protocol.CreatePost) (turn.Outcome, error) {
-	forum := s.rules.Forum()
-	if forum == nil {
+	if s.rules.Forum() == nil {
 		return turn.Outcome{}, rules.ErrNotForum
-	}
-	tags, err := rules.ChooseTags(forum, nil /* no old tags */, req.TagIDs, s.rules.ActionsOf(t.Caller).Has(protocol.ActionManageThreads))
-	if err != nil {
-		return turn.Outcome{}, err
 	}
 	return s.sendDraft(t, &draft{
 		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, needs: protocol.PostCreate.Permission,
-		extra: &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: req.Name, TagIDs: tags}}, rich: req.Rich,
+		extra: &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: req.Name, TagIDs: req.TagIDs}}, rich: req.Rich,
 	})
 }
 
-// makePost completes a new message outside of threads, if the conversation is a forum.
-func (s *State) makePost(m *protocol.Message) {
+// makePost turns a new message outside of threads into a post, if the conversation is a forum.
+func (s *State) makePost(author protocol.Caller, m *protocol.Message) (err error) {
+	if s.addTitle(m); m.Thread() != nil {
+		m.Thread().TagIDs, err = s.chooseTags(author, m.Thread().TagIDs)
+	}
+	return err
+}
+
+func (s *State) chooseTags(author protocol.Caller, wanted []protocol.AnyID) ([]protocol.AnyID, error) {
+	return rules.ChooseTags(s.rules.Forum(), nil /* no old tags */, wanted, s.rules.ActionsOf(author).Has(protocol.ActionManageThreads))
+}
+
+// CheckUntagged returns an error if the conversation is a forum that requires a tag.
+func (s *State) CheckUntagged(author protocol.Caller) error {
+	_, err := s.chooseTags(author, nil)
+	return err
+}
+
+// addTitle is makePost without its checks.
+func (s *State) addTitle(m *protocol.Message) {
 	switch {
 	case s.rules.Forum() == nil:
 	case m.Thread() != nil:

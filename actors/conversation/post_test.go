@@ -168,7 +168,7 @@ func TestModerateNamedThread(t *testing.T) {
 	if _, err := conv.perform(conv.state.RemoveDeletedAuthor(conv.turn(protocol.Caller{}), &protocol.AuthorDeleted{User: bob})); err != nil {
 		t.Fatal(err)
 	}
-	if thread := conv.storedMessage(first.ID).Thread(); thread.CreatorID != nil || !thread.Locked {
+	if thread := conv.storedMessage(first.ID).Thread(); thread.CreatorID != nil || thread.NamedBy != nil || !thread.Locked {
 		t.Errorf("after the deletion of its creator the thread is %+v, want it locked and without a creator", thread)
 	}
 

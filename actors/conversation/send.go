@@ -173,6 +173,11 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	if err := s.addQuote(t.Caller, m, draft.reply); err != nil {
 		return turn.Outcome{}, err
 	}
+	if parent == nil {
+		if err := s.makePost(t.Caller, m); err != nil {
+			return turn.Outcome{}, err
+		}
+	}
 	content := automod.ContentOf(m)
 	content.RepeatedIn = draft.repeats.channels
 	actions, err := s.screen(t, m.ID, &content)
@@ -233,8 +238,8 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	message.Seq = s.lastSeq
 	if parent != nil {
 		message.ParentMessageID = &parent.msg.ID
-	} else {
-		s.makePost(message)
+	} else if isAnnouncement(message) { // it was never a draft
+		s.addTitle(message)
 	}
 	e := &entry{msg: message}
 	s.addEntry(e)

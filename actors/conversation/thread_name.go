@@ -13,62 +13,75 @@ func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outco
 		if err := s.checkReply(t, e); err != nil {
 			return turn.Outcome{}, err
 		}
-		thread, err := rules.ChangeThread(e.msg, req, s.rules.Forum(), t.Caller.UserID, s.rules.ActionsOf(t.Caller))
+		thread, err := rules.ChangeThread(e.msg, req, s.rules.Forum(), t.Caller.UserID, s.rules.ActionsOf(t.Caller), t.Now)
 		if err != nil {
 			return turn.Outcome{}, err
 		}
 		s.auditThread(t, e.msg, req, thread)
-		actions, err := s.screenLabel(t, protocol.ValueOr(req.Name, ""))
+		m := rules.WithThread(*e.msg, thread)
+		actions, err := s.screenName(t, e.msg, &m)
 		if err != nil {
 			return turn.RefuseAfter(actions, err)
 		}
-		m, isNew := rules.WithThread(*e.msg, thread), !e.msg.Ref().HasThread
-		s.replaceMessage(e, &m, e.reactions)
-		return turn.Outcome{
-			Reply: &m, Rows: []persistence.Row{&persistence.ThreadRow{Message: &m}}, MessagesWhenStored: actions,
-			Events:    append(s.updateEventsForAll(t, e), s.threadChangedEvents(e, isNew)...),
-			OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
-		}, nil
+		out := s.setThread(t, e, m)
+		out.MessagesWhenStored = actions
+		return out, nil
 	})
 }
 
-// removeThread is deleteByModerator for members who moderate only threads.
-func (s *State) removeThread(t turn.Turn, req protocol.RemoveThread) (turn.Outcome, error) {
-	return s.withMessage(t, req.ParentMessageID, protocol.ThreadRemove.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		if e == nil || e.msg.Thread() == nil {
-			return turn.Outcome{}, errNoParent
+// removeThreadName also works during a timeout, like deleting a message. It succeeds if there is no name.
+func (s *State) removeThreadName(t turn.Turn, req protocol.RemoveThreadName) (turn.Outcome, error) {
+	return s.withMessage(t, req.ParentMessageID, protocol.ThreadRemoveName.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		if e == nil {
+			return turn.Outcome{}, hideNotFound(t.Caller, errNoParent)
 		}
-		return s.removeAsModerator(t, e, req.Reason), nil
+		if threadName(e.msg) == "" {
+			t.Audit.Skip()
+			return turn.Outcome{Reply: e.msg, ReplyWhenStored: true}, nil
+		}
+		if err := rules.CheckRemoveName(e.msg, t.Caller.UserID, s.rules.ActionsOf(t.Caller)); err != nil {
+			return turn.Outcome{}, err
+		}
+		t.Audit.SetUser(e.msg.ThreadNamer())
+		t.Audit.Add("threadName", chosenName(*e.msg.Thread()), "")
+		if rules.CheckRemoveName(e.msg, t.Caller.UserID, protocol.ActionSet{}) == nil {
+			t.Audit.Skip()
+		}
+		return s.dropThreadName(t, e), nil
 	})
 }
 
-// emptyFirstMessage deletes the content of a message whose thread outlives it. See rules.Emptied for isErased.
-func (s *State) emptyFirstMessage(t turn.Turn, e *entry, isErased bool) turn.Outcome {
-	m, old := rules.Emptied(e.msg, isErased), e.msg
-	s.replaceMessage(e, &m, nil /* no reactions */)
-	delete(s.lastUpload, m.ID)
-	s.polls.Remove(m.ID)
-	delete(s.throttled, throttleKey{m.ID, throttledVotes})
+func (s *State) dropThreadName(t turn.Turn, e *entry) turn.Outcome {
+	return s.setThread(t, e, rules.WithoutThreadName(*e.msg, s.rules.Forum() != nil))
+}
+
+// setThread replaces a message by m, whose thread is new, changed or gone.
+func (s *State) setThread(t turn.Turn, e *entry, m protocol.Message) turn.Outcome {
+	isNew := !e.msg.Ref().HasThread && m.Ref().HasThread
+	s.replaceMessage(e, &m, e.reactions)
 	return turn.Outcome{
-		Reply: &protocol.None{},
-		Rows: []persistence.Row{
-			&persistence.EmptiedRow{ID: m.ID, At: t.Now, IsErased: isErased}, &persistence.ThreadRow{Message: &m},
-		},
-		Events:    append(s.updateEventsForAll(t, e), s.firstMessageEmptiedEvents(old, e)...),
-		OnStored:  s.storage.wakeNotice, // package notice withdraws the notifications about the message
-		OnRefused: stopActivation,
+		Reply: &m, Rows: []persistence.Row{&persistence.ThreadRow{Message: &m}},
+		Events:    append(s.updateEventsForAll(t, e), s.threadChangedEvents(e, isNew)...),
+		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
 	}
 }
 
-func isEmptied(m *protocol.Message) bool { return m.Thread() != nil && m.Thread().Emptied }
+func threadName(first *protocol.Message) string {
+	return protocol.ValueOr(first.Thread(), protocol.NamedThread{}).Name
+}
 
-// replaceThreadCreator returns extra with successor in place of a user who named the thread. It returns extra itself if
-// that was someone else.
+// replaceThreadCreator returns extra with successor in place of a user who named or renamed the thread. It returns extra
+// itself if that was someone else.
 func replaceThreadCreator(extra *protocol.MessageExtra, user protocol.UserID, successor *protocol.UserID) *protocol.MessageExtra {
-	if extra == nil || extra.Thread == nil || !rules.CanEdit(user, extra.Thread.CreatorID) {
+	if extra == nil || extra.Thread == nil {
 		return extra
 	}
 	changed, thread := *extra, *extra.Thread
-	thread.CreatorID, changed.Thread = successor, &thread
-	return &changed
+	changed.Thread = &thread
+	for _, id := range []**protocol.UserID{&thread.CreatorID, &thread.NamedBy} {
+		if rules.CanEdit(user, *id) {
+			*id, extra = successor, &changed
+		}
+	}
+	return extra
 }

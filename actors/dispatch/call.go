@@ -159,8 +159,12 @@ func (c *call) prepare(ctx context.Context, mayWait bool) (err error) {
 
 func (c *call) mustWaitForUpgrade() bool {
 	needed := max(c.route.op.Revision, c.command.(protocol.RevisionDependent).NeededRevision())
-	lowest := c.d.cfg.LowestRevision
-	return needed > protocol.OldestRevision && lowest != nil && needed > lowest()
+	return !c.d.HasRevision(needed)
+}
+
+// HasRevision reports whether all nodes of the cluster have reached a revision.
+func (d *Dispatcher) HasRevision(needed protocol.Revision) bool {
+	return needed <= protocol.OldestRevision || d.cfg.LowestRevision == nil || needed <= d.cfg.LowestRevision()
 }
 
 // checkReauthenticated enforces Operation.Reauth. It doesn't make users confirm a request that will be refused anyway.

@@ -11,6 +11,7 @@ var errNamedThread = protocol.Forbidden(protocol.ReasonNotPossibleInDM, "Only ch
 func refuseNamedThreads(k *turn.Kind[State]) {
 	turn.On(k, protocol.ThreadUpdate, refuse[protocol.UpdateThread](errNamedThread))
 	turn.On(k, protocol.ThreadRemove, refuse[protocol.RemoveThread](errNamedThread))
+	turn.On(k, protocol.ThreadRemoveName, refuse[protocol.RemoveThreadName](errNamedThread))
 	turn.On(k, protocol.ThreadFollowers, refuse[protocol.ListFollowers](errNamedThread))
 	turn.On(k, protocol.ThreadAddFollower, refuse[protocol.AddFollower](errNamedThread))
 	turn.On(k, protocol.ThreadRemoveFollower, refuse[protocol.RemoveFollower](errNamedThread))

@@ -39,11 +39,15 @@ func (s *State) closeReports(t turn.Turn, req protocol.CloseServerReports) (turn
 
 // deleteReportedMessage is the only way for an admin to change a conversation that they can't read.
 func (s *State) deleteReportedMessage(t turn.Turn, req protocol.DeleteReportedMessage) (turn.Outcome, error) {
-	return turn.AwaitResult(func(ctx context.Context) (persistence.PlacedMessage, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.ReportTarget, error) {
 		return s.db.ReportedMessage(ctx, t.Lease, t.Caller.UserID, req.ReportID)
-	}, func(_ turn.Turn, m persistence.PlacedMessage) (turn.Outcome, error) {
+	}, func(_ turn.Turn, m persistence.ReportTarget) (turn.Outcome, error) {
+		var erase any = &protocol.EraseMessages{Messages: []protocol.MessageID{m.ID}}
+		if m.OfThreadName {
+			erase = &protocol.EraseAdditions{Additions: []protocol.Addition{{Message: m.ID, User: m.Accused}}}
+		}
 		return turn.Outcome{
-			Asks: []turn.Ask{{Kind: m.Kind(), ID: m.Place.ID().String(), Msg: &protocol.EraseMessages{Messages: []protocol.MessageID{m.ID}}}},
+			Asks: []turn.Ask{{Kind: m.Kind(), ID: m.Place.ID().String(), Msg: erase}},
 			OnAnswers: func(t turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 				if err := answers[0].Err; err != nil {
 					return turn.Outcome{}, err

@@ -23,13 +23,18 @@ func (w *Worker) eraseAccounts(ctx context.Context, now protocol.Instant) (more 
 	}
 }
 
-// eraseSome deletes a batch of an account's messages. If none remain, it asks the instance actor to delete the account.
+// eraseSome deletes a batch of an account's messages, or else of its thread names. If none remain,
+// it asks the instance actor to delete the account.
 func (w *Worker) eraseSome(ctx context.Context, account persistence.ErasingAccount, now protocol.Instant) (progressed bool, err error) {
 	messages, err := w.DB.MessagesToErase(ctx, account.User, protocol.MaxErased /* limit */)
 	if err != nil {
 		return false, err
 	}
 	if len(messages) == 0 {
+		names, err := w.DB.ThreadNamesToErase(ctx, account.User, protocol.MaxErased /* limit */)
+		if err != nil || len(names) > 0 {
+			return eraseAdditions(ctx, w.Node, w.Log, names) > 0, err
+		}
 		// finished is false during the first seconds of an erasure, because the last messages may still be unstored.
 		finished, err := w.DB.FinishErasure(ctx, account, now)
 		if finished && err == nil {

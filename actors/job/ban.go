@@ -17,8 +17,8 @@ const (
 	minBanCleanupDuration = time.Minute
 )
 
-// BanCleanups deletes the recent messages of banned users, in all channels of the community. Postgres stores the request
-// with the ban, so Continue finishes whatever Begin leaves.
+// BanCleanups deletes the recent messages, thread names and reactions of banned users, in all channels of the community.
+// Postgres stores the request with the ban, so Continue finishes whatever Begin leaves.
 type BanCleanups struct {
 	DB      *persistence.DB
 	Cluster dispatch.Asker
@@ -76,7 +76,11 @@ func (b BanCleanups) deleteBatch(ctx context.Context, c persistence.BanCleanup) 
 		}
 		deleted += len(ids)
 	}
-	return len(messages), deleted, nil
+	additions, err := b.DB.AdditionsOfBanned(ctx, c, protocol.MaxErased /* limit */)
+	if err != nil {
+		return 0, 0, err
+	}
+	return len(messages) + len(additions), deleted + eraseAdditions(ctx, b.Cluster, b.Log, additions), nil
 }
 
 func groupByPlace(messages []persistence.PlacedMessage) map[protocol.Place][]protocol.MessageID {

@@ -28,6 +28,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 	files := FileDeletions{DB: w.DB, Cluster: w.Node, Log: w.Log}
 	bans := BanCleanups{DB: w.DB, Cluster: w.Node, Log: w.Log}
 	forwards := OrphanedForwards{DB: w.DB, Cluster: w.Node, Log: w.Log}
+	threads := ClearedThreads{DB: w.DB, Cluster: w.Node, Log: w.Log}
 	return []jobs.ScheduledTask{
 		{Name: "upload.expire", Schedule: everyMinute, Do: w.expireUploads},
 		{Name: "file.gone", Schedule: everyMinute, Do: files.Continue},
@@ -36,6 +37,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
 		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
 		{Name: "ban.cleanup", Schedule: everyMinute, Do: bans.Continue},
+		{Name: "thread.clear", Schedule: everyMinute, Do: threads.Continue},
 		{Name: "forward.clear", Schedule: everyMinute, Do: forwards.Continue},
 	}
 }

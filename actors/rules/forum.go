@@ -14,7 +14,7 @@ var ErrNotForum = protocol.BadRequest(protocol.ReasonNotForum, "This channel is 
 
 var (
 	errNoTag        = protocol.NotFound(protocol.ReasonTagNotFound, "Tag not found")
-	errTagRequired  = protocol.BadRequest(protocol.ReasonTagRequired, "Posts in this forum need a tag")
+	errTagRequired  = protocol.BadRequest(protocol.ReasonTagRequired, "Posts in this forum need a tag. Create a post with a title and a tag")
 	errTagModerated = protocol.Forbidden(protocol.ReasonTagModerated, "Only moderators can add or remove this tag")
 )
 
@@ -88,25 +88,35 @@ func TitleOf(m *protocol.Message) string {
 	case m.IsForward():
 		return "Forwarded message"
 	case m.Extra != nil && m.Extra.Poll != nil:
-		return FitThreadName(m.Extra.Poll.Question)
+		return fitTitle(m.Extra.Poll.Question)
 	}
 	spans := slices.DeleteFunc(slices.Clone(OwnSpans(m)), func(s protocol.Span) bool { return !s.IsText() && s.Type != protocol.SpanEmoji })
 	text, _, _ := strings.Cut(textOf(spans), "||") // a title can't hide a spoiler
 	for line := range strings.Lines(text) {
-		if title := FitThreadName(strings.TrimPrefix(strings.TrimSpace(line), "# ")); names.Visible(title) && !strings.HasPrefix(title, "```") {
+		if title := fitTitle(strings.TrimPrefix(strings.TrimSpace(line), "# ")); names.Visible(title) && !strings.HasPrefix(title, "```") {
 			return title
 		}
 	}
 	if m.Extra != nil && len(m.Extra.Embeds) > 0 && !m.Extra.Embeds[0].IsPreview() && names.Visible(m.Extra.Embeds[0].Title) {
-		return FitThreadName(m.Extra.Embeds[0].Title)
+		return fitTitle(m.Extra.Embeds[0].Title)
 	}
 	return "Untitled"
 }
 
-// ExtraAfterEdit returns the extra of a message with a new text. Its link previews and an automatic title follow the text.
+// fitTitle shortens a text between words if it can, because AutoMod might object to half of a word or address.
+func fitTitle(text string) string {
+	title := FitThreadName(text)
+	if space := strings.LastIndexByte(title, ' '); space > len(title)/2 && protocol.CountCharacters(names.Clean(text)) > protocol.MaxThreadName {
+		return title[:space] + "…"
+	}
+	return title
+}
+
+// ExtraAfterEdit returns the extra of a message with a new text. Its link previews follow the text, and so does an automatic
+// title unless the post is locked.
 func ExtraAfterEdit(m *protocol.Message) *protocol.MessageExtra {
 	extra := PrunePreviews(m) // a copy
-	if old := m.Thread(); old != nil && old.Automatic {
+	if old := m.Thread(); old != nil && old.Automatic && !old.Locked {
 		thread := *old
 		thread.Name, extra.Thread = TitleOf(m), &thread
 	}

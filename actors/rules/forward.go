@@ -20,7 +20,7 @@ func ForwardOf(original *protocol.Message) ([]protocol.SpanInput, *protocol.Mess
 	if content.Forwarded != nil { // forwards don't nest
 		source = *content.Forwarded
 		source.From = ""
-	} else if thread := content.Thread; thread != nil && !thread.Automatic {
+	} else if thread := content.Thread; thread != nil && !thread.Automatic && !original.HasForeignThreadName() {
 		source.Title = thread.Name
 	}
 	var spans []protocol.SpanInput

@@ -1,12 +1,16 @@
 package rules
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"cmp"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 var (
 	errThreadLocked = protocol.Forbidden(protocol.ReasonThreadLocked, "This thread is locked")
 	errNotOwnThread = protocol.Forbidden(protocol.ReasonForbidden, "Only its creator and moderators can change this thread")
 	errLocking      = protocol.Forbidden(protocol.ReasonForbidden, "Only moderators can lock and unlock threads")
-	errUnnamed      = invalid("name", "isNotEmpty", "name is required, because the thread has none yet")
+	errUnnamed      = invalid("name", "isNotEmpty", "name is required, because the message has no thread yet")
 )
 
 // CheckUnlocked returns an error if a lock keeps a member with these actions from writing in the thread below a message.
@@ -29,17 +33,19 @@ func CheckOwnsThread(first *protocol.Message, user protocol.UserID, actions prot
 // ChangeThread returns the thread below a message after a user's request. forum is nil in other channels.
 func ChangeThread(
 	first *protocol.Message, req protocol.UpdateThread, forum *protocol.Forum, user protocol.UserID, actions protocol.ActionSet,
+	now protocol.Instant,
 ) (protocol.NamedThread, error) {
 	thread := protocol.ValueOr(first.Thread(), protocol.NamedThread{})
-	isNamed, isAuthor, moderates := first.Thread() != nil, CanEdit(user, first.AuthorID), actions.Has(protocol.ActionManageThreads)
+	isFirstName := req.Name != nil && thread.Name == "" && (forum == nil || first.Thread() == nil) // a post stays its author's
+	isAuthor, moderates := CanEdit(user, first.AuthorID), actions.Has(protocol.ActionManageThreads)
 	switch {
-	case !isNamed && req.Name == nil:
+	case !first.Ref().HasThread && req.Name == nil:
 		return thread, errUnnamed
 	case req.Locked != nil && !moderates:
 		return thread, errLocking
-	case isNamed && CheckOwnsThread(first, user, actions) != nil:
+	case !isFirstName && CheckOwnsThread(first, user, actions) != nil:
 		return thread, errNotOwnThread
-	case !isNamed && !isAuthor:
+	case isFirstName && !isAuthor:
 		thread.CreatorID = &user
 	}
 	err := CheckUnlocked(first, actions)
@@ -47,7 +53,7 @@ func ChangeThread(
 		thread.TagIDs, err = ChooseTags(forum, thread.TagIDs, *req.TagIDs, moderates)
 	}
 	if req.Name != nil && *req.Name != thread.Name { // a form sends the old name along with new tags
-		thread.Name, thread.Automatic = *req.Name, false
+		thread.Name, thread.Automatic, thread.NamedBy, thread.NamedAt = *req.Name, false, &user, &now
 	}
 	thread.Locked, thread.Solved = protocol.ValueOr(req.Locked, thread.Locked), protocol.ValueOr(req.Solved, thread.Solved)
 	return thread, err
@@ -56,36 +62,65 @@ func ChangeThread(
 // WithThread returns a message with a new or changed thread. A chosen name becomes part of the fallback text, where other
 // clients show it and searches find it.
 func WithThread(m protocol.Message, thread protocol.NamedThread) protocol.Message {
+	return withThread(m, &thread)
+}
+
+// WithoutThread returns a message without the name and the state of its thread.
+func WithoutThread(m protocol.Message) protocol.Message { return withThread(m, nil) }
+
+func withThread(m protocol.Message, thread *protocol.NamedThread) protocol.Message {
 	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
-	extra.Thread, extra.FallbackSpans = &thread, 0
+	extra.Thread, extra.FallbackSpans = thread, 0
 	m.Spans = AddFallback(m.ID, OwnSpans(&m), &extra)
-	m.Extra, m.SearchText = &extra, SearchText(m.Spans)
+	m.Extra, m.SearchText = nilIfEmpty(extra), SearchText(m.Spans)
 	return m
 }
 
-// OutlivesFirstMessage reports whether the thread below a message stays when that message is deleted.
-func OutlivesFirstMessage(first *protocol.Message) bool {
-	return first.Thread() != nil && first.ReplyCount > 0
+// AsWritten returns only what the author of a message answers for, without a name that someone else gave its thread.
+func AsWritten(m *protocol.Message) *protocol.Message {
+	if m.HasForeignThreadName() {
+		return new(WithoutThread(*m))
+	}
+	return m
 }
 
-// Emptied returns what stays of the first message of a named thread that outlives it. If the author erases their
-// messages, the author goes too, and so does a name that they chose. An automatic name always goes.
+// CheckRemoveName returns an error unless a user may remove the name of the thread below a message.
+func CheckRemoveName(first *protocol.Message, user protocol.UserID, actions protocol.ActionSet) error {
+	if actions.Has(protocol.ActionDeleteAnyMessage) {
+		return nil
+	}
+	return cmp.Or(CheckOwnsThread(first, user, actions), CheckUnlocked(first, actions))
+}
+
+// WithoutThreadName returns the first message of a named thread without that name. The thread keeps its state.
+func WithoutThreadName(first protocol.Message, isPost bool) protocol.Message {
+	thread := unnamed(*first.Thread())
+	if isPost || thread.Locked || thread.Solved || thread.Emptied {
+		return WithThread(first, thread)
+	}
+	return WithoutThread(first)
+}
+
+func unnamed(t protocol.NamedThread) protocol.NamedThread {
+	return protocol.NamedThread{TagIDs: t.TagIDs, Locked: t.Locked, Solved: t.Solved, Emptied: t.Emptied}
+}
+
+// Emptied returns what stays of a deleted message for the sake of its replies. If it is erased, the author goes too, and
+// so does a name that they wrote. An automatic name always goes.
 func Emptied(first *protocol.Message, isErased bool) protocol.Message {
-	thread := *first.Thread()
+	thread := protocol.ValueOr(first.Thread(), protocol.NamedThread{})
 	thread.Emptied = true
-	if thread.Automatic {
-		thread.Name = ""
+	if thread.Automatic || isErased && !first.HasForeignThreadName() {
+		thread = unnamed(thread)
 	}
 	m := protocol.Message{
-		ID: first.ID, ChannelID: first.ChannelID, AuthorID: first.AuthorID, SentAt: first.SentAt, Seq: first.Seq, Nonce: first.Nonce,
+		ID: first.ID, ChannelID: first.ChannelID, DirectMessageGroupID: first.DirectMessageGroupID, AuthorID: first.AuthorID,
+		SentAt: first.SentAt, Seq: first.Seq, Nonce: first.Nonce, ClientNonce: first.ClientNonce,
 		Pinned: first.Pinned, PinnedAt: first.PinnedAt, PinnedBy: first.PinnedBy, ReplyCount: first.ReplyCount, LastReplyAt: first.LastReplyAt,
 		PendingAttachments: new(0), Spans: []protocol.Span{}, Reactions: []protocol.Reaction{}, Attachments: []protocol.Attachment{},
 	}
 	if isErased {
 		m.AuthorID = nil
-		if thread.CreatorID == nil {
-			thread.Name = ""
-		}
 	}
 	return WithThread(m, thread)
 }

@@ -26,6 +26,7 @@ func TestChangeThread(t *testing.T) {
 	author, creator, other, moderator := protocol.UserID{1}, protocol.UserID{2}, protocol.UserID{3}, protocol.UserID{4}
 	bug, idea, staff, deleted := protocol.AnyID{1}, protocol.AnyID{2}, protocol.AnyID{3}, protocol.AnyID{4}
 	forum := &protocol.Forum{TagRequired: true, Tags: []protocol.ForumTag{{ID: bug}, {ID: idea}, {ID: staff, Moderated: true}}}
+	now := protocol.Instant(1)
 	rename := request{Name: new("new")}
 	for name, c := range map[string]struct {
 		old     *thread
@@ -34,12 +35,12 @@ func TestChangeThread(t *testing.T) {
 		want    thread
 		refusal protocol.Reason
 	}{
-		"the author names":            {by: author, req: rename, want: thread{Name: "new"}},
-		"anyone names first":          {by: other, req: rename, want: thread{Name: "new", CreatorID: &other}},
+		"the author names":            {by: author, req: rename, want: thread{Name: "new", NamedBy: &author, NamedAt: &now}},
+		"anyone names first":          {by: other, req: rename, want: thread{Name: "new", CreatorID: &other, NamedBy: &other, NamedAt: &now}},
 		"a name comes first":          {by: moderator, req: request{Locked: new(true)}, refusal: protocol.ReasonValidationFailed},
-		"the creator renames":         {old: &thread{CreatorID: &creator}, by: creator, req: rename, want: thread{Name: "new", CreatorID: &creator}},
-		"the author renames":          {old: &thread{CreatorID: &creator}, by: author, req: rename, want: thread{Name: "new", CreatorID: &creator}},
-		"a chosen title stays":        {old: &thread{Automatic: true}, by: author, req: rename, want: thread{Name: "new"}},
+		"the creator renames":         {old: &thread{CreatorID: &creator}, by: creator, req: rename, want: thread{Name: "new", CreatorID: &creator, NamedBy: &creator, NamedAt: &now}},
+		"the author renames":          {old: &thread{CreatorID: &creator}, by: author, req: rename, want: thread{Name: "new", CreatorID: &creator, NamedBy: &author, NamedAt: &now}},
+		"a chosen title stays":        {old: &thread{Automatic: true}, by: author, req: rename, want: thread{Name: "new", NamedBy: &author, NamedAt: &now}},
 		"the same title is no choice": {old: &thread{Name: "new", Automatic: true}, by: author, req: rename, want: thread{Name: "new", Automatic: true}},
 		"others don't rename":         {old: &thread{}, by: other, req: rename, refusal: protocol.ReasonForbidden},
 		"the author solves":           {old: &thread{Name: "a"}, by: author, req: request{Solved: new(true)}, want: thread{Name: "a", Solved: true}},
@@ -60,7 +61,7 @@ func TestChangeThread(t *testing.T) {
 			actions = protocol.NewActionSet(protocol.ActionManageThreads)
 		}
 		first := &protocol.Message{AuthorID: &author, Extra: &protocol.MessageExtra{Thread: c.old}}
-		got, err := ChangeThread(first, c.req, forum, c.by, actions)
+		got, err := ChangeThread(first, c.req, forum, c.by, actions, now)
 		if reasonOfRefusal(err) != c.refusal || err == nil && !reflect.DeepEqual(got, c.want) {
 			t.Errorf("%s: got %+v and %v, want %+v and %q", name, got, err, c.want, c.refusal)
 		}
@@ -92,11 +93,12 @@ func TestChangeForum(t *testing.T) {
 func TestTitleOf(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		"\n  # Which  glue?\nMore": "Which glue?",
-		"```go\npanic(1)\n```":     "panic(1)",
-		"It was ||the butler||":    "It was",
-		"||all hidden||":           "Untitled",
-		strings.Repeat("a", 101):   strings.Repeat("a", 99) + "…",
+		"\n  # Which  glue?\nMore":                       "Which glue?",
+		"```go\npanic(1)\n```":                           "panic(1)",
+		"It was ||the butler||":                          "It was",
+		"||all hidden||":                                 "Untitled",
+		strings.Repeat("a", 85) + " https://example.com": strings.Repeat("a", 85) + "…",
+		strings.Repeat("a", 101):                         strings.Repeat("a", 99) + "…",
 	} {
 		m := &protocol.Message{Spans: []protocol.Span{{Type: protocol.SpanUser, Text: new("@ada")}, {Type: protocol.SpanPlaintext, Text: &text}}}
 		if got := TitleOf(m); got != want {

@@ -178,7 +178,7 @@ func (s *Service) deleteAnswer(c command[protocol.DeleteAnswer]) (protocol.None,
 	case m.IsPrivateAnswer():
 		err = s.deletePrivateAnswer(c, m.ID, a.Source.UserID)
 	default:
-		_, err = s.dispatcher.Do(c, &protocol.MessageDelete.Operation, a.bot, messageInput(m.ID, nil))
+		_, err = s.dispatcher.Do(c, &protocol.MessageDelete.Operation, a.bot, messageInput(m.ID, []byte(`{"keepReplies":true}`)))
 	}
 	return protocol.None{}, err
 }

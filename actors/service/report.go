@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -17,18 +18,24 @@ func init() {
 	afterActor(protocol.ReportList, (*Service).listReports)
 }
 
-var errOwnReport = protocol.BadRequest(protocol.ReasonTargetIsSelf, "Cannot report yourself")
+var (
+	errOwnReport    = protocol.BadRequest(protocol.ReasonTargetIsSelf, "Cannot report yourself")
+	errNoThreadName = protocol.NotFound(protocol.ReasonMessageNotFound, "The thread has no name")
+)
 
 // reportMessage reads the message as the caller, so the evidence is genuine, and only a reader can disclose it.
 func (s *Service) reportMessage(c command[protocol.ReportMessage]) (protocol.None, error) {
 	get := protocol.Input{Path: map[string]string{"id": c.Req.MessageID.String()}}
 	m, err := cluster.ReplyAs[protocol.Message](s.dispatcher.Do(c, &protocol.MessageGet.Operation, c.Caller, get))
+	if err == nil {
+		m, err = reportedPart(m, c.Req.ThreadName)
+	}
 	if err != nil {
 		return protocol.None{}, err
 	}
 	complaint := persistence.NewComplaint{
 		Complaint: protocol.Complaint{Category: c.Req.Category, Comment: c.Req.Comment},
-		Channel:   m.ChannelID, Message: m.ID, Accused: protocol.ValueOr(m.AuthorID, protocol.UserID{}),
+		Channel:   m.ChannelID, Message: m.ID, Accused: protocol.ValueOr(m.AuthorID, protocol.UserID{}), OfThreadName: c.Req.ThreadName,
 	}
 	if complaint.Evidence, err = s.copyMessage(c, m); err != nil {
 		return protocol.None{}, err
@@ -39,6 +46,21 @@ func (s *Service) reportMessage(c command[protocol.ReportMessage]) (protocol.Non
 		}
 	}
 	return protocol.None{}, s.addComplaint(c, c.Caller.UserID, complaint)
+}
+
+// reportedPart returns a message with one author's words: those of its own author, or only the name of its thread.
+func reportedPart(m *protocol.Message, isThreadName bool) (*protocol.Message, error) {
+	thread := m.Thread()
+	switch {
+	case !isThreadName:
+		return rules.AsWritten(m), nil
+	case thread == nil || thread.Name == "":
+		return nil, errNoThreadName
+	}
+	return &protocol.Message{
+		ID: m.ID, ChannelID: m.ChannelID, AuthorID: m.ThreadNamer().Ptr(), SentAt: protocol.ValueOr(thread.NamedAt, m.SentAt),
+		Extra: &protocol.MessageExtra{Thread: &protocol.NamedThread{Name: thread.Name}},
+	}, nil
 }
 
 func (s *Service) copyMessage(ctx context.Context, m *protocol.Message) (protocol.Evidence, error) {

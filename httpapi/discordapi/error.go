@@ -38,6 +38,7 @@ var errorsByReason = map[protocol.Reason]*discord.Error{
 	protocol.ReasonDMBlocked:        discord.ErrCannotDM,
 	protocol.ReasonDMNotAccepted:    discord.ErrCannotDM,
 	protocol.ReasonNotPossibleInDM:  discord.ErrNotInDM,
+	protocol.ReasonTagRequired:      discord.NewError(http.StatusBadRequest, 40067, "Posts in this forum need a name and applied_tags"),
 	protocol.ReasonThreadLocked:     discord.ErrThreadLocked,
 	protocol.ReasonAutoModBlocked:   discord.ErrAutoModBlocked,
 	protocol.ReasonTooManyReactions: discord.ErrTooManyReactions,

@@ -106,11 +106,11 @@ func deleteMessage(r *request) (any, error) {
 	case err != nil:
 		return nil, err
 	case r.isAuthorOf(&m):
-		return nil, do(r, protocol.MessageDelete, translate.Fields{"id": m.ID})
+		return nil, do(r, protocol.MessageDelete, translate.Fields{"id": m.ID, "keepReplies": true})
 	case m.ChannelID == nil:
 		return nil, discord.ErrNotInDM
 	}
-	return nil, do(r, protocol.MessageDeleteByModerator, translate.Fields{"messageId": m.ID, "reason": r.reason()})
+	return nil, do(r, protocol.MessageDeleteByModerator, translate.Fields{"messageId": m.ID, "keepReplies": true, "reason": r.reason()})
 }
 
 func deleteMessages(r *request) (any, error) {

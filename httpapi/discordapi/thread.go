@@ -146,8 +146,11 @@ func (r *request) editThread(c translate.Conversation, body *channelRequest) (an
 	if body.AppliedTags != nil && !slices.Equal(*body.AppliedTags, old.AppliedTags) {
 		fields["tagIds"], err = r.tagsOf(*body.AppliedTags)
 	}
-	if name := cmp.Or(body.Name, string(old.Name)); err == nil && (len(fields) > 0 || name != string(old.Name)) {
-		fields["parentMessageId"], fields["name"] = c.Parent, name // a thread must have a name to have a state
+	if body.Name != "" && body.Name != string(old.Name) {
+		fields["name"] = body.Name
+	}
+	if err == nil && len(fields) > 0 {
+		fields["parentMessageId"] = c.Parent
 		err = do(r, protocol.ThreadUpdate, fields)
 	}
 	if flags := protocol.ValueOr(body.Flags, old.Flags); err == nil && c.InForum && (flags^old.Flags)&discord.ChannelPinned != 0 {
@@ -160,11 +163,7 @@ func (r *request) editThread(c translate.Conversation, body *channelRequest) (an
 }
 
 func (r *request) deleteThread(c translate.Conversation) error {
-	err := do(r, protocol.ThreadRemove, translate.Fields{"parentMessageId": c.Parent, "reason": r.reason()})
-	if hasReason(err, protocol.ReasonMessageNotFound) { // the thread has no name
-		err = do(r, protocol.MessageDeleteByModerator, translate.Fields{"messageId": c.Parent, "reason": r.reason()})
-	}
-	return err
+	return do(r, protocol.ThreadRemove, translate.Fields{"parentMessageId": c.Parent, "reason": r.reason()})
 }
 
 // threadList is a page of threads. It omits which of them the bot follows.

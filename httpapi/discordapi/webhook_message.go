@@ -141,5 +141,5 @@ func deleteWebhookMessage(r *request, w *protocol.Webhook) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return nil, do(r, protocol.MessageDelete, translate.Fields{"id": m.ID})
+	return nil, do(r, protocol.MessageDelete, translate.Fields{"id": m.ID, "keepReplies": true})
 }

@@ -1,8 +1,10 @@
 package automod
 
 import (
+	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
@@ -14,14 +16,21 @@ type Content struct {
 	Spans []protocol.Span
 	Extra *protocol.MessageExtra
 	Files []protocol.Attachment
-	Label string // a plain text that is no message: the name of a member or thread, or a reaction
+	Label string // a plain text that is no message: the name of a member, or a reaction
 
 	RepeatedIn int // channels in which the author has recently sent the message; 0: not counted
 }
 
-// ContentOf returns the content of a whole message.
+// ContentOf returns all that the author of a message has written in it.
 func ContentOf(m *protocol.Message) Content {
+	m = rules.AsWritten(m)
 	return Content{Spans: rules.OwnSpans(m), Extra: m.Extra, Files: m.Attachments}
+}
+
+// saysSomething reports false for empty content and for an emoji. Some emoji, such as ℹ, count as one letter.
+func (c *Content) saysSomething() bool {
+	hasWord := strings.IndexFunc(c.Label, unicode.IsLetter) != strings.LastIndexFunc(c.Label, unicode.IsLetter)
+	return len(c.Spans)+len(c.Files) > 0 || c.Extra != nil || hasWord
 }
 
 // Text returns what readers see, without formats, for a moderator.
@@ -135,7 +144,7 @@ func (s *shown) write(b *strings.Builder, nodes []markdown.Node) {
 
 func (s *shown) addExtra(extra *protocol.MessageExtra) {
 	s.addTexts(extra.Name)
-	if extra.Thread != nil && !extra.Thread.Automatic {
+	if extra.Thread != nil && !slices.Contains(s.texts, extra.Thread.Name) { // an automatic title may repeat the text
 		s.addTexts(extra.Thread.Name)
 	}
 	if extra.Forwarded != nil {

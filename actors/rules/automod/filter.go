@@ -121,7 +121,7 @@ func exceedsLimit(rule *protocol.AutoModRule, c *Content) bool {
 	case protocol.AutoModRepeats:
 		return c.RepeatedIn > rule.Limit
 	}
-	return rule.Kind == protocol.AutoModNewAccounts && (len(c.Spans)+len(c.Files) > 0 || c.Extra != nil)
+	return rule.Kind == protocol.AutoModNewAccounts && c.saysSomething()
 }
 
 // matchContent fills w.matched.

@@ -141,6 +141,8 @@ func TestLimits(t *testing.T) {
 		age      protocol.Instant
 		isCaught bool
 	}{
+		{young, &Content{Label: "free gift"}, 0, true},
+		{young, &Content{Label: "ℹ"}, 0, false},
 		{mentions, mentioning(1, 1, 1), 0, false},
 		{mentions, mentioning(1, 2), 0, true},
 		{repeats, &Content{RepeatedIn: 2}, 0, false},

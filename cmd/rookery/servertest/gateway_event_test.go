@@ -180,6 +180,8 @@ func TestGatewayMessageEvents(t *testing.T) {
 	c.expect("RESUMED")
 	c.do(reply, "MESSAGE_CREATE channel_id=$One")
 
+	c.do(`DELETE /api/threads/$one`, "THREAD_DELETE id=$One parent_id=$General")
+	c.do(`PATCH /api/threads/$one {"name":"Chart"}`, "THREAD_CREATE id=$One name=Chart message_count=0")
 	c.do(`POST /api/moderation/delete-messages/$general {"messageIds":["$one","$two"]}`,
 		"MESSAGE_DELETE_BULK ids.0=$One ids.1=$Two"+at, "THREAD_DELETE id=$One type=11 parent_id=$General")
 

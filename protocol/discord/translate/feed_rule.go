@@ -63,7 +63,7 @@ var eventRules = map[string]eventRule{
 		discord.EventChannelPinsUpdate, discord.EventThreadDelete),
 	protocol.EventReactionChanged.Name: becomes((*step).reactionChanged, discord.EventReactionAdd, discord.EventReactionRemove,
 		discord.EventReactionRemoveEmoji, discord.EventReactionRemoveAll),
-	protocol.EventThreadChanged.Name: becomes((*step).threadChanged, discord.EventThreadCreate, discord.EventThreadUpdate),
+	protocol.EventThreadChanged.Name: becomes((*step).threadChanged, discord.EventThreadCreate, discord.EventThreadUpdate, discord.EventThreadDelete),
 	protocol.EventVoteChanged.Name:   becomes((*step).voteChanged, discord.EventPollVoteAdd, discord.EventPollVoteRemove),
 	protocol.EventPollUpdated.Name:   becomes((*step).pollUpdated, discord.EventMessageUpdate),
 	protocol.EventUserTyping.Name:    becomes((*step).userTyping, discord.EventTypingStart),

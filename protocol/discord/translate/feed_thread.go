@@ -77,6 +77,13 @@ func (s *step) threadChanged(e protocol.ThreadChanged) error {
 	if sees, err := s.seesChannel(*first.ChannelID); !sees {
 		return err
 	}
+	if e.Deleted {
+		channel, err := s.enter(first.Place(), nil)
+		if err != nil {
+			return err
+		}
+		return s.sendThreadDelete(first.Ref(), channel)
+	}
 	if e.Created {
 		return s.sendThreadCreate(first, true /* isNew */)
 	}

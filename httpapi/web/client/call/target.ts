@@ -23,7 +23,7 @@ export function useTargets(communityId?: string): readonly Target[] {
   const searched = communities.value?.filter(({ id }) => !communityId || id === communityId) ?? [];
   const channels = searched.flatMap(({ id, name }) =>
     (channelsIn(id).value ?? [])
-      .filter(({ type, archivedAt }) => type === "TEXT" && !archivedAt)
+      .filter(({ type, archivedAt, forum }) => type === "TEXT" && !archivedAt && !forum?.tagRequired)
       .map((channel) => ({
         value: `channel:${channel.id}`,
         name: communityId ? `#${channel.name}` : `#${channel.name}, ${name}`,

@@ -19,7 +19,7 @@ export function confirmDelete(message: Message) {
 
 function consequenceOf({ replyCount, extra }: Message) {
   if (replyCount === 0) return text.chat.deleteText;
-  return extra?.thread ? text.chat.deleteKeepsThread : text.chat.deleteWithReplies(replyCount);
+  return extra?.thread?.name && !extra.thread.automatic ? text.chat.deleteKeepsThread : text.chat.deleteKeepsReplies;
 }
 
 /** The dialog that `confirmDelete` opens: the message is deleted only if the user confirms. */
@@ -31,7 +31,7 @@ export function DeleteMessage() {
   };
   const remove = () => {
     close();
-    command("message.delete", { id: message.id }).catch(toastFailure);
+    command("message.delete", { id: message.id, keepReplies: true }).catch(toastFailure);
   };
   const isPost = message.extra?.thread && channelOf(message.channelId ?? "")?.forum;
   return (

@@ -137,18 +137,20 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         key: "X",
         run: () => toggleSelected(listOf(message), message.id),
       },
-    !own && {
-      icon: Flag,
-      label: text.chat.report,
-      run: () => openDialog(() => import("../manage/report-dialog"), { about: { message }, communityId }),
-    },
-    (own || mayDelete) && {
-      icon: Trash2,
-      label: text.chat.deleteMessage,
-      key: "Delete",
-      danger: true,
-      run: () => confirmDelete(message),
-    },
+    !own &&
+      !message.extra?.thread?.emptied && {
+        icon: Flag,
+        label: text.chat.report,
+        run: () => openDialog(() => import("../manage/report-dialog"), { about: { message }, communityId }),
+      },
+    (own || mayDelete) &&
+      !(message.extra?.thread?.emptied && message.replyCount > 0) && {
+        icon: Trash2,
+        label: text.chat.deleteMessage,
+        key: "Delete",
+        danger: true,
+        run: () => confirmDelete(message),
+      },
   ];
   return all.filter((action) => typeof action === "object");
 }

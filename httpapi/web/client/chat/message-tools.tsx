@@ -152,7 +152,7 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
         <ModerationItems
           communityId={target.communityId}
           userId={message.authorId}
-          message={{ id: message.id, channel: { id: message.channelId ?? "", communityId: target.communityId } }}
+          message={{ ...message, channel: { id: message.channelId ?? "", communityId: target.communityId } }}
         />
       )}
       <CommandItems

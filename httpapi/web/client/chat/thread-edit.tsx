@@ -19,7 +19,7 @@ export default function EditThread({ first, onClose }: { first: Message; onClose
     onClose();
   };
   return (
-    <Dialog title={forum ? words.editPost : thread ? words.renameThread : words.nameThread} onClose={onClose}>
+    <Dialog title={forum ? words.editPost : thread?.name ? words.renameThread : words.nameThread} onClose={onClose}>
       <Form submit={submit}>
         {({ errors, busy }) => (
           <>

@@ -70,6 +70,7 @@ function ThreadRow({ message }: { message: Message }) {
           <b dir="auto">{message.extra?.name || nameHere(author)}</b>
         </span>
         <span class={css.excerpt} dir="auto">
+          {message.extra?.thread?.emptied && text.chat.firstMessageDeleted}
           {excerptWithEmoji(message.extra?.thread ? ownSpans(message) : shownSpans(message)) ||
             message.attachments.map(({ filename }) => filename).join(", ")}
         </span>

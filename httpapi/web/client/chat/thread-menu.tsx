@@ -1,4 +1,4 @@
-import { CircleCheck, CircleDashed, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
+import { CircleCheck, CircleDashed, Eraser, Flag, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
 import { type MenuProps, openDialog } from "../manage/open";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Menu, MenuItem } from "../parts/menu";
@@ -7,25 +7,38 @@ import { me } from "../state/me";
 import { may } from "../state/permission";
 import { pin, unpin } from "../state/pin";
 import { pathOf } from "../state/route";
-import { changeThread, channelAround, mayChangeThread, moderatesThread } from "../state/thread-name";
+import {
+  changeThread,
+  channelAround,
+  mayChangeThread,
+  mayRemoveThreadName,
+  moderatesThread,
+  removeThreadName,
+  threadNamer,
+} from "../state/thread-name";
 import { text } from "../text";
 import { forum as words } from "../text/forum";
 import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 
-/** The menu of a post or named thread. */
+/** The menu of a post or thread. */
 export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
   const channel = channelAround(first);
-  const thread = first.extra?.thread;
-  if (!channel || !thread) return null;
+  const thread = first.extra?.thread ?? { name: "" };
+  if (!channel) return null;
   const isPost = !!channel.forum;
   const mayChange = mayChangeThread(first);
   const moderates = moderatesThread(first);
   const isOwn = first.authorId === me.value?.id;
-  const isOwnAlone = isOwn && first.replyCount === 0;
+  const isOwnAlone = isPost && isOwn && first.replyCount === 0;
   const link = `${location.origin}${pathOf.channel(channel.communityId, channel.id)}?thread=${first.id}`;
+  const reportName = () =>
+    openDialog(() => import("../manage/report-dialog"), {
+      about: { message: first, threadName: true },
+      communityId: channel.communityId,
+    });
   return (
-    <Menu label={thread.name || words.untitled} titled {...menu}>
+    <Menu label={thread.name || (isPost ? words.untitled : text.chat.thread)} titled {...menu}>
       {mayChange && isPost && (
         <MenuItem
           icon={thread.solved ? CircleDashed : CircleCheck}
@@ -36,7 +49,12 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
       )}
       {mayChange && (
         <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./thread-edit"), { first })}>
-          {isPost ? words.editPost : words.renameThread}
+          {isPost ? words.editPost : thread.name ? words.renameThread : words.nameThread}
+        </MenuItem>
+      )}
+      {mayRemoveThreadName(first) && (
+        <MenuItem icon={Eraser} onClick={() => removeThreadName(first.id).catch(toastFailure)}>
+          {isPost ? words.removeTitle : words.removeName}
         </MenuItem>
       )}
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
@@ -56,6 +74,11 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
           onClick={() => changeThread(first, { locked: !thread.locked }).catch(toastFailure)}
         >
           {thread.locked ? words.unlock : words.lock}
+        </MenuItem>
+      )}
+      {thread.name && threadNamer(first) !== me.value?.id && (
+        <MenuItem icon={Flag} onClick={reportName}>
+          {isPost ? words.reportTitle : words.reportName}
         </MenuItem>
       )}
       {(moderates || isOwnAlone || (isOwn && isPost && !thread.emptied)) && (

@@ -11,10 +11,11 @@ import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
 
-/** The dialog in which a moderator deletes a post or named thread with its replies. */
+/** The dialog in which a moderator deletes a post, or the name and the replies of a thread. */
 export default function RemoveThread({ first, onClose }: { first: Message; onClose: () => void }) {
   const [reason, setReason] = useState("");
-  const title = channelAround(first)?.forum ? words.deletePost : words.deleteThread;
+  const isPost = !!channelAround(first)?.forum;
+  const title = isPost ? words.deletePost : words.deleteThread;
   const submit = async () => {
     await command("thread.remove", { parentMessageId: first.id, reason: reason.trim() || undefined });
     onClose();
@@ -26,7 +27,7 @@ export default function RemoveThread({ first, onClose }: { first: Message; onClo
       <Form submit={submit}>
         {({ busy }) => (
           <>
-            <p>{words.deleteNote(first.extra?.thread?.name || words.untitled)}</p>
+            <p>{isPost ? words.deleteNote(first.extra?.thread?.name || words.untitled) : words.deleteThreadNote}</p>
             <ReasonField label={manage.reason} value={reason} onChange={setReason} />
             <DialogActions>
               <Button kind="quiet" onClick={onClose}>

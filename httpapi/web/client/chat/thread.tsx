@@ -127,17 +127,17 @@ interface PartProps {
   isPost: boolean;
 }
 
-/** The button that names a thread, or opens the menu of a named one. */
+/** The button that names a thread, or opens its menu if there is more to do. */
 function ThreadButton({ first, isPost }: PartProps) {
-  const isNamed = !!first.extra?.thread;
-  if (!isNamed && !mayChangeThread(first)) return null;
+  const hasMenu = isPost || !!first.extra?.thread?.name || (!!first.lastReplyAt && moderatesThread(first));
+  if (!hasMenu && !mayChangeThread(first)) return null;
   return (
     <IconButton
-      icon={isNamed ? Ellipsis : Pencil}
-      label={isNamed ? (isPost ? words.postOptions : words.threadOptions) : words.nameThread}
-      aria-haspopup={isNamed && "menu"}
+      icon={hasMenu ? Ellipsis : Pencil}
+      label={hasMenu ? (isPost ? words.postOptions : words.threadOptions) : words.nameThread}
+      aria-haspopup={hasMenu && "menu"}
       onClick={({ currentTarget }) =>
-        isNamed
+        hasMenu
           ? openMenu(() => import("./thread-menu"), currentTarget, { first })
           : openDialog(() => import("./thread-edit"), { first })
       }

@@ -7,7 +7,7 @@ import { mayChangeRolesOf, outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import type { Action } from "../wire/types";
+import type { Action, Message } from "../wire/types";
 import { openDialog } from "./open";
 import type { Sanction } from "./sanction";
 
@@ -15,7 +15,7 @@ interface Props {
   communityId: string;
   userId: string;
   /** The message and its channel, if this is the menu of a message. */
-  message?: { id: string; channel: ChannelRef };
+  message?: Message & { channel: ChannelRef };
 }
 
 /** The entries for moderators in the menus of messages, members and profiles. */
@@ -32,11 +32,7 @@ export function ModerationItems({ communityId, userId, message }: Props) {
   return (
     <>
       {message && userId !== me.value?.id && may("DELETE_ANY_MESSAGE", message.channel) && (
-        <MenuItem
-          icon={Trash2}
-          danger
-          onClick={() => openDialog(() => import("./remove-message"), { messageId: message.id, authorId: userId })}
-        >
+        <MenuItem icon={Trash2} danger onClick={() => openDialog(() => import("./remove-message"), { message })}>
           {manage.removeMessage}
         </MenuItem>
       )}

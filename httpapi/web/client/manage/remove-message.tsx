@@ -1,31 +1,51 @@
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { manage } from "../text/managing";
 import { command } from "../wire/connection";
+import type { Message } from "../wire/types";
 import * as css from "./page.module.css";
 import { ReasonField } from "./reason";
 
 /** The dialog in which a moderator deletes a message, with a reason for the log. */
-export default function RemoveMessage(props: { messageId: string; authorId: string; onClose: () => void }) {
-  const { messageId, authorId, onClose } = props;
+export default function RemoveMessage({ message, onClose }: { message: Message; onClose: () => void }) {
+  const isEmptied = !!message.extra?.thread?.emptied;
+  const [withReplies, setWithReplies] = useState(isEmptied);
   const [reason, setReason] = useState("");
   const [error, setError] = useState("");
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     try {
-      await command("message.remove", { messageId, reason: reason.trim() || undefined });
+      await command("message.remove", {
+        messageId: message.id,
+        keepReplies: !withReplies,
+        reason: reason.trim() || undefined,
+      });
       onClose();
     } catch (failure) {
       setError(explain(failure));
     }
   };
   return (
-    <Dialog title={manage.removeMessageTitle(nameHere(userOf(authorId)))} onClose={onClose}>
+    <Dialog title={manage.removeMessageTitle(nameHere(userOf(message.authorId ?? "")))} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <p class={css.lead}>{manage.removeMessageNote}</p>
+        {message.replyCount > 0 && (
+          <Rows>
+            <SwitchRow
+              label={manage.removeReplies}
+              hint={text.chat.replyCount(message.replyCount)}
+              checked={withReplies}
+              disabled={isEmptied}
+              onChange={setWithReplies}
+            />
+          </Rows>
+        )}
         <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
         <SubmitActions label={manage.removeMessage} kind="danger" onCancel={onClose} />
       </form>

@@ -3,6 +3,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { isServerOwner, may, mayInCommunity, maySanction } from "../state/permission";
 import { outranks } from "../state/rank";
 import { go, pathOf } from "../state/route";
+import { removeThreadName } from "../state/thread-name";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { reportTexts } from "../text/reports";
@@ -57,7 +58,10 @@ export function ReportActions({ report, communityId }: EntryProps) {
   );
 }
 
-function InCommunity({ report: { userId, channelId, messageId, raid }, communityId }: Required<EntryProps>) {
+function InCommunity({ report, communityId }: Required<EntryProps>) {
+  const { userId, channelId, messageId, raid, ofThreadName } = report;
+  const hasName = report.kind === "message" && report.evidence.some((copy) => copy.text);
+  const mayDelete = channelId && may("DELETE_ANY_MESSAGE", { id: channelId, communityId });
   const sanctionButton = (kind: Sanction, permission: Action) =>
     userId &&
     maySanction(permission, userOf(userId) ?? { id: userId }, communityId) &&
@@ -67,7 +71,9 @@ function InCommunity({ report: { userId, channelId, messageId, raid }, community
       </Button>
     );
   const remove = (id: string) =>
-    confirmDeletion(() => command("message.remove", { messageId: id }).finally(() => reportModerated({ communityId })));
+    confirmDeletion(() =>
+      command("message.remove", { messageId: id, keepReplies: true }).finally(() => reportModerated({ communityId })),
+    );
   return (
     <>
       {raid && mayInCommunity("KICK_USER", communityId) && (
@@ -80,7 +86,10 @@ function InCommunity({ report: { userId, channelId, messageId, raid }, community
           {reportTexts.jump}
         </Button>
       )}
-      {channelId && messageId && may("DELETE_ANY_MESSAGE", { id: channelId, communityId }) && (
+      {messageId && mayDelete && hasName && (
+        <RemoveName action={() => removeThreadName(messageId).finally(() => reportModerated({ communityId }))} />
+      )}
+      {messageId && mayDelete && !ofThreadName && (
         <Button size="small" onClick={() => remove(messageId)}>
           {reportTexts.deleteMessage}
         </Button>
@@ -91,12 +100,14 @@ function InCommunity({ report: { userId, channelId, messageId, raid }, community
   );
 }
 
-function OnServer({ report: { id, userId, messageId, status } }: EntryProps) {
+function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: EntryProps) {
   const user = userOf(userId ?? "");
+  const remove = () => command("report.deleteMessage", { reportId: id });
   return (
     <>
-      {messageId && status === "open" && (
-        <Button size="small" onClick={() => confirmDeletion(() => command("report.deleteMessage", { reportId: id }))}>
+      {messageId && status === "open" && ofThreadName && <RemoveName action={remove} />}
+      {messageId && status === "open" && !ofThreadName && (
+        <Button size="small" onClick={() => confirmDeletion(remove)}>
           {reportTexts.deleteMessage}
         </Button>
       )}
@@ -108,6 +119,12 @@ function OnServer({ report: { id, userId, messageId, status } }: EntryProps) {
     </>
   );
 }
+
+const RemoveName = ({ action }: { action: () => Promise<unknown> }) => (
+  <Button size="small" onClick={() => action().then(() => toast(reportTexts.nameRemoved), toastFailure)}>
+    {reportTexts.removeName}
+  </Button>
+);
 
 const confirmDeletion = (action: () => Promise<unknown>) =>
   openDialog(() => import("./confirm"), {

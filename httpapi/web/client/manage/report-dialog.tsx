@@ -5,7 +5,9 @@ import { TextArea } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { SelectField } from "../parts/select";
 import { toast } from "../parts/toast";
+import { ownSpans } from "../state/extra";
 import { nameIn } from "../state/nickname";
+import { threadNamer } from "../state/thread-name";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { reportTexts } from "../text/reports";
@@ -17,30 +19,51 @@ import * as css from "./reports.module.css";
 type Category = Complaint["category"];
 
 interface Props {
-  about: { message: Message } | { userId: string };
+  about: { message: Message; threadName?: boolean } | { userId: string };
   communityId?: string;
   onClose: () => void;
 }
 
 const categories = Object.entries(reportTexts.categories).map(([value, name]) => ({ value: value as Category, name }));
 
-/** The dialog in which anyone reports a message or a user. */
+/** The dialog in which anyone reports a message, the name of its thread, or a user. */
 export default function ReportDialog({ about, communityId, onClose }: Props) {
   const [category, setCategory] = useState<Category>("spam");
   const isMessage = "message" in about;
+  const [part, setPart] = useState<"message" | "name">(isMessage && about.threadName ? "name" : "message");
+  const threadName = part === "name";
+  const name = isMessage && about.message.extra?.thread?.name;
+  const hasTwoAuthors = isMessage && name && threadNamer(about.message) !== about.message.authorId;
   const submit = async ({ comment }: Values) => {
-    if (isMessage) await command("report.message", { messageId: about.message.id, category, comment });
+    if (isMessage) await command("report.message", { messageId: about.message.id, threadName, category, comment });
     else await command("report.user", { userId: about.userId, communityId, category, comment });
     toast(reportTexts.sent);
     onClose();
   };
-  const title = isMessage ? text.chat.report : reportTexts.reportUser(nameIn(communityId, userOf(about.userId)));
-  const quote = isMessage && excerpt(about.message.spans, communityId);
+  const title = isMessage
+    ? threadName
+      ? reportTexts.reportName
+      : text.chat.report
+    : reportTexts.reportUser(nameIn(communityId, userOf(about.userId)));
+  const quote =
+    isMessage &&
+    (threadName ? name : excerpt(hasTwoAuthors ? ownSpans(about.message) : about.message.spans, communityId));
   return (
     <Dialog title={title} onClose={onClose}>
       <Form submit={submit}>
         {({ errors, busy }) => (
           <>
+            {hasTwoAuthors && !about.threadName && (
+              <SelectField
+                label={reportTexts.part}
+                options={[
+                  { value: "message", name: reportTexts.theMessage },
+                  { value: "name", name: reportTexts.theName(name) },
+                ]}
+                value={part}
+                onChange={setPart}
+              />
+            )}
             {quote && <blockquote class={`${css.copy} ${css.oneLine}`}>{quote}</blockquote>}
             <SelectField
               label={reportTexts.category}

@@ -19,11 +19,12 @@ const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren };
 export function ReportEntry(props: EntryProps) {
   const { report, communityId } = props;
   const { kind, userId, autoMod, raid, closedBy } = report;
+  const title = report.ofThreadName ? reportTexts.reportedName : reportTexts.kinds[kind];
   return (
-    <article class={css.entry} aria-label={reportTexts.kinds[kind]}>
+    <article class={css.entry} aria-label={title}>
       <header>
         <Icon of={icons[kind]} />
-        <b>{reportTexts.kinds[kind]}</b>
+        <b>{title}</b>
         {userId && <MemberLink communityId={communityId} userId={userId} />}
         {userId && <TimeoutMark communityId={communityId} userId={userId} withText />}
         <small>{placeOf(props)}</small>
@@ -34,7 +35,9 @@ export function ReportEntry(props: EntryProps) {
       {report.evidence.map((evidence, index) => (
         <Copy key={index} of={evidence} />
       ))}
-      {kind === "message" && !report.messageId && <small>{reportTexts.messageDeleted}</small>}
+      {kind === "message" && !report.messageId && (
+        <small>{report.ofThreadName ? reportTexts.nameGone : reportTexts.messageDeleted}</small>
+      )}
       {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
       {autoMod && report.evidence.length === 0 && <small>{reportTexts.onlyCounted}</small>}
       {raid && <p>{reportTexts.raidAccounts(raid.accounts)}</p>}

@@ -20,9 +20,25 @@ export function mayChangeThread(first: Message): boolean {
   const channel = channelAround(first);
   const thread = first.extra?.thread;
   if (!channel || !may("CREATE_MESSAGE", channel)) return false;
-  const isOwn = [first.authorId, thread?.creatorId].some((id) => id && id === me.value?.id);
-  return !thread || moderatesThread(first) || (isOwn && !thread.locked);
+  return controlsThread(first) || !(channel.forum || thread?.name || thread?.locked);
 }
+
+function controlsThread(first: Message): boolean {
+  const thread = first.extra?.thread;
+  const isOwn = [first.authorId, thread?.creatorId].some((id) => id && id === me.value?.id);
+  return moderatesThread(first) || (isOwn && !thread?.locked);
+}
+
+export function mayRemoveThreadName(first: Message): boolean {
+  const channel = channelAround(first);
+  return !!channel && !!first.extra?.thread?.name && (may("DELETE_ANY_MESSAGE", channel) || controlsThread(first));
+}
+
+/** Who wrote the name of the thread below a message; null for a webhook or a deleted account. */
+export const threadNamer = ({ authorId, extra }: Message) =>
+  extra?.thread?.namedAt ? (extra.thread.namedBy ?? null) : (extra?.thread?.creatorId ?? authorId);
+
+export const removeThreadName = (parentMessageId: string) => command("thread.removeName", { parentMessageId });
 
 export const changeThread = (first: Message, change: Omit<UpdateThread, "parentMessageId">) =>
   command("thread.update", { parentMessageId: first.id, ...change });

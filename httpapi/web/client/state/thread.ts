@@ -120,8 +120,8 @@ on("deleteMessage", ({ messageId }) => {
   if (messageId === openedId) deletedThread.value = messageId;
   closeThread(messageId);
 });
-on("threadReplyCountUpdated", ({ parentMessageId, replyCount }) =>
-  changeParent(parentMessageId, (message) => ({ ...message, replyCount })),
+on("threadReplyCountUpdated", ({ parentMessageId, replyCount, lastReplyAt }) =>
+  changeParent(parentMessageId, (message) => ({ ...message, replyCount, lastReplyAt })),
 );
 on("messagePinned", ({ messageId, pinnedAt }) =>
   changeParent(messageId, (message) => ({ ...message, pinned: true, pinnedAt })),

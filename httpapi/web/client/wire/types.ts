@@ -399,6 +399,7 @@ export interface Operations {
   "thread.list": { in: ListReplies; out: ThreadPage };
   "thread.remove": { in: RemoveThread; out: Moderated };
   "thread.removeFollower": { in: RemoveFollower; out: unknown };
+  "thread.removeName": { in: RemoveThreadName; out: Message };
   "thread.reply": { in: SendThreadReply; out: Sent };
   "thread.subscribe": { in: SubscribeThread; out: unknown };
   "thread.unsubscribe": { in: UnsubscribeThread; out: unknown };
@@ -781,7 +782,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -1780,6 +1781,7 @@ export interface DeleteMemberNote {
 
 export interface DeleteMessage {
   id: string;
+  keepReplies?: boolean;
 }
 
 export interface DeleteNotification {
@@ -3523,6 +3525,8 @@ export interface NamedThread {
   creatorId?: string;
   emptied?: boolean;
   automatic?: boolean;
+  namedBy?: string;
+  namedAt?: string;
 }
 
 export interface NewMessage {
@@ -4166,6 +4170,7 @@ export interface RemoveMember {
 export interface RemoveMessage {
   messageId: string;
   reason?: string | null;
+  keepReplies?: boolean;
 }
 
 export interface RemoveMessages {
@@ -4195,6 +4200,10 @@ export interface RemoveReaction {
 export interface RemoveThread {
   parentMessageId: string;
   reason?: string | null;
+}
+
+export interface RemoveThreadName {
+  parentMessageId: string;
 }
 
 export interface RemoveTimeout {
@@ -4286,6 +4295,7 @@ export interface Report {
   createdAt: string;
   updatedAt: string;
   closedBy: string | null;
+  ofThreadName?: boolean;
 }
 
 export interface ReportCount {
@@ -4309,6 +4319,7 @@ export interface ReportMessage {
   messageId: string;
   category: "spam" | "harassment" | "inappropriate" | "impersonation" | "other";
   comment?: string;
+  threadName?: boolean;
 }
 
 export interface ReportPage {
@@ -5095,6 +5106,7 @@ export interface ThreadChanged {
   message: Message;
   seq: number;
   created?: boolean;
+  deleted?: boolean;
 }
 
 export interface ThreadMetadata {

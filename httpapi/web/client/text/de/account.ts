@@ -84,7 +84,7 @@ export const account: typeof english = {
   deleteWarning: "Dein Profil, deine Bilder und deine Anmeldungen werden endgültig gelöscht.",
   erase: "Auch alle Nachrichten löschen",
   eraseHint:
-    "Mit ihren Dateien und den Antworten darauf. Sie verschwinden in wenigen Minuten; 100.000 Nachrichten können eine Stunde dauern.",
+    "Mit ihren Dateien, aber ohne die Antworten anderer. Sie verschwinden in wenigen Minuten; 100.000 Nachrichten können eine Stunde dauern.",
   keepHint: "Geschriebenes bleibt, ohne Namen. Es lässt sich später nicht mehr finden und löschen.",
   deleteForever: "Endgültig löschen",
 

@@ -89,6 +89,7 @@ export const audit: typeof english = {
     "preview.remove": "Linkvorschau entfernt",
     "poll.end": "Umfrage beendet",
     "thread.update": "Thread geändert",
+    "thread.removeName": "Name eines Threads entfernt",
     "thread.remove": "Thread gelöscht",
     "thread.addFollower": "Zu Thread hinzugefügt",
     "thread.removeFollower": "Aus Thread entfernt",

@@ -32,6 +32,7 @@ export const chat: Texts["chat"] = {
   thread: "Thread",
   threads: "Threads",
   firstMessageDeleted: "Die erste Nachricht wurde gelöscht.",
+  deleteKeepsReplies: "Sie verschwindet für alle und endgültig. Die Antworten bleiben.",
   deleteKeepsThread: "Der Titel und die Antworten bleiben.",
   mentionedInThread: "Du wurdest in einem Thread erwähnt.",
   openThread: "Thread öffnen",
@@ -67,8 +68,6 @@ export const chat: Texts["chat"] = {
   deleteTitle: "Diese Nachricht löschen?",
   deletePostTitle: "Diesen Beitrag löschen?",
   deleteText: "Das gilt für alle und ist endgültig.",
-  deleteWithReplies: (n) =>
-    `Sie verschwindet für alle und endgültig, mit ${n === 1 ? "ihrer Antwort" : `ihren ${n} Antworten`}.`,
   jump: "Hingehen",
   jumpToDate: "Zu einem Datum springen",
   nothingSince: "Seit diesem Tag hat niemand geschrieben.",

@@ -21,7 +21,7 @@ export const forum: typeof english = {
   noMatches: "Keine passenden Beiträge.",
   morePosts: "Weitere Beiträge anzeigen",
   locked: "Gesperrt",
-  untitled: "Gelöschter Beitrag",
+  untitled: "Beitrag ohne Titel",
   postGone: "Dieser Beitrag wurde gelöscht, oder du darfst ihn nicht sehen.",
   newReplies: (count, orMore) => `${count}${orMore ? "+" : ""} neu`,
   repliedBy: (name, when) => `Antwort von ${name} ${when}`,
@@ -41,6 +41,10 @@ export const forum: typeof english = {
   threadName: "Name des Threads",
   nameThread: "Thread benennen",
   renameThread: "Thread umbenennen",
+  removeName: "Namen entfernen",
+  removeTitle: "Titel entfernen",
+  reportName: "Namen melden",
+  reportTitle: "Titel melden",
   editPost: "Titel und Tags bearbeiten",
   postOptions: "Optionen für den Beitrag",
   threadOptions: "Optionen für den Thread",
@@ -53,6 +57,8 @@ export const forum: typeof english = {
   lockedNote: "Diese Unterhaltung ist gesperrt. Nur die Moderation kann antworten.",
   deletePost: "Beitrag löschen",
   deleteThread: "Thread löschen",
+  deleteThreadNote:
+    "Sein Name und alle Antworten werden gelöscht, die erste Nachricht nicht. Das steht danach im Audit-Log.",
   deleteNote: (name) => `„${name}“ wird mit allen Antworten gelöscht. Das steht danach im Audit-Log.`,
 
   guidelinesHint: "Sie stehen über den Beiträgen und beim Schreiben eines neuen.",

@@ -239,6 +239,7 @@ export const managing: typeof english = {
     },
   },
   removeMessageTitle: (name) => `Diese Nachricht von ${name} löschen?`,
+  removeReplies: "Auch die Antworten löschen",
   removeMessageNote: "Sie verschwindet für alle. Im Protokoll steht, wer sie gelöscht hat und warum.",
   bans: "Gesperrt",
   noBans: "Niemand ist gesperrt.",

@@ -9,7 +9,8 @@ export const moderating: typeof english = {
   selectionFull: (limit) => `Du kannst bis zu ${limit} Nachrichten auswählen.`,
   deleteSelected: "Nachrichten löschen",
   deleteTitle: (count) => `${messages(count)} löschen?`,
-  deleteNote: "Sie verschwinden samt ihren Threads für alle. Im Protokoll steht, wer sie gelöscht hat und warum.",
+  deleteNote:
+    "Sie verschwinden für alle. Antworten in ihren Threads bleiben. Im Protokoll steht, wer sie gelöscht hat und warum.",
 
   removeEmoji: (emoji) => `Alle ${emoji} entfernen`,
   removeReactionOf: (name, emoji) => `${emoji} von ${name} entfernen`,

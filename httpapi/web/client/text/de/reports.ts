@@ -7,6 +7,10 @@ export const reportTexts: typeof english = {
   toAdmins:
     "Die Admins des Servers erhalten eine Kopie und deinen Namen. Deine übrigen Direktnachrichten können sie nicht lesen.",
   staysHidden: "Die gemeldete Person sieht weder die Meldung noch, von wem sie stammt.",
+  reportName: "Namen des Threads melden",
+  part: "Was du meldest",
+  theMessage: "Die Nachricht",
+  theName: (name) => `Den Namen des Threads: „${name}“`,
   category: "Grund",
   categories: {
     spam: "Spam oder Betrug",
@@ -37,6 +41,10 @@ export const reportTexts: typeof english = {
   memberName: "Name des Mitglieds",
   inCommunity: "In einer Community",
   messageDeleted: "Die Nachricht wurde gelöscht.",
+  reportedName: "Gemeldeter Name eines Threads",
+  nameGone: "Der Name wurde entfernt oder ersetzt.",
+  removeName: "Namen des Threads entfernen",
+  nameRemoved: "Name entfernt",
   reportedBy: "Gemeldet von",
   anonymous: "Anonym gemeldet",
   moreComplaints: (count) => `und ${count} weitere`,

@@ -82,7 +82,7 @@ export const account = {
   delete: "Delete account",
   deleteWarning: "Your profile, avatar, banner and sessions will be permanently deleted. This can't be undone.",
   erase: "Also delete all messages",
-  eraseHint: "Includes their files and replies. Usually takes minutes; 100,000 messages can take an hour.",
+  eraseHint: "Includes their files, but not others' replies. Usually takes minutes; 100,000 messages can take an hour.",
   keepHint: "Messages stay, with no name attached. They can't be found and deleted later.",
   deleteForever: "Delete permanently",
 

@@ -87,6 +87,7 @@ export const audit = {
     "preview.remove": "Link preview removed",
     "poll.end": "Poll ended",
     "thread.update": "Thread changed",
+    "thread.removeName": "Thread name removed",
     "thread.remove": "Thread deleted",
     "thread.addFollower": "Thread follower added",
     "thread.removeFollower": "Thread follower removed",

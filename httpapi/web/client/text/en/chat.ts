@@ -30,6 +30,7 @@ export const chat = {
   thread: "Thread",
   threads: "Threads",
   firstMessageDeleted: "The first message was deleted.",
+  deleteKeepsReplies: "It will be deleted for everyone, but the replies stay. This can't be undone.",
   deleteKeepsThread: "The title and the replies stay.",
   mentionedInThread: "You were mentioned in a thread.",
   openThread: "Open thread",
@@ -65,8 +66,6 @@ export const chat = {
   deleteTitle: "Delete message?",
   deletePostTitle: "Delete post?",
   deleteText: "It will be deleted for everyone. This can't be undone.",
-  deleteWithReplies: (n: number) =>
-    `It and ${n === 1 ? "its reply" : `its ${n} replies`} will be deleted for everyone. This can't be undone.`,
   jump: "Jump",
   jumpToDate: "Jump to date",
   nothingSince: "No messages since that date.",

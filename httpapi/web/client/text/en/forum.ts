@@ -19,7 +19,7 @@ export const forum = {
   noMatches: "No posts match.",
   morePosts: "Show more posts",
   locked: "Locked",
-  untitled: "Deleted post",
+  untitled: "Untitled post",
   postGone: "This post was deleted, or you can't see it.",
   newReplies: (count: number, orMore: boolean) => `${count}${orMore ? "+" : ""} new`,
   repliedBy: (name: string, when: string) => `${name} replied ${when}`,
@@ -39,6 +39,10 @@ export const forum = {
   threadName: "Thread name",
   nameThread: "Name thread",
   renameThread: "Rename thread",
+  removeName: "Remove name",
+  removeTitle: "Remove title",
+  reportName: "Report name",
+  reportTitle: "Report title",
   editPost: "Edit title and tags",
   postOptions: "Post options",
   threadOptions: "Thread options",
@@ -51,6 +55,8 @@ export const forum = {
   lockedNote: "This conversation is locked. Only moderators can reply.",
   deletePost: "Delete post",
   deleteThread: "Delete thread",
+  deleteThreadNote:
+    "Its name and all replies will be deleted, but not its first message. This is recorded in the audit log.",
   deleteNote: (name: string) => `“${name}” and all its replies will be deleted. This is recorded in the audit log.`,
 
   guidelinesHint: "Shown above the posts, and to members who write one.",

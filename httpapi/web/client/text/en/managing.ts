@@ -232,6 +232,7 @@ export const managing = {
     },
   },
   removeMessageTitle: (name: string) => `Delete ${name}'s message?`,
+  removeReplies: "Delete replies too",
   removeMessageNote: "It will be deleted for everyone. Your name and reason will be logged.",
   bans: "Banned",
   noBans: "No one is banned.",

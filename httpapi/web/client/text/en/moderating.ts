@@ -7,7 +7,7 @@ export const moderating = {
   selectionFull: (limit: number) => `You can select up to ${limit} messages.`,
   deleteSelected: "Delete messages",
   deleteTitle: (count: number) => `Delete ${messages(count)}?`,
-  deleteNote: "They will be deleted for everyone, with their threads. Your name and reason will be logged.",
+  deleteNote: "They will be deleted for everyone. Replies in their threads stay. Your name and reason will be logged.",
 
   removeEmoji: (emoji: string) => `Remove all ${emoji}`,
   removeReactionOf: (name: string, emoji: string) => `Remove ${name}'s ${emoji}`,

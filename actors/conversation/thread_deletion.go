@@ -1,0 +1,77 @@
+package conversation
+
+import (
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// removeThread removes a post, or the thread below a message. A thread can have too many replies for one turn, so
+// job.ClearedThreads has them removed in batches.
+func (s *State) removeThread(t turn.Turn, req protocol.RemoveThread) (turn.Outcome, error) {
+	return s.withMessage(t, req.ParentMessageID, protocol.ThreadRemove.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		switch {
+		case e == nil || !e.msg.Ref().HasThread && e.msg.ReplyCount == 0:
+			return turn.Outcome{}, errNoParent
+		case s.rules.Forum() != nil || isEmptied(e.msg):
+			return s.removeAsModerator(t, e, req.Reason), nil
+		}
+		auditAuthor(t, e.msg.AuthorID)
+		m := rules.WithoutThread(*e.msg)
+		m.LastReplyAt = nil
+		out := s.setThread(t, e, m)
+		out.Reply = &protocol.Moderated{Success: true, Message: "Thread deleted successfully"}
+		out.Rows = append(out.Rows, &persistence.ClearedThreadRow{
+			First: m.ID, ThroughSeq: s.lastSeq, By: t.Caller.UserID, Reason: rules.TruncateReason(req.Reason),
+		})
+		if m.ReplyCount > 0 { // without a target message: programs would conclude that it was deleted
+			details := protocol.LogDetails{MessageCount: m.ReplyCount}
+			out.Rows = append(out.Rows, s.moderationRow(t, protocol.MessageID{}, protocol.LogDeleteMessage, req.Reason, details.JSON()))
+		}
+		return out, nil
+	})
+}
+
+// emptyFirstMessage deletes the content of a message whose thread outlives it. See rules.Emptied for isErased.
+func (s *State) emptyFirstMessage(t turn.Turn, e *entry, isErased bool) turn.Outcome {
+	m, old := rules.Emptied(e.msg, isErased), e.msg
+	s.replaceMessage(e, &m, nil /* no reactions */)
+	delete(s.lastUpload, m.ID)
+	s.polls.Remove(m.ID)
+	delete(s.throttled, throttleKey{m.ID, throttledVotes})
+	return turn.Outcome{
+		Reply: &protocol.None{},
+		Rows: []persistence.Row{
+			&persistence.EmptiedRow{ID: m.ID, At: t.Now, IsErased: isErased}, &persistence.ThreadRow{Message: &m},
+		},
+		Events:    append(s.updateEventsForAll(t, e), s.firstMessageEmptiedEvents(old, e)...),
+		OnStored:  s.storage.wakeNotice, // package notice withdraws the notifications about the message
+		OnRefused: stopActivation,
+	}
+}
+
+func isEmptied(m *protocol.Message) bool { return m.Thread() != nil && m.Thread().Emptied }
+
+// emptyLoaded adds the rows and events of emptyFirstMessage to out. It updates loaded, as removeLoaded does.
+func (s *State) emptyLoaded(t turn.Turn, out *turn.Outcome, e *entry, loaded storedMessages, isErased bool) {
+	emptied := s.emptyFirstMessage(t, e, isErased)
+	out.Rows, out.Events = append(out.Rows, emptied.Rows...), append(out.Events, emptied.Events...)
+	loaded[e.msg.ID] = &persistence.MessageWithReactions{Message: *e.msg}
+}
+
+// removeEmptyThreads removes the emptied messages without a name whose last replies are among deleted. It only hides them,
+// so that Postgres keeps the replies that a moderator has removed.
+func (s *State) removeEmptyThreads(t turn.Turn, out *turn.Outcome, loaded storedMessages, deleted ...*protocol.Message) {
+	for _, m := range deleted {
+		if m.ParentMessageID == nil {
+			continue
+		}
+		first := s.findOrAdd(*m.ParentMessageID, loaded[*m.ParentMessageID])
+		if first != nil && first.msg.ReplyCount == 0 && isEmptied(first.msg) && threadName(first.msg) == "" {
+			s.removeLoaded(first, loaded, t.Now)
+			out.Rows = append(out.Rows, &persistence.HideMessageRow{ID: first.msg.ID, At: t.Now})
+			out.Events = append(out.Events, s.deletionEvents(t, first.msg)...)
+		}
+	}
+}
