@@ -92,6 +92,13 @@ func TestSearchWithFilters(t *testing.T) {
 		bea.See(step.shown)
 	}
 	bea.See("slipway-plan.png")
+
+	// Beside the panel, the text box shows its hint about new lines only if all of it fits.
+	const hintIsShown = `((hint) => hint.getBoundingClientRect().top < hint.parentElement.getBoundingClientRect().bottom)
+		(find("field", "Message").form.querySelector("span:has(> kbd)"))`
+	bea.Until(hintIsShown)
+	bea.Resize(webtest.Window{Width: 1024, Height: 768})
+	bea.Until("!" + hintIsShown)
 }
 
 // TestSearchOlderMessages continues a search that stops at the server's limit of rows: all messages have the words of the

@@ -179,7 +179,9 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
         )}
         {mayAttach && <MemoButton onMemo={({ file, memo }) => attach([file], memo)} />}
         <span class={css.hint}>
-          {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>
+          <span>
+            {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>
+          </span>
         </span>
         <Button
           type="submit"
