@@ -46,7 +46,8 @@ export function DayLine({ at, messages }: Props) {
             defaultValue={isoDate(new Date(at))}
             ref={(input) => input?.focus()}
           />
-          <Button type="submit" size="small">
+          {/* Safari doesn't focus a pressed button, so the form would lose the focus and close before the click. */}
+          <Button type="submit" size="small" onMouseDown={(event) => event.preventDefault()}>
             {text.chat.jump}
           </Button>
         </form>

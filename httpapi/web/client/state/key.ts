@@ -25,7 +25,9 @@ export function combinationOf(event: KeyboardEvent): string {
   // Autofill sends events without a key. AltGr types characters and reports itself as Ctrl and Alt.
   if (!event.key || isComposing(event) || event.getModifierState("AltGraph")) return "";
   // On keyboards without Latin letters, the place of a key says which Latin letter is meant.
-  const key = /^[!-~]+$/.test(event.key) ? event.key : event.code.replace(/^(Key|Digit)/, "");
+  // It also names the Tab of Shift+Tab, which WebKit on Linux can't identify.
+  const isNamed = /^[!-~]+$/.test(event.key) && event.key !== "Unidentified";
+  const key = isNamed ? event.key : event.code.replace(/^(Key|Digit)/, "");
   const isLetter = /^[a-z]$/i.test(key);
   const names = [
     (isMac ? event.metaKey : event.ctrlKey) && "Ctrl",

@@ -32,6 +32,7 @@ test("a combination has one name on every keyboard", () => {
     ["AltGr", { key: "€", code: "KeyE", ctrlKey: true, altKey: true, getModifierState: () => true }, ""],
     ["an input method", { key: "Enter", isComposing: true }, ""],
     ["an input method in Safari", { key: "Escape", keyCode: 229 }, ""],
+    ["WebKit on Linux", { key: "Unidentified", code: "Tab", shiftKey: true }, "Shift+Tab"],
     ["autofill", { getModifierState: undefined }, ""],
   ];
   for (const [name, fields, want] of cases) assert.equal(combinationOf(press(fields)), want, name);
