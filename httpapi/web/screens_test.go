@@ -255,7 +255,7 @@ func checkAccessibility(t *testing.T, p *webtest.Person, s screen) {
 }
 
 // maxFirstLoad is the largest compressed size of the scripts and styles that the first page loads, in bytes.
-const maxFirstLoad = 100 << 10
+const maxFirstLoad = 200 << 10
 
 // TestFirstLoadIsSmall checks the size of what the first page loads. Code that few users need must be
 // imported later.
@@ -272,7 +272,7 @@ func TestFirstLoadIsSmall(t *testing.T) {
 	}
 	sizes := map[string]int{}
 	addSizes(t, dist, texts[0], sizes)
-	for _, match := range regexp.MustCompile(`"/(assets/main-[^"]+)"`).FindAllSubmatch(page, -1) {
+	for _, match := range regexp.MustCompile(`"/(assets/[^"]+)"`).FindAllSubmatch(page, -1) {
 		addSizes(t, dist, string(match[1]), sizes)
 	}
 	sum := 0

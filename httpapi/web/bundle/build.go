@@ -16,6 +16,13 @@ import (
 // assets is the directory of all files whose names contain a hash of their content.
 const assets = "assets"
 
+// unsupported is the syntax that the build refuses, although esbuild believes that all our browsers have it.
+var unsupported = map[string]bool{
+	// While a module waits, Safari before 27 already runs its second importer, which sees undefined exports
+	// (WebKit bug 242740).
+	"top-level-await": false,
+}
+
 // readBrowsers returns the oldest browsers that the client supports, as far as esbuild knows them.
 func readBrowsers(clientDir string) ([]api.Engine, error) {
 	content, err := os.ReadFile(filepath.Join(clientDir, "browsers.json"))
@@ -55,13 +62,14 @@ func build(clientDir string) (map[string][]byte, error) {
 	const asFile = api.LoaderFile
 	result, err := runEsbuild(api.BuildOptions{
 		AbsWorkingDir:     clientDir,
-		EntryPoints:       []string{"main.tsx", "look.ts" /* applies the theme before the first paint */, "worker.ts"},
+		EntryPoints:       []string{"boot.ts", "look.ts" /* applies the theme before the first paint */, "worker.ts"},
 		Outdir:            assets,
 		Bundle:            true,
 		Splitting:         true,
 		Format:            api.FormatESModule,
 		Target:            api.ES2022,
 		Engines:           browsers,
+		Supported:         unsupported,
 		JSX:               api.JSXAutomatic,
 		JSXImportSource:   "preact",
 		Loader:            map[string]api.Loader{".woff2": asFile, ".svg": asFile, ".png": asFile, ".mp3": asFile, ".wasm": asFile, ".worklet.js": asFile},
@@ -156,12 +164,12 @@ type metaFiles map[string]struct {
 	Imports    []struct{ Path, Kind string }
 }
 
-// findPlaceholders returns the values of the placeholders, such as {{main.tsx}}, that the files in client/public use.
+// findPlaceholders returns the values of the placeholders, such as {{boot.ts}}, that the files in client/public use.
 // metafile is esbuild's JSON report of the build.
 //
-//   - An entry point such as "main.tsx": the URL path of its bundled script.
+//   - An entry point such as "boot.ts": the URL path of its bundled script.
 //   - "main.css": the URL path of the styles of main.tsx.
-//   - "preload": HTML links that make browsers fetch the imports of main.tsx in parallel with main.tsx itself.
+//   - "preload": HTML links that make browsers fetch main.tsx and its imports while boot.ts loads the texts.
 func findPlaceholders(metafile string) (map[string]string, error) {
 	var meta struct{ Outputs metaFiles }
 	if err := json.Unmarshal([]byte(metafile), &meta); err != nil {
@@ -180,7 +188,7 @@ func findPlaceholders(metafile string) (map[string]string, error) {
 	}
 	var links []string
 	mainScript := strings.TrimPrefix(placeholders["main.tsx"], "/")
-	for _, name := range meta.Outputs.appendImports(nil, mainScript) {
+	for _, name := range meta.Outputs.appendImports([]string{mainScript}, mainScript) {
 		links = append(links, fmt.Sprintf(`<link rel="modulepreload" href="/%s">`, name))
 	}
 	placeholders["preload"] = strings.Join(links, "\n")
@@ -197,7 +205,7 @@ func (f metaFiles) appendImports(list []string, name string) []string {
 	return list
 }
 
-// addPublic adds the files of client/public. In text files it replaces placeholders such as {{main.tsx}}.
+// addPublic adds the files of client/public. In text files it replaces placeholders such as {{boot.ts}}.
 func addPublic(files map[string][]byte, clientDir string, placeholders map[string]string) error {
 	public := filepath.Join(clientDir, "public")
 	list, err := os.ReadDir(public)

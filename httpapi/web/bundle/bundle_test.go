@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
+	"strings"
 	"testing"
+	"testing/fstest"
 )
 
 // TestBuiltFilesMatchTheirSources checks that the committed files are those that `make web` writes.
@@ -38,5 +40,38 @@ func TestBuiltFilesMatchTheirSources(t *testing.T) {
 	}
 	for name := range want {
 		t.Errorf("dist/%s is missing: run make web", name)
+	}
+}
+
+func TestBuildRefusesTopLevelAwait(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		file, source string
+		isRefused    bool
+	}{
+		{"dialog.ts", `export const load = async () => await fetch("/");`, false},
+		{"dialog.ts", `export const page = await fetch("/");`, true},
+		{"dialog.ts", `for await (const part of stream) alert(part);`, true},
+		{"main.tsx", `await fetch("/");`, true},
+		{"node_modules/library/index.js", `await fetch("/");`, true},
+	} {
+		client := fstest.MapFS{
+			"browsers.json": {Data: []byte(`{"chrome": "123", "firefox": "128", "safari": "17.5", "safari_ios": "17.5"}`)},
+			"boot.ts":       {Data: []byte(`import("./main");`)},
+			"main.tsx":      {Data: []byte(`import("./dialog"); import("library");`)},
+			shell:           {Data: []byte(`export function App() {}`)},
+
+			"dialog.ts": {}, "look.ts": {}, "worker.ts": {}, "public/index.html": {},
+			"node_modules/library/index.js": {}, "node_modules/lucide/dist/esm/lucide.mjs": {},
+		}
+		client[c.file].Data = []byte(c.source)
+		dir := t.TempDir()
+		if err := os.CopyFS(dir, client); err != nil {
+			t.Fatal(err)
+		}
+		_, err := build(dir)
+		if (err != nil) != c.isRefused || err != nil && !strings.Contains(err.Error(), "Top-level await") {
+			t.Errorf("%s in %s: got %v, want a refusal: %t", c.source, c.file, err, c.isRefused)
+		}
 	}
 }

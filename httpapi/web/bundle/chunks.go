@@ -10,7 +10,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 )
 
-// shell is the module with the frame of the page. It is loaded before any module is imported dynamically.
+// shell is the module with the frame of the page. It is loaded before any page or dialog is imported dynamically.
 const shell = "shell/app.tsx"
 
 // dynamicImport matches import("./settings"), and captures the relative path.
@@ -26,7 +26,7 @@ var dynamicImport = regexp.MustCompile(`\bimport\("(\.[^"]+)"\)`)
 //
 // The plugin makes the dialog, and every other dynamically imported module, import the shell. Through the shell, they all
 // import both the button and the menu, which therefore share one file. At run time the extra import has no effect: the shell
-// is already loaded.
+// is already loaded. The texts must run before the shell; the plugin skips them because their path is computed.
 func fewChunks(client string) (api.Plugin, error) {
 	isDynamic, err := findDynamicImports(client)
 	if err != nil {

@@ -11,7 +11,9 @@
 //
 //   - The names of scripts and styles contain a hash of the content, so browsers may cache them forever.
 //     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
-//   - All scripts that the first page needs are one file, and all styles are one file, because many small
+//   - The texts of a language are one file, which client/boot.ts loads before the other scripts run. So no module needs
+//     a top-level await, which Safari gets wrong and the build refuses.
+//   - The scripts that the first page needs are a few files, and all styles are one file, because many small
 //     files are larger in total and load more slowly.
 //   - Styles and icons that the first page does not import are "late": they load with the scripts that use them.
 package main

@@ -7,7 +7,7 @@ import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { recall, remember } from "../state/memory";
-import { languageKey } from "../text";
+import { languageKey, languages } from "../text";
 import { texts } from "../text/settings";
 import * as css from "./appearance.module.css";
 
@@ -90,8 +90,7 @@ export function Appearance() {
             value={recall(languageKey) ?? ""}
             options={[
               { value: "", name: texts.account.automatic },
-              { value: "en", name: "English" },
-              { value: "de", name: "Deutsch" },
+              ...languages.map(({ code, name }) => ({ value: code, name })),
             ]}
             onChange={changeLanguage}
           />

@@ -1,5 +1,5 @@
 import { resource } from "../state/loader";
-import { loadReasonTexts, reasonTexts } from "../text/reasons";
+import { textOfReason } from "../text/reasons";
 import { on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { DirectRefusal, Reason } from "../wire/types";
@@ -14,7 +14,6 @@ const refusals = resource<string | null>({
       if (failure.temporary) throw failure;
       return {}; // a node of an older release doesn't know the operation
     });
-    if (reason) await loadReasonTexts();
     return reason ?? null;
   },
 });
@@ -28,7 +27,7 @@ on("newDirectMessage", reloadRefused);
 /** Says why the user's messages in a DM would be refused. The text box stays, because that can end without an event. */
 export function PrivacyNote({ groupId }: { groupId: string }) {
   const reason = refusals.at(groupId).value;
-  const explanation = reason && reasonTexts.value[reason as Reason];
+  const explanation = reason && textOfReason(reason as Reason);
   return typeof explanation === "string" ? (
     <p class={css.note} role="status">
       {explanation}

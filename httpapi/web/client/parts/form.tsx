@@ -1,7 +1,6 @@
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { explain } from "../text/failure";
-import { loadReasonTexts } from "../text/reasons";
 import { Failure, isCanceled } from "../wire/failure";
 import * as css from "./form.module.css";
 import { invalidFieldsOf, refusedFieldsOf } from "./validity";
@@ -49,7 +48,7 @@ export function Form({ submit, explainFields, children }: Props) {
       await submit(valuesOf(element));
     } catch (reason) {
       if (isCanceled(reason)) return;
-      const fieldErrors = reason instanceof Failure ? await errorsAtFields(reason, element, explainFields) : {};
+      const fieldErrors = reason instanceof Failure ? errorsAtFields(reason, element, explainFields) : {};
       setErrors(Object.keys(fieldErrors).length > 0 ? fieldErrors : { form: explain(reason) });
     } finally {
       setBusy(false);
@@ -72,8 +71,7 @@ export function Form({ submit, explainFields, children }: Props) {
   );
 }
 
-async function errorsAtFields(failure: Failure, form: HTMLFormElement, explainFields: Props["explainFields"]) {
-  if (failure.errorCode) await loadReasonTexts(); // a form may be the first thing that a visitor uses
+function errorsAtFields(failure: Failure, form: HTMLFormElement, explainFields: Props["explainFields"]) {
   const own = explainFields?.(failure) ?? {};
   if (Object.keys(own).length > 0) return own;
   return Object.fromEntries(Object.entries(refusedFieldsOf(failure)).filter(([name]) => form.elements.namedItem(name)));

@@ -1,5 +1,7 @@
 // Replaces the parts of a browser that the client's modules use when they are loaded.
 
+import { loadTexts } from "../text";
+
 export const storage = new Map<string, string>();
 
 const location = new URL("http://rookery.test/");
@@ -34,5 +36,7 @@ Object.assign(globalThis, {
   setInterval: (run: () => void, ms: number) => (setTimeout(run, ms) as unknown as { unref(): void }).unref(),
 });
 
-// Node has its own navigator only since version 21.
-if (!globalThis.navigator) Object.defineProperty(globalThis, "navigator", { value: {}, configurable: true });
+Object.defineProperty(globalThis, "navigator", { value: { languages: ["en-US"] }, configurable: true });
+
+// Like boot.ts. A test is bundled into one file, so the modules that it imports after this one wait too.
+await loadTexts();

@@ -13,9 +13,6 @@ import { loadTexts, text } from "../text";
 import { commands } from "../text/commands";
 import type { BotCommand, CommandOption, Component, Message } from "../wire/types";
 
-Object.defineProperty(navigator, "languages", { value: ["en-US"], configurable: true });
-await loadTexts();
-
 const option = (name: string, type: CommandOption["type"], more?: Partial<CommandOption>): CommandOption => ({
   name,
   type,

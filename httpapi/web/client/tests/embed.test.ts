@@ -7,10 +7,6 @@ import { spansOfBotText } from "../markdown/bot-spans";
 import { BotTitle } from "../markdown/bot-text";
 import { excerpt, sourceText } from "../markdown/excerpt";
 import { plainSpan } from "../state/draft-span";
-import { loadTexts } from "../text";
-
-Object.defineProperty(navigator, "languages", { value: ["en-US"], configurable: true });
-await loadTexts();
 
 test("inline fields share a row, and the last ones fill it", () => {
   const counts = (layout: string, columns: number) =>

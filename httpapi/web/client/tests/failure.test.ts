@@ -4,13 +4,11 @@ import "./browser";
 import { refusedFieldsOf } from "../parts/validity";
 import { loadTexts } from "../text";
 import { explain, explainFacts } from "../text/failure";
-import { loadReasonTexts, reasonTexts } from "../text/reasons";
 import { failureFrom, offline } from "../wire/failure";
 
 async function setLanguage(name: string) {
   Object.defineProperty(globalThis, "navigator", { value: { languages: [name] }, configurable: true });
   await loadTexts();
-  await loadReasonTexts();
 }
 
 const refusal = (status: number, body: object) =>
@@ -56,12 +54,11 @@ test("the last admin is told the names of the communities", async () => {
   assert.ok(explain(failure).startsWith("This account is the only admin of Heron, Hull. "));
 });
 
-test("a lost connection is explained without the texts of the reasons", async () => {
+test("a lost connection is explained by its kind", async () => {
   await setLanguage("de-DE");
-  reasonTexts.value = {};
   const fromProxy = await failureFrom(new Response("<h1>Bad Gateway</h1>", { status: 502 }));
-  const busy = await refusal(503, { errorCode: "SERVER_BUSY" });
-  const explained = [offline(), fromProxy, busy].map(explain);
+  const stopping = await refusal(503, { errorCode: "SHUTTING_DOWN" });
+  const explained = [offline(), fromProxy, stopping].map(explain);
   assert.deepEqual(explained, ["Du bist offline.", "Der Server antwortet nicht.", "Der Server antwortet nicht."]);
 });
 

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of the audit log. They load with the first page that imports this module. */
-export const { audit } = await (language === "de" ? import("./de/audit") : import("./en/audit"));
+export const audit = text.audit;

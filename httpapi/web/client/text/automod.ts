@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts for managing AutoMod. They load with its page. */
-export const { autoMod } = await (language === "de" ? import("./de/automod") : import("./en/automod"));
+export const autoMod = text.autoMod;

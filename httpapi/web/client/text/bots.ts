@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of the pages and dialogs that manage bots. */
-export const { bots } = await (language === "de" ? import("./de/bots") : import("./en/bots"));
+export const bots = text.bots;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about the commands and components of bots. They load with the first part that imports them. */
-export const { commands } = await (language === "de" ? import("./de/commands") : import("./en/commands"));
+export const commands = text.commands;

@@ -1,6 +1,3 @@
-import { language } from ".";
-import { connection as german } from "./de/connection";
-import { connection as english } from "./en/connection";
+import { text } from ".";
 
-// Both languages, for the reason given in calling.ts.
-export const connectionText = language === "de" ? german : english;
+export const connectionText = text.connection;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about direct messages, profiles, friends and members, which load with their lists and dialogs. */
-export const { contacts } = await (language === "de" ? import("./de/contacts") : import("./en/contacts"));
+export const contacts = text.contacts;

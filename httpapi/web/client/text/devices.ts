@@ -1,6 +1,3 @@
-import { language } from ".";
-import { devices as german } from "./de/devices";
-import { devices as english } from "./en/devices";
+import { text } from ".";
 
-// Both languages, for the same reason as in calling.ts.
-export const deviceText = language === "de" ? german : english;
+export const deviceText = text.devices;

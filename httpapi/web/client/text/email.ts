@@ -1,6 +1,5 @@
-import { language } from ".";
+import { language, text } from ".";
 
-/** The texts about email. They load with the pages that show them. */
-export const { emailText } = await (language === "de" ? import("./de/email") : import("./en/email"));
+export const emailText = text.emailText;
 
 export const emailLanguage = language === "de" ? "de" : "en";

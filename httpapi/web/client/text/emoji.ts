@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts for choosing and managing emoji. They load with the first page or dialog that imports them. */
-export const { emojiTexts } = await (language === "de" ? import("./de/emoji") : import("./en/emoji"));
+export const emojiTexts = text.emojiTexts;

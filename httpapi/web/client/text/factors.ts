@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about two-factor authentication, passkeys and reauthentication. */
-export const { factors } = await (language === "de" ? import("./de/factors") : import("./en/factors"));
+export const factors = text.factors;

@@ -1,7 +1,7 @@
 import { Failure, type FailureFacts } from "../wire/failure";
 import type { BrokenRule } from "../wire/types";
 import { text } from ".";
-import { reasonTexts } from "./reasons";
+import { textOfReason } from "./reasons";
 
 /** Explains anything that was thrown, in the user's language. */
 export const explain = (thrown: unknown): string =>
@@ -9,7 +9,7 @@ export const explain = (thrown: unknown): string =>
 
 /** Explains a failure by the first that it has of these: a reason with a text, a broken rule, its kind. */
 export function explainFacts({ code, errorCode, details = {}, retryAfterMs = 0 }: FailureFacts): string {
-  const own = errorCode && reasonTexts.value[errorCode];
+  const own = errorCode && textOfReason(errorCode);
   if (own) return typeof own === "string" ? own : own(details);
   const [broken] = details.brokenRules ?? [];
   if (broken) return explainRule(broken);

@@ -1,4 +1,3 @@
-import { language } from "./index";
+import { text } from ".";
 
-/** The texts about forums and named threads, which load with them. */
-export const { forum } = await (language === "de" ? import("./de/forum") : import("./en/forum"));
+export const forum = text.forum;

@@ -1,10 +1,17 @@
 import type { texts as english } from "./en";
 
-/** All texts that the client needs at its start. The compiler checks that both languages have the same keys. */
+/** All texts of the client. The compiler checks that every language has the same keys. */
 export type Texts = typeof english;
 
+/** The client's languages, each with its native name. The code is the name of its folder. The first is the default. */
+export const languages = [
+  { code: "en", name: "English" },
+  { code: "de", name: "Deutsch" },
+] as const;
+
+/** boot.ts loads the texts before the rest of the client runs, so modules may read them at their top level. */
 export let text: Texts;
-export let language = "en";
+export let language: string = languages[0].code;
 
 /** The localStorage entry with the language that the user has chosen. */
 export const languageKey = "language";
@@ -20,7 +27,8 @@ function chosenLanguage(): string | null {
 /** Loads the texts in the language that the user has chosen, or in the first of the browser's that the client has. */
 export async function loadTexts() {
   const wanted = [chosenLanguage(), ...navigator.languages.map((name) => name.slice(0, 2))];
-  language = wanted.find((name) => name === "de" || name === "en") ?? "en";
-  text = language === "de" ? (await import("./de")).texts : (await import("./en")).texts;
+  const [chosen = languages[0]] = wanted.flatMap((name) => languages.filter(({ code }) => code === name));
+  language = chosen.code;
+  text = (await import(`./${language}/index.ts`)).texts; // esbuild bundles each folder that matches
   document.documentElement.lang = language;
 }

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about nicknames, rules and new members. They load with the first page or dialog that imports them. */
-export const { joining } = await (language === "de" ? import("./de/joining") : import("./en/joining"));
+export const joining = text.joining;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about adding and arranging communities and channels, which load with their menus and dialogs. */
-export const { layout } = await (language === "de" ? import("./de/layout") : import("./en/layout"));
+export const layout = text.layout;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts for moderating messages and users. They load with the first page or dialog that imports this module. */
-export const { moderating } = await (language === "de" ? import("./de/moderating") : import("./en/moderating"));
+export const moderating = text.moderating;

@@ -1,6 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-// These texts load when the first component imports this module.
-export const { overrides: overrideText } = await (language === "de"
-  ? import("./de/overrides")
-  : import("./en/overrides"));
+export const overrideText = text.overrides;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of link previews and the GIF search, which load with them. */
-export const { previews } = await (language === "de" ? import("./de/previews") : import("./en/previews"));
+export const previews = text.previews;

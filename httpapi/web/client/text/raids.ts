@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about raid protection. They load with the first page or notice that imports them. */
-export const { raids } = await (language === "de" ? import("./de/raids") : import("./en/raids"));
+export const raids = text.raids;

@@ -1,6 +1,5 @@
-import { signal } from "@preact/signals";
 import type { ErrorDetails, Reason } from "../wire/types";
-import { language } from ".";
+import { text } from ".";
 
 /** Reasons without a text of their own. The kind of the failure says enough, or this client can't cause them. */
 type ExplainedByKind =
@@ -16,7 +15,7 @@ type ExplainedByKind =
   | "UNKNOWN"
   | "UNPROCESSABLE"
   | "VALIDATION_FAILED"
-  // The user meets these while the connection is poor, so their texts must need no download.
+  // To the user, these are the same as a poor connection.
   | "DEADLINE_EXCEEDED"
   | "REQUEST_ABORTED"
   | "SHUTTING_DOWN"
@@ -70,14 +69,7 @@ type ReasonText = string | ((details: ErrorDetails) => string);
 /** A new reason of the server is a type error until it has a text in every language, or is in ExplainedByKind. */
 export type ReasonTexts = Record<Exclude<Reason, ExplainedByKind>, ReasonText>;
 
-/** Empty until they are loaded. Components that have explained a failure are then rendered again. */
-export const reasonTexts = signal<Partial<Record<Reason, ReasonText>>>({});
-
-/** Loads the texts, which are not part of the first page. It never fails: without them, the kind explains a failure. */
-export const loadReasonTexts = () =>
-  (language === "de" ? import("./de/reasons") : import("./en/reasons")).then(
-    ({ reasons }) => {
-      reasonTexts.value = reasons;
-    },
-    () => undefined,
-  );
+export function textOfReason(reason: Reason): ReasonText | undefined {
+  const texts: Partial<Record<Reason, ReasonText>> = text.reasons;
+  return texts[reason];
+}

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of reports and of the member page. They load with the first page or dialog that imports this module. */
-export const { reportTexts } = await (language === "de" ? import("./de/reports") : import("./en/reports"));
+export const reportTexts = text.reportTexts;

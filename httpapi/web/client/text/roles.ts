@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts about the order and the settings of roles. They load when the first page or dialog imports this module. */
-export const { roleTexts } = await (language === "de" ? import("./de/roles") : import("./en/roles"));
+export const roleTexts = text.roleTexts;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of the search panel, which load with it. */
-export const { searching } = await (language === "de" ? import("./de/searching") : import("./en/searching"));
+export const searching = text.searching;

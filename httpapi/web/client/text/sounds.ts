@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of the soundboard. They load with the first page or dialog that imports them. */
-export const { soundTexts } = await (language === "de" ? import("./de/sounds") : import("./en/sounds"));
+export const soundTexts = text.soundTexts;

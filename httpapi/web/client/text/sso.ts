@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of single sign-on and of the desktop app's login, which load with their pages. */
-export const { ssoText } = await (language === "de" ? import("./de/sso") : import("./en/sso"));
+export const ssoText = text.ssoText;

@@ -1,4 +1,3 @@
-import { language } from ".";
+import { text } from ".";
 
-/** The texts of the pages for visitors, which load with them. */
-export const { start } = await (language === "de" ? import("./de/start") : import("./en/start"));
+export const start = text.start;

@@ -1,4 +1,4 @@
-/** Calls, replays and clips. These texts load with the code that shows them. */
+/** Calls, replays and clips. */
 export const calling = {
   yours: "Your call",
   people: (n: number) => `${n} people`,

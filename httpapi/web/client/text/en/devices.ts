@@ -1,4 +1,4 @@
-/** The settings for voice and video. These texts load with the code that shows them. */
+/** The settings for voice and video. */
 export const devices = {
   title: "Voice and video",
   microphone: "Microphone",

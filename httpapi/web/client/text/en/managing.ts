@@ -1,4 +1,4 @@
-/** The texts for managing a community that only some pages and dialogs need. They load with these. */
+/** The texts for managing a community that only some pages and dialogs need. */
 export const managing = {
   // What the user sees when a moderator has banned, removed or timed him out.
   bannedTitle: (name: string) => `You're banned from ${name}`,
