@@ -49,7 +49,7 @@ run: go postgres build ## install what is missing, build and start the server on
 	@exec bin/rookery serve
 
 .PHONY: test
-test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox nspawn nftables bots build ## install what is missing and run every test
+test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox webkit nspawn nftables bots build ## install what is missing and run every test
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
 		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
@@ -112,7 +112,7 @@ define need
 		echo "installing $(3)"; $(SUDO) apt-get update -qq && $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(3) >/dev/null; }
 endef
 
-.PHONY: postgres pgbouncer redis gcc node chromium firefox
+.PHONY: postgres pgbouncer redis gcc node chromium firefox webkit
 postgres:
 	$(call need,initdb,/usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb,postgresql)
 pgbouncer:
@@ -153,6 +153,10 @@ chromium:
 	$(call need,chromium,/usr/bin/chromium,chromium $$(apt-cache search --names-only '^chromium-headless-shell' | cut -d' ' -f1))
 firefox:
 	$(call need,firefox-esr,/usr/bin/firefox-esr,firefox-esr)
+webkit: ## Safari's engine, and a display for it
+	$(if $(wildcard /etc/debian_version),$(call need,WebKitWebDriver,/usr/bin/WebKitWebDriver,webkit2gtk-driver))
+	$(if $(wildcard /etc/debian_version),$(call need,Xvfb,/usr/bin/Xvfb,xvfb))
+	$(if $(wildcard /etc/debian_version),$(call need,NotoColorEmoji,/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf,fonts-noto-color-emoji))
 node: cmd/rookery/servertest/testdata/client/node_modules
 	$(call need,node,/usr/bin/node,nodejs npm)
 

@@ -16,8 +16,12 @@ func (p *Person) Type(text string) {
 // Click clicks on the button, link, tab or menu item with this name, once it is enabled.
 func (p *Person) Click(name string) {
 	p.t.Helper()
-	aim := fmt.Sprintf(`centerOf("control", %s).then((center) => aimAt(%s, center))`, quoted(name), element("control", name))
-	p.clickWhere(aim, func(at point) { p.do(chromedp.MouseClickXY(at.X, at.Y)) })
+	p.clickWhere(aimAtControl(name), func(at point) { p.do(chromedp.MouseClickXY(at.X, at.Y)) })
+}
+
+// aimAtControl returns an expression that announces a click on a control, and yields the point to click at.
+func aimAtControl(name string) string {
+	return fmt.Sprintf(`centerOf("control", %s).then((center) => aimAt(%s, center))`, quoted(name), element("control", name))
 }
 
 // ClickOn moves the mouse to the element that a JavaScript expression yields, and clicks. Use Click for elements with a

@@ -274,11 +274,15 @@ func element(kind, name string) string {
 	return fmt.Sprintf("find(%s, %s)", quoted(kind), quoted(name))
 }
 
+// selectField returns an expression that focuses a field and selects its text, so that typing replaces it.
+func selectField(label string) string {
+	return fmt.Sprintf("%[1]s && await afterEffects() && select(%[1]s)", element("field", label))
+}
+
 // Fill replaces the content of the field with this label.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()
-	// select focuses the field and selects its text, so that typing replaces it.
-	p.Until(fmt.Sprintf("%[1]s && await afterEffects() && select(%[1]s)", element("field", label)))
+	p.Until(selectField(label))
 	if value == "" {
 		p.Press("Backspace")
 		return
@@ -289,11 +293,17 @@ func (p *Person) Fill(label, value string) {
 // Attach creates a file with this name and content, and selects it as AttachFile does.
 func (p *Person) Attach(label, name string, content []byte) {
 	p.t.Helper()
-	path := filepath.Join(p.t.TempDir(), name)
+	p.AttachFile(label, tempFile(p.t, name, content))
+}
+
+// tempFile creates a file that ends with the test, and returns its path.
+func tempFile(t testing.TB, name string, content []byte) string {
+	t.Helper()
+	path := filepath.Join(t.TempDir(), name)
 	if err := os.WriteFile(path, content, 0o600); err != nil {
-		p.t.Fatal(err)
+		t.Fatal(err)
 	}
-	p.AttachFile(label, path)
+	return path
 }
 
 // AttachFile selects the file at path in the file input with this label. label can be empty if the page has only one

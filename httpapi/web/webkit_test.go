@@ -1,0 +1,60 @@
+package web_test
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestMainFlowInWebKit has two users of Safari's engine set up a server, join with an invite, and talk. Like the test
+// of Firefox it isn't parallel, because its browsers need the processor to start.
+func TestMainFlowInWebKit(t *testing.T) {
+	server := webtest.Start(t)
+	bea := server.NewWebKitVisitor(t)
+	bea.Open(server.SetupPath(t))
+	bea.Fill("Username", "bea")
+	bea.Fill("Password", webtest.Password)
+	bea.Fill("Community name", "Heron")
+	bea.Click("Create Heron")
+	bea.See("Welcome to Heron")
+	code := bea.Until(`ask("GET", "/api/community/mine")
+		.then(([{ id }]) => ask("POST", "/api/invite", { communityIds: [id] })).then(({ code }) => code)`)
+
+	oskar := server.NewWebKitVisitor(t)
+	oskar.Open("/join/" + strings.Trim(string(code), `"`))
+	oskar.Fill("Username", "oskar")
+	oskar.Fill("Password", webtest.Password)
+	oskar.Click("Join")
+	oskar.See("general")
+	bea.Say("Is the **kettle** on?")
+	oskar.See("Is the kettle on?")
+
+	const showsReply = `[...document.querySelectorAll("[data-message]")]
+		.some(({ innerText }) => innerText.includes("Is the kettle on?") && innerText.includes("Always."))`
+	oskar.Hover(`[...document.querySelectorAll("[data-message]")].find(({ innerText }) => innerText.includes("kettle"))`)
+	oskar.Click("Reply")
+	oskar.See("Replying to bea")
+	oskar.Say("Always.")
+	bea.Until(showsReply)
+
+	bea.Click("Create poll")
+	bea.Fill("Question", "Which tea?")
+	bea.Fill("Answer 1", "Assam")
+	bea.Fill("Answer 2", "Mint")
+	bea.Press("Enter")
+	oskar.See("0%") // the answers are disabled until the votes have loaded
+	oskar.Click("Assam")
+	bea.See("100%")
+
+	const showsPicture = `document.querySelector("[data-message] img[alt='plan.png']")?.naturalWidth > 0`
+	oskar.Attach("Attach files", "plan.png", picture(t))
+	oskar.Click("Send")
+	bea.Until(showsPicture)
+
+	// After a reload, the code for all of these loads at the same time.
+	bea.Open("/")
+	bea.Until(showsReply)
+	bea.See("100%")
+	bea.Until(showsPicture)
+}
