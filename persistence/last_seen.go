@@ -18,7 +18,7 @@ const LastSeenInterval = 10 * time.Minute
 
 // mayBeOnlineUntil is an SQL expression: until when the user u counts as online for those who cannot ask an actor. That is
 // two minutes after the next write of last_seen is due (LastSeenInterval). Without still_online it is two minutes after
-// last_seen, because nodes of release 1fa4d355 write last_seen every minute and do not set that column.
+// last_seen.
 const mayBeOnlineUntil = `(u.last_seen + CASE WHEN u.still_online THEN interval '12 minutes' ELSE interval '2 minutes' END)`
 
 var selectSeenMembers = query(`

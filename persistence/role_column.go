@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Nodes of earlier releases, old backups and imports store roles without the newer columns. The expressions in this
+// Roles from earlier releases, old backups and imports lack the newer columns. The expressions in this
 // file make such rows complete when they are read.
 
 // roleColumns are the columns of a protocol.Role in the table r.

@@ -55,9 +55,6 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 	}
 	cached := &cachedAccess{Access: *a, receivedAt: now}
 	cached.Settings.Forum = nil // State.settings has it once for all users
-	if !a.HasSplits {
-		cached.Actions = a.Actions.WithSplits()
-	}
 	c.users[user], c.mentionable, cached.Mentionable = cached, protocol.ValueOr(a.Mentionable, nil), nil
 	c.isScreened = a.Screened
 	return true

@@ -72,7 +72,7 @@ func TestCheckVoiceAsksAgain(t *testing.T) {
 	}
 	answers := func(version int64) []turn.Answer {
 		return []turn.Answer{
-			{Reply: &protocol.Access{User: alice, Actions: protocol.NewActionSet(protocol.ActionJoinChannel), Version: version, Settings: s.settings}},
+			{Reply: &protocol.Access{User: alice, Actions: protocol.NewActionSet(protocol.ActionJoinChannel).WithSplits(), Version: version, Settings: s.settings}},
 			{Reply: &protocol.Access{User: bob, Version: version, Settings: s.settings}},
 		}
 	}

@@ -19,7 +19,7 @@ func errorText(err error) string {
 
 func TestClipTarget(t *testing.T) {
 	alice := protocol.UserID{2}
-	write := protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionCreateMessage)
+	write := protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionCreateMessage).WithSplits()
 	for name, c := range map[string]struct {
 		access  protocol.Access
 		private bool
@@ -72,7 +72,7 @@ func TestClipTargetOfUnknownUser(t *testing.T) {
 		t.Errorf("no answer: %v", err)
 	}
 	s.access.minVersion = 5
-	a := &protocol.Access{User: alice, Member: true, Actions: protocol.NewActionSet(protocol.ActionCreateMessage), Version: 4}
+	a := &protocol.Access{User: alice, Member: true, Actions: protocol.NewActionSet(protocol.ActionCreateMessage).WithSplits(), Version: 4}
 	again, err := out.OnAnswers(turn.Turn{}, []turn.Answer{{Reply: a}})
 	if err != nil || len(again.Asks) != 1 {
 		t.Fatalf("answer that is out of date: %+v, %v", again, err)

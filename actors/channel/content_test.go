@@ -7,7 +7,6 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// A community on a node of an earlier release knows no splits, and its members must not lose them.
 func TestSplitsOfAccess(t *testing.T) {
 	older := protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionJoinChannel)
 	user, open, closed := protocol.Caller{UserID: protocol.UserID{1}}, protocol.RoleID{1}, protocol.RoleID{2}
@@ -15,9 +14,8 @@ func TestSplitsOfAccess(t *testing.T) {
 		access protocol.Access
 		want   bool
 	}{
-		"earlier release": {protocol.Access{Actions: older}, true},
-		"withheld":        {protocol.Access{Actions: older, HasSplits: true, Mentionable: &[]protocol.RoleID{open}}, false},
-		"granted":         {protocol.Access{Actions: older.WithSplits(), HasSplits: true}, true},
+		"withheld": {protocol.Access{Actions: older, Mentionable: &[]protocol.RoleID{open}}, false},
+		"granted":  {protocol.Access{Actions: older.WithSplits()}, true},
 	} {
 		s := newState(protocol.ChannelID{1}, protocol.ChannelSettings{})
 		s.storeAccess(turn.Turn{}, user.UserID, &c.access)

@@ -108,7 +108,7 @@ func (n *testNode) receiveAsCommunity(ctx actor.Context) {
 		a := &protocol.Access{User: m.User, Version: 1, Settings: protocol.ChannelSettings{Community: n.community}}
 		if m.User != n.outsider {
 			a.Member = true
-			a.Actions = protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionCreateReaction)
+			a.Actions = protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionCreateReaction).WithSplits()
 		}
 		cluster.Reply(ctx, a)
 	}

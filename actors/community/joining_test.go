@@ -83,7 +83,7 @@ func TestRulesScreening(t *testing.T) {
 	}
 }
 
-// Registrations and nodes of the previous release insert memberships without asking the community.
+// Registrations insert memberships without asking the community.
 func TestEveryWayOfJoiningIsScreened(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)

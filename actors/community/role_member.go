@@ -39,7 +39,7 @@ func (s *State) listMemberRoleIDs(t turn.Turn, req protocol.ListMemberRoleIDs) (
 	return turn.Outcome{Reply: &list}, nil
 }
 
-// isSelfAssignable checks the role's permissions again, because a node of an earlier release may have changed them.
+// isSelfAssignable checks the role's permissions again, because an earlier release may have stored others.
 func (s *State) isSelfAssignable(role protocol.Role) bool {
 	return role.SelfAssignable && rules.CheckSelfAssignable(role, s.actionsGivenBy(role)) == nil
 }

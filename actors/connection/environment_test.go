@@ -47,7 +47,7 @@ type environment struct {
 	onlineMembers []protocol.UserID // answer when a community is asked about certain members
 	quiet         bool              // communities publish no presence events
 	failingCounts int               // how many of the next AskOnlineCount fail
-	roster        *fakeRoster       // nil: communities ignore RosterQuery, like those on a node of release 1fa4d355
+	roster        *fakeRoster       // nil: no reader may share the roster
 	holdConnect   chan struct{}     // not nil: the user actor answers Connect when it is closed
 	runOperation  func(op *protocol.Operation, caller protocol.Caller, body json.RawMessage) (any, error)
 	beforeSend    func(body json.RawMessage) (wait func()) // see start

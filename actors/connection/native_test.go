@@ -18,7 +18,7 @@ func TestNativeReady(t *testing.T) {
 	u := newUser()
 	_, got := hello(t, env.nodes[0], u)
 	// The session token and the time are different each time.
-	got = regexp.MustCompile(`"s_[\w-]{22}\."`).ReplaceAllString(got, `"s_"`)
+	got = regexp.MustCompile(`"s_[\w-]{22}"`).ReplaceAllString(got, `"s_"`)
 	got = regexp.MustCompile(`"serverTime":"[^"]{24}"`).ReplaceAllString(got, `"serverTime":""`)
 	want := `{"ev":"ready","d":{"session":"s_","user":{"id":"` + u.String() + `","username":"ada","role":"","avatarUrl":null,"bannerUrl":null,` +
 		`"lastSeen":null,"displayName":null,"bio":null,"status":null},"communities":[{"id":"` + u.String() + `","name":"Nest","unread":3,"mentions":0}],` +

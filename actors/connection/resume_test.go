@@ -190,7 +190,7 @@ func TestSessionsExpire(t *testing.T) {
 	env := newEnvironment(t, func(s *settings) { s.limits.ResumeWindow = time.Millisecond })
 	node, u := env.nodes[0], newUser()
 	c, ready := hello(t, node, u)
-	session := regexp.MustCompile(`s_[\w-]+\.`).FindString(ready)
+	session := regexp.MustCompile(`s_[\w-]+`).FindString(ready)
 	_ = c.conn.Close()
 	eventually(t, "expired", func() bool { return node.server.Sessions().Held == 0 })
 	c = dial(t, node, "/ws", nil)
@@ -218,7 +218,7 @@ func TestNativeResumes(t *testing.T) {
 	u, ch := newUser(), newChannel()
 	env.join(u, ch)
 	c, ready := hello(t, env.nodes[0], u)
-	session := regexp.MustCompile(`s_[\w-]+\.`).FindString(ready)
+	session := regexp.MustCompile(`s_[\w-]+`).FindString(ready)
 	event := func(n int) string {
 		return fmt.Sprintf(`{"n":%d,"ev":"newMessage","ch":"channel:%s","ep":3,"seq":%d,"d":%d}`, n, ch, n, n)
 	}
@@ -243,7 +243,7 @@ func TestNativeResumes(t *testing.T) {
 			t.Fatalf("round %d: %s, want %s", round, resumed, want)
 		}
 		if round != 2 { // in round 2 the socket breaks before the client has read the new token
-			session = regexp.MustCompile(`s_[\w-]+\.`).FindString(resumed)
+			session = regexp.MustCompile(`s_[\w-]+`).FindString(resumed)
 		}
 		for range round % 3 {
 			seen++
@@ -273,7 +273,7 @@ func TestFocus(t *testing.T) {
 	node := env.nodes[0]
 	c := dial(t, node, "/ws", nil)
 	c.send(fmt.Sprintf(`{"op":"hello","d":{"token":%q,"mode":"focused","focus":["channel:%s"]}}`, token(u), first))
-	session := regexp.MustCompile(`s_[\w-]+\.`).FindString(c.next())
+	session := regexp.MustCompile(`s_[\w-]+`).FindString(c.next())
 	writtenBy := func(by protocol.UserID) string { return fmt.Sprintf(`{"message":{"authorId":"%s"}}`, by) }
 	notify := func(ch protocol.ChannelID, kind string) {
 		all, err := protocol.EncodeAddedNotifications(protocol.NewNotification{ChannelID: &ch}, []protocol.AddedNotification{{User: u, ID: protocol.NewRandomID[protocol.AnyID](), Type: kind}})

@@ -200,7 +200,7 @@ func (r *sharedRoster) read(readers []rosterReader, resort bool) ([]rosterUpdate
 		return nil, err
 	}
 	var parts []rosterPart
-	if answer.Roster != nil && slices.Contains(answer.Roster.MayShare, true) {
+	if slices.Contains(answer.Roster.MayShare, true) {
 		parts, err = r.rows.encode(answer.Roster, func(users []protocol.UserID) ([]protocol.PublicUser, error) {
 			return cfg.Profiles(ctx, users)
 		})

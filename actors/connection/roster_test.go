@@ -21,8 +21,11 @@ type fakeRoster struct {
 }
 
 func (r *fakeRoster) answer(q *protocol.RosterQuery) *protocol.RosterAnswer {
-	if r == nil || q == nil {
+	if q == nil {
 		return nil
+	}
+	if r == nil {
+		return &protocol.RosterAnswer{}
 	}
 	r.readers = append(r.readers, len(q.Readers))
 	if q.Resort {
@@ -165,17 +168,6 @@ func TestRosterOfARefusedReader(t *testing.T) {
 	if got := refused.next(); json.Unmarshal([]byte(got), &reply) != nil || reply.Err.Status != 403 {
 		t.Errorf("got %s", got)
 	}
-}
-
-// If the community's node ignores RosterQuery, each connection reads its window itself.
-func TestRosterOnThePreviousRelease(t *testing.T) {
-	t.Parallel()
-	rt := newRosterTest(t)
-	rt.update(func() { rt.roster = nil })
-	first, second := rt.open(newUser(), true /* compact */), rt.open(newUser(), true /* compact */)
-	rt.update(func() { slices.Reverse(rt.list.members) })
-	first.expect(rt.event(swappedRows))
-	second.expect(rt.event(swappedRows))
 }
 
 // A node keeps a roster until its last window is closed or loses its socket, even if that session is parked.

@@ -144,14 +144,14 @@ func (s *Server) Sessions() ResumeStats {
 	return stats
 }
 
-// resumeToken returns the token for resuming. It ends with a dot, because nodes of release 1fa4d355 require one.
+// resumeToken returns the token for resuming.
 func resumeToken(key protocol.ResumeKey) string {
-	return base64.RawURLEncoding.EncodeToString(key[:]) + "."
+	return base64.RawURLEncoding.EncodeToString(key[:])
 }
 
 // parseResumeToken returns the key in a session token. It reports false if the token is malformed.
 func parseResumeToken(token string) (key protocol.ResumeKey, ok bool) {
-	secret, _, _ := strings.Cut(token, ".") // tokens of earlier releases have more after the dot
+	secret, _, _ := strings.Cut(token, ".") // tokens of revision 1 end with a dot
 	if len(secret) != base64.RawURLEncoding.EncodedLen(len(key)) {
 		return key, false
 	}

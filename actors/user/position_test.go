@@ -66,7 +66,7 @@ func TestWhichMarksAreWrittenThrough(t *testing.T) {
 		before            func()
 		seq               byte
 		mentioned, notice int64
-		oldNode           bool
+		notPending        bool
 		through           bool
 		stored            int64
 	}{
@@ -78,7 +78,7 @@ func TestWhichMarksAreWrittenThrough(t *testing.T) {
 		{name: "earlier message", seq: 4, through: true, stored: 5},
 		{name: "after the earlier message", seq: 6, stored: 5},
 		{name: "ends an unread mark", before: markUnread, seq: 5, through: true, stored: 6},
-		{name: "through a node of the previous release", seq: 7, oldNode: true, through: true, stored: 7},
+		{name: "not stored by the channel", seq: 7, notPending: true, through: true, stored: 7},
 		{name: "new level", before: chooseLevelAll, seq: 8, through: true, stored: 8},
 		{name: "level all", seq: 9, notice: 9, through: true, stored: 9},
 		{name: "level all, but nobody was notified", seq: 10, notice: 9, stored: 9},
@@ -87,7 +87,7 @@ func TestWhichMarksAreWrittenThrough(t *testing.T) {
 			step.before()
 		}
 		pending := &protocol.PendingRead{At: r.now, MentionedSeq: step.mentioned, NoticeSeq: step.notice}
-		if step.oldNode {
+		if step.notPending {
 			pending = nil
 		}
 		got, through := r.mark(step.seq, pending)

@@ -122,7 +122,7 @@ func (s *server) compareWithNodes(ctx context.Context) {
 			continue
 		}
 		c.comparedWith = append(c.comparedWith, answer.Node.ID)
-		if load.Storage != nil && overlap(load.Storage.Missing, own.Found) {
+		if overlap(load.Storage.Missing, own.Found) {
 			c.isDisputed.Store(true)
 		}
 		if answer.Node.ID != s.node.ID() && verdict == nil && mustYield(own, load.Storage, longMissing) {
@@ -156,11 +156,7 @@ func overlap(a, b []protocol.FileID) bool {
 
 // mustYield reports whether a node must stop serving because of the survey of another node. That requires evidence that
 // it cannot read what the other node stores. Then the storage with more of the newest files wins, or else the older one.
-// other is nil for a node of a release without surveys.
 func mustYield(own, other *protocol.StorageSurvey, longMissing []protocol.FileID) bool {
-	if other == nil {
-		return own.LacksAll()
-	}
 	hasOtherID := own.Writes != "" && other.Writes != "" && !slices.Contains(own.Reads, other.Writes)
 	// A copy of a storage has the same ID, but not the files that were uploaded since.
 	lacksFile := overlap(longMissing, other.Found)

@@ -43,14 +43,11 @@ func TestMustYield(t *testing.T) {
 		{"a copy that lacks an upload", survey("ab", "", older), survey("a", "b", older), true},
 		{"an empty read-only directory", survey("a", "", older), survey("", "a"), true},
 		{"without the bucket that has new files", survey("ab", "", newer, older), survey("a", "b", older), true},
-		{"has the files, beside an earlier release", nil, survey("a", "b", newer), false},
-		{"there are no files, beside an earlier release", nil, survey("", "", newer), false},
-		{"has no file, beside an earlier release", nil, survey("", "ab", newer), true},
 	} {
 		if got := mustYield(row.second, row.first, row.second.Missing); got != row.secondYields {
 			t.Errorf("%s: the second node yields: %v", row.name, got)
 		}
-		if row.first != nil && mustYield(row.first, row.second, row.first.Missing) {
+		if mustYield(row.first, row.second, row.first.Missing) {
 			t.Errorf("%s: the first node yields", row.name)
 		}
 	}

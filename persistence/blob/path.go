@@ -33,7 +33,7 @@ func ScaledPath(id protocol.FileID, width int) string {
 }
 
 // PreviewPath returns the path of a smaller version of an image. Its number is the revision, followed by four digits for
-// the width. It has the form of ScaledPath, so that nodes of earlier releases delete it with its file too.
+// the width.
 func PreviewPath(id protocol.FileID, width int) string {
 	return ScaledPath(id, protocol.PreviewRevision*10_000+width)
 }

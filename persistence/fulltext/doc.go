@@ -17,8 +17,7 @@
 // # Versions
 //
 // Version is raised when the terms of a text change. The index consists of segments, and each records the version that
-// built it. During an upgrade, old and new nodes search the same index. So texts are also indexed with the terms of
-// version 0 (AppendIndexed), and segments of version 0 are searched with those terms (ParseVersion0) until rebuilt.
+// built it. Segments of version 0 are searched with the terms of that version (ParseVersion0) until they are rebuilt.
 //
 // # Concurrency
 //

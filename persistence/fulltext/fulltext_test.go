@@ -191,18 +191,15 @@ func FuzzFind(f *testing.F) {
 	})
 }
 
-// Segments of both versions have the terms of a matching query of version 0. So nodes of both versions find the text.
+// Segments of version 0 have the terms of a matching query of that version.
 func TestEarlierVersionFindsTheSame(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct{ query, text string }{{"łódź", "Łódź"}, {"οδος", "η οδος"}, {"ody", "od"}, {"hello", "Hello"}} {
 		part, _ := fulltext.ParseVersion0(c.query).Terms()
-		for version, termsOfText := range map[string][]fulltext.Term{
-			"0": fulltext.AppendTerms(nil, fulltext.FoldVersion0(c.text)), "1": fulltext.AppendIndexed(nil, c.text),
-		} {
-			for _, term := range part {
-				if fulltext.Parse(c.query).Match(fulltext.Fold(c.text)) != fulltext.NoMatch && !slices.Contains(termsOfText, term) {
-					t.Errorf("%q is not found in %q of version %s", c.query, c.text, version)
-				}
+		termsOfText := fulltext.AppendTerms(nil, fulltext.FoldVersion0(c.text))
+		for _, term := range part {
+			if fulltext.Parse(c.query).Match(fulltext.Fold(c.text)) != fulltext.NoMatch && !slices.Contains(termsOfText, term) {
+				t.Errorf("%q is not found in %q", c.query, c.text)
 			}
 		}
 	}

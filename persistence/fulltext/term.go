@@ -61,16 +61,8 @@ func AppendTerms(list []Term, folded string) []Term {
 // built again. Segments of version 1 lack the names of files.
 const Version = 2
 
-// AppendIndexed appends the terms with which a text is indexed. These are the terms of this version and, where they
-// differ, those of version 0.
-func AppendIndexed(list []Term, text string) []Term {
-	folded := Fold(text)
-	list = AppendTerms(list, folded)
-	if version0 := FoldVersion0(text); version0 != folded {
-		list = AppendTerms(list, version0)
-	}
-	return list
-}
+// AppendIndexed appends the terms with which a text is indexed.
+func AppendIndexed(list []Term, text string) []Term { return AppendTerms(list, Fold(text)) }
 
 // FoldName folds a name or a part of one. It also removes spaces at both ends and repeated spaces inside.
 func FoldName(name string) string { return strings.Join(strings.Fields(Fold(name)), " ") }

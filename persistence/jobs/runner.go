@@ -101,7 +101,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 }
 
 // A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
-// a new taskQueue, and works on the earlier ones too, which older nodes fill.
+// a new taskQueue, and works on the earlier ones too, which may still have jobs.
 const (
 	taskQueue           = "task"
 	taskQueueOf1fa4d355 = "chore"

@@ -65,7 +65,7 @@ func TestForwards(t *testing.T) {
 
 	purged := s.bob.send(load.MessageBody(s.general, "a narwhal"))
 	forward(purged)
-	stage.exec(t, `DELETE FROM message WHERE id = $1`, purged) // as a purge or a node of the previous release does
+	stage.exec(t, `DELETE FROM message WHERE id = $1`, purged) // as a purge does
 	runJob(t, stage.db, "forward.clear")
 	if page := history(); strings.Contains(page, "narwhal") {
 		t.Errorf("the content outlives a purge: %s", page)

@@ -245,7 +245,7 @@ func TestReplaySurvivesCrash(t *testing.T) {
 	s := newStudio(t, []*node{n}, mediatest.Video(t, 30, 320, 180), mediatest.Audio(t, 30))
 	session := s.start(t)
 	s.awaitRecorded(t, 2)
-	orphans := []string{addOrphan(t, n), filepath.Join(n.data, replayDir, "cut-x")} // the previous release made such files
+	orphans := []string{addOrphan(t, n), filepath.Join(n.data, replayDir, "cut-x")} // release 2671042 made such files
 	if err := os.WriteFile(orphans[1], []byte("x"), 0o600); err != nil {
 		t.Fatal(err)
 	}

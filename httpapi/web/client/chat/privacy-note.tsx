@@ -1,8 +1,7 @@
 import { resource } from "../state/loader";
 import { textOfReason } from "../text/reasons";
 import { on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
-import type { DirectRefusal, Reason } from "../wire/types";
+import type { Reason } from "../wire/types";
 import * as css from "./dock.module.css";
 
 /** By DM: why privacy settings refuse the user's messages there; null if they don't. */
@@ -10,10 +9,7 @@ const refusals = resource<string | null>({
   subject: "directMessages",
   maxAge: 0, // no event reports the other user's settings
   async load(id) {
-    const { reason } = await read("dm.refusal", { id }).catch((failure: Failure): DirectRefusal => {
-      if (failure.temporary) throw failure;
-      return {}; // a node of an older release doesn't know the operation
-    });
+    const { reason } = await read("dm.refusal", { id });
     return reason ?? null;
   },
 });

@@ -36,9 +36,8 @@ export function groupChannels(categories: readonly Category[], channels: readonl
 export const channelGroupsIn = (communityId: string) =>
   groupChannels(categoriesIn(communityId).value ?? [], channelsIn(communityId).value ?? []);
 
-// A node of the previous release sends no categories.
 onInitialData(({ communities }) => {
-  for (const { id, channels, categories } of communities) if (channels) categoriesIn(id).fill(categories ?? []);
+  for (const { id, channels, categories } of communities) if (channels) categoriesIn(id).fill(categories);
 });
 const addOrReplace = ({ communityId, category }: { communityId: string; category: Category }) =>
   categoriesIn(communityId).change((all) =>

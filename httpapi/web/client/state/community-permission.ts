@@ -1,6 +1,5 @@
 import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import type { ChannelPermissions, CommunityPermissions, RoleSummary } from "../wire/types";
 import { resource } from "./loader";
 import { me } from "./me";
@@ -33,16 +32,7 @@ function reloadAfterHold(answer: CommunityPermissions) {
 
 const own = resource<Permissions>({
   subject: "permissions",
-  load: (communityId) =>
-    read("permission.mine", { communityId }).then(
-      (answer) => byChannel(reloadAfterHold(answer)),
-      async (failure: Failure) => {
-        if (failure.temporary) throw failure;
-        // A node of an older release knows only roles.
-        const { roles } = await read("role.mine", { communityId });
-        return { actions: roles.flatMap((role) => role.actions), onlineCount: 0, channels: new Map() };
-      },
-    ),
+  load: async (communityId) => byChannel(reloadAfterHold(await read("permission.mine", { communityId }))),
 });
 
 /** By "<community> <role>". */

@@ -6,7 +6,7 @@ import type { User } from "./user";
 
 type Written = Pick<Message, "spans" | "extra" | "editedAt">;
 
-/** The sentence that the server has written, if any. A node of the previous release lets the member edit it. */
+/** The sentence that the server has written, if any. Members could edit it in an earlier release. */
 export function announcement({ extra, editedAt }: Written) {
   if (!extra?.announces || extra.endedPoll || editedAt) return undefined;
   if (extra.call) return text.call.started;

@@ -33,8 +33,7 @@ export const unreadItems = loadable<readonly UnreadItem[]>({
 });
 unreadItems.follow();
 
-// A node of an older release doesn't list them.
-onInitialData(({ notifications }) => notifications.unreadItems && unreadItems.fill(notifications.unreadItems));
+onInitialData(({ notifications }) => unreadItems.fill(notifications.unreadItems));
 
 /** How many notifications the user has not read. */
 export const unreadNotifications = computed(() => unreadItems.value?.length ?? 0);

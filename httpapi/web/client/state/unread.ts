@@ -216,10 +216,10 @@ const streamOf = (name = ""): Conversation => ({
 
 const isFromBlocked = (authorId?: string | null) => blocked.peek()?.has(authorId ?? "");
 
-on("unread", ({ unread, lastSeq, authorId }, { ch }) => {
+on("unread", ({ lastSeq, authorId }, { ch }) => {
   const where = streamOf(ch);
-  // An older server also sends the event for messages that don't count. It can also arrive after the channel has opened.
-  if (!unread || isReadAtOnce(where.id) || entryOf(where.id).peek().announcedSeq) return;
+  // The event can arrive after the channel has opened.
+  if (isReadAtOnce(where.id) || entryOf(where.id).peek().announcedSeq) return;
   if (!isFromBlocked(authorId)) return update(where.id, { announcedSeq: lastSeq });
   repeatUnreadSoon();
   missedInSilence.add(where.id);

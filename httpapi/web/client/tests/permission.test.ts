@@ -20,8 +20,8 @@ const questions: [name: string, ask: () => boolean, moderator: boolean, owner: b
   ["not granted", () => may("DELETE_CHANNEL", quay), false, true],
   ["allowed in a channel", () => may("CREATE_MESSAGE", dock), true, true],
   ["denied in a channel", () => may("PIN_MESSAGE", dock), false, false],
-  ["on an older node", () => may("UNPIN_MESSAGE", wheel), true, true],
-  ["not on an older node", () => may("PIN_MESSAGE", wheel), false, true],
+  ["in another community", () => may("UNPIN_MESSAGE", wheel), true, true],
+  ["not in another community", () => may("PIN_MESSAGE", wheel), false, true],
   ["in the community", () => mayInCommunity("KICK_USER", "harbor"), true, true],
   ["on the server", () => mayOnServer("BAN_USER"), true, true],
   ["by a role of the server", () => mayInCommunity("BAN_USER", "harbor"), false, true],
@@ -46,9 +46,7 @@ test("what a moderator and an owner may do", async () => {
   const [harbor, mill] = socket.requests("permission.mine");
   const channels = [{ channelId: "dock", actions: ["CREATE_MESSAGE"] }];
   socket.receive({ id: harbor?.id, ok: { actions: ["PIN_MESSAGE", "KICK_USER"], channels } });
-  socket.receive({ id: mill?.id, err: { code: "unknown_op", status: 400, message: "" } });
-  await new Promise(setImmediate);
-  socket.receive({ id: socket.requests("role.mine")[0]?.id, ok: { roles: [{ actions: ["UNPIN_MESSAGE"] }] } });
+  socket.receive({ id: mill?.id, ok: { actions: ["UNPIN_MESSAGE"], channels: [] } });
   socket.receive({ id: socket.requests("role.mineOfInstance")[0]?.id, ok: { roles: [{ actions: ["BAN_USER"] }] } });
   await new Promise(setImmediate);
   assert.deepEqual([permissionsKnown("harbor"), permissionsKnown("mill")], [true, true]);

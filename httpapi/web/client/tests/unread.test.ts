@@ -21,7 +21,7 @@ function emit(ev: string, d: object, ch?: string) {
   socket.receive({ ev, d, ch });
   socket.receive({ id: -1, ok: null });
 }
-const announce = (id: string, unread = 1) => emit("unread", { lastSeq: 9, unread, mentions: 0 }, `channel:${id}`);
+const announce = (id: string) => emit("unread", { lastSeq: 9, unread: 1, mentions: 0 }, `channel:${id}`);
 const handled = () => new Promise(setImmediate);
 
 /** Lets the delay before the client's next counts pass. */
@@ -111,13 +111,11 @@ test("counts that are older than a mark as read don't undo it", async () => {
   assert.equal(peekUnread("jetty").messages, 0);
 });
 
-test("mentions count once, also on a server that ignores the option and sends counts", async () => {
+test("mentions count once", async () => {
   await start("mill");
-  announce("mill", 0); // the user's own message
-  assert.equal(peekUnread("mill").messages, 0);
   for (const type of ["USER_MENTION", "CHANNEL_MESSAGE", "SPECIAL_MENTION", "USER_MENTION"])
     emit("newNotification", { notificationId: type, type, channelId: "mill" });
-  emit("unread", { lastSeq: 9, unread: 3, mentions: 1 }, "channel:mill");
+  announce("mill");
   assert.deepEqual(peekUnread("mill"), { messages: 1, mentions: 2, lastRead: "m1" });
 });
 
