@@ -3,6 +3,7 @@ package protocol
 import (
 	"cmp"
 	"os"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"strings"
@@ -11,15 +12,27 @@ import (
 
 // Nodes of the previous release send the types and keys in this file. A reply type has the name of the first operation
 // that uses it, so even moving a Define or renaming a file can change a name.
-const releasedWireTypes = "testdata/wire-1fa4d355.txt"
+const releasedWireTypes = "testdata/wire.txt"
+
+// TestRecordWireTypes writes the types of a release into $ROOKERY_TEST_RECORD. Run it in a checkout of that release.
+func TestRecordWireTypes(t *testing.T) {
+	dir := os.Getenv("ROOKERY_TEST_RECORD")
+	if dir == "" {
+		t.Skip("needs ROOKERY_TEST_RECORD: it records a release")
+	}
+	var lines []string
+	for name, typ := range WireTypes() {
+		lines = append(lines, strings.Join(append([]string{name}, wireKeys(typ, "", 0)...), " ")+"\n")
+	}
+	slices.Sort(lines)
+	if err := os.WriteFile(filepath.Join(dir, "wire.txt"), []byte(strings.Join(lines, "")), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
 
 func TestWireTypesKeepTheirNames(t *testing.T) {
 	// Nodes of that release do not need these.
-	retired := []string{
-		"egressEnded", "graft", "notificationsRead", "reloadCommunity", "accountChanged:f", "onlineMembers:f",
-		"fanout:o", "fanout:o.k", "fanout:o.i", "prune:n", "prune:l", "prune:l.f", "prune:l.n", "syncRooms:v", "syncRooms:r",
-		"op/account.password:Req.anew", "askOverview:o", "connected:x",
-	}
+	retired := []string{"op/account.password:Req.anew", "askOverview:o", "connected:x"}
 	text, err := os.ReadFile(releasedWireTypes)
 	if err != nil {
 		t.Fatal(err)

@@ -260,7 +260,7 @@ func TestVerify(t *testing.T) {
 	from.fill(5000)
 	from.exec(`CREATE TABLE of_the_operator AS SELECT 1 AS n`)
 	pooler := bouncertest.New(t, server.URL(), "session") // keeps its connections to the temporary database open
-	for name, url := range map[string]string{releasedArchive: server.URL(), first(from.backUp(nil)): pooler.URL()} {
+	for name, url := range map[string]string{releasedArchives[0].path(): server.URL(), first(from.backUp(nil)): pooler.URL()} {
 		archive, err := backup.Open(name, nil)
 		if err != nil {
 			t.Fatal(err)
@@ -269,7 +269,7 @@ func TestVerify(t *testing.T) {
 		if err := archive.Verify(t.Context(), url); err != nil {
 			t.Errorf("%s: %v", name, err)
 		}
-		if name == releasedArchive {
+		if name == releasedArchives[0].path() {
 			continue
 		}
 		expectSame(t, "unknown tables", archive.UnknownTables, []string{"of_the_operator"})

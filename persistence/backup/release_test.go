@@ -16,28 +16,48 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// releasedArchive was written by the program of release 1fa4d355, with schema 70. Never replace it.
-const releasedArchive = "testdata/1fa4d355.tar.zst"
+// releasedArchive describes an archive in testdata, which the program of a release has written. Never replace one.
+type releasedArchive struct {
+	release         string
+	users, messages int64
+	files           int
+	text            string // of one message
+}
 
-// TestReleasedArchive restores the archive into a database with the newest schema, as a newer package leaves it, and
+func (r releasedArchive) path() string { return filepath.Join("testdata", r.release+".tar.zst") }
+
+var releasedArchives = []releasedArchive{
+	{"1fa4d355", 51, 77, 15, "tab\t, line\n, \\N and Łódź 👋"},
+	{"1ae122e4", 87, 108, 10, "Grüße aus Łódź 👋 v1.2.3"},
+}
+
+// TestReleasedArchive restores each archive into a database with the newest schema, as a newer package leaves it, and
 // migrates it. Every row and file must be there, and the schema must equal that of a new server. If a migration creates
 // something that dropNewerSchema does not drop, this test fails.
 func TestReleasedArchive(t *testing.T) {
 	t.Parallel()
+	for _, r := range releasedArchives {
+		t.Run(r.release, r.check)
+	}
+}
+
+func (r releasedArchive) check(t *testing.T) {
+	t.Parallel()
+	name := r.path()
 	to := newInstance(t, pgtest.New(t))
 	newestSchema := to.schema()
-	to.mustRestore(releasedArchive)
+	to.mustRestore(name)
 	if err := to.db.Migrate(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	expectSame(t, "schema", to.schema(), newestSchema)
 
-	archive, err := backup.Open(releasedArchive, nil)
+	archive, err := backup.Open(name, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer archive.Close()
-	if archive.Release != "1fa4d355" || archive.Users() != 51 || archive.Rows("message") != 77 {
+	if archive.Users() != r.users || archive.Rows("message") != r.messages {
 		t.Fatalf("this is not the released archive: %+v", archive.Manifest)
 	}
 	for _, table := range archive.Tables {
@@ -49,12 +69,11 @@ func TestReleasedArchive(t *testing.T) {
 	if kinds := to.texts(`SELECT DISTINCT coalesce(kind, '') FROM role WHERE is_default`); len(kinds) != 7 || slices.Contains(kinds, "") {
 		t.Errorf("the default roles have the kinds %q, want all seven", kinds)
 	}
-	const text = "tab\t, line\n, \\N and Łódź 👋"
-	if !slices.Contains(to.texts(`SELECT coalesce(spans->0->>'text', '') FROM message`), text) {
-		t.Errorf("there is no message %q", text)
+	if !slices.Contains(to.texts(`SELECT coalesce(spans->0->>'text', '') FROM message`), r.text) {
+		t.Errorf("there is no message %q", r.text)
 	}
-	files := archivedFiles(t, releasedArchive)
-	if len(files) != 15 {
+	files := archivedFiles(t, name)
+	if len(files) != r.files {
 		t.Errorf("the archive has %d files", len(files))
 	}
 	for path, want := range files {

@@ -17,9 +17,16 @@
 //
 // testdata/release has a directory for each release, with its data, answers, commands, events and OpenAPI
 // description. TestUpgradeNodeByNode builds the server of the previous release, once for each clone.
-// After a release, add it to the list in release_test.go, and record it in a checkout of its commit:
 //
-//	ROOKERY_TEST_RECORD=DIRECTORY go test -run 'TestRecordRelease|TestEvents$' ./cmd/rookery/servertest
+// After a release, add its new kinds of data to the scripts in testdata/release, and record it in a checkout of its commit.
+// TestRecordRelease logs the columns that are still empty.
+//
+//	ROOKERY_TEST_RECORD=DIRECTORY go test -v -run 'TestRecord(Release|Queries|WireTypes)$|TestEvents$|TestReleasedBot' \
+//		./cmd/rookery/servertest ./persistence ./protocol
+//
+// Move wire.txt to protocol/testdata, queries.json.gz to persistence/testdata/release, and backup.tar.zst to
+// persistence/backup/testdata. Add the release to the lists in release_test.go, here and in package backup. Raise both
+// revisions in protocol/upgrade.go, and the oldest compatible schema in a migration.
 //
 // # Environment
 //

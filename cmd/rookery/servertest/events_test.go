@@ -154,6 +154,6 @@ func TestEvents(t *testing.T) {
 			})
 		}
 	})
-	eventShapes.compare(t)
+	eventShapes.compare(t, "events.txt")
 	expectCleanLogs(t, nodes...)
 }

@@ -87,8 +87,6 @@ func testSeed(t *testing.T) uint64 {
 	return seed
 }
 
-const previewsVariable = "ROOKERY_LINK_PREVIEWS"
-
 func TestMain(m *testing.M) {
 	if participant := os.Getenv(participantEnv); participant != "" {
 		runParticipant(participant)
@@ -112,7 +110,7 @@ func TestMain(m *testing.M) {
 	} {
 		_ = os.Setenv(name, value)
 	}
-	_ = os.Setenv(previewsVariable, "off") // tests send links to real websites
+	_ = os.Setenv("ROOKERY_LINK_PREVIEWS", "off") // tests send links to real websites
 	// The default transport keeps two idle connections per host, too few for parallel tests.
 	if transport, ok := http.DefaultTransport.(*http.Transport); ok {
 		transport.MaxIdleConns, transport.MaxIdleConnsPerHost = 1000, 100
@@ -172,9 +170,6 @@ func (n *node) start() {
 		} else {
 			args = append(args, arg)
 		}
-	}
-	if program != binary { // the previous release has no link previews, and refuses variables that it doesn't know
-		env = slices.DeleteFunc(env, func(variable string) bool { return strings.HasPrefix(variable, previewsVariable+"=") })
 	}
 	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"net/http"
 	"os"
@@ -12,8 +13,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // previousBuild keeps parallel tests from each compiling the previous release.
@@ -58,8 +62,8 @@ func previousProgram(t *testing.T) string {
 
 // TestUpgradeNodeByNode starts a node of this version beside one of the previous release, on its database. Clients of both
 // protocols on both nodes must receive the messages that are sent through either one, once and in order. Then the old node
-// leaves, and no send may fail. From then on the new node accepts no plaintext. Then the operator goes back node by node, and
-// upgrades again, with each node keeping its address.
+// leaves, and no send may fail. Then the operator goes back node by node, and upgrades again, with each node keeping its
+// address. All features of the previous release work throughout, and new operations whenever no old node is a member.
 func TestUpgradeNodeByNode(t *testing.T) {
 	t.Parallel()
 	count, messages, interval := 10, 20, 50*time.Millisecond
@@ -83,6 +87,7 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	viaOld.awaitProgress(messages)
 	viaNew.awaitProgress(messages)
 
+	w.expectNewOperations(t, upgraded, false)
 	viaOld.stopAndWait()
 	before := s.sessions()
 	if err := old.stop(); err != nil {
@@ -101,12 +106,16 @@ func TestUpgradeNodeByNode(t *testing.T) {
 	}
 	s.checkDelivery(t, viaOld, viaNew)
 
-	await(t, "the new node refuses plaintext", func() bool { return !answersPlaintext(t, upgraded) })
-	hidden := w.hideChannel(t, upgraded)
+	awaitMembers(t, upgraded, 1)
+	w.expectNewOperations(t, upgraded, true)
 
 	old.args = append(old.args, "--join", upgraded.gossip)
 	old.start()
 	w.expectOneCluster(t, "after the return of the old node", nodes)
+	w.expectNewOperations(t, upgraded, false)
+	w.expectReleasedFeatures(t, upgraded, old)
+	w.expectReleasedFeatures(t, old, upgraded)
+	hidden := w.hideChannel(t, upgraded)
 	hidden.expectClosed(t, "after the return of the old node", nodes)
 	w.expectMarksAgree(t, old, upgraded)
 	w.expectMarksAgree(t, upgraded, old)
@@ -128,9 +137,57 @@ func TestUpgradeNodeByNode(t *testing.T) {
 		hidden.expectClosed(t, step.name, nodes)
 	}
 	for _, n := range nodes {
-		await(t, "the upgraded cluster refuses plaintext", func() bool { return !answersPlaintext(t, n) })
+		w.expectNewOperations(t, n, true)
 	}
 	expectCleanLogs(t, nodes...)
+}
+
+// expectNewOperations calls the operations that the previous release lacks. All IDs but that of the community are unknown.
+func (w *workload) expectNewOperations(t *testing.T, n *node, wantAvailable bool) {
+	t.Helper()
+	known, successes := map[string]string{"$community": w.owner.Community}, 0
+	for _, r := range readMatrix(t) {
+		if r.op.Revision <= protocol.OldestRevision || r.op.BotsOnly {
+			continue
+		}
+		r.request = variable.ReplaceAllStringFunc(r.request, func(name string) string { return cmp.Or(known[name], newID().String()) })
+		got := r.perform(t, n, &scene{token: w.owner.Token})
+		if isRefused := strings.Contains(got.body, protocol.ErrUpgrading.Message); isRefused == wantAvailable {
+			t.Errorf("%s: %s, want available: %t", r.name, got, wantAvailable)
+		}
+		if got.status == r.status {
+			successes++
+		}
+	}
+	if wantAvailable && successes == 0 {
+		t.Error("no new operation has succeeded")
+	}
+}
+
+// expectReleasedFeatures uses replies, polls, reports and a bot through one node, while the bot listens on the other. With
+// several channels, their actors are on both nodes.
+func (w *workload) expectReleasedFeatures(t *testing.T, via, other *node) {
+	t.Helper()
+	c := &observedCommunity{t: t, stage: &stage{nodes: []*node{via}}, owner: w.owner, vars: map[string]string{}}
+	_, c.token = c.addBot()
+	c.bot = gatewaytest.Connect(t, other.url(), c.token, readerIntents|discord.IntentGuildMessagePolls)
+	c.expect("GUILD_CREATE")
+	for _, channel := range w.channels[:5] {
+		c.vars["channel"] = channel
+		c.doAs(c.token, "offer="+sendIn("$channel", "offer"), "MESSAGE_CREATE id>Offer channel_id>Channel")
+		c.do(`POST /api/messages {"channelId":"$channel","replyToId":"$offer",`+spansOf("no")+`}`, "MESSAGE_CREATE referenced_message.id=$Offer")
+		c.do(`poll=POST /api/polls {"channelId":"$channel","question":"Tea?","answers":[{"text":"Yes"}]}`, "MESSAGE_CREATE id>Poll")
+		c.do(`PUT /api/polls/$poll/vote {"answers":[0]}`, "MESSAGE_POLL_VOTE_ADD message_id=$Poll")
+		report := call{operationNamed("report.message"), map[string]any{"messageId": c.vars["offer"], "category": "spam"}}
+		list := call{operationNamed("report.list"), map[string]any{"communityId": w.owner.Community, "status": "open"}}
+		if sent, got := report.send(t, via, w.owner.Token), list.send(t, other, w.owner.Token); !strings.Contains(got.body, c.vars["offer"]) {
+			t.Errorf("the report got %s, and the list is %s", sent, got)
+		}
+		if got := readAsBot(t, via, c.token, c.expand(discordPrefix+"/channels/$Channel/messages/$Poll")); got.status != http.StatusOK {
+			t.Errorf("the bot reads the poll: %s", got)
+		}
+	}
+	_ = c.bot.Conn.Close()
 }
 
 // hiddenChannel is a channel that an override hides from a member.
@@ -152,7 +209,6 @@ func (w *workload) hideChannel(t *testing.T, n *node) hiddenChannel {
 	call("POST", "/api/channels", map[string]any{"name": "staff", "communityId": w.owner.Community, "type": "TEXT", "isPrivate": true}, &channel)
 	call("POST", "/api/channel-membership", map[string]any{"userId": user, "channelId": channel.ID}, nil)
 	call("PATCH", "/api/channels/"+channel.ID, map[string]any{"isPrivate": false}, nil)
-	awaitMembers(t, n, 1) // overrides can't change beside an older node
 	call("PUT", "/api/channels/"+channel.ID+"/overwrites", map[string]any{"preset": "MODS_ONLY"}, nil)
 	return hiddenChannel{channel.ID, w.owner.Community, w.owner.Token, token}
 }

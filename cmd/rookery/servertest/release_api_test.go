@@ -82,6 +82,11 @@ func (d *apiDiff) compare(was, is any, at string, inRequest bool) {
 			inside := inRequest || key == "requestBody" || key == "parameters"
 			switch key {
 			case "summary", "tags", "example", "required":
+			case "properties": // their names are no keywords
+				properties, _ := now[key].(map[string]any)
+				for name, schema := range v.(map[string]any) {
+					d.compare(schema, properties[name], at+"."+name, inside)
+				}
 			case "description":
 				for _, name := range websocketNamePattern.FindAllString(fmt.Sprint(v), -1) {
 					if !strings.Contains(fmt.Sprint(now[key]), name) {

@@ -38,7 +38,7 @@ func (s *shapes) walk(at string, v any) {
 	case map[string]any:
 		kind = "object"
 		for name, field := range v {
-			s.walk(at+"."+name, field)
+			s.walk(at+"."+snowflakePattern.ReplaceAllString(name, "ID"), field)
 		}
 	case []any:
 		kind = "list"
@@ -59,7 +59,7 @@ func (s *shapes) walk(at string, v any) {
 
 // compare fails the test for events and fields of a release that are missing or have another type.
 // With ROOKERY_TEST_RECORD it writes the list for a new release instead.
-func (s *shapes) compare(t *testing.T) {
+func (s *shapes) compare(t *testing.T, file string) {
 	t.Helper()
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -68,13 +68,16 @@ func (s *shapes) compare(t *testing.T) {
 		for _, at := range slices.Sorted(maps.Keys(s.kinds)) {
 			lines.WriteString(at + " " + s.kinds[at] + "\n")
 		}
-		if err := os.WriteFile(filepath.Join(dir, "events.txt"), []byte(lines.String()), 0o644); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, file), []byte(lines.String()), 0o644); err != nil {
 			t.Fatal(err)
 		}
 		return
 	}
 	for _, r := range releases {
-		released, err := os.ReadFile(r.path("events.txt"))
+		if r != previousRelease && !r.has(file) {
+			continue
+		}
+		released, err := os.ReadFile(r.path(file))
 		if err != nil {
 			t.Fatal(err)
 		}

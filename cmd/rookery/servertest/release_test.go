@@ -12,17 +12,17 @@ import (
 	"io"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // A release is named by its commit.
@@ -30,16 +30,29 @@ type release string
 
 const (
 	firstRelease    release = "2671042"
-	previousRelease release = "1fa4d355" // from which clusters are upgraded node by node
+	secondRelease   release = "1fa4d355"
+	previousRelease release = "1ae122e4" // from which clusters are upgraded node by node
 )
 
 // releases lists all releases whose data and programs must keep working.
-var releases = []release{firstRelease, previousRelease}
+var releases = []release{firstRelease, secondRelease, previousRelease}
 
 // path returns the path of a file that was recorded with the release.
 func (r release) path(name string) string {
 	return filepath.Join("testdata", "release", string(r), name)
 }
+
+// has reports whether a file was recorded with the release. Earlier ones had fewer features.
+func (r release) has(name string) bool {
+	_, err := os.Stat(r.path(name))
+	return err == nil
+}
+
+// The public URL of the releases that have a credentialsFile. Passkeys depend on it.
+const (
+	recordedDomain = "localhost"
+	recordedURL    = "http://localhost:3000"
+)
 
 // forEachRelease runs a parallel subtest for each release.
 func forEachRelease(t *testing.T, test func(*testing.T, release)) {
@@ -51,151 +64,15 @@ func forEachRelease(t *testing.T, test func(*testing.T, release)) {
 	}
 }
 
-// recordedAnswer is a GET request to the released server and its answer.
+// recordedAnswer is a read from the released server and its answer.
 type recordedAnswer struct {
-	As     string // username of the caller
-	Path   string
-	Status int
-	Body   json.RawMessage `json:",omitempty"`
-	Sum    string          `json:",omitempty"` // SHA-256 of a body that is not JSON
+	As      string // username of the caller, or the token of a bot
+	Path    string // or the name of a dispatch
+	Request string `json:",omitempty"` // the body of a POST; empty: a GET
+	Status  int
+	Body    json.RawMessage `json:",omitempty"`
+	Sum     string          `json:",omitempty"` // SHA-256 of a body that is not JSON
 }
-
-// TestRecordRelease writes the data and answers of a release into $ROOKERY_TEST_RECORD.
-// Run it in a checkout of that release.
-func TestRecordRelease(t *testing.T) {
-	dir := os.Getenv("ROOKERY_TEST_RECORD")
-	if dir == "" {
-		t.Skip("needs ROOKERY_TEST_RECORD: it records a release")
-	}
-	url, files := pgtest.URL(t), t.TempDir()
-	n := startNode(t, "--database-url", url, "--files", files)
-	stage := newStage(t, url, n)
-	rows := readMatrix(t)
-	var scenes []*scene
-	for _, letter := range []byte("OAmU") {
-		scene := stage.newScene(t, personaOf(letter))
-		if letter == 'A' {
-			scene.addServerContent(t, n)
-		}
-		scenes = append(scenes, scene)
-	}
-	if err := n.stop(); err != nil { // stores everything
-		t.Fatal(err)
-	}
-	n.start()
-	var answers []recordedAnswer
-	for _, scene := range scenes {
-		for _, r := range rows {
-			if r.op.Method == http.MethodGet && !r.op.Public {
-				answers = append(answers, scene.recordAnswer(t, n, r))
-			}
-		}
-	}
-	recordDescription(t, dir, n)
-	if err := n.stop(); err != nil {
-		t.Fatal(err)
-	}
-	text, err := json.MarshalIndent(answers, "", " ")
-	if err != nil {
-		t.Fatal(err)
-	}
-	writeGzip(t, filepath.Join(dir, "answers.json.gz"), text)
-	recordData(t, dir, url, files)
-}
-
-// recordDescription writes the time, the commands and the description of the API.
-func recordDescription(t *testing.T, dir string, n *node) {
-	t.Helper()
-	if err := os.WriteFile(filepath.Join(dir, recordedFile), []byte(time.Now().UTC().Format(time.RFC3339)), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	writeGzip(t, filepath.Join(dir, "openapi.json.gz"), []byte(getOK(t, n.url()+"/api/openapi.json")))
-	if err := os.WriteFile(filepath.Join(dir, "commands.txt"), []byte(describeCommand(t)), 0o644); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// These patterns match parts of the help of a command.
-var (
-	helpSubcommands = regexp.MustCompile(`(?m)^COMMANDS:\n((?:.+\n)+)`)
-	helpSetting     = regexp.MustCompile(`(?m)^ +(--[a-z0-9-]+)|\[(\$[A-Z0-9_]+)\]$`)
-)
-
-// describeCommand returns a line with the flags and variables of a command, and one for each of its subcommands.
-func describeCommand(t *testing.T, command ...string) string {
-	t.Helper()
-	help, err := exec.Command(binary, slices.Concat(command, []string{"--help"})...).Output()
-	if err != nil {
-		t.Fatalf("help of %v: %v", command, err)
-	}
-	words := append([]string{"rookery"}, command...)
-	for _, match := range helpSetting.FindAllStringSubmatch(string(help), -1) {
-		if name := match[1] + match[2]; name != "--help" && name != "--version" { // package cli adds these two
-			words = append(words, name)
-		}
-	}
-	lines := strings.Join(words, " ") + "\n"
-	if list := helpSubcommands.FindStringSubmatch(string(help)); list != nil {
-		for line := range strings.Lines(list[1]) {
-			lines += describeCommand(t, slices.Concat(command, strings.Fields(line)[:1])...)
-		}
-	}
-	return lines
-}
-
-// recordData writes the database and the uploaded files of a stopped server.
-func recordData(t *testing.T, dir, databaseURL, files string) {
-	t.Helper()
-	dump, err := exec.Command("pg_dump", "--inserts", "--rows-per-insert=100", "--no-owner", "--no-privileges", databaseURL).Output()
-	if err != nil {
-		t.Fatalf("pg_dump: %v", err)
-	}
-	writeGzip(t, filepath.Join(dir, "database.sql.gz"), dump)
-	var archive bytes.Buffer
-	w := tar.NewWriter(&archive)
-	if err := errors.Join(w.AddFS(os.DirFS(files)), w.Close()); err != nil {
-		t.Fatal(err)
-	}
-	writeGzip(t, filepath.Join(dir, "files.tar.gz"), archive.Bytes())
-}
-
-// addServerContent has the server store an upload, messages and reactions, which scenes can't write into the
-// database themselves.
-func (s *scene) addServerContent(t *testing.T, n *node) {
-	t.Helper()
-	api := n.api().WithToken(s.token)
-	uploader{t, n, s.token}.mustUpload("photo.png", "image/png", pixel, map[string]any{"resourceType": "MESSAGE_ATTACHMENT", "resourceId": s.vars["own"]})
-	for _, channel := range []string{"general", "second"} {
-		for _, text := range []string{"Grüße aus Łódź 👋", "https://example.org/a?b=c", "v1.2.3 ist da"} {
-			var m load.Message
-			if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(s.vars[channel], text), &m); err != nil {
-				t.Fatal(err)
-			}
-			reaction := map[string]any{"messageId": m.ID, "emoji": "❤️"}
-			if err := api.Call(within(t), "POST", "/api/messages/reactions", reaction, nil); err != nil {
-				t.Fatal(err)
-			}
-		}
-	}
-}
-
-// recordAnswer performs a GET row and returns the answer with the path of the request.
-func (s *scene) recordAnswer(t *testing.T, n *node, r row) recordedAnswer {
-	t.Helper()
-	var sent string
-	old := http.DefaultClient.Transport
-	http.DefaultClient.Transport = roundTripFunc(func(req *http.Request) (*http.Response, error) {
-		sent = req.URL.RequestURI()
-		return http.DefaultTransport.RoundTrip(req)
-	})
-	defer func() { http.DefaultClient.Transport = old }()
-	got := call{r.op, s.fill(t, r.request)}.send(t, n, s.token)
-	return newRecordedAnswer(s.vars["me.name"], sent, got)
-}
-
-type roundTripFunc func(*http.Request) (*http.Response, error)
-
-func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
 
 func newRecordedAnswer(as, path string, a answer) recordedAnswer {
 	r := recordedAnswer{As: as, Path: path, Status: a.status}
@@ -215,10 +92,10 @@ func TestReleasedData(t *testing.T) {
 	forEachRelease(t, checkReleasedData)
 }
 
-func checkReleasedData(t *testing.T, r release) {
+// restore starts a server with the data of the release, as if it had been recorded just now.
+func (r release) restore(t *testing.T, age time.Duration) *stage {
 	db := pgtest.Empty(t)
 	files := t.TempDir()
-	age := r.age(t)
 	dump := string(shiftTimes(r.readGzip(t, "database.sql.gz"), age))
 	// The server can't execute commands of psql. The setting would hide the tables from later users of the
 	// connection.
@@ -227,14 +104,27 @@ func checkReleasedData(t *testing.T, r release) {
 		t.Fatalf("restore the database: %v", err)
 	}
 	untar(t, r.readGzip(t, "files.tar.gz"), files)
-	n := startNode(t, "--database-url", db.Pool().Config().ConnString(), "--files", files)
+	args := []string{"--database-url", db.Pool().Config().ConnString(), "--files", files}
+	if r.has(credentialsFile) {
+		args = append(args, "--public-url", recordedURL)
+	}
+	return &stage{nodes: []*node{startNode(t, args...)}, db: db.Pool()}
+}
 
+func checkReleasedData(t *testing.T, r release) {
+	age := r.age(t)
+	stage := r.restore(t, age)
+	n := stage.nodes[0]
 	var answers []recordedAnswer
 	if err := json.Unmarshal(shiftTimes(r.readGzip(t, "answers.json.gz"), age), &answers); err != nil {
 		t.Fatal(err)
 	}
 	tokens := map[string]string{}
 	for _, was := range answers {
+		if strings.HasPrefix(was.Path, discordPrefix) || was.Path[0] != '/' {
+			r.compareAnswer(t, was, readAsBot(t, n, was.As, was.Path))
+			continue
+		}
 		if tokens[was.As] == "" {
 			token, err := n.api().Login(within(t), was.As)
 			if err != nil {
@@ -242,27 +132,40 @@ func checkReleasedData(t *testing.T, r release) {
 			}
 			tokens[was.As] = token
 		}
-		is := newRecordedAnswer(was.As, was.Path, getAs(t, n, tokens[was.As], was.Path))
-		if is.Status != was.Status {
-			t.Errorf("GET %s: %d %s, was %d %s", was.Path, is.Status, is.Body, was.Status, was.Body)
-			continue
+		method := http.MethodGet
+		if was.Request != "" {
+			method = http.MethodPost
 		}
-		before, now := decodeJSON(t, was.Body), decodeJSON(t, is.Body)
-		if was.Path == "/api/read-receipts/unread-counts" { // they have no order
-			sortByConversation(before)
-			sortByConversation(now)
+		r.compareAnswer(t, was, sendJSON(t, method, n.url()+was.Path, was.Request, "Authorization: Bearer "+tokens[was.As]))
+	}
+	if r.has(credentialsFile) {
+		stage.checkCredentials(t, r)
+	}
+}
+
+func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
+	is := newRecordedAnswer(was.As, was.Path, got)
+	if is.Status != was.Status {
+		if change := fmt.Sprintf("%s has the status %d, was %d", was.Path, is.Status, was.Status); !r.expectsLoss(change) {
+			t.Errorf("%s: %s, was %s", change, is.Body, was.Body)
 		}
-		if is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
-			addNewerActions(before)
-		}
-		lost := lostValues(before, now, "")
-		if is.Sum != was.Sum {
-			lost = append(lost, " has another content")
-		}
-		for _, l := range lost {
-			if l = was.Path + l; !r.expectsLoss(l) {
-				t.Error(l)
-			}
+		return
+	}
+	before, now := decodeJSON(t, was.Body), decodeJSON(t, is.Body)
+	if was.Path == "/api/read-receipts/unread-counts" { // they have no order
+		sortByConversation(before)
+		sortByConversation(now)
+	}
+	if lacksSplits := r == firstRelease || r == secondRelease; lacksSplits && is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
+		addNewerActions(before)
+	}
+	lost := lostValues(before, now, was.Path)
+	if is.Sum != was.Sum {
+		lost = append(lost, was.Path+" has another content")
+	}
+	for _, l := range lost {
+		if !r.expectsLoss(l) {
+			t.Error(l)
 		}
 	}
 }
@@ -294,23 +197,44 @@ func sortByConversation(list any) {
 	slices.SortStableFunc(list.([]any), func(a, b any) int { return strings.Compare(id(a), id(b)) })
 }
 
+var unorderedLists = regexp.MustCompile(`\.permission_overwrites$|/(audit-log|reports|moderation).*\.users$`)
+
+func sortByID(list []any) {
+	id := func(item any) string { return fmt.Sprint(item.(map[string]any)["id"]) }
+	slices.SortFunc(list, func(a, b any) int { return strings.Compare(id(a), id(b)) })
+}
+
 // changingValues matches the differences in values that depend on the time, the machine, the build and the logins of the test.
 var changingValues = regexp.MustCompile(strings.Join([]string{
 	`^/api/auth/sessions is another list`, `/signed-url\.(url|expiresAt) `, `^/api/account/export has another content`,
 	`^/api/storage/instance\.server\.`, `^/api/(start\.(serverTime|version)|instance/console|instance/nodes).*, was `,
+	`^READY\.session_id is "`, `\.(tokenUsedAt|lastSeen) is "`, `/newcomers\?.*\.since is "`,
+	`^/api/reports/community/.*=open\.reports\[\]\.(updatedAt is "|count is 4, was 3)`, // each start repeats the alert of a current raid
+	// These contain times that shiftTimes can't reach.
+	`audit.*\.continuationToken is "`, `\.interaction(_metadata)?\.id is "\d+"`,
 }, "|"))
 
-// correctedValues matches the differences in values that were wrong in a release.
+// correctedValues matches the differences in values that were wrong in a release, and in those before it.
 var correctedValues = map[release][]string{
 	firstRelease: {
 		`^/api/instance/settings\.vapidSubject is null`, // push services refused the default
 		`^/api/invite.*\.disabled is true`,              // the users who created them may not invite any more
 	},
+	previousRelease: {
+		`^/api/v10/.*/invites is another list: \[\{`, // managers see the invites of all members
+		// The top role can manage a private channel without being its member.
+		`^/api/channel-membership/channel/\S+ has the status 200, was 403`,
+		`/permissions/me\S*actions is another list: .*, was \["MANAGE_CHANNEL_PERMISSIONS"\]$`,
+	},
 }
 
 // expectsLoss reports whether a difference from an answer of the release is no loss.
 func (r release) expectsLoss(difference string) bool {
-	return changingValues.MatchString(difference) || slices.ContainsFunc(correctedValues[r], func(pattern string) bool {
+	var corrected []string
+	for _, later := range releases[slices.Index(releases, r):] {
+		corrected = append(corrected, correctedValues[later]...)
+	}
+	return changingValues.MatchString(difference) || slices.ContainsFunc(corrected, func(pattern string) bool {
 		return regexp.MustCompile(pattern).MatchString(difference)
 	})
 }
@@ -332,42 +256,36 @@ func (r release) age(t *testing.T) time.Duration {
 	return time.Since(recorded).Truncate(time.Second)
 }
 
-// timestampPattern matches the timestamps in a Postgres dump and in JSON.
-var timestampPattern = regexp.MustCompile(`\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(\.\d+)?(\+00|Z)`)
+// These patterns match parts of a Postgres dump and of JSON.
+var (
+	timestampPattern = regexp.MustCompile(`20\d\d-\d\d-\d\d[ T]\d\d:\d\d:\d\d`)
+	snowflakePattern = regexp.MustCompile(`\d{19}\b`) // also after an escape such as \u0026
+)
 
-// shiftTimes adds the age of the release to all timestamps, so that sessions and invites have not expired.
+// shiftTimes adds the age of the release to all timestamps, so that sessions and invites have not expired. Discord's IDs
+// contain times too.
 func shiftTimes(text []byte, age time.Duration) []byte {
-	return timestampPattern.ReplaceAllFunc(text, func(old []byte) []byte {
-		layout := "2006-01-02 15:04:05.999999-07"
-		if old[10] == 'T' {
-			layout = "2006-01-02T15:04:05.000Z07:00"
-		}
+	text = timestampPattern.ReplaceAllFunc(text, func(old []byte) []byte {
+		layout := time.DateOnly + string(old[10:11]) + time.TimeOnly
 		at, err := time.Parse(layout, string(old))
 		if err != nil {
 			return old
 		}
-		return []byte(at.Add(age).UTC().Format(layout))
+		return at.Add(age).AppendFormat(nil, layout)
+	})
+	return snowflakePattern.ReplaceAllFunc(text, func(old []byte) []byte {
+		id, err := discord.ParseSnowflake(string(old))
+		if err != nil || time.Since(id.Time().Time().Add(age)).Abs() > 48*time.Hour { // some other number
+			return old
+		}
+		return strconv.AppendInt(nil, int64(id)+age.Milliseconds()<<22, 10)
 	})
 }
 
 // getAs sends a GET request with an access token.
 func getAs(t *testing.T, n *node, token, path string) answer {
 	t.Helper()
-	req, err := http.NewRequestWithContext(within(t), "GET", n.url()+path, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	req.Header.Set("Authorization", "Bearer "+token)
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	text, err := io.ReadAll(res.Body)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return answer{res.StatusCode, string(text)}
+	return sendJSON(t, "GET", n.url()+path, "", "Authorization: Bearer "+token)
 }
 
 // getOK fetches a URL, which must answer with 200.
@@ -416,6 +334,10 @@ func lostValues(was, is any, at string) (list []string) {
 		if !ok || len(now) != len(was) {
 			return []string{at + " is another list: " + jsonExcerpt(is) + ", was " + jsonExcerpt(was)}
 		}
+		if unorderedLists.MatchString(at) {
+			sortByID(was)
+			sortByID(now)
+		}
 		for i := range was {
 			list = append(list, lostValues(was[i], now[i], at+"[]")...)
 		}
@@ -431,16 +353,6 @@ func lostValues(was, is any, at string) (list []string) {
 func jsonExcerpt(v any) string {
 	raw, _ := json.Marshal(v) // can't fail: the value was decoded from JSON
 	return string(raw[:min(len(raw), 300)])
-}
-
-func writeGzip(t *testing.T, path string, content []byte) {
-	t.Helper()
-	var b bytes.Buffer
-	w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // fails for unknown levels only
-	_, err := w.Write(content)
-	if err := errors.Join(err, w.Close(), os.WriteFile(path, b.Bytes(), 0o644)); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // readGzip decompresses a file that was recorded with the release.

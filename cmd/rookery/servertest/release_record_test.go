@@ -1,0 +1,249 @@
+package servertest
+
+import (
+	"archive/tar"
+	"bytes"
+	"cmp"
+	"compress/gzip"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/rookery-chat/rookery/actors/email/emailtest"
+	"github.com/rookery-chat/rookery/actors/gif/giftest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol/discord"
+)
+
+// TestRecordRelease writes the data and answers of a release into $ROOKERY_TEST_RECORD.
+// Run it in a checkout of that release.
+func TestRecordRelease(t *testing.T) {
+	dir := os.Getenv("ROOKERY_TEST_RECORD")
+	if dir == "" {
+		t.Skip("needs ROOKERY_TEST_RECORD: it records a release")
+	}
+	url, files, smtp := pgtest.URL(t), t.TempDir(), emailtest.Start(t, "starttls")
+	n := startNode(t, append(smtp.Flags(), variablePrefix+"SSL_CERT_FILE="+smtp.CertFile,
+		"--database-url", url, "--files", files, "--public-url", recordedURL, "--setup-access", "anyone",
+		"--link-previews", "on", "--outbound-allow", "127.0.0.1", "--outbound-deny", "0.0.0.0/0,::/0",
+		"--gif-api-url", giftest.Start(t), "--gif-api-key", giftest.Key)...)
+	stage := newStage(t, url, n)
+	var scenes []*scene
+	for _, letter := range []byte("AOmU") {
+		scenes = append(scenes, stage.newScene(t, personaOf(letter)))
+	}
+	s := newScript(t, scenes[0])
+	s.vars["hookSecret"] = unique("secret")
+	s.run("bot.txt")
+	s.run("content.txt")
+	credentials := s.addCredentials(smtp)
+	credentials.postToWebhook(t, n)
+	writeJSON(t, filepath.Join(dir, credentialsFile), credentials)
+	storage := []string{"--data", n.data, "--database-url", url, "--files", files}
+	s.addImports(storage)
+	runCommand(t, append([]string{"user", "reset-password", s.vars["friend.name"]}, storage...)...)
+	stage.awaitAccountDeletions(t)
+	stop := func() { // stores everything
+		if err := n.stop(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stop()
+	n.args = append(n.args, "--voice", "on", "--livekit-url", "", "--public-url", n.url())
+	n.start()
+	s.run("call.txt")
+	stop()
+	for _, table := range []string{"voice_ticket", "voice_member"} { // without a media server, they would restart the call
+		stage.exec(t, `DELETE FROM `+table+` WHERE room_id = $1`, s.id("dm"))
+	}
+
+	n = startNode(t, append(storage, "--public-url", recordedURL)...) // with the settings of checkReleasedData
+	stage.nodes[0] = n
+	writeJSON(t, filepath.Join(dir, "answers.json.gz"), append(recordMatrix(t, scenes), s.recordReads()...))
+	recordDescription(t, dir, n)
+	stop()
+	recordData(t, dir, url, files)
+
+	n.start()
+	s.run("backup.txt")
+	// The files of scenes have no content.
+	runCommand(t, append([]string{"backup", "--allow-missing", "1000", filepath.Join(dir, "backup.tar.zst")}, storage...)...)
+	stage.logEmptyColumns(t)
+}
+
+// addImports imports an export, and then an older message of its channel. It also uploads an export without importing it.
+func (s *script) addImports(storage []string) {
+	t, n := s.t, s.stage.nodes[0]
+	const channel = "Garden club - Lobby - general [1200000000000000100].json"
+	export, errRead := os.ReadFile(filepath.Join("testdata", "discord", channel))
+	older, dir := strings.NewReplacer("1200000503316481000", "1200000003316481000", "08:53:34", "08:50:34"), t.TempDir()
+	zipped, errZip := os.ReadFile(zipFolder(t, "testdata", "discord"))
+	if err := errors.Join(errRead, errZip, os.WriteFile(filepath.Join(dir, channel), []byte(older.Replace(string(export))), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	for _, source := range []string{"testdata/discord", dir} {
+		runCommand(t, append([]string{"import", "discord", source}, storage...)...)
+	}
+	created := s.perform(scriptStep{user: "owner", verb: "import.create", body: fmt.Sprintf(
+		`{"source":"discord","fileName":"export.zip","fileSize":%d,"fileModifiedAt":"2024-01-02T03:04:05.000Z"}`, len(zipped))})
+	got := sendJSON(t, "PUT", n.url()+"/api/instance/imports/"+gjson.Get(created.body, "id").Str+"/parts?number=0", string(zipped),
+		"Authorization: Bearer "+s.tokenOf("owner"), "Content-Type: application/octet-stream")
+	await(t, "the check of the upload "+got.String(), func() bool {
+		return strings.Contains(s.perform(scriptStep{user: "owner", verb: "import.list"}).body, `"preview":{`)
+	})
+}
+
+// recordMatrix performs the GET rows of the matrix in each scene.
+func recordMatrix(t *testing.T, scenes []*scene) (answers []recordedAnswer) {
+	rows := readMatrix(t)
+	for _, s := range scenes {
+		for _, r := range rows {
+			if r.op.Method == http.MethodGet && !r.op.Public {
+				answers = append(answers, recordAnswer(s.vars["me.name"], func() answer { return r.perform(t, s.stage.nodes[0], s) }))
+			}
+		}
+	}
+	return answers
+}
+
+// recordReads performs reads.txt, and connects its bot to the gateway.
+func (s *script) recordReads() (answers []recordedAnswer) {
+	for _, step := range s.steps("reads.txt") {
+		got := recordAnswer(cmp.Or(s.vars[step.user+".name"], s.tokenOf(step.user)), func() answer { return s.perform(step) })
+		if got.Status != http.StatusOK {
+			s.t.Errorf("%s: %d %s", step.line, got.Status, got.Body)
+		}
+		answers = append(answers, got)
+	}
+	token := s.tokenOf("dice")
+	for _, event := range []string{discord.EventReady, discord.EventGuildCreate} {
+		answers = append(answers, newRecordedAnswer(token, event, readAsBot(s.t, s.stage.nodes[0], token, event)))
+	}
+	return answers
+}
+
+// logEmptyColumns shows which kinds of data a recording lacks.
+func (s *stage) logEmptyColumns(t *testing.T) {
+	var columns string
+	err := s.db.QueryRow(within(t), `
+		SELECT string_agg(table_name || '.' || column_name, ' ' ORDER BY table_name, ordinal_position) FROM information_schema.columns
+		WHERE CASE WHEN table_schema = 'public' THEN query_to_xml(format(
+			$$SELECT 1 AS found FROM %I WHERE %I::text NOT IN ('', '0', 'false', '{}', '[]') LIMIT 1$$, table_name, column_name),
+			false, true, '')::text = '' END`).Scan(&columns)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Log("columns without a value:", columns)
+}
+
+// recordDescription writes the time, the commands and the description of the API.
+func recordDescription(t *testing.T, dir string, n *node) {
+	t.Helper()
+	if err := os.WriteFile(filepath.Join(dir, recordedFile), []byte(time.Now().UTC().Format(time.RFC3339)), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	writeGzip(t, filepath.Join(dir, "openapi.json.gz"), []byte(getOK(t, n.url()+"/api/openapi.json")))
+	if err := os.WriteFile(filepath.Join(dir, "commands.txt"), []byte(describeCommand(t)), 0o644); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// These patterns match parts of the help of a command.
+var (
+	helpSubcommands = regexp.MustCompile(`(?m)^COMMANDS:\n((?:.+\n)+)`)
+	helpSetting     = regexp.MustCompile(`(?m)^ +(--[a-z0-9-]+)|\[(\$[A-Z0-9_]+)\]$`)
+)
+
+// describeCommand returns a line with the flags and variables of a command, and one for each of its subcommands.
+func describeCommand(t *testing.T, command ...string) string {
+	t.Helper()
+	help, err := exec.Command(binary, slices.Concat(command, []string{"--help"})...).Output()
+	if err != nil {
+		t.Fatalf("help of %v: %v", command, err)
+	}
+	words := append([]string{"rookery"}, command...)
+	for _, match := range helpSetting.FindAllStringSubmatch(string(help), -1) {
+		if name := match[1] + match[2]; name != "--help" && name != "--version" { // package cli adds these two
+			words = append(words, name)
+		}
+	}
+	lines := strings.Join(words, " ") + "\n"
+	if list := helpSubcommands.FindStringSubmatch(string(help)); list != nil {
+		for line := range strings.Lines(list[1]) {
+			lines += describeCommand(t, slices.Concat(command, strings.Fields(line)[:1])...)
+		}
+	}
+	return lines
+}
+
+// recordData writes the database and the uploaded files of a stopped server.
+func recordData(t *testing.T, dir, databaseURL, files string) {
+	t.Helper()
+	dump, err := exec.Command("pg_dump", "--inserts", "--rows-per-insert=100", "--no-owner", "--no-privileges", databaseURL).Output()
+	if err != nil {
+		t.Fatalf("pg_dump: %v", err)
+	}
+	writeGzip(t, filepath.Join(dir, "database.sql.gz"), dump)
+	var archive bytes.Buffer
+	w := tar.NewWriter(&archive)
+	if err := errors.Join(w.AddFS(os.DirFS(files)), w.Close()); err != nil {
+		t.Fatal(err)
+	}
+	writeGzip(t, filepath.Join(dir, "files.tar.gz"), archive.Bytes())
+}
+
+// recordAnswer returns the answer to a read with the request that was sent.
+func recordAnswer(as string, get func() answer) recordedAnswer {
+	var sent string
+	var body bytes.Buffer
+	old := http.DefaultClient.Transport
+	http.DefaultClient.Transport = roundTripFunc(func(req *http.Request) (*http.Response, error) {
+		if strings.HasPrefix(req.URL.Path, "/api/") { // not the client of a call that tries to reconnect
+			sent = req.URL.RequestURI()
+		}
+		if req.Method == http.MethodPost {
+			copied, _ := req.GetBody() // the body is in memory
+			_, _ = body.ReadFrom(copied)
+		}
+		return http.DefaultTransport.RoundTrip(req)
+	})
+	defer func() { http.DefaultClient.Transport = old }()
+	got := get()
+	recorded := newRecordedAnswer(as, sent, got)
+	recorded.Request = body.String()
+	return recorded
+}
+
+type roundTripFunc func(*http.Request) (*http.Response, error)
+
+func (f roundTripFunc) RoundTrip(r *http.Request) (*http.Response, error) { return f(r) }
+
+func writeGzip(t *testing.T, path string, content []byte) {
+	t.Helper()
+	var b bytes.Buffer
+	w, _ := gzip.NewWriterLevel(&b, gzip.BestCompression) // fails for unknown levels only
+	_, err := w.Write(content)
+	if err := errors.Join(err, w.Close(), os.WriteFile(path, b.Bytes(), 0o644)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func writeJSON(t *testing.T, path string, v any) {
+	t.Helper()
+	text, err := json.MarshalIndent(v, "", " ")
+	if err != nil {
+		t.Fatal(err)
+	}
+	writeGzip(t, path, text)
+}
