@@ -103,7 +103,8 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 // A node takes every job of its queues, and fails those whose task it does not know. So a release that adds tasks needs
 // a new taskQueue, and works on the earlier ones too, which may still have jobs.
 const (
-	taskQueue           = "task"
+	taskQueue           = "task2"
+	taskQueueOf1ae122e4 = "task"
 	taskQueueOf1fa4d355 = "chore"
 	taskQueueOf2671042  = river.QueueDefault
 )
@@ -119,6 +120,7 @@ func riverConfig(cfg Config) *river.Config {
 		MaxAttempts:                 taskAttempts,
 		Queues: map[string]river.QueueConfig{
 			taskQueue:           {MaxWorkers: taskWorkers},
+			taskQueueOf1ae122e4: {MaxWorkers: taskWorkers},
 			taskQueueOf1fa4d355: {MaxWorkers: taskWorkers},
 			taskQueueOf2671042:  {MaxWorkers: taskWorkers},
 		},
