@@ -49,3 +49,30 @@ func TestRepliesOutliveTheirFirstMessage(t *testing.T) {
 		}
 	}
 }
+
+func TestLongThreadIsRemovedInBatches(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv, alice := env.newChannel(t), env.users[0]
+	first := conv.send(alice, "question")
+	for range protocol.MaxErased + 1 {
+		conv.reply(alice, first.ID, "old")
+	}
+	conv.mustPerform(conv.state.removeThread(conv.turn(by(alice)), protocol.RemoveThread{ParentMessageID: first.ID}))
+	conv.reply(alice, first.ID, "new")
+	for _, want := range []int{protocol.MaxErased, 1} {
+		conv.restart()
+		threads, err := env.db.ClearedThreads(t.Context(), protocol.MessageID{}, 10)
+		if err != nil || len(threads) != 1 || len(threads[0].Replies) != want {
+			t.Fatalf("got %v and %v, want a batch of %d", threads, err, want)
+		}
+		erase := &protocol.EraseMessages{Messages: threads[0].Replies, Removal: &protocol.Removal{}}
+		conv.mustPerform(conv.state.eraseMessages(conv.turn(protocol.Caller{}), erase))
+		if err := env.db.AdvanceClearedThread(t.Context(), threads[0]); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if m := conv.storedMessage(first.ID); m.ReplyCount != 1 || *m.SearchText != "question" {
+		t.Errorf("the first message is %s, want its text and the new reply", encode(m))
+	}
+}

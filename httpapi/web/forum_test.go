@@ -90,6 +90,7 @@ func TestForum(t *testing.T) {
 	bea.Click("Forward")
 	bea.Until(`document.querySelector("dialog [role=listbox]")?.innerText.includes("general")`)
 	bea.Until(`!document.querySelector("dialog [role=listbox]").innerText.includes("questions")`)
+	closeDialogs(bea)
 
 	bea.Post(general, "Launch on Friday")
 	oskar.Go(general)

@@ -29,11 +29,6 @@ func TestDeletionSparesOthersWords(t *testing.T) {
 	}
 
 	g.run(start...)
-	_, err := sharedStage(t).db.Exec(within(t), `INSERT INTO message (id, channel_id, parent_message_id, seq, sent_at)
-		SELECT gen_random_uuid(), $1, $2, -n, now() FROM generate_series(1, 200) AS n`, g.vars["our_general"], g.vars["our_one"]) // a second batch
-	if err != nil {
-		t.Fatal(err)
-	}
 	g.run([]manageStep{
 		{"manager", "PATCH /channels/$one", `{"name":"Mine"}`, "200"},
 		{"manager", "DELETE /channels/$one", "", "200"},
