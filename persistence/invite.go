@@ -10,11 +10,8 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// Limits of one response: the number of invites, and for each invite the number of its newest uses.
-const (
-	maxInvites = 1000
-	maxUsages  = 100
-)
+// maxUsages is how many of its newest uses a listed invite has.
+const maxUsages = 100
 
 // mayInviteToInstance is an SQL condition: a user may create invites to the instance, as an instance owner or by a role. It also
 // holds while there are no users, because the first user needs an invite without a creator. userID is an SQL expression.
@@ -63,7 +60,9 @@ func selectInvitesWhere(condition string) string {
 }
 
 var (
-	selectInvites      = selectInvitesWhere(`$1::uuid IS NULL OR created_by = $1`) // null: of all creators
+	selectInvites = selectInvitesWhere(`($1::uuid IS NULL OR created_by = $1)
+		AND ($4::uuid IS NULL OR id IN (SELECT invite_id FROM instance_invite_default_community WHERE community_id = $4))
+		AND (created_at, id) < (coalesce($5, 'infinity'::timestamptz), $6::uuid)`)
 	selectInviteByCode = selectInvitesWhere(`code = $1`)
 
 	insertInvite = query(`
@@ -239,10 +238,11 @@ func queueInvite(b *pgx.Batch, i protocol.Invite) {
 	}
 }
 
-// Invites lists the invites of a creator, or of all creators if creator is zero, newest first. It returns at most
-// maxInvites invites, each with its maxUsages newest uses.
-func (db *DB) Invites(ctx context.Context, creator protocol.UserID) ([]protocol.Invite, error) {
-	return listRows(ctx, db, "list invites", scanInvite, selectInvites, creator, maxInvites, maxUsages)
+// Invites reads a page of the invites of a creator, or of all creators if creator is zero, newest first.
+func (db *DB) Invites(ctx context.Context, creator protocol.UserID, req protocol.ListInvites) ([]protocol.Invite, error) {
+	before := protocol.ParseMemberCursor(req.ContinuationToken) // also a time and an ID
+	return listRows(ctx, db, "list invites", scanInvite, selectInvites, creator, protocol.MaxInvitePage, maxUsages,
+		protocol.ValueOr(req.CommunityID, protocol.CommunityID{}), before.JoinedAt, zeroNotNull(before.ID))
 }
 
 // Invite finds an invite by its code, even if it is disabled or expired, with its newest uses, or returns NotFound.

@@ -103,7 +103,8 @@ type InviteOutcome struct {
 
 // ListInvites returns the caller's invites, or all invites to an instance owner.
 type ListInvites struct {
-	CommunityID *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"` // only those that lead there
+	CommunityID       *CommunityID `query:"communityId" json:"communityId" rule:"queryUUID"` // only those that lead there
+	ContinuationToken string       `query:"continuationToken" json:"continuationToken"`      // "createdAt,id" of the last invite of a full page
 }
 
 // CreateCommunityInvite creates an invite to one community. New users can register with it only if registration is open,
@@ -121,7 +122,7 @@ type ListCommunityInvites struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 }
 
-// MaxInvitePage is the highest limit of ListAllInvites.
+// MaxInvitePage is the highest limit of ListAllInvites, and the page size of ListInvites.
 const MaxInvitePage = 1000
 
 // ListAllInvites returns everyone's invites to a community, newest first, without their usages and other communities.

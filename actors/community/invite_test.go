@@ -24,7 +24,7 @@ func TestCommunityInvites(t *testing.T) {
 	if len(i.DefaultCommunities) != 1 || i.DefaultCommunities[0].CommunityID != w.s.id || *i.MaxUses != 3 || *i.ValidUntil != until || i.Disabled {
 		t.Errorf("invite = %+v", i)
 	}
-	if list, err := w.db.Invites(t.Context(), admin.UserID); err != nil || len(list) != 1 || list[0].Code != i.Code || list[0].Disabled {
+	if list, err := w.db.Invites(t.Context(), admin.UserID, protocol.ListInvites{}); err != nil || len(list) != 1 || list[0].Code != i.Code || list[0].Disabled {
 		t.Errorf("list = %+v, %v", list, err)
 	}
 	past := w.now
@@ -88,7 +88,7 @@ func TestManagerSeesAllInvites(t *testing.T) {
 		w.mustSucceed(w.run(w.s.revokeInvite(w.turn(admin), protocol.RevokeInvite{InviteID: id})))
 	}
 	expect(admin, "", "", "ser… own")
-	if left, err := w.db.Invites(t.Context(), mia.UserID); err != nil || len(left) != 1 || len(left[0].DefaultCommunities) != 1 {
+	if left, err := w.db.Invites(t.Context(), mia.UserID, protocol.ListInvites{}); err != nil || len(left) != 1 || len(left[0].DefaultCommunities) != 1 {
 		t.Errorf("want only the shared invite with its other community, got %+v, %v", left, err)
 	}
 }

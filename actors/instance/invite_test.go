@@ -49,20 +49,31 @@ func TestCreateInvite(t *testing.T) {
 	})
 	t.Run("list", func(t *testing.T) {
 		mia := w.count(`SELECT count(*) FROM app_user WHERE username = 'mia'`)
-		list, err := w.db.Invites(t.Context(), owner.UserID)
+		list, err := w.db.Invites(t.Context(), owner.UserID, protocol.ListInvites{})
 		if err != nil || len(list) != 2 || list[0].ID != i.ID || len(list[0].Usages) != mia || len(list[1].Usages) != 0 {
 			t.Errorf("list = %+v, %v", list, err)
 		}
-		all, err := w.db.Invites(t.Context(), protocol.UserID{})
+		all, err := w.db.Invites(t.Context(), protocol.UserID{}, protocol.ListInvites{})
 		if err != nil || len(all) != 2 {
 			t.Errorf("all = %+v, %v", all, err)
 		}
-		none, err := w.db.Invites(t.Context(), protocol.NewID[protocol.UserID]())
+		w.exec(`INSERT INTO instance_invite (id, code, created_at)
+			SELECT gen_random_uuid(), 'later' || n, '2100-01-01' FROM generate_series(0, 1000) AS n`)
+		first, err := w.db.Invites(t.Context(), protocol.UserID{}, protocol.ListInvites{})
+		if err != nil || len(first) != protocol.MaxInvitePage {
+			t.Fatalf("the first page has %d invites: %v", len(first), err)
+		}
+		last := protocol.MemberCursor{JoinedAt: first[999].CreatedAt, ID: protocol.AnyID(first[999].ID)}
+		if rest, err := w.db.Invites(t.Context(), protocol.UserID{}, protocol.ListInvites{ContinuationToken: last.String()}); len(rest) != 3 {
+			t.Errorf("the second page has %d invites: %v", len(rest), err)
+		}
+		w.exec(`DELETE FROM instance_invite WHERE created_at = '2100-01-01'`)
+		none, err := w.db.Invites(t.Context(), protocol.NewID[protocol.UserID](), protocol.ListInvites{})
 		if err != nil || none == nil || len(none) != 0 {
 			t.Errorf("none = %+v, %v", none, err)
 		}
 		w.exec(`UPDATE instance_invite SET created_by = NULL`)
-		all, err = w.db.Invites(t.Context(), protocol.UserID{})
+		all, err = w.db.Invites(t.Context(), protocol.UserID{}, protocol.ListInvites{})
 		if err != nil || len(all) != 2 {
 			t.Fatalf("all = %+v, %v", all, err)
 		}
@@ -151,7 +162,7 @@ func TestManyUses(t *testing.T) {
 	w.exec(`INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'u' || n, 'x' FROM generate_series(1, 120) AS n`)
 	w.exec(`INSERT INTO instance_invite_usage (id, invite_id, user_id, used_at)
 		SELECT gen_random_uuid(), $1, id, '2026-01-01'::timestamptz + substr(username, 2)::int * interval '1 hour' FROM app_user WHERE username LIKE 'u%'`, i.ID)
-	list, err := w.db.Invites(t.Context(), owner.UserID)
+	list, err := w.db.Invites(t.Context(), owner.UserID, protocol.ListInvites{})
 	if err != nil || len(list) != 2 {
 		t.Fatalf("list = %+v, %v", list, err)
 	}

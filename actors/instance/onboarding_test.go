@@ -112,7 +112,7 @@ func TestSetUp(t *testing.T) {
 	if seq != 1 || !strings.HasPrefix(text, "Welcome to Aviary! 🎉") || search != strings.ToLower(text) {
 		t.Errorf("welcome %d %q, search text %q", seq, text, search)
 	}
-	invites, err := w.db.Invites(t.Context(), u.ID)
+	invites, err := w.db.Invites(t.Context(), u.ID, protocol.ListInvites{})
 	if err != nil || len(invites) != 1 || !regexp.MustCompile(`^welcome-[0-9a-f]{8}$`).MatchString(invites[0].Code) ||
 		invites[0].MaxUses != nil || invites[0].DefaultCommunities[0].CommunityID != *done.DefaultCommunityID {
 		t.Errorf("invites = %+v, %v", invites, err)

@@ -2,7 +2,6 @@ package service
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -26,11 +25,7 @@ func (s *Service) listInvites(c command[protocol.ListInvites]) ([]protocol.Invit
 	if c.Caller.Owner {
 		creator = protocol.UserID{} // the zero id selects the invites of all users
 	}
-	list, err := s.cfg.DB.Invites(c, creator)
-	if c.Req.CommunityID != nil {
-		list = invitesTo(*c.Req.CommunityID, list)
-	}
-	return list, err
+	return s.cfg.DB.Invites(c, creator, c.Req)
 }
 
 // publicInvite returns an invite to anybody who has its code. A valid invite also describes the communities that it leads
@@ -54,17 +49,11 @@ func (s *Service) publicInvite(c command[protocol.GetInvite]) (protocol.Invite, 
 
 // communityInvites returns the caller's invites that lead to a community.
 func (s *Service) communityInvites(c command[protocol.ListCommunityInvites], _ *protocol.InvitesGrant) ([]protocol.Invite, error) {
-	list, err := s.cfg.DB.Invites(c, c.Caller.UserID)
-	return invitesTo(c.Req.CommunityID, list), err
+	return s.cfg.DB.Invites(c, c.Caller.UserID, protocol.ListInvites{CommunityID: &c.Req.CommunityID})
 }
 
 func (s *Service) allInvites(c command[protocol.ListAllInvites], g *protocol.TimedGrant) (protocol.InvitePage, error) {
 	return s.cfg.DB.AllInvites(c, c.Caller, c.Req, g.Now)
-}
-
-func invitesTo(community protocol.CommunityID, list []protocol.Invite) []protocol.Invite {
-	isRequested := func(to protocol.InviteCommunity) bool { return to.CommunityID == community }
-	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !slices.ContainsFunc(i.DefaultCommunities, isRequested) })
 }
 
 // acceptInvite adds the caller to the communities that an invite leads to, and returns their ids. It skips communities

@@ -1,13 +1,15 @@
 import { Copy, Trash2 } from "lucide";
-import { IconButton } from "../parts/button";
+import { Button, IconButton } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { useRead } from "../parts/use-load";
+import { usePages } from "../parts/use-pages";
 import { PageHead } from "../settings/table";
 import { communityOf } from "../state/community";
+import { readServerInvites } from "../state/invite";
 import { mayOnServer } from "../state/permission";
+import { text } from "../text";
 import { list, moment } from "../text/format";
 import { texts } from "../text/settings";
 import { command } from "../wire/connection";
@@ -16,19 +18,20 @@ import { InviteButton } from "./invite-button";
 
 /** The page with the invites to the server. */
 export function Invites() {
-  const invites = useRead("invites", "invite.list", {});
+  const { source, rows, more } = usePages("invites", "", readServerInvites);
   return (
     <>
       <PageHead title={texts.instance.invites} note={texts.instance.invitesNote}>
         <InviteButton />
       </PageHead>
-      <LoadError of={invites} />
-      {invites.value?.length === 0 && <p>{texts.instance.noInvites}</p>}
+      <LoadError of={source} />
+      {rows?.length === 0 && <p>{texts.instance.noInvites}</p>}
       <Rows>
-        {invites.value?.map((invite) => (
-          <InviteRow key={invite.id} invite={invite} onDeleted={() => invites.invalidate()} />
+        {rows?.map((invite) => (
+          <InviteRow key={invite.id} invite={invite} onDeleted={() => source.invalidate()} />
         ))}
       </Rows>
+      {more && <Button onClick={more}>{text.common.more}</Button>}
     </>
   );
 }

@@ -3,19 +3,26 @@ import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { resource } from "./loader";
 import { me } from "./me";
+import { pageOf, readPages } from "./pages";
 import { mayInCommunity, mayOnServer } from "./permission";
 
-const wholeServer = "";
+/** Reads a page of the server's invites, or of those into one community. */
+export async function readServerInvites(continuationToken?: string, communityId?: string) {
+  const invites = await read("invite.list", { communityId, continuationToken });
+  return pageOf(invites, 1000, (last) => `${last.createdAt},${last.id}`);
+}
+
 const lists = resource<readonly Invite[]>({
   subject: "invites",
   maxAge: 0,
-  load: (communityId) =>
-    communityId === wholeServer ? read("invite.list", {}) : read("communityInvite.list", { communityId }),
+  load: async (communityId) =>
+    mayOnServer("READ_INSTANCE_INVITE")
+      ? (await readPages((from) => readServerInvites(from, communityId))).rows
+      : read("communityInvite.list", { communityId }),
 });
 
-/** The invites into a community, newest first, or all invites of the server if the user may see them. */
-export const invitesFor = (communityId: string) =>
-  lists.at(mayOnServer("READ_INSTANCE_INVITE") ? wholeServer : communityId);
+/** The invites into a community, newest first. */
+export const invitesFor = (communityId: string) => lists.at(communityId);
 
 /** For how many people and days an invite is valid; undefined: without a limit. */
 export interface InviteTerms {
