@@ -2,6 +2,7 @@ package discordapi
 
 import (
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/protocol/boundedjson/boundedjsontest"
@@ -20,4 +21,18 @@ func TestFilledListsTakeLittleMemory(t *testing.T) {
 		}
 	})
 	boundedjsontest.FillLists(t, reflect.TypeFor[[]discord.Command](), func(body []byte) { _ = decode(body, new([]discord.Command)) })
+}
+
+func TestLayoutCopiesItsTextOnce(t *testing.T) {
+	for separators, isAllowed := range map[int]bool{499: true, 500: false} {
+		var req discord.MessageRequest
+		body := `{"components":[{"type":10,"content":"` + strings.Repeat("x", 900_000) + `"}` + strings.Repeat(`,{"type":14}`, separators) + "]}"
+		err := decode([]byte(body), &req)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if allocated := boundedjsontest.AllocatedBy(func() { _, err = req.ActionRows() }); allocated > 5*uint64(len(body)) || (err == nil) != isAllowed {
+			t.Errorf("%d separators allocate %d bytes: %v", separators, allocated, err)
+		}
+	}
 }

@@ -73,6 +73,15 @@ func (r *request) changeOverwrites(c *managedChannel, wanted []discord.Overwrite
 // overridesFor returns the overrides that must change so that the bot sees the wanted overwrites. Only the bits that differ
 // from what it sees count, because some actions have no bit, and the overwrites of a private channel are not stored.
 func (r *request) overridesFor(c *managedChannel, wanted []discord.Overwrite) ([]protocol.Override, error) {
+	var members []discord.Snowflake
+	for _, w := range wanted {
+		if w.Type == discord.OverwriteMember {
+			members = append(members, w.ID)
+		}
+	}
+	if _, err := r.RefsOf([]discord.Kind{discord.KindUser}, members...); err != nil { // one query fills the cache for targetOf
+		return nil, err
+	}
 	overrides := []protocol.Override{}
 	for _, w := range wanted {
 		shown := c.overwrite(w.ID)

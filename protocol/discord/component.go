@@ -110,47 +110,61 @@ func (r *MessageRequest) ActionRows() ([]Component, error) {
 	}
 	var flat flatLayout
 	var outside Embed // collects what is in no container
-	if err := flat.add(components, &outside); err != nil {
+	if err := flat.fill(&outside, components); err != nil {
 		return nil, err
 	}
 	if outside.Image.URL != "" || outside.Thumbnail.URL != "" {
 		flat.embeds = slices.Insert(flat.embeds, 0, Embed{Image: outside.Image, Thumbnail: outside.Thumbnail})
 	}
-	r.Content, r.Embeds = Some(strings.TrimSpace(outside.Description)), Some(flat.embeds)
+	r.Content, r.Embeds = Some(outside.Description), Some(flat.embeds)
 	return flat.rows, nil
 }
+
+// maxLayoutComponents also counts pictures. Discord allows 40 components, and 10 pictures in a gallery.
+const maxLayoutComponents = 500
 
 // flatLayout is what layout components have become so far.
 type flatLayout struct {
 	embeds []Embed
 	rows   []Component
+	count  int // of components and pictures
 
 	isAccessoryRow bool // the last row has the buttons of sections
 }
 
-func (f *flatLayout) add(components []Component, into *Embed) error {
+func (f *flatLayout) fill(embed *Embed, components []Component) error {
+	var text strings.Builder
+	err := f.add(components, embed, &text)
+	embed.Description = strings.TrimSpace(text.String())
+	return err
+}
+
+func (f *flatLayout) add(components []Component, into *Embed, text *strings.Builder) error {
 	for i := range components {
+		if f.count += 1 + len(components[i].Items); f.count > maxLayoutComponents {
+			return Invalid("components", fmt.Sprintf("Must have %d or fewer components and pictures in total.", maxLayoutComponents))
+		}
 		switch c := &components[i]; c.Type {
 		case ComponentRow:
 			f.rows, f.isAccessoryRow = append(f.rows, *c), false
 		case ComponentText:
-			into.Description += c.Content + "\n"
+			text.WriteString(c.Content)
+			text.WriteByte('\n')
 		case ComponentSeparator:
-			into.Description += "\n"
+			text.WriteByte('\n')
 		case ComponentFile: // it is an attachment, which clients show anyway
 		case ComponentGallery:
 			f.addPictures(c.Items, into)
 		case ComponentSection:
-			if err := f.add(c.Components, into); err != nil {
+			if err := f.add(c.Components, into, text); err != nil {
 				return err
 			}
 			f.addAccessory(c.Accessory, into)
 		case ComponentContainer:
 			embed, position := Embed{Color: c.AccentColor}, len(f.embeds)
-			if err := f.add(c.Components, &embed); err != nil {
+			if err := f.fill(&embed, c.Components); err != nil {
 				return err
 			}
-			embed.Description = strings.TrimSpace(embed.Description)
 			f.embeds = slices.Insert(f.embeds, position, embed)
 		default:
 			return Invalid("components", fmt.Sprintf("A component of the type %d can't be used in this place", c.Type))

@@ -29,7 +29,7 @@ func FillLists(t *testing.T, request reflect.Type, decode func(body []byte)) int
 				bodySize / (len(element) + 1): 4 * bodySize, boundedjson.MaxElements: 8 * bodySize, 2000: 8 * bodySize, 500: 4 * bodySize,
 			} {
 				body := []byte(strings.Replace(template, "*", strings.Repeat(element+",", count-1)+element, 1))
-				if allocated := allocatedBy(func() { decode(body) }); allocated > maxBytes {
+				if allocated := AllocatedBy(func() { decode(body) }); allocated > maxBytes {
 					t.Errorf("%v: %s with %d times %s has %d bytes and allocates %d", request, template, count, element, len(body), allocated)
 				}
 			}
@@ -38,7 +38,8 @@ func FillLists(t *testing.T, request reflect.Type, decode func(body []byte)) int
 	return len(templates)
 }
 
-func allocatedBy(f func()) uint64 {
+// AllocatedBy returns the bytes that f allocates.
+func AllocatedBy(f func()) uint64 {
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)
 	f()

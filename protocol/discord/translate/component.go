@@ -80,6 +80,9 @@ func (v *View) actionRowsOf(req *discord.MessageRequest) (*[]protocol.ActionRow,
 			return nil, discord.Invalid(fmt.Sprint("components.", i, ".components"), "Must be 5 or fewer in length.")
 		}
 		for j := range sent[i].Components {
+			if menu := &sent[i].Components[j]; j > 0 && menu.Type != discord.ComponentButton && len(menu.Options)+len(menu.DefaultValues) > 0 {
+				return nil, discord.Invalid(fmt.Sprint("components.", i), "A select menu must be alone in its row.") // its entries can cost queries
+			}
 			c, err := v.componentOf(&sent[i].Components[j])
 			if err != nil {
 				return nil, err
