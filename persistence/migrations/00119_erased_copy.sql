@@ -18,7 +18,8 @@ BEGIN
     INTO mention
     FROM (SELECT OLD.username UNION SELECT OLD.display_name UNION SELECT nickname FROM membership WHERE user_id = OLD.id) AS known (name),
         replace(replace(replace(to_json(name)::text, '&', '\u0026'), '<', '\u003c'), '>', '\u003e') AS quoted
-    WHERE name <> '';
+    WHERE name = OLD.username OR name NOT IN ('', 'everyone', 'here', 'channel') -- anyone can take another user's name
+        AND NOT EXISTS (SELECT FROM app_user other WHERE other.id <> OLD.id AND name IN (other.username, other.display_name));
     UPDATE report SET evidence = regexp_replace(evidence::text, mention, '@Deleted user', 'g')::json,
         automod = regexp_replace(automod::text, mention, '@Deleted user', 'g')::json
     WHERE kind = 'automod' AND (evidence::text ~ mention OR automod::text ~ mention);
