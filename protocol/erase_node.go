@@ -5,7 +5,7 @@ package protocol
 type EraseMessages struct {
 	Messages []MessageID `json:"m"`           // at most MaxErased
 	Expired  bool        `json:"e"`           // true if retention is the reason; then pinned messages and those with replies stay
-	Removal  *Removal    `json:"r,omitempty"` // set for a ban or a removed thread; then the text stays in Postgres as a record
+	Removal  *Removal    `json:"r,omitempty"` // set for a ban or a removed thread; then texts without replies stay in Postgres as a record
 }
 
 // Removal says which moderator has removed messages, and why.

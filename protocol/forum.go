@@ -17,7 +17,7 @@ const (
 type Forum struct {
 	Guidelines  string     `json:"guidelines"` // formatted like a message
 	Tags        []ForumTag `json:"tags"`
-	TagRequired bool       `json:"tagRequired"` // then only CreatePost can start a post
+	TagRequired bool       `json:"tagRequired"` // then only CreatePost and webhooks can start a post
 	DefaultSort string     `json:"defaultSort" enum:"ACTIVITY,CREATION"`
 }
 

@@ -20,7 +20,8 @@ func (s *State) createPost(t turn.Turn, req protocol.CreatePost) (turn.Outcome, 
 
 // makePost turns a new message outside of threads into a post, if the conversation is a forum.
 func (s *State) makePost(author protocol.Caller, m *protocol.Message) (err error) {
-	if s.addTitle(m); m.Thread() != nil {
+	isExempt := author.Webhook != nil && m.Thread() == nil // a manager has chosen the forum, and most tools can't send tags
+	if s.addTitle(m); m.Thread() != nil && !isExempt {
 		m.Thread().TagIDs, err = s.chooseTags(author, m.Thread().TagIDs)
 	}
 	return err

@@ -112,5 +112,16 @@ func getChannel(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.Channel(c)
+	if !c.IsThread() {
+		return r.Channel(c)
+	}
+	// Other routes accept a thread without replies, because an interaction can come from there.
+	first, err := translate.Do[protocol.Message](r.View, protocol.MessageGet, translate.Fields{"id": c.Parent})
+	if err != nil {
+		return nil, err
+	}
+	if !translate.HasThread(&first) {
+		return nil, discord.ErrUnknownChannel
+	}
+	return r.Thread(first)
 }

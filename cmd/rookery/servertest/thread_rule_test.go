@@ -110,7 +110,8 @@ func TestEveryMessageInAForumIsCheckedAsAPost(t *testing.T) {
 		{"target", "POST /api/messages/forward", `{"messageId":"$our_one","channelId":"$our_forum"}`, needsTag},
 		{"plain", "POST /channels/$forum/threads", `{"name":"Crash","message":{"content":"x"}}`, "400; code=40067"},
 		{"manager", "POST /channels/$forum/webhooks", `{"name":"CI"}`, "200; @hook=id; @secret=token"},
-		{"", "POST /webhooks/$hook/$secret", `{"content":"x"}`, "400; code=40067"},
+		{"", "POST /webhooks/$hook/$secret", `{"content":"x","thread_name":"Crash"}`, "400; code=40067"},
+		{"", "POST /webhooks/$hook/$secret", `{"content":"x"}`, "204"},
 		{"founder", "POST /api/threads/$our_post/replies", `{` + spansOf("Replies need no tag") + `}`, "201"},
 	}...)
 }

@@ -49,7 +49,7 @@ func (v *View) Conversation(id discord.Snowflake) (Conversation, error) {
 		return v.conversationOfRef(ref)
 	}
 	first, err := Do[protocol.Message](v, protocol.MessageGet, Fields{"id": ref.ID})
-	if IsRefusal(err) || err == nil && !HasThread(&first) {
+	if IsRefusal(err) {
 		return Conversation{}, discord.ErrUnknownChannel
 	} else if err != nil {
 		return Conversation{}, err
