@@ -92,10 +92,11 @@ func CheckRemoveName(first *protocol.Message, user protocol.UserID, actions prot
 	return cmp.Or(CheckOwnsThread(first, user, actions), CheckUnlocked(first, actions))
 }
 
-// WithoutThreadName returns the first message of a named thread without that name. The thread keeps its state.
+// WithoutThreadName returns the first message of a named thread without that name. The thread keeps its state, and its
+// replies still outlive the message.
 func WithoutThreadName(first protocol.Message, isPost bool) protocol.Message {
 	thread := unnamed(*first.Thread())
-	if isPost || thread.Locked || thread.Solved || thread.Emptied {
+	if isPost || first.ReplyCount > 0 || thread.Locked || thread.Solved || thread.Emptied {
 		return WithThread(first, thread)
 	}
 	return WithoutThread(first)

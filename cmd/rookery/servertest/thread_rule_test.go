@@ -31,6 +31,14 @@ func TestDeletionSparesOthersWords(t *testing.T) {
 	g.run(start...)
 	g.run([]manageStep{
 		{"manager", "PATCH /channels/$one", `{"name":"Mine"}`, "200"},
+		{"founder", "DELETE /api/threads/$our_one/name", "", "200"},
+		{"founder", "DELETE /api/messages/$our_one", "", "204"},
+		{"plain", "GET /channels/$one/messages", "", `200; #.content=["answer"]`},
+	}...)
+
+	g.run(start...)
+	g.run([]manageStep{
+		{"manager", "PATCH /channels/$one", `{"name":"Mine"}`, "200"},
 		{"manager", "DELETE /channels/$one", "", "200"},
 		{"plain", "GET /channels/$one", "", "404; code=10003"},
 	}...)
