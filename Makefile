@@ -51,6 +51,7 @@ run: go postgres build ## install what is missing, build and start the server on
 .PHONY: test
 test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox webkit nspawn nftables bots build ## install what is missing and run every test
 	@go list -deps -test -export ./... >/dev/null # compiles on all cores
+	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery go test -vet=off -ldflags '-s -w' -timeout 30m -run TestPreviousReleaseBuilds ./cmd/rookery/servertest
 	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
 		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
 

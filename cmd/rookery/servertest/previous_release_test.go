@@ -60,6 +60,13 @@ func previousProgram(t *testing.T) string {
 	return program
 }
 
+// make test runs this one first, so that the compiler doesn't compete with other tests.
+func TestPreviousReleaseBuilds(t *testing.T) {
+	if out, err := exec.Command(previousProgram(t), "version").CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, out)
+	}
+}
+
 // TestUpgradeNodeByNode starts a node of this version beside one of the previous release, on its database. Clients of both
 // protocols on both nodes must receive the messages that are sent through either one, once and in order. Then the old node
 // leaves, and no send may fail. Then the operator goes back node by node, and upgrades again, with each node keeping its
