@@ -24,8 +24,7 @@ var (
 	// selectAdditionsOfBanned is selectMessagesOfBanned for thread names and reactions.
 	selectAdditionsOfBanned = query(`
 		SELECT a.channel_id, a.id, a.user_id, a.emoji FROM (
-			SELECT m.channel_id, m.id, ` + threadNamer + ` AS user_id, '' AS emoji,
-				coalesce((m.extra -> 'thread' ->> 'namedAt')::timestamptz, m.sent_at) AS at
+			SELECT m.channel_id, m.id, ` + threadNamer + ` AS user_id, '' AS emoji, ` + threadNamedAt + ` AS at
 			FROM message m WHERE ` + isNamedBy(`ANY ($2)`) + `
 			UNION ALL SELECT m.channel_id, m.id, r.user_id, r.emoji, r.created_at
 			FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = ANY ($2)

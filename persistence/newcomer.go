@@ -47,19 +47,22 @@ var (
 
 	countNewcomers = query(`SELECT count(*) ` + unbannedNewcomers)
 
-	// selectNewcomerReview looks at the messages in the channels $4.
+	// selectNewcomerReview looks at the messages and thread names in the channels $4.
 	selectNewcomerReview = query(`
 		SELECT ` + publicUserColumns + `, u.created_at, n.joined_at,
 			NOT EXISTS (SELECT FROM membership WHERE community_id = $1 AND user_id = u.id), ` + isTrusted + `,
-			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.search_text, 200),
+			nullif(greatest(` + heldUntil + `, $2), $2), coalesce(latest.total, 0), left(latest.text, 200),
 			(SELECT ` + shortenedCode("j.invite_code") + ` FROM member_join j WHERE j.community_id = $1 AND j.user_id = u.id)
 		FROM (SELECT * ` + unbannedNewcomers + ` ORDER BY n.joined_at, n.user_id LIMIT $5 OFFSET $6) AS n
 		JOIN app_user u ON u.id = n.user_id
 		LEFT JOIN LATERAL (
-			SELECT m.search_text, count(*) OVER () AS total FROM message m
-			WHERE m.author_id = u.id AND m.channel_id = ANY ($4) AND m.sent_at >= $3 AND m.deleted_at IS NULL AND ` + threadVisible + `
-				AND m.extra->'announces' IS NULL
-			ORDER BY m.sent_at DESC LIMIT 1
+			SELECT written.text, count(*) OVER () AS total FROM (
+				SELECT ` + ownSearchText + `, m.sent_at FROM message m
+				WHERE m.author_id = u.id AND m.channel_id = ANY ($4) AND m.sent_at >= $3 AND m.deleted_at IS NULL AND ` + threadVisible + `
+					AND m.extra->'announces' IS NULL
+				UNION ALL SELECT lower(m.extra -> 'thread' ->> 'name'), ` + threadNamedAt + ` FROM message m
+				WHERE ` + isNamedBy("u.id") + ` AND ` + hasForeignThreadName + ` AND m.channel_id = ANY ($4) AND ` + threadNamedAt + ` >= $3
+			) AS written (text, at) ORDER BY written.at DESC LIMIT 1
 		) AS latest ON true ORDER BY n.joined_at, n.user_id`)
 
 	// selectHeldFromAny returns whether a community of one of the users $2 holds the user $1, who may have left it. Friends

@@ -86,11 +86,19 @@ func replaceThreadCreator(column, newThread string) string {
 			FOR NO KEY UPDATE SKIP LOCKED))`)
 }
 
-// hasThreadName and threadNamer are SQL expressions about the message m. The second is protocol.Message.ThreadNamer.
+// SQL expressions about the message m. threadNamer is protocol.Message.ThreadNamer.
 const (
 	hasThreadName = `m.extra -> 'thread' ->> 'name' <> ''`
 	threadNamer   = `CASE WHEN m.extra -> 'thread' -> 'namedAt' IS NOT NULL THEN (m.extra -> 'thread' ->> 'namedBy')::uuid
 		ELSE coalesce((m.extra -> 'thread' ->> 'creatorId')::uuid, m.author_id) END`
+	threadNamedAt = `coalesce((m.extra -> 'thread' ->> 'namedAt')::timestamptz, m.sent_at)`
+
+	hasForeignThreadName = hasThreadName + ` AND m.author_id IS DISTINCT FROM ` + threadNamer
+	// ownSearchText leaves out the fallback if that has a name which someone else wrote.
+	ownSearchText = `CASE WHEN ` + hasForeignThreadName + ` THEN (
+			SELECT lower(string_agg(span ->> 'text', ' ' ORDER BY place)) FROM json_array_elements(m.spans) WITH ORDINALITY AS s (span, place)
+			WHERE place <= json_array_length(m.spans) - coalesce((m.extra ->> 'fallbackSpans')::int, 0))
+		ELSE m.search_text END`
 )
 
 // isNamedBy returns an SQL condition: a user wrote the name of the thread below the message m. It leaves out titles that

@@ -58,6 +58,12 @@ func TestThreadNameHasItsOwnAuthor(t *testing.T) {
 	if _, err := sharedStage(t).db.Exec(within(t), `UPDATE app_user SET created_at = now() WHERE id = $1`, g.vars["our_target"]); err != nil {
 		t.Fatal(err)
 	}
+	if _, err := sharedStage(t).db.Exec(within(t), `WITH others AS (DELETE FROM newcomer WHERE community_id = $1 AND user_id NOT IN ($2, $3))
+		INSERT INTO newcomer (community_id, user_id, joined_at) VALUES ($1, $2, now() - interval '2 min'), ($1, $3, now() - interval '1 min')
+		ON CONFLICT (user_id, community_id) DO UPDATE SET joined_at = excluded.joined_at`,
+		g.vars["our_community"], g.vars["our_target"], g.vars["our_witness"]); err != nil {
+		t.Fatal(err)
+	}
 	g.run([]manageStep{
 		{"plain", "POST /channels/$general/messages", `{"content":"news"}`, "200"},
 		{"target", "GET /api/messages/channel/$our_general", "", "200; @our_one=messages.0.id"},
@@ -81,6 +87,7 @@ func TestThreadNameHasItsOwnAuthor(t *testing.T) {
 		{"witness", "POST /api/messages/reactions", `{"messageId":"$our_one","emoji":"🎁"}`, "201"},
 		{"witness", "POST /api/messages", messageIn("general", "two"), "201; @our_two=id"},
 		{"target", "PATCH /api/threads/$our_two", `{"name":"free gift"}`, "200"},
+		{"founder", "GET /api/raid-protection/$our_community/newcomers", "", `200; newcomers.#.lastMessage=["free gift","two"]`},
 		{"witness", "PATCH /api/threads/$our_two", `{"name":"Tides"}`, "200"},
 		{"founder", "POST /api/moderation/ban/$our_community/$our_target", `{"deleteMessageSeconds":3600}`, "200"},
 	}...)
