@@ -78,9 +78,11 @@ func TestManageCommunity(t *testing.T) {
 	bea.Click("Invites")
 	bea.See("Created by oskar")
 	bea.Screenshot("invites")
-	bea.Fill("Search by code or creator", code[:3])
+	bea.Fill("Search by code or creator", link)
 	bea.SeeNot("Created by bea")
 	bea.Click("Delete " + code)
+	bea.See("Members who used it stay.")
+	bea.Click("Delete")
 	bea.See("No invites found.")
 
 	bea.Click("Members")

@@ -78,7 +78,7 @@ func TestModerateMessages(t *testing.T) {
 	bea.Click("Ban by username")
 	bea.Fill("Username", "oskar")
 	bea.Press("Enter")
-	bea.See("No longer a member")
+	bea.See("Not a member")
 	bea.Click("1 hour")
 	bea.Screenshot("ban")
 	bea.Click("Ban oskar")

@@ -10,11 +10,13 @@ import { useSettled } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { deleteInvite, invitesFor, isValid, lastCreatedInvite, linkOf } from "../state/invite";
 import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
+import { text } from "../text";
 import { moment } from "../text/format";
 import { manage } from "../text/managing";
 import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { openInvite } from "./menu";
+import { openDialog } from "./open";
 import * as css from "./page.module.css";
 
 /** The page with the invites into a community. */
@@ -37,7 +39,7 @@ export function Invites({ communityId }: { communityId: string }) {
 
 function AllInvites({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
-  const search = useSettled(query.trim(), 150);
+  const search = useSettled(/\/(?:join|invite)\/([^/?#\s]+)/.exec(query)?.[1] ?? query.trim(), 150);
   const key = `${communityId} ${lastCreatedInvite.value} ${search}`;
   const { rows, source, more, change } = usePages("invites", key, async (continuationToken) => {
     const page = await read("communityInvite.listAll", { communityId, search, continuationToken });
@@ -47,6 +49,15 @@ function AllInvites({ communityId }: { communityId: string }) {
     await command("communityInvite.revoke", { communityId, inviteId });
     change((invite) => (invite.id === inviteId ? undefined : invite));
   };
+  const askToRevoke = async ({ id, code }: Invite) => {
+    await openDialog(() => import("./confirm"), {
+      title: manage.deleteInviteTitle(code),
+      note: manage.deleteInviteNote,
+      button: text.common.delete,
+      action: () => revoke(id),
+    });
+  };
+  if (source.failure?.errorCode === "UPGRADE_IN_PROGRESS") return <OwnInvites communityId={communityId} />;
   return (
     <>
       <div class={css.toolbar}>
@@ -63,7 +74,7 @@ function AllInvites({ communityId }: { communityId: string }) {
       {rows?.length === 0 && !more && <p class={css.none}>{manage.noInviteFound}</p>}
       <Rows>
         {rows?.map((invite) => (
-          <InviteRow key={invite.id} invite={invite} onDelete={() => revoke(invite.id)} />
+          <InviteRow key={invite.id} invite={invite} onDelete={() => askToRevoke(invite)} />
         ))}
       </Rows>
       {more && (

@@ -155,22 +155,22 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
           </div>
           <Effects kind={kind} name={name} seconds={seconds} historySeconds={historySeconds} isMember={isMember} />
         </div>
-        {current && (
-          <p class={shortens ? css.error : css.current} role="status">
-            {moderating[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
-              name,
-              current.expiresAt ? moment(current.expiresAt) : "",
-            )}{" "}
-            {shortens && (isRefused ? moderating.mayNotShorten : moderating.shortens[kind])}{" "}
-            {current.reason && moderating.keptReason(current.reason)}
-          </p>
-        )}
         {error && (
           <p class={css.error} role="alert" ref={reveal}>
             {error}
           </p>
         )}
         <div class={css.actions}>
+          {current && (
+            <p class={shortens ? css.error : css.current} role="status">
+              {moderating[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
+                name,
+                current.expiresAt ? moment(current.expiresAt) : "",
+              )}{" "}
+              {shortens && (isRefused ? moderating.mayNotShorten : moderating.shortens[kind])}{" "}
+              {current.reason && moderating.keptReason(current.reason)}
+            </p>
+          )}
           <DialogActions>
             <Button kind="quiet" onClick={onClose}>
               {text.common.cancel}

@@ -106,7 +106,7 @@ export const reasons: ReasonTexts = {
   DM_WHILE_HELD: "Mitgliedern dieser Community kannst du erst nach deiner Wartezeit schreiben.",
   UPGRADE_IN_PROGRESS: "Der Server wird gerade aktualisiert. Versuche es danach noch einmal.",
   CHANNEL_HIDDEN:
-    "Du kannst den Zugriff auf einen Kanal, der vor dir verborgen ist, nicht ändern. Frag ein Mitglied mit der höchsten Rolle.",
+    "Das würde den Zugriff auf einen Kanal ändern, der vor dir verborgen ist. Frag ein Mitglied mit der höchsten Rolle.",
   CHANNEL_NAME_TAKEN:
     "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
   CHANNEL_NOT_PRIVATE: "Das geht nur in privaten Kanälen.",

@@ -101,7 +101,7 @@ export const reasons: ReasonTexts = {
   MEMBER_UNVERIFIED: "You can only read until this community's waiting period ends.",
   DM_WHILE_HELD: "You can message this community's members once your waiting period ends.",
   UPGRADE_IN_PROGRESS: "The server is being upgraded. Try again when the upgrade is complete.",
-  CHANNEL_HIDDEN: "You can't change access to a channel that's hidden from you. Ask a member with the top role.",
+  CHANNEL_HIDDEN: "This would change access to a channel that's hidden from you. Ask a member with the top role.",
   CHANNEL_NAME_TAKEN:
     "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
   CHANNEL_NOT_PRIVATE: "This only works in private channels.",
