@@ -3,11 +3,9 @@ package cluster
 import (
 	"context"
 	"fmt"
-	"io"
 	"net"
 	"strconv"
 	"strings"
-	"sync/atomic"
 	"time"
 
 	"github.com/asynkron/protoactor-go/remote"
@@ -118,50 +116,6 @@ func (n *Node) recoverStream(server any, stream grpc.ServerStream, _ *grpc.Strea
 	if panicked := panics.Catch(func() { err = handle(server, stream) }); panicked != nil {
 		n.log.Error("a message from another node caused a panic; that node must reconnect", "error", panicked)
 		return grpcstatus.Error(codes.Internal, "the message cannot be handled")
-	}
-	return err
-}
-
-// connectionEnds keeps the failure of one connection from also closing later connections to the same address.
-//
-// When the gRPC stream of connection A fails, remoting publishes an EndpointTerminatedEvent for A's address. The event
-// closes the present connection to that address and drops its queued messages. By then this may be a new connection, B.
-// So the stream of B fails too, its event closes connection C, and so on.
-//
-// connectionEnds therefore counts the events of each address. If a stream fails and the count has changed since the
-// stream began, the stream returns io.EOF instead of the error. Remoting publishes no event for io.EOF.
-type connectionEnds struct{ byAddress counterMap }
-
-// recordEnd counts an EndpointTerminatedEvent. It is subscribed to all events of the actor system.
-func (e *connectionEnds) recordEnd(event any) {
-	if ended, ok := event.(*remote.EndpointTerminatedEvent); ok {
-		e.byAddress.counter(ended.Address).Add(1)
-	}
-}
-
-// interceptStream is a grpc.StreamClientInterceptor. It returns a countedStream.
-func (e *connectionEnds) interceptStream(ctx context.Context, desc *grpc.StreamDesc, conn *grpc.ClientConn,
-	method string, open grpc.Streamer, opts ...grpc.CallOption) (grpc.ClientStream, error) {
-	endCount := e.byAddress.counter(conn.Target())
-	countAtStart := endCount.Load()
-	stream, err := open(ctx, desc, conn, method, opts...)
-	if err != nil {
-		return nil, err
-	}
-	return &countedStream{stream, endCount, countAtStart}, nil
-}
-
-// countedStream knows whether a connection to its address has ended since the stream began.
-type countedStream struct {
-	grpc.ClientStream
-	endCount     *atomic.Int64 // the counter of its address in connectionEnds
-	countAtStart int64
-}
-
-func (s *countedStream) RecvMsg(m any) error {
-	err := s.ClientStream.RecvMsg(m)
-	if err != nil && s.endCount.Load() != s.countAtStart {
-		return io.EOF // see connectionEnds
 	}
 	return err
 }
