@@ -166,7 +166,7 @@ func deleteWithMessages(oskar, bea *webtest.Person) {
 	oskar.Open("/settings/data")
 	oskar.Click("Delete account")
 	oskar.Click("Also delete all messages")
-	oskar.See("Includes their files and replies.")
+	oskar.See("Includes their files, but not others' replies.")
 	oskar.Fill("Password", webtest.Password)
 	oskar.Click("Delete permanently")
 	bea.Until("!" + isListed)

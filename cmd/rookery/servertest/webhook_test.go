@@ -247,7 +247,7 @@ func TestWebhookAsDiscord(t *testing.T) {
 		t.Errorf("the sender is %+v", m.Webhook)
 	}
 	h.expect(204, "DELETE", numeric, "")
-	if got := h.expect(404, "POST", numeric, `{"content":"late"}`); !strings.Contains(got, "10015") || len(h.messages()) != 1 {
+	if got := h.expect(404, "POST", numeric, `{"content":"late"}`); !strings.Contains(got, "10015") || len(h.messages()) != 2 { // one is emptied
 		t.Errorf("after the deletion: %s", got)
 	}
 }
