@@ -114,7 +114,7 @@ type (
 		Category  string    `json:"category" rule:"enum=spam;harassment;inappropriate;impersonation;other"`
 		Comment   string    `json:"comment" rule:"optional,trim,atMost=1000,string"`
 
-		ThreadName bool `json:"threadName" rule:"optional,bool"` // reports the name of its thread instead, and whoever wrote that
+		ThreadName bool `json:"threadName" rule:"optional,bool"` // reports the name of its thread instead, and the name's author
 	}
 	// ReportUser reports a user to one of the caller's communities. Without a community, or if the user was never a
 	// member there, the report goes to the server's admins.

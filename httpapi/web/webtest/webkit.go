@@ -67,7 +67,7 @@ func startWebKitDriver(t testing.TB) string {
 	startProgram(t, []string{
 		fmt.Sprintf("DISPLAY=:%d", display),
 		"DBUS_SESSION_BUS_ADDRESS=disabled:", "NO_AT_BRIDGE=1", // otherwise GTK starts daemons that outlive the test
-		"WEBKIT_DISABLE_COMPOSITING_MODE=1", // emulating a graphics card takes much processor time
+		"WEBKIT_DISABLE_COMPOSITING_MODE=1", // emulating a graphics card takes much CPU time
 	}, "WebKitWebDriver", "--host="+host, "--port="+port)
 	if err := freeport.AwaitListener(addr); err != nil {
 		t.Fatalf("start WebKitWebDriver: %v", err)
