@@ -2900,6 +2900,7 @@ export interface ListInstanceRoleUsers {
 
 export interface ListInvites {
   communityId?: string | null;
+  continuationToken?: string;
 }
 
 export interface ListLinkEvents {

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-5MINZ5NT.js";import"/assets/chunk-FQRI3264.js";import"/assets/chunk-6VZDTBQS.js";import"/assets/chunk-DYPYD7I5.js";import"/assets/chunk-MR6BIUHU.js";import"/assets/chunk-5VJCZWM4.js";import{$f as d}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as alertUser,d as shell,c as showOnDesktop,b as soundAlert};

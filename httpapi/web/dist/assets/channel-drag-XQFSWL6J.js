@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-XSY74BTI.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-POSQ5XJI.js";import"/assets/chunk-IL4ZDPBV.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as followChannelDrags,b as shell};

@@ -1,1 +1,0 @@
-import{a as m}from"/assets/chunk-TKOZM4GJ.js";import{a as r}from"/assets/chunk-5IGECEGB.js";import{_ as a,ag as o}from"/assets/chunk-5UKB3VIV.js";function f({answered:i,endedAt:t},e){return t?i?r.lasted(m((Date.parse(t)-Date.parse(e.sentAt))/1e3)):e.authorId===a.value?.id?r.unanswered:r.missedCall:o.call.started}export{f as a};

@@ -1,1 +1,0 @@
-import{fg as i,td as s}from"/assets/chunk-5UKB3VIV.js";function g(u,a,n){let e=s(u,a,()=>n()),r=e.value,c=({rows:o,next:t})=>{r&&e.isCurrent&&e.peek()===r&&e.set({rows:[...r.rows,...o],next:t})};return{source:e,rows:r?.rows,more:r?.next?()=>n(r.next).then(c,i):void 0,change:o=>e.change(t=>({...t,rows:t.rows.map(o).filter(f=>f!==void 0)}))}}export{g as a};

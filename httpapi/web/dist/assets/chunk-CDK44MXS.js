@@ -1,1 +1,0 @@
-import{a as t}from"/assets/chunk-AR3YGLFL.js";import{O as e,ag as i}from"/assets/chunk-5UKB3VIV.js";var a=l=>e(t,{name:"email",inputMode:"email",autocomplete:"email",autocapitalize:"none",spellcheck:!1,pattern:".+@.+",title:i.form.email,required:!0,...l});export{a};

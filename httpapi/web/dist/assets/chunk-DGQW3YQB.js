@@ -1,1 +1,0 @@
-import{Q as i,ea as s}from"/assets/chunk-5UKB3VIV.js";async function a(o,t){let r=await o().catch(async e=>{let n=e.details?.secondStep;if(!n)throw e;return(await import("/assets/second-step-JPRI25MV.js")).askForSecondFactor(n)});await s(r,t)}var c=(o,t,r)=>a(()=>i("POST","/api/auth/login",{username:o,password:t}),r);export{a,c as b};

@@ -1,2 +1,0 @@
-import{b as e,e as m}from"/assets/chunk-POSQ5XJI.js";import{Id as c,Mc as t,O as r,ag as n,b as u,eg as p}from"/assets/chunk-5UKB3VIV.js";var a=[["path",{d:"M12 5v14"}],["path",{d:"m19 12-7 7-7-7"}]];var f=[["path",{d:"m5 12 7-7 7 7"}],["path",{d:"M12 19V5"}]];function g({item:o}){let s=c(o.communityId);return r(u,{children:[e(o,-1,s)&&r(t,{icon:f,onClick:()=>m(o,-1,p),children:n.manage.moveUp}),e(o,1,s)&&r(t,{icon:a,onClick:()=>m(o,1,p),children:n.manage.moveDown})]})}export{g as a};
-/*! For license information please see /assets/chunk-HAXGADYX.js.LEGAL.txt */

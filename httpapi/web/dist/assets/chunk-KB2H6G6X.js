@@ -1,1 +1,0 @@
-import{ag as a,bg as t}from"/assets/chunk-5UKB3VIV.js";var{managing:m}=await(t==="de"?import("/assets/managing-BBTYSZ6T.js"):import("/assets/managing-LA5OJWAV.js")),o={...a.manage,...m};export{o as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-4LJXGYIL.js";import{b as t}from"/assets/chunk-2BELCOXE.js";import{a as n}from"/assets/chunk-MHF4E35A.js";import{O as e}from"/assets/chunk-5UKB3VIV.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

@@ -1,1 +1,0 @@
-import{h as a}from"/assets/chunk-4U7Q5HHS.js";import{O as e,U as s,gb as i,ma as t,mb as f}from"/assets/chunk-5UKB3VIV.js";function g({communityId:r,userId:n}){let m=i(n),o=e("bdi",{title:m?.username,children:f(r,m)});return!m||!r||!t("VIEW_BAN_LIST",r)?o:e("a",{class:a,href:s.member(r,n),children:o})}export{g as a};

@@ -1,1 +1,0 @@
-import{B as m,K as s,jb as t}from"/assets/chunk-5UKB3VIV.js";var o=200,a=s({subject:"members",maxAge:0,async load(e){let r=await m("channelmember.list",{channelId:e,limit:o});return t(r.map(({user:n})=>n)),r}}),c=e=>a.at(e);export{o as a,c as b};

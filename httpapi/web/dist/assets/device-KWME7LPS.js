@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h}from"/assets/chunk-X35CE73U.js";import{$f as i}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{c as askPermission,g as disablePush,e as enablePush,b as notificationsAllowed,a as pushState,f as renewPush,i as shell,h as unregister,d as updatePushState};

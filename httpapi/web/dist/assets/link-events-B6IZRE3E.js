@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-6CPKG7AU.js";import"/assets/chunk-NPXD6UNR.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-4LJXGYIL.js";import"/assets/chunk-MHF4E35A.js";import"/assets/chunk-ZFZ6PJH6.js";import{$f as d}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{c as LinkEventsOf,a as LinkNewsBar,b as OwnLinkEvents,d as shell};

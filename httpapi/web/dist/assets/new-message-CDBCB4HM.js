@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-4VSSIXWI.js";import"/assets/chunk-GYOI7HMD.js";import"/assets/chunk-FOU563RQ.js";import"/assets/chunk-X2I6MZLB.js";import"/assets/chunk-PQDD4QCE.js";import"/assets/chunk-AR3YGLFL.js";import{$f as c}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{b as AddPeople,a as NewMessage,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-TB4TWNH7.js";import"/assets/chunk-BPHCOAOF.js";import"/assets/chunk-TPERNWPE.js";import"/assets/chunk-5IGECEGB.js";import"/assets/chunk-7CVOL6GT.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as PersonMenu,b as shell};

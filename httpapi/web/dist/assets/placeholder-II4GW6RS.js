@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-6CMTQQUZ.js";import"/assets/chunk-BNCW7CZG.js";import"/assets/chunk-CZOA3MWZ.js";import"/assets/chunk-4LJXGYIL.js";import"/assets/chunk-AR3YGLFL.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as Placeholder,b as shell};

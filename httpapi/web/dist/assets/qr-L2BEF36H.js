@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-44TC3QEZ.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-KB2H6G6X.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

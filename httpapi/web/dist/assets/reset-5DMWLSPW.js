@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-QJB6Z35A.js";import"/assets/chunk-PRE477X7.js";import"/assets/chunk-5VLLQVOA.js";import"/assets/chunk-ZOTZKZPL.js";import"/assets/chunk-4LJXGYIL.js";import"/assets/chunk-2TGV2N2I.js";import"/assets/chunk-AR3YGLFL.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a,b}from"/assets/chunk-2M436VOI.js";import"/assets/chunk-ZB6CC33V.js";import"/assets/chunk-NO6SVRX2.js";import"/assets/chunk-2BELCOXE.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-MHF4E35A.js";import"/assets/chunk-ZFZ6PJH6.js";import{$f as c}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as SelfRoles,b as default,c as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-52TC4PNI.js";import"/assets/chunk-DGQW3YQB.js";import"/assets/chunk-OV525CXT.js";import"/assets/chunk-5VLLQVOA.js";import{$f as b}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{a as default,b as shell};

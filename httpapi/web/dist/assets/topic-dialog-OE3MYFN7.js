@@ -1,1 +1,0 @@
-import{$f as i,O as o,Xd as n,uc as r}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";function s({name:p,spans:a,onClose:e}){return o(r,{title:`#${p}`,onClose:e,children:o(n,{spans:a})})}export{s as default,i as shell};

@@ -1,1 +1,0 @@
-import{a,b,c}from"/assets/chunk-IMV7XUIT.js";import"/assets/chunk-HYWELAWE.js";import"/assets/chunk-UQDPUHXQ.js";import"/assets/chunk-NSV6M6JY.js";import"/assets/chunk-6XIOMXTR.js";import"/assets/chunk-AR3YGLFL.js";import{$f as d}from"/assets/chunk-5UKB3VIV.js";import"/assets/chunk-ZNFPPSSF.js";export{c as ViewedRoleBar,b as default,d as shell,a as viewAsRole};
