@@ -55,15 +55,15 @@ type countedStream struct {
 	connectErr      error
 }
 
-func (s *countedStream) SendMsg(m any) error {
+func (s *countedStream) SendMsg(m any) (err error) {
 	switch {
-	case s.connectErr != nil:
+	case s.connectErr != nil: // RecvMsg reports it
 	case s.isHandshakeOver:
-		return s.ClientStream.SendMsg(m)
+		err = s.ClientStream.SendMsg(m)
 	default:
 		s.connectErr = s.ClientStream.SendMsg(m)
 	}
-	return nil
+	return err
 }
 
 func (s *countedStream) RecvMsg(m any) (err error) {
