@@ -21,7 +21,7 @@ LONG := ./cmd/rookery/servertest ./httpapi ./persistence ./httpapi/web ./deploy/
 # Packages that share memory between goroutines. The media packages, httpapi, persistence and whole servers do too, but
 # with the race detector they take too long to compile or to run.
 CONCURRENT := ./cluster/... ./persistence/writebehind ./persistence/jobs ./httpapi/ratelimit ./protocol/histogram \
-	$(addprefix ./actors/,connection gateway socket relay turn auth dispatch service job notice push voiceroom activity)
+	$(addprefix ./actors/,connection gateway socket relay turn auth dispatch service voiceroom $(addprefix service/,job notice push activity))
 # The sources of the web client.
 WEB := httpapi/web/client
 # Bots that are written with Discord's libraries: the examples, and those of the tests.
@@ -144,7 +144,7 @@ bin/pebble: httpapi/certificate/testdata/pebble/go.mod
 	cd httpapi/certificate/testdata/pebble && go build -o $(CURDIR)/$@ github.com/letsencrypt/pebble/v2/cmd/pebble
 	@touch $@
 .PHONY: oidc-provider
-oidc-provider: actors/sso/ssotest/testdata/provider/node_modules ## an identity provider for the tests of single sign-on
+oidc-provider: actors/service/sso/ssotest/testdata/provider/node_modules ## an identity provider for the tests of single sign-on
 .PHONY: bots
 bots: $(EXAMPLES)/tickets/node_modules ## discord.js, discord.py and discordgo for the tests of bots
 	$(call need,discord.py,-d /usr/lib/python3/dist-packages/discord,python3-discord)

@@ -9,7 +9,8 @@
 //     for the caller.
 //   - beforeActor: the handler does work that is too slow for the actor, such as hashing a password (password.go).
 //
-// An operation that its actor answers completely needs nothing here.
+// An operation that its actor answers completely needs nothing here. The packages below this one hold other work that
+// needs no actor, such as background jobs and email.
 //
 // # Concurrency
 //

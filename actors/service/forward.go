@@ -2,7 +2,7 @@ package service
 
 import (
 	"github.com/rookery-chat/rookery/actors/dispatch"
-	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 )

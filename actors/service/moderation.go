@@ -3,8 +3,8 @@ package service
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/actors/job"
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

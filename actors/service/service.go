@@ -9,8 +9,8 @@ import (
 	lru "github.com/hashicorp/golang-lru/v2"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
-	"github.com/rookery-chat/rookery/actors/job"
-	"github.com/rookery-chat/rookery/actors/sso"
+	"github.com/rookery-chat/rookery/actors/service/job"
+	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -3,7 +3,7 @@ package service
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/actors/sso"
+	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -6,7 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 
-	"github.com/rookery-chat/rookery/actors/sso"
+	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

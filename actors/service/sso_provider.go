@@ -5,7 +5,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/rookery-chat/rookery/actors/sso"
+	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

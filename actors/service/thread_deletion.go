@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/rookery-chat/rookery/actors/job"
+	"github.com/rookery-chat/rookery/actors/service/job"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -12,7 +12,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/activity"
 	"github.com/rookery-chat/rookery/actors/auth"
 	"github.com/rookery-chat/rookery/actors/channel"
 	"github.com/rookery-chat/rookery/actors/community"
@@ -20,6 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/instance"
 	"github.com/rookery-chat/rookery/actors/recording"
 	"github.com/rookery-chat/rookery/actors/relay"
+	"github.com/rookery-chat/rookery/actors/service/activity"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/actors/voiceroom"

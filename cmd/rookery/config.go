@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/email"
+	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/web"

@@ -14,7 +14,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/push"
+	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
 	"github.com/rookery-chat/rookery/persistence"

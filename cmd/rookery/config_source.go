@@ -12,7 +12,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/email"
+	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )

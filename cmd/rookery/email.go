@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/rookery-chat/rookery/actors/email"
 	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -12,7 +12,7 @@ import (
 	"runtime"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/activity"
+	"github.com/rookery-chat/rookery/actors/service/activity"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cluster/trace"
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"

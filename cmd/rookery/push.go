@@ -4,7 +4,7 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/rookery-chat/rookery/actors/push"
+	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )

@@ -3,7 +3,7 @@ package web_test
 import (
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/email/emailtest"
+	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/oauth2"
 
-	"github.com/rookery-chat/rookery/actors/sso/ssotest"
+	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )

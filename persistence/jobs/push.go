@@ -16,7 +16,7 @@ import (
 // Pushes have their own queue, so that tasks need not wait for slow push services.
 const (
 	pushQueue    = "push"
-	pushWorkers  = 16               // per node; actors/push lets a single user occupy only a few of these workers
+	pushWorkers  = 16               // per node; actors/service/push lets a single user occupy only a few of these workers
 	pushAttempts = 5                // with river's backoff, all attempts span about five minutes
 	maxPushAge   = 10 * time.Minute // an older push is dropped instead of postponed
 )

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/push"
+	"github.com/rookery-chat/rookery/actors/service/push"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 )

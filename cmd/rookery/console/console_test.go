@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/activity"
+	"github.com/rookery-chat/rookery/actors/service/activity"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/cmd/rookery/metrics"
 	"github.com/rookery-chat/rookery/protocol"

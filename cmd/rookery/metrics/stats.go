@@ -5,10 +5,10 @@ import (
 
 	"github.com/jackc/pgx/v5/pgxpool"
 
-	"github.com/rookery-chat/rookery/actors/activity"
 	"github.com/rookery-chat/rookery/actors/connection"
 	"github.com/rookery-chat/rookery/actors/gateway"
 	"github.com/rookery-chat/rookery/actors/relay"
+	"github.com/rookery-chat/rookery/actors/service/activity"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/httpapi"

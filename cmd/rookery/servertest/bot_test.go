@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/gif/giftest"
+	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"

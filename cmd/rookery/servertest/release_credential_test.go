@@ -9,8 +9,8 @@ import (
 	"net/http"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/email/emailtest"
-	"github.com/rookery-chat/rookery/actors/sso/ssotest"
+	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
+	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/httpapi/login/otp"
 	"github.com/rookery-chat/rookery/protocol"

@@ -20,8 +20,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/rookery-chat/rookery/actors/email/emailtest"
-	"github.com/rookery-chat/rookery/actors/gif/giftest"
+	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
+	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )

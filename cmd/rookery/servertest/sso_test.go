@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/rookery-chat/rookery/actors/sso/ssotest"
+	"github.com/rookery-chat/rookery/actors/service/sso/ssotest"
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/protocol"
 )

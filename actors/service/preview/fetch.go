@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/outbound"
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
 )
 

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/outbound"
+	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
 )
 

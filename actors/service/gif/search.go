@@ -15,8 +15,8 @@ import (
 	"github.com/hashicorp/golang-lru/v2/expirable"
 	"golang.org/x/time/rate"
 
-	"github.com/rookery-chat/rookery/actors/outbound"
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
 )
 

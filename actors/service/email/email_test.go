@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/email/emailtest"
+	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -101,7 +101,7 @@ func TestTextOfUsersStaysText(t *testing.T) {
 func TestEveryKindHasEveryLanguage(t *testing.T) {
 	kinds := []persistence.EmailKind{testKind}
 	for _, file := range []string{"email_queue.go", "email_notice.go"} {
-		source, err := os.ReadFile("../../persistence/" + file)
+		source, err := os.ReadFile("../../../persistence/" + file)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -49,7 +49,7 @@ func script(t testing.TB) string {
 	t.Helper()
 	dir, _ := os.Getwd()
 	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		path := filepath.Join(dir, "actors/sso/ssotest/testdata/provider/provider.js")
+		path := filepath.Join(dir, "actors/service/sso/ssotest/testdata/provider/provider.js")
 		if _, err := os.Stat(path); err == nil {
 			return path
 		}

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/rookery-chat/rookery/actors/gif/giftest"
-	"github.com/rookery-chat/rookery/actors/outbound"
+	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
+	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
 )
 

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
-	"github.com/rookery-chat/rookery/actors/outbound"
+	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
