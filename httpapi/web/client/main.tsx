@@ -1,4 +1,5 @@
 import { render } from "preact";
+import { markWhenSettled } from "./parts/settled";
 import "./theme.css";
 import "./base.css";
 import "./state/appearance";
@@ -26,6 +27,7 @@ async function show() {
   // These pages may have the list of direct messages beside them. If it fails to load, the sidebar tries again.
   if (["group", "page"].includes(route.value.at)) await Groups.preload().catch(() => undefined);
   const root = document.getElementById("app");
+  markWhenSettled();
   if (root) render(<App />, root);
   makeRoomForKeyboard();
 }

@@ -9,8 +9,9 @@ import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Select } from "../parts/select";
+import { onNextFrame } from "../parts/settled";
 import { toastFailure } from "../parts/toast";
-import { useLoad, useSettled } from "../parts/use-load";
+import { useDebounced, useLoad } from "../parts/use-load";
 import { isBlocked } from "../state/block";
 import { holdIn } from "../state/community-permission";
 import { isPendingIn } from "../state/joining";
@@ -48,7 +49,7 @@ export function Forum({ channel, forum, messages }: Props) {
   const [chosenSort, setSort] = useState<PostQuery["sort"]>();
   const [chosenTags, setTags] = useState<string[]>([]);
   const [solved, setSolved] = useState<PostQuery["solved"]>("");
-  const q = useSettled(typed.trim());
+  const q = useDebounced(typed.trim());
   const sort = chosenSort ?? forum.defaultSort;
   const tags = existingTags(forum, chosenTags);
   const key = JSON.stringify([sort, tags, solved, q]);
@@ -79,7 +80,7 @@ export function Forum({ channel, forum, messages }: Props) {
       openPost(channel, postId);
     } else {
       leaveEntry();
-      requestAnimationFrame(() => root.current?.querySelector("button")?.focus());
+      onNextFrame(() => root.current?.querySelector("button")?.focus());
     }
   };
   if (isWriting) return <NewPost channel={channel} forum={forum} onEnd={endWriting} />;

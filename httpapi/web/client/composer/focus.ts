@@ -1,3 +1,4 @@
+import { onNextFrame } from "../parts/settled";
 import { combinationOf, overlays, textFields } from "../state/key";
 
 /** The text box that belongs to an element: the one in its panel, or else the one of the conversation. */
@@ -12,7 +13,7 @@ export function focusTextBoxNow(element?: Element) {
 
 /** Focuses the text box once the conversation is rendered, and a closing dialog has returned the focus. */
 export function focusTextBox() {
-  requestAnimationFrame(() => requestAnimationFrame(() => focusTextBoxNow()));
+  onNextFrame(() => onNextFrame(() => focusTextBoxNow()));
 }
 
 /**

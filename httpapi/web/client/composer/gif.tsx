@@ -4,7 +4,7 @@ import { Button, IconButton } from "../parts/button";
 import { Dialog } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { onKeys } from "../state/key";
 import { previews } from "../text/previews";
@@ -38,7 +38,7 @@ export function GifButton({ onPick }: { onPick: (url: string) => void }) {
 function GifSearch({ onPick }: { onPick: (url: string) => void }) {
   const [typed, setTyped] = useState("");
   const [provider, setProvider] = useState("");
-  const q = useSettled(typed.trim(), typingPause);
+  const q = useDebounced(typed.trim(), typingPause);
   const { source, rows, more } = usePages("gifs", q, async (pos = "") => {
     const range = { limit: pageSize, pos };
     const page = await (q ? read("gif.search", { q, ...range }) : read("gif.featured", range));

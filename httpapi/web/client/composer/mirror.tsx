@@ -1,5 +1,5 @@
 import type { ComponentChildren, Ref } from "preact";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import type { Conversation } from "../state/conversation";
 import type { DraftSpan } from "../state/draft-span";
 import { previewMentions } from "../state/mention-lookup";
@@ -19,7 +19,7 @@ interface Props {
  * The text is in attributes, so that the browser's search doesn't find it twice.
  */
 export function Mirror({ where, draft, element, marks }: Props) {
-  const names: TypedName[] = JSON.parse(useSettled(JSON.stringify(typedNames(draft))));
+  const names: TypedName[] = JSON.parse(useDebounced(JSON.stringify(typedNames(draft))));
   return (
     <div ref={element} class={css.mirror} aria-hidden="true">
       {marks ??

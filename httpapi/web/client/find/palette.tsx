@@ -4,7 +4,7 @@ import { focusTextBox } from "../composer/focus";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
-import { useLoad, useSettled } from "../parts/use-load";
+import { useDebounced, useLoad } from "../parts/use-load";
 import { onKeys } from "../state/key";
 import { panel } from "../state/panel";
 import { route } from "../state/route";
@@ -161,7 +161,7 @@ function useFoundPeople(typed: string): User[] {
   const sign = typed[0] ?? "";
   const wanted = (signs[sign] ? typed.slice(1) : typed).trim();
   const isNeeded = wanted.length > 1 && (signs[sign] ?? "people") === "people";
-  const q = useSettled(isNeeded ? wanted : "", 120);
+  const q = useDebounced(isNeeded ? wanted : "", 120);
   const search = useLoad<User[]>("users", q, async () => (q ? read("user.search", { q, limit: 8 }) : []));
   return (isNeeded && search.value) || [];
 }

@@ -3,7 +3,7 @@ import { Avatar } from "../parts/avatar";
 import { Dialog } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
-import { useLoad, useSettled } from "../parts/use-load";
+import { useDebounced, useLoad } from "../parts/use-load";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import type { User } from "../state/user";
@@ -23,7 +23,7 @@ const maxResults = 8;
 /** A dialog in which the user finds a person by a part of the name. */
 export function PersonChooser({ communityId, onChoose, onClose }: Props) {
   const [typed, setTyped] = useState("");
-  const q = useSettled(typed.trim(), 120);
+  const q = useDebounced(typed.trim(), 120);
   const search = useLoad<User[]>("users", `${communityId} ${q}`, async () =>
     q ? findAuthors(q, communityId, maxResults) : me.value ? [me.value] : [],
   );

@@ -12,6 +12,7 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
 import { searching } from "../text/searching";
+import { pendingWork } from "../wire/pending-work";
 import { FilterChips } from "./filter-chips";
 import { fold } from "./match";
 import {
@@ -47,10 +48,10 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
     .split(/[^\p{L}\p{N}]+/u)
     .filter(Boolean);
   useEffect(() => searchIn({ where, communityId }), [where.id, communityId]);
-  useEffect(() => {
-    const timer = setTimeout(search, typed.value === "" ? 0 : typingPause);
-    return () => clearTimeout(timer);
-  }, [typed.value, filters.value, communityId ?? where.id]);
+  useEffect(
+    () => pendingWork.after(typed.value === "" ? 0 : typingPause, search),
+    [typed.value, filters.value, communityId ?? where.id],
+  );
   // Before the first paint, so that no key goes to the message box, or is selected and then overwritten.
   useLayoutEffect(() => {
     input.current?.focus();

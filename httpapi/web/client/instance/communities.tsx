@@ -2,7 +2,7 @@ import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { Tile } from "../parts/tile";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
@@ -17,7 +17,7 @@ import type { CommunityStats } from "../wire/types";
 export function Communities() {
   const [typed, setTyped] = useState("");
   const [deleting, setDeleting] = useState<CommunityStats>();
-  const search = useSettled(typed.trim());
+  const search = useDebounced(typed.trim());
   const communities = usePages<CommunityStats>("communities", search, async (continuationToken) => {
     const page = await read("community.pages", { search: search || undefined, continuationToken });
     return { rows: page.communities, next: page.continuationToken };

@@ -4,7 +4,7 @@ import { Avatar } from "../parts/avatar";
 import { BotTag } from "../parts/bot-tag";
 import { Choice } from "../parts/choice";
 import { Icon } from "../parts/icon";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
@@ -29,7 +29,7 @@ export function Users() {
   const [typed, setTyped] = useState("");
   const [filter, setFilter] = useState<Filter>("all");
   const [openId, setOpenId] = useState<string>();
-  const search = useSettled(typed.trim());
+  const search = useDebounced(typed.trim());
   const users = usePages<AdminUser>("users", `${filter} ${search}`, async (continuationToken) => {
     const page = await read("user.adminList", { ...filters[filter], search: search || undefined, continuationToken });
     return { rows: page.users, next: page.continuationToken };

@@ -4,7 +4,7 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { pageOf } from "../state/pages";
 import { mayInCommunity } from "../state/permission";
@@ -63,7 +63,7 @@ const sections = () =>
 /** The page with all current bans, timeouts and voice mutes. Moderators can end them here. */
 export function Bans({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
-  const search = useSettled(query.trim().replace(/^@/, ""));
+  const search = useDebounced(query.trim().replace(/^@/, ""));
   return (
     <>
       {mayInCommunity("BAN_USER", communityId) && (

@@ -6,7 +6,7 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { toastFailure } from "../parts/toast";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { deleteInvite, invitesFor, isValid, lastCreatedInvite, linkOf } from "../state/invite";
 import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
@@ -39,7 +39,7 @@ export function Invites({ communityId }: { communityId: string }) {
 
 function AllInvites({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
-  const search = useSettled(/\/(?:join|invite)\/([^/?#\s]+)/.exec(query)?.[1] ?? query.trim(), 150);
+  const search = useDebounced(/\/(?:join|invite)\/([^/?#\s]+)/.exec(query)?.[1] ?? query.trim(), 150);
   const key = `${communityId} ${lastCreatedInvite.value} ${search}`;
   const { rows, source, more, change } = usePages("invites", key, async (continuationToken) => {
     const page = await read("communityInvite.listAll", { communityId, search, continuationToken });

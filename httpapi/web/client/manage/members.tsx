@@ -5,7 +5,7 @@ import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
 import { Rows } from "../parts/rows";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { rolesOf } from "../state/member-role";
 import { memberPages } from "../state/member-search";
@@ -27,7 +27,7 @@ const pageSize = 50;
 /** The page on which moderators find members and see their roles. */
 export function Members({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
-  const search = useSettled(query.trim(), 150);
+  const search = useDebounced(query.trim(), 150);
   const {
     rows: members,
     source,

@@ -7,7 +7,7 @@ import { useKeptFocus } from "../parts/kept-focus";
 import { LoadError } from "../parts/load-error";
 import { Row } from "../parts/rows";
 import { TimeoutMark } from "../parts/timeout-mark";
-import { useLoad, useSettled } from "../parts/use-load";
+import { useDebounced, useLoad } from "../parts/use-load";
 import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
 import { pageOf, readPages } from "../state/pages";
@@ -72,7 +72,7 @@ export function PersonPicker({ label, placeholder, action = manage.add, communit
   /** The text for which Enter was pressed before its results arrived. */
   const entered = useRef("");
   const wanted = query.trim();
-  const settled = useSettled(wanted, 150);
+  const settled = useDebounced(wanted, 150);
   const search = useLoad("members", `${communityId} ${settled}`, async () => {
     if (!settled) return null;
     const { rows } = await readPages(async (continuationToken) => {

@@ -6,6 +6,7 @@ import { Dialog, DialogActions } from "../parts/dialog";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { SelectField } from "../parts/select";
+import { onNextFrame } from "../parts/settled";
 import * as bar from "../settings/bar.module.css";
 import { viewedRole } from "../state/community-permission";
 import { roleName, roleSummaries } from "../state/member-role";
@@ -56,7 +57,7 @@ export default function ChooseViewedRole({ communityId, onClose }: { communityId
 /** The banner disappears with the button that has the focus, so the page below gets it. */
 function exitView() {
   viewedRole.value = undefined;
-  requestAnimationFrame(() => {
+  onNextFrame(() => {
     focusTextBoxNow();
     if (document.activeElement === document.body) document.querySelector<HTMLElement>("main :is(a, button)")?.focus();
   });

@@ -1,4 +1,5 @@
 import { Failure, offline } from "../wire/failure";
+import { pendingWork } from "../wire/pending-work";
 
 /** A page that is younger than this has the newest code, in ms. */
 const newPageMs = 10_000;
@@ -9,7 +10,9 @@ const retryMs = 2000;
  * Loads code that is not part of the first page. After an upgrade the server has a newer version without this code. Then
  * the page reloads, which drafts and calls survive. Without a connection, loadCode fails.
  */
-export async function loadCode<T>(load: () => Promise<T>): Promise<T> {
+export const loadCode = <T>(load: () => Promise<T>) => pendingWork.track(loadOrReload(load));
+
+async function loadOrReload<T>(load: () => Promise<T>): Promise<T> {
   try {
     return await load();
   } catch {

@@ -2,6 +2,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/ho
 import { loadable } from "../state/loader";
 import type { Loadable, Subject } from "../state/resource";
 import { read } from "../wire/connection";
+import { pendingWork } from "../wire/pending-work";
 import type { Operations } from "../wire/types";
 
 /**
@@ -27,11 +28,11 @@ export const useRead = <K extends keyof Operations>(subject: Subject, op: K, pay
   useLoad(subject, op + JSON.stringify(payload), () => read(op, payload));
 
 /** Returns a value only after it has not changed for a moment. So the client does not search after every key. */
-export function useSettled(value: string, delay = 250): string {
-  const [settled, setSettled] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(setSettled, delay, value);
-    return () => clearTimeout(timer);
-  }, [value, delay]);
-  return settled;
+export function useDebounced(value: string, delay = 250): string {
+  const [debounced, setDebounced] = useState(value);
+  useEffect(
+    () => (value === debounced ? undefined : pendingWork.after(delay, () => setDebounced(value))),
+    [value, debounced, delay],
+  );
+  return debounced;
 }

@@ -1,5 +1,5 @@
 import { LoadError } from "../parts/load-error";
-import { useSettled } from "../parts/use-load";
+import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { VirtualList } from "../parts/virtual-list";
 import { memberPages } from "../state/member-search";
@@ -13,7 +13,7 @@ const pageSize = 100;
 
 /** The members whose names contain a text. */
 export function FoundMembers({ communityId, part }: { communityId: string; part: string }) {
-  const query = useSettled(part, pause);
+  const query = useDebounced(part, pause);
   const {
     source: search,
     rows: found,

@@ -1,4 +1,4 @@
-import { useLoad, useSettled } from "../parts/use-load";
+import { useDebounced, useLoad } from "../parts/use-load";
 import { me } from "../state/me";
 import { keepUsers } from "../state/user";
 import { read } from "../wire/connection";
@@ -9,7 +9,7 @@ const pause = 150;
 
 /** Searches for people whose names contain a text, without the user. `found` is undefined until there is a result. */
 export function useFoundPeople(part: string) {
-  const settled = useSettled(part, pause);
+  const settled = useDebounced(part, pause);
   const search = useLoad("users", settled, async () => {
     const users = await read("user.search", { q: settled.trim(), limit: maxResults + 1 });
     keepUsers(users);

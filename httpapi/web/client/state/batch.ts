@@ -1,4 +1,5 @@
 import type { Clock } from "../wire/clock";
+import { pendingWork } from "../wire/pending-work";
 
 /** The shortest time between two requests, in ms. */
 const requestInterval = 250;
@@ -17,7 +18,7 @@ export function inBatches<T>(clock: Clock, perRequest: number, fetch: (ids: stri
       const ids = new Set<string>();
       const delay = Math.max(gatherTime, nextRequestAt - clock.now());
       nextRequestAt = clock.now() + delay + requestInterval;
-      const answer = new Promise<void>((due) => clock.after(delay, due)).then(() => {
+      const answer = pendingWork.track(new Promise<void>((due) => clock.after(delay, due))).then(() => {
         if (open?.ids === ids) open = undefined;
         return fetch([...ids]);
       });

@@ -53,6 +53,7 @@ class World {
   /** The ids of the messages in the events "deleteMessage" that the client has handled. */
   readonly handled: string[] = [];
   resyncs = 0;
+  pendingWork = 0;
   hidden = false;
   random = 0.5;
   token = "first";
@@ -70,6 +71,10 @@ class World {
     },
     token: { current: () => this.token, ready: () => this.renewal, renew: () => this.renew() },
     handlers: this.handlers,
+    beginWork: () => {
+      this.pendingWork++;
+      return () => this.pendingWork--;
+    },
     isHidden: () => this.hidden,
     random: () => this.random,
   });
@@ -424,4 +429,26 @@ test("the focus is sent when it changes, and again on each connection", async ()
   assert.deepEqual((await world.peer.open()).focus, ["a"]);
   world.peer.emit(resumed);
   assert.deepEqual(sent(), [inFocus]);
+});
+
+test("the first connection and requests count as work, but not while the connection is lost", async () => {
+  const world = new World();
+  world.socket.connect();
+  assert.equal(world.pendingWork, 1);
+  await world.peer.open();
+  world.peer.emit(ready);
+  assert.equal(world.pendingWork, 0);
+
+  const list = world.socket.read("community.mine", {});
+  assert.equal(world.pendingWork, 1);
+  world.peer.end();
+  world.awaitRetry();
+  assert.equal(world.pendingWork, 0);
+
+  await world.peer.open();
+  world.peer.emit(resumed);
+  assert.equal(world.pendingWork, 1);
+  world.peer.emit({ id: world.peer.requests("community.mine")[0]?.id, ok: [] });
+  await list;
+  assert.equal(world.pendingWork, 0);
 });

@@ -1,4 +1,5 @@
 import { failureFrom, offline } from "./failure";
+import { pendingWork } from "./pending-work";
 
 // The access token exists only in memory. The refresh token is a cookie that scripts can't read.
 let token = "";
@@ -19,7 +20,7 @@ export function setAccessToken(newToken: string) {
  * load pictures. Fails with status 401 when nobody is logged in.
  */
 export function renewAccessToken(): Promise<string> {
-  renewal ??= renew().finally(() => {
+  renewal ??= pendingWork.track(renew()).finally(() => {
     renewal = undefined;
   });
   return renewal;

@@ -1,6 +1,7 @@
 import { accessToken, accessTokenReady, renewAccessToken } from "./access";
 import { systemClock } from "./clock";
 import { EventHandlers } from "./handlers";
+import { pendingWork } from "./pending-work";
 import { Socket, type Transport, type TransportListener } from "./socket";
 
 // The page's connection to the server: one Socket, with the browser as its environment.
@@ -11,6 +12,7 @@ const socket = new Socket({
   open: openWebSocket,
   token: { current: accessToken, ready: accessTokenReady, renew: renewAccessToken },
   handlers,
+  beginWork: () => pendingWork.begin(),
   isHidden: () => document.hidden,
   random: Math.random,
 });

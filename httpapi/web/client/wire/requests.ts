@@ -15,12 +15,14 @@ export class PendingRequests {
   readonly #byId = new Map<number, Request>();
   readonly #clock: Clock;
   readonly #send: (frame: object) => void;
+  readonly #onSizeChange: () => void;
   #lastId = 0;
 
   /** `send` drops the frame while there is no connection. */
-  constructor(clock: Clock, send: (frame: object) => void) {
+  constructor(clock: Clock, send: (frame: object) => void, onSizeChange: () => void) {
     this.#clock = clock;
     this.#send = send;
+    this.#onSizeChange = onSizeChange;
   }
 
   get size() {
@@ -32,6 +34,7 @@ export class PendingRequests {
     return new Promise((resolve, reject) => {
       const frame = { id: ++this.#lastId, op, d: payload };
       this.#byId.set(frame.id, { frame, attemptsLeft, resolve, reject });
+      this.#onSizeChange();
       this.#send(frame);
     });
   }
@@ -50,6 +53,7 @@ export class PendingRequests {
       return;
     }
     this.#byId.delete(id);
+    this.#onSizeChange();
     if (failure) request.reject(failure);
     else request.resolve(ok as never);
   }
@@ -61,5 +65,6 @@ export class PendingRequests {
       this.#byId.delete(id);
       request.reject(offline());
     }
+    this.#onSizeChange();
   }
 }

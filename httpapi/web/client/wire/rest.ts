@@ -1,10 +1,13 @@
 import { accessToken, renewAccessToken } from "./access";
 import { failureFrom, offline } from "./failure";
+import { pendingWork } from "./pending-work";
 
 /**
  * Sends a request to the REST API. The client uses it only for what the websocket can't do, such as setting cookies.
  */
-export async function rest<T>(method: string, path: string, body?: unknown): Promise<T> {
+export const rest = <T>(method: string, path: string, body?: unknown) => pendingWork.track(send<T>(method, path, body));
+
+async function send<T>(method: string, path: string, body: unknown): Promise<T> {
   let response = await attempt(method, path, body);
   if (response.status === 401 && accessToken() && !path.startsWith("/api/auth/")) {
     await renewAccessToken();

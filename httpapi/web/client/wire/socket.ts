@@ -39,6 +39,8 @@ export interface Environment {
     renew(): Promise<unknown>;
   };
   handlers: EventHandlers;
+  /** Called when the socket starts to wait for the server. Returns a function to call when the wait is over. */
+  beginWork(): () => void;
   /** Whether nobody sees the page. */
   isHidden(): boolean;
   /** A number from 0 to 1. */
@@ -95,6 +97,7 @@ export class Socket {
   #lastEvent = 0;
   #lastAcknowledged = 0;
 
+  #endWork?: () => void;
   #cancelReconnect?: Cancel;
   #cancelPingTimeout?: Cancel;
   #cancelIntervals?: Cancel[];
@@ -102,7 +105,12 @@ export class Socket {
   constructor(env: Environment) {
     this.#env = env;
     this.#clock = env.clock;
-    this.#requests = new PendingRequests(env.clock, (frame) => this.#sendIfOnline(frame));
+    this.#requests = new PendingRequests(
+      env.clock,
+      (frame) => this.#sendIfOnline(frame),
+      () => this.#reportWork(),
+    );
+    this.state.subscribe(() => this.#reportWork());
   }
 
   /**
@@ -187,6 +195,18 @@ export class Socket {
       pinged.close();
     });
   };
+
+  /** Waiting for a lost connection is no work, because it may never end. */
+  #reportWork() {
+    const state = this.state.peek();
+    const isWaiting =
+      state === "online" ? this.#requests.size > 0 : state === "connecting" && this.#failedAttempts === 0;
+    if (isWaiting) this.#endWork ??= this.#env.beginWork();
+    else {
+      this.#endWork?.();
+      this.#endWork = undefined;
+    }
+  }
 
   #pingAfterSilence() {
     const expectsReply = this.#requests.size > 0 || this.state.value === "connecting";
