@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
-	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -45,7 +44,7 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			}
 			if isNewEmoji { // a reaction can be any text
 				var err error
-				if actions, err = s.screenLabel(t, automod.ReactionText(req.Emoji)); err != nil {
+				if actions, err = s.screenLabel(t, rules.ReactionText(req.Emoji)); err != nil {
 					return turn.RefuseAfter(actions, err)
 				}
 			}

@@ -9,6 +9,9 @@
 // timeout forbids a member to write for some time. protocol.NewID[protocol.AnyID]() returns a new UUID. Its caller converts
 // it to the type of the id, such as protocol.RoleID.
 //
+// Besides spans and files, a message can have parts, such as a poll or embeds. Search, AutoMod, forwards and the titles
+// of posts all learn about them from partsOf in message_part.go.
+//
 // The functions read neither a clock nor stored data, so tests need no set-up. All functions are safe for concurrent
 // use. Functions named Check… return an error for the caller of the operation, or nil.
 package rules

@@ -84,11 +84,8 @@ func ChooseTags(forum *protocol.Forum, old, wanted []protocol.AnyID, moderates b
 // TitleOf returns a title for a post that was sent without one: its first line. It has nothing that could leave the
 // message without an edit, such as the name of a mentioned user or of a file.
 func TitleOf(m *protocol.Message) string {
-	switch {
-	case m.IsForward():
+	if m.IsForward() {
 		return "Forwarded message"
-	case m.Extra != nil && m.Extra.Poll != nil:
-		return fitTitle(m.Extra.Poll.Question)
 	}
 	spans := slices.DeleteFunc(slices.Clone(OwnSpans(m)), func(s protocol.Span) bool { return !s.IsText() && s.Type != protocol.SpanEmoji })
 	text, _, _ := strings.Cut(textOf(spans), "||") // a title can't hide a spoiler
@@ -97,8 +94,10 @@ func TitleOf(m *protocol.Message) string {
 			return title
 		}
 	}
-	if m.Extra != nil && len(m.Extra.Embeds) > 0 && !m.Extra.Embeds[0].IsPreview() && names.Visible(m.Extra.Embeds[0].Title) {
-		return fitTitle(m.Extra.Embeds[0].Title)
+	for _, p := range partsOf(m.Extra) {
+		if p.title != "" {
+			return fitTitle(p.title)
+		}
 	}
 	return "Untitled"
 }

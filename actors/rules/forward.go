@@ -11,9 +11,14 @@ var errNotForwardable = protocol.BadRequest(protocol.ReasonNotForwardable, "This
 // ForwardOf returns the content of a forward of original. The spans lack the fallback.
 func ForwardOf(original *protocol.Message) ([]protocol.SpanInput, *protocol.MessageExtra, error) {
 	content := original.Extra.WithoutPreviews() // their images belong to the original
-	hasLostContent := content.Forwarded != nil && content.Forwarded.Deleted || content.Thread != nil && content.Thread.Emptied
-	if content.Poll != nil || content.Announces != "" || hasLostContent {
-		return nil, nil, errNotForwardable
+	extra := &protocol.MessageExtra{}
+	for _, p := range partsOf(&content) {
+		if p.notForwardable {
+			return nil, nil, errNotForwardable
+		}
+		if p.copyTo != nil {
+			p.copyTo(extra)
+		}
 	}
 	// It names no channel: clients look the name up, and so find only those that their user can see.
 	source := protocol.Forwarded{SentAt: original.SentAt.Ptr(), ChannelID: original.ChannelID, MessageID: &original.ID}
@@ -30,7 +35,7 @@ func ForwardOf(original *protocol.Message) ([]protocol.SpanInput, *protocol.Mess
 	if len(spans) == 0 {
 		spans = append(spans, protocol.SpanInput{Type: protocol.SpanPlaintext, Text: new("")})
 	}
-	extra := &protocol.MessageExtra{Forwarded: &source, Embeds: content.Embeds, Stickers: content.Stickers}
+	extra.Forwarded = &source
 	if original.Extra != nil {
 		extra.RemovedPreviews = original.Extra.RemovedPreviews
 	}

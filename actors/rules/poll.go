@@ -87,7 +87,7 @@ func describeEndedPoll(ended *protocol.EndedPoll) string {
 }
 
 func describeAnswer(answer protocol.PollAnswer) string {
-	if _, isCustom := protocol.ParseCustomReaction(answer.Emoji); isCustom || answer.Emoji == "" {
+	if ReactionText(answer.Emoji) == "" {
 		return "• " + answer.Text
 	}
 	return "• " + answer.Emoji + " " + answer.Text

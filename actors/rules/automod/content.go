@@ -49,29 +49,35 @@ type shown struct {
 
 func (s *shown) add(c *Content) {
 	s.addSpans(c.Spans)
-	s.addTexts(c.Label)
-	if c.Extra != nil {
-		s.addExtra(c.Extra)
-	}
-	for i := range c.Files {
-		s.addTexts(c.Files[i].Filename)
-	}
+	s.addPlain(c.Label)
+	rules.EachText(c.Extra, c.Files, s.addText)
 }
 
-func (s *shown) addTexts(texts ...string) {
-	for _, text := range texts {
-		if text != "" {
-			s.texts = append(s.texts, text)
+func (s *shown) addText(text rules.Text) {
+	switch text.Format {
+	case rules.TextPlain:
+		s.addPlain(text.Value)
+	case rules.TextMarkdown:
+		s.addSpans([]protocol.Span{{Type: protocol.SpanPlaintext, Text: new(text.Value)}})
+	case rules.TextAddress:
+		s.addTarget(text.Value)
+	case rules.TextThreadName:
+		if !slices.Contains(s.texts, text.Value) {
+			s.addPlain(text.Value)
 		}
 	}
 }
 
-// addTargets adds addresses that readers see when they point at a link.
-func (s *shown) addTargets(addresses ...string) {
-	for _, address := range addresses {
-		if address != "" {
-			s.texts, s.targets = append(s.texts, address), append(s.targets, address)
-		}
+func (s *shown) addPlain(text string) {
+	if text != "" {
+		s.texts = append(s.texts, text)
+	}
+}
+
+// addTarget adds an address that readers see when they point at a link.
+func (s *shown) addTarget(address string) {
+	if address != "" {
+		s.texts, s.targets = append(s.texts, address), append(s.targets, address)
 	}
 }
 
@@ -79,13 +85,13 @@ func (s *shown) addSpans(spans []protocol.Span) {
 	switch {
 	case len(spans) == 0:
 	case len(spans) == 1 && !s.mustParse(protocol.ValueOr(spans[0].Text, "")):
-		s.addTexts(protocol.ValueOr(spans[0].Text, ""))
+		s.addPlain(protocol.ValueOr(spans[0].Text, ""))
 	default:
 		s.addTree(protocol.ParseSpans(spans))
 	}
 	for i := range spans {
 		if spans[i].Text == nil { // clients then show the kind
-			s.addTexts(protocol.ValueOr(spans[i].SpecialKind, ""))
+			s.addPlain(protocol.ValueOr(spans[i].SpecialKind, ""))
 		}
 	}
 }
@@ -131,7 +137,7 @@ func (s *shown) write(b *strings.Builder, nodes []markdown.Node) {
 			if s.write(b, n.Children); strings.HasSuffix(b.String(), n.Detail) {
 				s.targets = append(s.targets, n.Detail)
 			} else {
-				s.addTargets(n.Detail)
+				s.addTarget(n.Detail)
 			}
 		case markdown.CodeBlock:
 			b.WriteString("\n" + n.Detail + "\n" + n.Text + "\n")
@@ -140,62 +146,6 @@ func (s *shown) write(b *strings.Builder, nodes []markdown.Node) {
 			b.WriteByte('\n')
 		}
 	}
-}
-
-func (s *shown) addExtra(extra *protocol.MessageExtra) {
-	s.addTexts(extra.Name)
-	if extra.Thread != nil && !slices.Contains(s.texts, extra.Thread.Name) { // an automatic title may repeat the text
-		s.addTexts(extra.Thread.Name)
-	}
-	if extra.Forwarded != nil {
-		s.addTexts(extra.Forwarded.Title)
-	}
-	if extra.Poll != nil {
-		s.addTexts(extra.Poll.Question)
-		for _, answer := range extra.Poll.Answers {
-			s.addTexts(answer.Text, ReactionText(answer.Emoji))
-		}
-	}
-	for _, sticker := range extra.Stickers {
-		s.addTexts(sticker.Name)
-	}
-	for i := range extra.Embeds {
-		if isPreview := extra.Embeds[i].Link != ""; !isPreview {
-			s.addEmbed(&extra.Embeds[i])
-		}
-	}
-	for _, row := range extra.Components {
-		for _, c := range row.Components {
-			s.addTexts(c.Label, c.Placeholder, ReactionText(c.Emoji))
-			s.addTargets(c.URL)
-			for _, option := range c.Options {
-				s.addTexts(option.Label, option.Description, ReactionText(option.Emoji))
-			}
-		}
-	}
-}
-
-func (s *shown) addEmbed(e *protocol.Embed) {
-	s.addTexts(e.Author, e.Title, e.Footer)
-	s.addSpans([]protocol.Span{{Type: protocol.SpanPlaintext, Text: &e.Description}})
-	for _, field := range e.Fields {
-		s.addTexts(field.Name)
-		s.addSpans([]protocol.Span{{Type: protocol.SpanPlaintext, Text: &field.Value}})
-	}
-	s.addTargets(e.URL, e.AuthorURL)
-	for _, picture := range []*protocol.EmbedPicture{e.Image, e.Thumbnail} {
-		if picture != nil && picture.FileID == nil {
-			s.addTargets(picture.URL)
-		}
-	}
-}
-
-// ReactionText returns the text that a reaction shows. It is empty for a custom emoji.
-func ReactionText(emoji string) string {
-	if _, isCustom := protocol.ParseCustomReaction(emoji); isCustom {
-		return ""
-	}
-	return emoji
 }
 
 // percentDecoded decodes a text as a browser shows an address. Unlike url.PathUnescape, it skips a stray %.
