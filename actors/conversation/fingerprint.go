@@ -48,13 +48,16 @@ func (s *State) newRepeatCheck(t turn.Turn) repeatCheck {
 
 func (c *repeatCheck) mustAsk() bool { return !c.community.IsZero() }
 
-// countRepeats answers the repeatCheck of a draft.
-func (st *storage) countRepeats(ctx context.Context, author protocol.UserID, d *draft, files loadedFiles) {
+// countRepeats answers the repeatCheck of a draft whose files are loaded.
+func (st *storage) countRepeats(ctx context.Context, author protocol.UserID, d *draft) {
+	if !d.repeats.mustAsk() {
+		return
+	}
 	content := automod.Content{Extra: d.extra}
 	for _, span := range d.spans {
 		content.Spans = append(content.Spans, protocol.Span{Type: span.Type, Text: span.Text})
 	}
-	for _, file := range files {
+	for _, file := range d.loadedFiles {
 		content.Files = append(content.Files, file.Attachment)
 	}
 	seen := newMessageSeen(author, st.place, d.id, &content)

@@ -21,6 +21,10 @@ type inlineReply struct {
 	original protocol.MessageID
 	isSilent bool  // the author of the original gets no notification
 	notFound error // set once a load has not found the original
+
+	mustLoad    bool                              // the original wasn't in memory when the draft began to wait
+	stored      *persistence.MessageWithReactions // what the load has found in this conversation
+	isElsewhere bool                              // the load has found it in another conversation
 }
 
 func newInlineReply(original *protocol.MessageID, isSilent bool) inlineReply {
@@ -32,33 +36,27 @@ func (s *State) mustLoadOriginal(r inlineReply) bool {
 	return !r.original.IsZero() && r.notFound == nil && s.byID[r.original] == nil
 }
 
-// loadedOriginal is the result of storage.original.
-type loadedOriginal struct {
-	stored      *persistence.MessageWithReactions // nil: the conversation has no such message
-	isElsewhere bool                              // another conversation has it
-}
-
-// original reads the message with the given id. It reads nothing for the zero id.
-func (st *storage) original(ctx context.Context, id protocol.MessageID) (loadedOriginal, error) {
-	if id.IsZero() {
-		return loadedOriginal{}, nil
+// loadOriginal reads the original of a draft, if that is necessary.
+func (st *storage) loadOriginal(ctx context.Context, r *inlineReply) (err error) {
+	if !r.mustLoad {
+		return nil
 	}
-	stored, err := st.message(ctx, id)
-	if err != nil || stored != nil {
-		return loadedOriginal{stored: stored}, err
+	if r.stored, err = st.message(ctx, r.original); err != nil || r.stored != nil {
+		return err
 	}
-	place, err := st.db.PlaceOfMessage(ctx, id)
+	place, err := st.db.PlaceOfMessage(ctx, r.original)
 	if protocol.HasCode(err, protocol.CodeNotFound) {
-		return loadedOriginal{}, nil
+		return nil
 	}
-	return loadedOriginal{isElsewhere: place != st.place}, err
+	r.isElsewhere = place != st.place
+	return err
 }
 
-// addOriginal puts the original of a draft into memory, or records why there is none.
-func (s *State) addOriginal(r *inlineReply, loaded loadedOriginal) {
+// addOriginal puts what loadOriginal has read into memory, or records why there is no original.
+func (s *State) addOriginal(r *inlineReply) {
 	switch {
-	case r.original.IsZero() || s.findOrAdd(r.original, loaded.stored) != nil:
-	case loaded.isElsewhere:
+	case !r.mustLoad || s.findOrAdd(r.original, r.stored) != nil:
+	case r.isElsewhere:
 		r.notFound = errOriginalElsewhere
 	default:
 		r.notFound = errNoOriginal

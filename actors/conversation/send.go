@@ -1,6 +1,7 @@
 package conversation
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -13,10 +14,11 @@ import (
 // Every new message takes the same path:
 //
 //	sendMessage, sendReply   turn the request into a draft
-//	sendDraft                waits for earlier messages of the author, and loads the files and the original of an inline reply
+//	sendDraft                waits for earlier messages of the author, and for loadDraft
 //	loadParentAndAccept      loads the first message of the thread, if the draft is a reply
-//	acceptDraft              checks the draft, last with AutoMod; a repeated request gets the message that was already sent
+//	acceptDraft              calls checkDraft, newMessage and AutoMod; a repeated request gets the message that was already sent
 //	addMessage               gives the message the next seq, and returns its event and its rows
+//	followUp                 adds notifications, read marks and link previews
 //
 // If Postgres refuses the rows, withdrawMessage removes the message again.
 
@@ -36,14 +38,17 @@ type draft struct {
 	reply          inlineReply
 	forwardOf      protocol.MessageID // zero unless it is a forward
 	spans          []protocol.SpanInput
-	emoji          emojiCheck             // of the spans; set by sendDraft
-	repeats        repeatCheck            // likewise
 	extra          *protocol.MessageExtra // may be nil
 	rich           *protocol.RichContent  // may be nil
 	files          []protocol.FileID
 	pendingUploads int             // files that will be attached later
 	needs          protocol.Action // permission that the author must have
 	automatic      bool            // the server posts it for the author: it notifies nobody, and does not count as read by the author
+
+	// loadDraft completes these, and reply.
+	loadedFiles loadedFiles
+	emoji       emojiCheck
+	repeats     repeatCheck
 }
 
 // sendMessage sends a message that is not a thread reply.
@@ -58,44 +63,26 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 	})
 }
 
-// sendDraft reads a draft's files and original from Postgres, and then accepts the draft. Later drafts of the same author
-// wait for that read, so that an author's messages keep their order, in the conversation and in each thread.
-func (s *State) sendDraft(t turn.Turn, draft *draft) (turn.Outcome, error) {
-	author := t.Caller.UserID
-	draft.emoji = s.newEmojiCheck(emojiOfSpans(draft.spans)...)
-	draft.repeats = s.newRepeatCheck(t)
-	earlierDraftWaits := s.queues[queueKey{author: author}] != nil // each author has a queue of drafts that wait for files
-	if !s.mustLoad(draft) && !earlierDraftWaits {
-		return s.loadParentAndAccept(t, draft, nil /* no files */)
-	}
-	var files loadedFiles
-	var original loadedOriginal
-	var originalID protocol.MessageID // zero: nothing to read
-	if s.mustLoadOriginal(draft.reply) {
-		originalID = draft.reply.original
+// sendDraft loads what a draft needs, and then accepts it. Later drafts of the same author wait for that load, so that an
+// author's messages keep their order, in the conversation and in each thread.
+func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
+	d.reply.mustLoad = s.mustLoadOriginal(d.reply)
+	d.emoji = s.newEmojiCheck(emojiOfSpans(d.spans)...)
+	d.repeats = s.newRepeatCheck(t)
+	queue := queueKey{author: t.Caller.UserID}
+	if !s.mustLoad(d) && s.queues[queue] == nil {
+		return s.loadParentAndAccept(t, d)
 	}
 	return s.loadThenRun(loadJob{
-		queue: queueKey{author: author}, caller: t.Caller, needs: draft.needs,
-		isLoaded: func() bool { return !s.mustLoad(draft) }, // then the draft only waits for earlier drafts
-		load: func(ctx context.Context) (err error) {
-			if files, err = s.storage.files(ctx, draft.files, author); err == nil {
-				original, err = s.storage.original(ctx, originalID)
-			}
-			if err == nil {
-				err = s.storage.checkEmoji(ctx, &draft.emoji)
-			}
-			if err == nil && draft.repeats.mustAsk() {
-				s.storage.countRepeats(ctx, author, draft, files)
-			}
-			return err
-		},
+		queue: queue, caller: t.Caller, needs: d.needs,
+		isLoaded: func() bool { return !s.mustLoad(d) }, // then the draft only waits for earlier drafts
+		load:     func(ctx context.Context) error { return s.storage.loadDraft(ctx, queue.author, d) },
 		run: func(t turn.Turn) (turn.Outcome, error) {
-			if !originalID.IsZero() {
-				s.addOriginal(&draft.reply, original)
-			} else if s.mustLoadOriginal(draft.reply) { // it was deleted or evicted while the draft waited: start over
-				return s.sendDraft(t, draft)
+			s.addOriginal(&d.reply)
+			if s.mustLoadOriginal(d.reply) { // it was deleted or evicted while the draft waited: start over
+				return s.sendDraft(t, d)
 			}
-			return s.loadParentAndAccept(t, draft, files)
+			return s.loadParentAndAccept(t, d)
 		},
 	}), nil
 }
@@ -104,58 +91,99 @@ func (s *State) mustLoad(d *draft) bool {
 	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.repeats.mustAsk()
 }
 
-func (s *State) loadParentAndAccept(t turn.Turn, draft *draft, files loadedFiles) (turn.Outcome, error) {
-	if draft.parent.IsZero() {
-		return s.acceptDraft(t, draft, nil /* no parent */, files)
+// loadDraft gets from Postgres and the community what mustLoad misses. Each step does nothing if the draft doesn't need it.
+func (st *storage) loadDraft(ctx context.Context, author protocol.UserID, d *draft) (err error) {
+	if d.loadedFiles, err = st.files(ctx, d.files, author); err != nil {
+		return err
 	}
-	return s.withMessage(t, draft.parent, draft.needs, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
-		if s.mustLoadOriginal(draft.reply) { // it was deleted or evicted while the parent was loading: start over
-			return s.sendDraft(t, draft)
+	if err := st.loadOriginal(ctx, &d.reply); err != nil {
+		return err
+	}
+	if err := st.checkEmoji(ctx, &d.emoji); err != nil {
+		return err
+	}
+	st.countRepeats(ctx, author, d)
+	return nil
+}
+
+func (s *State) loadParentAndAccept(t turn.Turn, d *draft) (turn.Outcome, error) {
+	if d.parent.IsZero() {
+		return s.acceptDraft(t, d, nil /* no parent */)
+	}
+	return s.withMessage(t, d.parent, d.needs, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
+		if s.mustLoadOriginal(d.reply) { // it was deleted or evicted while the parent was loading: start over
+			return s.sendDraft(t, d)
 		}
-		return s.acceptDraft(t, draft, parent, files)
+		return s.acceptDraft(t, d, parent)
 	})
 }
 
-// acceptDraft checks a draft and adds it as a message. Clients rely on the order of the checks: first the content, then
-// whether a moderator has forbidden the author to write (a timeout), then slow mode. parent is nil if there is none.
-func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files loadedFiles) (turn.Outcome, error) {
-	if sentID, isRepeat := s.recentSends.find(authorOf(t.Caller), draft.id, draft.nonce, t.Now); isRepeat {
+// acceptDraft checks a draft and adds it as a message. parent is nil if there is none.
+func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome, error) {
+	if sentID, isRepeat := s.recentSends.find(authorOf(t.Caller), d.id, d.nonce, t.Now); isRepeat {
 		return s.replyToRepeat(sentID), nil
 	}
-	if !rules.Storable(draft.nonce) {
-		return turn.Outcome{}, errBadNonce
-	}
-	spans, err := draft.newSpans()
+	spans, err := s.checkDraft(t, d, parent)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	if draft.parent.IsZero() {
+	m, err := s.newMessage(t, d, spans)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	content := automod.ContentOf(m)
+	content.RepeatedIn = d.repeats.channels
+	actions, err := s.screen(t, m.ID, &content)
+	if err != nil {
+		return turn.RefuseAfter(actions, err)
+	}
+	out := s.addMessage(t, m, parent)
+	out.MessagesWhenStored = actions
+	if !d.forwardOf.IsZero() {
+		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: d.forwardOf})
+	}
+	if !d.automatic {
+		s.followUp(t, m, &content, &out)
+	}
+	return out, nil
+}
+
+// checkDraft returns the spans of a draft that its author may send. Clients rely on the order of the checks: first the
+// content, then whether a moderator has forbidden the author to write (a timeout), then slow mode.
+func (s *State) checkDraft(t turn.Turn, d *draft, parent *entry) ([]protocol.Span, error) {
+	if !rules.Storable(d.nonce) {
+		return nil, errBadNonce
+	}
+	spans, err := d.newSpans()
+	if err != nil {
+		return nil, err
+	}
+	if d.parent.IsZero() {
 		err = s.CheckSend(t)
 	} else {
 		err = s.checkReply(t, parent)
 	}
-	if err == nil && len(draft.files)+draft.pendingUploads > 0 {
+	if err == nil && len(d.files)+d.pendingUploads > 0 {
 		err = s.rules.CheckAttach(t.Caller)
 	}
-	if err == nil {
-		err = s.checkMaySendRich(t.Caller, draft.rich)
-	}
-	if err != nil {
-		return turn.Outcome{}, err
-	}
+	return spans, cmp.Or(err, s.checkMaySendRich(t.Caller, d.rich))
+}
+
+// newMessage builds the message of a checked draft. It fails if a file, the rich content, the original or a tag is wrong.
+func (s *State) newMessage(t turn.Turn, d *draft, spans []protocol.Span) (*protocol.Message, error) {
 	s.dropForbiddenMentions(t.Caller, spans)
-	draft.emoji.dropUnknown(spans)
-	if !draft.forwardOf.IsZero() {
-		files.allowAll()
+	d.emoji.dropUnknown(spans)
+	if !d.forwardOf.IsZero() {
+		d.loadedFiles.allowAll()
 	}
-	attachments, err := files.attachments(draft.files)
+	attachments, err := d.loadedFiles.attachments(d.files)
 	if err != nil {
-		return turn.Outcome{}, err
+		return nil, err
 	}
 	m := &protocol.Message{
-		ID: draft.id, ChannelID: s.channel, DirectMessageGroupID: s.group, AuthorID: authorOf(t.Caller).Ptr(), SentAt: t.Now,
+		ID: d.id, ChannelID: s.channel, DirectMessageGroupID: s.group, AuthorID: authorOf(t.Caller).Ptr(), SentAt: t.Now,
 		SearchText: rules.SearchText(spans), Spans: spans, Reactions: []protocol.Reaction{}, Attachments: attachments,
-		PendingAttachments: new(draft.pendingUploads), Nonce: draft.nonce, ClientNonce: protocol.ClientNonceOf(draft.nonce), Extra: draft.extra,
+		PendingAttachments: new(d.pendingUploads), Nonce: d.nonce, ClientNonce: protocol.ClientNonceOf(d.nonce), Extra: d.extra,
 	}
 	if t.Caller.Answers != nil {
 		m.Extra = rules.MarkedAsAnswer(m.Extra, t.Caller.Answers)
@@ -165,45 +193,30 @@ func (s *State) acceptDraft(t turn.Turn, draft *draft, parent *entry, files load
 	if t.Caller.Webhook != nil {
 		m.SetExtra(rules.SignAsWebhook(m.Extra, t.Caller.Webhook))
 	}
-	if draft.rich != nil {
-		if err := rules.WithRich(m, spans, draft.rich); err != nil {
-			return turn.Outcome{}, err
+	if d.rich != nil {
+		if err := rules.WithRich(m, spans, d.rich); err != nil {
+			return nil, err
 		}
 	}
-	if err := s.addQuote(t.Caller, m, draft.reply); err != nil {
-		return turn.Outcome{}, err
+	if err := s.addQuote(t.Caller, m, d.reply); err != nil || !d.parent.IsZero() {
+		return m, err
 	}
-	if parent == nil {
-		if err := s.makePost(t.Caller, m); err != nil {
-			return turn.Outcome{}, err
-		}
-	}
-	content := automod.ContentOf(m)
-	content.RepeatedIn = draft.repeats.channels
-	actions, err := s.screen(t, m.ID, &content)
-	if err != nil {
-		return turn.RefuseAfter(actions, err)
-	}
-	out := s.addMessage(t, m, parent)
-	out.MessagesWhenStored = actions
-	if !draft.forwardOf.IsZero() {
-		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: draft.forwardOf})
-	}
-	if draft.automatic {
-		return out, nil
-	}
+	return m, s.makePost(t.Caller, m)
+}
+
+// followUp adds to out what a new message causes, unless it is automatic.
+func (s *State) followUp(t turn.Turn, m *protocol.Message, content *automod.Content, out *turn.Outcome) {
 	out.Rows = append(out.Rows, s.postAuthorRows(m)...)
 	if row := s.noticeFilter.row(m); row != nil {
 		s.notified.add(m)
 		out.Rows = append(out.Rows, row)
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}
-	if parent == nil && m.AuthorID != nil { // the author has read everything up to m; the author of a reply may have read only the thread
-		s.addReceipt(*m.AuthorID, m, &out)
+	if m.ParentMessageID == nil && m.AuthorID != nil { // the author has read everything up to m; the author of a reply may have read only the thread
+		s.addReceipt(*m.AuthorID, m, out)
 	}
-	s.requestPreviews(t, m, &out)
-	s.reportIfWatched(t, m.ID, &content, &out)
-	return out, nil
+	s.requestPreviews(t, m, out)
+	s.reportIfWatched(t, m.ID, content, out)
 }
 
 func (d *draft) newSpans() (spans []protocol.Span, err error) {
