@@ -133,6 +133,14 @@ func Migrations() fs.FS {
 	return files
 }
 
+// NewestSchema returns the number of the last migration that this program has. The manual names releases by it.
+func NewestSchema() int64 {
+	files, _ := fs.ReadDir(Migrations(), ".") // sorted by name, and so by version; reading embedded files can't fail
+	var version int64
+	_, _ = fmt.Sscanf(files[len(files)-1].Name(), "%d_", &version) // "00001_user.sql" gives 1; goose refuses other names
+	return version
+}
+
 const versionTable = "schema_migration" // in which package goose records the numbers of the applied migrations
 
 // compatibilityComment is the format of the SQL COMMENT on versionTable, which a migration sets if it removes something.

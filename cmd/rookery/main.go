@@ -15,10 +15,11 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
+	"github.com/rookery-chat/rookery/persistence"
 )
 
-// version is the newest Git tag, set by the linker. In builds without that step, such as go install, the function run
-// sets it to the module version.
+// version is the output of git describe, set by the linker. In builds without that step, such as go install, the function
+// run sets it to the module version.
 var version = "dev"
 
 // errUsage marks a mistake in the command line. An error that wraps it ends the process with exit code 2.
@@ -76,7 +77,7 @@ func commands() []*cli.Command {
 		importCommand(),
 		loadTestCommand(),
 		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Action: serveMedia},
-		{Name: "version", Usage: "print the version", Action: printVersion},
+		{Name: "version", Usage: "print the version and the database schema", Action: printVersion},
 	}
 	list = append(list, adminCommands()...)
 	for _, command := range list {
@@ -108,7 +109,11 @@ func noCommand(_ context.Context, root *cli.Command) error {
 	return fmt.Errorf("unknown command %q, %w", name, errUsage)
 }
 
+// printVersion adds the schema, because a version can be "dev". That goes to standard error: scripts read the version.
 func printVersion(_ context.Context, command *cli.Command) error {
-	_, err := fmt.Fprintln(command.Root().Writer, version)
+	if _, err := fmt.Fprintln(command.Root().Writer, version); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintln(command.Root().ErrWriter, "schema", persistence.NewestSchema())
 	return err
 }

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"path"
 	"strings"
 
@@ -55,14 +54,7 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 
 // checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
 func (a *Archive) checkRelease() error {
-	var newestSchema int64
-	migrations, err := fs.ReadDir(persistence.Migrations(), ".") // sorted by name, and so by version
-	if err == nil {
-		_, err = fmt.Sscanf(migrations[len(migrations)-1].Name(), "%d_", &newestSchema) // "00001_user.sql" gives 1
-	}
-	if err != nil {
-		return fmt.Errorf("read migrations: %w", err)
-	}
+	newestSchema := persistence.NewestSchema()
 	if a.Format > formatVersion || a.Schema > newestSchema {
 		return fmt.Errorf("the archive is of a newer release: rookery %s wrote it with schema %d, and this one knows %d; "+
 			"use the newest release that has run with that database", a.Release, a.Schema, newestSchema)

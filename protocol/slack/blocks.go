@@ -17,7 +17,7 @@ import (
 
 // What a Converter can lose, in the words of an import's report.
 const (
-	LostControls = "this server has no buttons, menus and input fields: left out"
+	LostControls = "it has buttons, menus or input fields that work only with a Slack app: left out"
 	LostBlock    = "it has a block of an unknown type: only the text of the block is imported"
 	LostImage    = "a block has an image that is stored at Slack: only its description is imported"
 )
