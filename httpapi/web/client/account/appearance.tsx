@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
 import { Range } from "../parts/range";
@@ -8,7 +9,6 @@ import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { recall, remember } from "../state/memory";
 import { languageKey, languages } from "../text";
-import { texts } from "../text/settings";
 import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);
@@ -28,8 +28,8 @@ export function Appearance() {
   const { theme, accent = defaultAccent, density, text: size, motion, contrast } = look.value;
   return (
     <>
-      <Heading>{texts.account.theme}</Heading>
-      <div class={css.themes} role="radiogroup" aria-label={texts.account.theme}>
+      <Heading>{text.account.theme}</Heading>
+      <div class={css.themes} role="radiogroup" aria-label={text.account.theme}>
         {([undefined, "light", "dark"] as const).map((value) => (
           <label key={value} class={css.theme}>
             <input type="radio" name="theme" checked={value === theme} onChange={() => change({ theme: value })} />
@@ -37,43 +37,43 @@ export function Appearance() {
               {value !== "dark" && <ThemeDrawing theme="light" />}
               {value !== "light" && <ThemeDrawing theme="dark" />}
             </span>
-            <span>{texts.account.themes[value ?? "system"]}</span>
+            <span>{text.account.themes[value ?? "system"]}</span>
           </label>
         ))}
       </div>
 
-      <Heading>{texts.account.reading}</Heading>
+      <Heading>{text.account.reading}</Heading>
       <Rows>
         <ExampleMessages />
-        <Row title={texts.account.textSize} hint={texts.account.textSizeHint}>
+        <Row title={text.account.textSize} hint={text.account.textSizeHint}>
           <Range
-            label={texts.account.textSize}
+            label={text.account.textSize}
             {...textSizes}
             value={Number(size ?? defaultTextSize())}
             onInput={(value) => change({ text: String(value) })}
           />
         </Row>
-        <Row title={texts.account.spacing}>
+        <Row title={text.account.spacing}>
           <Choice
-            label={texts.account.spacing}
+            label={text.account.spacing}
             value={density ?? "comfortable"}
             options={[
-              { value: "comfortable", name: texts.account.comfortable },
-              { value: "compact", name: texts.account.compact },
+              { value: "comfortable", name: text.account.comfortable },
+              { value: "compact", name: text.account.compact },
             ]}
             onChange={(value) => change({ density: value === "compact" ? value : undefined })}
           />
         </Row>
-        <Row title={texts.account.accent}>
-          <span class={css.accents} role="radiogroup" aria-label={texts.account.accent}>
+        <Row title={text.account.accent}>
+          <span class={css.accents} role="radiogroup" aria-label={text.account.accent}>
             {accents.map((name) => (
               <input
                 key={name}
                 type="radio"
                 name="accent"
                 data-accent={name}
-                aria-label={texts.account.accents[name]}
-                title={texts.account.accents[name]}
+                aria-label={text.account.accents[name]}
+                title={text.account.accents[name]}
                 checked={name === accent}
                 onChange={() => change({ accent: name === defaultAccent ? undefined : name })}
               />
@@ -82,14 +82,14 @@ export function Appearance() {
         </Row>
       </Rows>
 
-      <Heading>{texts.account.languageTitle}</Heading>
+      <Heading>{text.account.languageTitle}</Heading>
       <Rows>
-        <Row title={texts.account.language} hint={texts.account.languageHint}>
+        <Row title={text.account.language} hint={text.account.languageHint}>
           <Choice
-            label={texts.account.language}
+            label={text.account.language}
             value={recall(languageKey) ?? ""}
             options={[
-              { value: "", name: texts.account.automatic },
+              { value: "", name: text.account.automatic },
               ...languages.map(({ code, name }) => ({ value: code, name })),
             ]}
             onChange={changeLanguage}
@@ -97,17 +97,17 @@ export function Appearance() {
         </Row>
       </Rows>
 
-      <Heading>{texts.account.comfort}</Heading>
+      <Heading>{text.account.comfort}</Heading>
       <Rows>
         <SwitchRow
-          label={texts.account.lessMotion}
-          hint={texts.account.lessMotionHint}
+          label={text.account.lessMotion}
+          hint={text.account.lessMotionHint}
           checked={motion === "less"}
           onChange={(on) => change({ motion: on ? "less" : undefined })}
         />
         <SwitchRow
-          label={texts.account.moreContrast}
-          hint={texts.account.moreContrastHint}
+          label={text.account.moreContrast}
+          hint={text.account.moreContrastHint}
           checked={contrast === "more"}
           onChange={(on) => change({ contrast: on ? "more" : undefined })}
         />
@@ -137,7 +137,7 @@ const ThemeDrawing = ({ theme }: { theme: "light" | "dark" }) => (
 /** Two example messages that show the effect of the settings. */
 const ExampleMessages = () => (
   <div class={css.example} aria-hidden="true">
-    {texts.account.example.map(({ id, name, time, message }) => (
+    {text.account.example.map(({ id, name, time, message }) => (
       <p key={id}>
         <Avatar user={{ id, avatarUrl: null }} />
         <span>

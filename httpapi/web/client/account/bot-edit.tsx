@@ -11,7 +11,6 @@ import { SwitchRow } from "../parts/switch";
 import { uploadPicture } from "../state/picture";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { bots } from "../text/bots";
 import { command } from "../wire/connection";
 import type { Bot } from "../wire/types";
 import * as css from "./bots.module.css";
@@ -37,13 +36,13 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
     onClose();
   };
   return (
-    <Dialog title={bots.settingsOf(nameOf(user))} onClose={onClose}>
+    <Dialog title={text.bot.settingsOf(nameOf(user))} onClose={onClose}>
       <Form submit={save}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="name"
-              label={bots.name}
+              label={text.bot.name}
               error={errors.name}
               defaultValue={nameOf(user)}
               required
@@ -52,7 +51,7 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
             />
             <TextArea
               name="description"
-              label={bots.description}
+              label={text.bot.description}
               error={errors.description}
               defaultValue={user.bio ?? ""}
               rows={2}
@@ -60,15 +59,15 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
             />
             <div class={css.picture}>
               {preview && <img src={preview} alt="" />}
-              <PictureField label={bots.avatar} hint={bots.avatarHint} picture={picture} onChange={setPicture} />
+              <PictureField label={text.bot.avatar} hint={text.bot.avatarHint} picture={picture} onChange={setPicture} />
             </div>
             <Rows>
-              <SwitchRow label={bots.isPublic} hint={bots.isPublicHint} checked={isPublic} onChange={setIsPublic} />
+              <SwitchRow label={text.bot.isPublic} hint={text.bot.isPublicHint} checked={isPublic} onChange={setIsPublic} />
             </Rows>
-            <CopyField label={bots.link} hint={bots.linkHint} value={linkToBot(user.id)} />
+            <CopyField label={text.bot.link} hint={text.bot.linkHint} value={linkToBot(user.id)} />
             <div class={css.buttons}>
-              <Button onClick={onReset}>{bots.resetToken}</Button>
-              <Button onClick={onDelete}>{bots.deleteBot}</Button>
+              <Button onClick={onReset}>{text.bot.resetToken}</Button>
+              <Button onClick={onDelete}>{text.bot.deleteBot}</Button>
             </div>
             <SubmitActions label={text.common.save} disabled={busy} onCancel={onClose} />
           </>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Copy } from "lucide";
 import { useState } from "preact/hooks";
 import * as page from "../manage/page.module.css";
@@ -7,7 +8,6 @@ import { CopyField } from "../parts/copy-field";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { SelectField } from "../parts/select";
 import { nameOf } from "../state/user";
-import { bots } from "../text/bots";
 import type { BotWithToken } from "../wire/types";
 import libraries from "./bot-libraries.json";
 import * as css from "./bots.module.css";
@@ -24,12 +24,12 @@ export function BotToken({ bot, token, onClose }: BotWithToken & { onClose: () =
   const [library, setLibrary] = useState("discord.js");
   const code = withAddresses(libraries.find(({ name }) => name === library)?.code ?? "");
   return (
-    <Dialog title={bots.tokenOf(nameOf(bot.user))} onClose={onClose} wide>
+    <Dialog title={text.bot.tokenOf(nameOf(bot.user))} onClose={onClose} wide>
       <div class={page.form}>
-        <CopyField label={bots.token} hint={bots.tokenHint} value={token} />
+        <CopyField label={text.bot.token} hint={text.bot.tokenHint} value={token} />
         <SelectField
-          label={bots.library}
-          hint={bots.libraryHint}
+          label={text.bot.library}
+          hint={text.bot.libraryHint}
           options={libraries.map(({ name }) => ({ value: name, name }))}
           value={library}
           onChange={setLibrary}
@@ -37,10 +37,10 @@ export function BotToken({ bot, token, onClose }: BotWithToken & { onClose: () =
         <pre class={css.code}>{code}</pre>
         <DialogActions>
           <Button icon={Copy} onClick={() => copyAndConfirm(code)}>
-            {bots.copyCode}
+            {text.bot.copyCode}
           </Button>
           <Button kind="primary" onClick={onClose}>
-            {bots.done}
+            {text.bot.done}
           </Button>
         </DialogActions>
       </div>

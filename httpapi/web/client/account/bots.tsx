@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Plus, Settings } from "lucide";
 import { useState } from "preact/hooks";
 import AddBot from "../manage/add-bot";
@@ -14,7 +15,6 @@ import { useRead } from "../parts/use-load";
 import { Confirm } from "../settings/confirm";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
-import { bots } from "../text/bots";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
 import type { Bot, BotWithToken } from "../wire/types";
@@ -48,24 +48,24 @@ export function Bots() {
   return (
     <>
       <div class={page.toolbar}>
-        <p class={page.lead}>{bots.lead}</p>
+        <p class={page.lead}>{text.bot.lead}</p>
         <Button kind="primary" onClick={() => setOpen({ is: "create" })}>
-          {bots.create}
+          {text.bot.create}
         </Button>
       </div>
       <LoadError of={list} />
-      {list.value?.length === 0 && <p class={page.none}>{bots.none}</p>}
+      {list.value?.length === 0 && <p class={page.none}>{text.bot.none}</p>}
       <Rows>
         {list.value?.map((bot) => (
           <Row key={bot.user.id} start={<Avatar user={bot.user} />} title={nameOf(bot.user)} hint={stateOf(bot)}>
             {!bot.banned && (
               <Button icon={Plus} size="small" onClick={() => setOpen({ is: "add", link: { botId: bot.user.id } })}>
-                {bots.addToCommunity}
+                {text.bot.addToCommunity}
               </Button>
             )}
             <IconButton
               icon={Settings}
-              label={bots.settingsOf(nameOf(bot.user))}
+              label={text.bot.settingsOf(nameOf(bot.user))}
               onClick={() => setOpen({ is: "edit", bot })}
             />
           </Row>
@@ -85,22 +85,22 @@ export function Bots() {
       )}
       {open?.is === "reset" && (
         <Confirm
-          title={bots.resetTitle}
-          button={bots.resetToken}
+          title={text.bot.resetTitle}
+          button={text.bot.resetToken}
           action={() => command("bot.resetToken", { botId: open.bot.user.id }).then(showToken)}
           onClose={close}
         >
-          {bots.resetNote(nameOf(open.bot.user))}
+          {text.bot.resetNote(nameOf(open.bot.user))}
         </Confirm>
       )}
       {open?.is === "delete" && (
         <Confirm
-          title={bots.deleteTitle(nameOf(open.bot.user))}
-          button={bots.deleteBot}
+          title={text.bot.deleteTitle(nameOf(open.bot.user))}
+          button={text.bot.deleteBot}
           action={() => command("bot.delete", { botId: open.bot.user.id }).then(reload)}
           onClose={close}
         >
-          {bots.deleteNote}
+          {text.bot.deleteNote}
         </Confirm>
       )}
     </>
@@ -108,17 +108,17 @@ export function Bots() {
 }
 
 function stateOf({ banned, communities, tokenUsedAt }: Bot) {
-  if (banned) return bots.banned;
-  return `${bots.communities(communities)} · ${tokenUsedAt ? bots.tokenUsed(moment(tokenUsedAt)) : bots.tokenUnused}`;
+  if (banned) return text.bot.banned;
+  return `${text.bot.communities(communities)} · ${tokenUsedAt ? text.bot.tokenUsed(moment(tokenUsedAt)) : text.bot.tokenUnused}`;
 }
 
 const CreateBot = ({ onCreate, onClose }: { onCreate: (issued: BotWithToken) => void; onClose: () => void }) => (
-  <Dialog title={bots.create} onClose={onClose}>
+  <Dialog title={text.bot.create} onClose={onClose}>
     <Form submit={({ name = "" }: Values) => command("bot.create", { name }).then(onCreate)}>
       {({ errors, busy }) => (
         <>
-          <TextField name="name" label={bots.name} error={errors.name} required maxLength={32} autocomplete="off" />
-          <SubmitActions label={bots.create} disabled={busy} onCancel={onClose} />
+          <TextField name="name" label={text.bot.name} error={errors.name} required maxLength={32} autocomplete="off" />
+          <SubmitActions label={text.bot.create} disabled={busy} onCancel={onClose} />
         </>
       )}
     </Form>

@@ -10,8 +10,6 @@ import { EraseMessages } from "../settings/erase";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { texts } from "../text/settings";
-import { start } from "../text/start";
 import { renewAccessToken } from "../wire/access";
 import type { Failure } from "../wire/failure";
 import { deleteAccount, useHasPassword } from "./credentials";
@@ -22,13 +20,13 @@ export function Data() {
   const hasPassword = useHasPassword().value ?? true;
   return (
     <Rows>
-      <Row title={texts.account.exportTitle} hint={texts.account.exportHint}>
+      <Row title={text.account.exportTitle} hint={text.account.exportHint}>
         <Button icon={Download} onClick={() => download().catch(toastFailure)}>
-          {texts.account.export}
+          {text.account.export}
         </Button>
       </Row>
-      <Row title={texts.account.deleteTitle} hint={texts.account.deleteHint}>
-        <Button onClick={() => setDeleting(true)}>{texts.account.delete}</Button>
+      <Row title={text.account.deleteTitle} hint={text.account.deleteHint}>
+        <Button onClick={() => setDeleting(true)}>{text.account.delete}</Button>
       </Row>
       {deleting && <DeleteDialog hasPassword={hasPassword} onClose={() => setDeleting(false)} />}
     </Rows>
@@ -42,14 +40,14 @@ async function download() {
   link.href = "/api/account/export";
   link.download = "rookery-export.zip";
   link.click();
-  toast(texts.account.exporting);
+  toast(text.account.exporting);
 }
 
 function DeleteDialog({ hasPassword, onClose }: { hasPassword: boolean; onClose: () => void }) {
   const [deletesMessages, setDeletesMessages] = useState(false);
   return (
-    <Dialog title={texts.account.deleteTitle} onClose={onClose}>
-      <p>{texts.account.deleteWarning}</p>
+    <Dialog title={text.account.deleteTitle} onClose={onClose}>
+      <p>{text.account.deleteWarning}</p>
       <Form
         submit={({ password = "" }) => confirmed(() => deleteAccount(password, deletesMessages))}
         explainFields={explainDelete}
@@ -57,11 +55,11 @@ function DeleteDialog({ hasPassword, onClose }: { hasPassword: boolean; onClose:
         {({ errors, busy }) => (
           <>
             <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
-            {hasPassword && <PasswordField name="password" label={start.password} error={errors.password} />}
+            {hasPassword && <PasswordField name="password" label={text.login.password} error={errors.password} />}
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="danger" disabled={busy}>
-                {texts.account.deleteForever}
+                {text.account.deleteForever}
               </Button>
             </DialogActions>
           </>

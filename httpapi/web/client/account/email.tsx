@@ -14,7 +14,6 @@ import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { instance } from "../state/me";
 import { text } from "../text";
-import { emailLanguage, emailText } from "../text/email";
 import { command } from "../wire/connection";
 import type { AccountEmail } from "../wire/types";
 
@@ -40,7 +39,7 @@ export function EmailSection() {
   if (!serverSendsEmail() && !email?.address) return null;
   return (
     <>
-      <Heading note={serverSendsEmail() ? emailText.note : emailText.off}>{emailText.address}</Heading>
+      <Heading note={serverSendsEmail() ? text.email.note : text.email.off}>{text.email.address}</Heading>
       <LoadError of={source} />
       {email && <Addresses email={email} onChange={(changed) => source.set(changed)} />}
     </>
@@ -51,23 +50,23 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
   const [dialog, setDialog] = useState<"change" | "remove">();
   const close = () => setDialog(undefined);
   const { address, isConfirmed, pendingAddress } = email;
-  const changeTitle = address ? emailText.change : emailText.add;
+  const changeTitle = address ? text.email.change : text.email.add;
   const sendLink = async (to: string) => {
-    const language = isConfirmed ? email.language : emailLanguage;
+    const language = isConfirmed ? email.language : text.language.ofServer;
     onChange(await confirmed(() => command("email.set", { email: to, language })));
-    toast(emailText.sent);
+    toast(text.email.sent);
   };
   return (
     <>
       <Rows>
         <Row
-          title={address ?? (pendingAddress ? emailText.noneConfirmed : emailText.none)}
-          hint={address && (isConfirmed ? emailText.confirmed : emailText.unconfirmed)}
+          title={address ?? (pendingAddress ? text.email.noneConfirmed : text.email.none)}
+          hint={address && (isConfirmed ? text.email.confirmed : text.email.unconfirmed)}
         >
           <RowButtons>
             {serverSendsEmail() && address && !isConfirmed && !pendingAddress && (
               <Button size="small" onClick={() => sendLink(address).catch(toastFailure)}>
-                {emailText.send}
+                {text.email.send}
               </Button>
             )}
             {serverSendsEmail() && (
@@ -77,16 +76,16 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
             )}
             {address && (
               <Button size="small" onClick={() => setDialog("remove")}>
-                {emailText.remove}
+                {text.email.remove}
               </Button>
             )}
           </RowButtons>
         </Row>
         {pendingAddress && (
-          <Row title={pendingAddress} hint={email.wasRefused ? emailText.refused : emailText.pending}>
+          <Row title={pendingAddress} hint={email.wasRefused ? text.email.refused : text.email.pending}>
             <RowButtons>
               <Button size="small" onClick={() => sendLink(pendingAddress).catch(toastFailure)}>
-                {emailText.resend}
+                {text.email.resend}
               </Button>
               <Button size="small" onClick={() => command("email.cancel", {}).then(onChange, toastFailure)}>
                 {text.common.cancel}
@@ -95,9 +94,9 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
           </Row>
         )}
         {isConfirmed && (
-          <Row title={emailText.language}>
+          <Row title={text.email.language}>
             <Select
-              label={emailText.language}
+              label={text.email.language}
               options={languages}
               value={email.language}
               onChange={(language) => command("email.setLanguage", { language }).then(onChange, toastFailure)}
@@ -108,12 +107,12 @@ function Addresses({ email, onChange }: { email: AccountEmail; onChange: (change
       {dialog === "change" && <AddressDialog title={changeTitle} sendLink={sendLink} onClose={close} />}
       {dialog === "remove" && (
         <Confirm
-          title={emailText.removeTitle}
-          button={emailText.remove}
+          title={text.email.removeTitle}
+          button={text.email.remove}
           action={() => confirmed(() => command("email.remove", {})).then(onChange)}
           onClose={close}
         >
-          {emailText.removeNote}
+          {text.email.removeNote}
         </Confirm>
       )}
     </>
@@ -131,8 +130,8 @@ const AddressDialog = ({ title, sendLink, onClose }: DialogProps) => (
     <Form submit={({ email = "" }) => sendLink(email).then(onClose)}>
       {({ errors, busy }) => (
         <>
-          <EmailField label={emailText.address} hint={emailText.changeHint} error={errors.email} />
-          <SubmitActions label={emailText.send} disabled={busy} onCancel={onClose} />
+          <EmailField label={text.email.address} hint={text.email.changeHint} error={errors.email} />
+          <SubmitActions label={text.email.send} disabled={busy} onCancel={onClose} />
         </>
       )}
     </Form>

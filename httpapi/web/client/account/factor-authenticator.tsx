@@ -10,7 +10,6 @@ import { toast, toastFailure } from "../parts/toast";
 import { CodeField, explainCode } from "../settings/code-field";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
-import { factors } from "../text/factors";
 import { date } from "../text/format";
 import { command } from "../wire/connection";
 import type { AuthenticatorSetup, BackupCodes } from "../wire/types";
@@ -24,19 +23,19 @@ export function Authenticator(props: FactorProps) {
     const setup = await confirmed(() => command("account.beginAuthenticator", {}));
     const codes = await prompt<BackupCodes>((dialog) => <Setup {...setup} {...dialog} />);
     props.onChanged();
-    toast(factors.appAdded);
+    toast(text.factor.appAdded);
     await showBackupCodes(codes);
   };
-  const remove = () => askToRemove(props, factors.removeAppTitle, () => command("account.removeAuthenticator", {}));
+  const remove = () => askToRemove(props, text.factor.removeAppTitle, () => command("account.removeAuthenticator", {}));
   return (
-    <Row title={factors.app} hint={addedAt ? factors.added(date(addedAt)) : factors.appHint}>
+    <Row title={text.factor.app} hint={addedAt ? text.factor.added(date(addedAt)) : text.factor.appHint}>
       <RowButtons>
         <Button size="small" onClick={() => add().catch(toastFailure)}>
-          {addedAt ? factors.replaceApp : factors.addApp}
+          {addedAt ? text.factor.replaceApp : text.factor.addApp}
         </Button>
         {addedAt && (
           <Button size="small" onClick={remove}>
-            {factors.removeApp}
+            {text.factor.removeApp}
           </Button>
         )}
       </RowButtons>
@@ -48,14 +47,14 @@ function Setup({ secret, uri, onDone, onClose }: AuthenticatorSetup & PromptProp
   const submit = ({ code = "" }: Values) => confirmed(() => command("account.addAuthenticator", { code })).then(onDone);
   const copy = async () => (await copyText(secret)) && toast(text.common.copied);
   return (
-    <Dialog title={factors.addAppTitle} onClose={onClose} sticky>
-      <p>{factors.scan}</p>
+    <Dialog title={text.factor.addAppTitle} onClose={onClose} sticky>
+      <p>{text.factor.scan}</p>
       <div class={css.setup}>
-        <Qr of={uri} label={factors.qr} />
+        <Qr of={uri} label={text.factor.qr} />
         <div>
           <code translate={false}>{secret.replace(/.{4}(?!$)/g, "$& ")}</code>
           <Button size="small" onClick={copy}>
-            {factors.copyKey}
+            {text.factor.copyKey}
           </Button>
         </div>
       </div>
@@ -63,7 +62,7 @@ function Setup({ secret, uri, onDone, onClose }: AuthenticatorSetup & PromptProp
         {({ errors, busy }) => (
           <>
             <CodeField error={errors.code} />
-            <SubmitActions label={factors.verify} disabled={busy} onCancel={onClose} />
+            <SubmitActions label={text.factor.verify} disabled={busy} onCancel={onClose} />
           </>
         )}
       </Form>

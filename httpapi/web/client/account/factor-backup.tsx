@@ -8,7 +8,6 @@ import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { text } from "../text";
-import { factors } from "../text/factors";
 import { command } from "../wire/connection";
 import type { BackupCodes } from "../wire/types";
 import type { FactorProps } from "./factor-change";
@@ -19,21 +18,21 @@ export function BackupCodesRow({ account, onChanged }: FactorProps) {
     const request = () => confirmed(() => command("account.replaceBackupCodes", {}));
     const codes = await prompt<BackupCodes>(({ onDone, onClose }) => (
       <Confirm
-        title={factors.replaceCodesTitle}
-        button={factors.replaceCodes}
+        title={text.factor.replaceCodesTitle}
+        button={text.factor.replaceCodes}
         action={() => request().then(onDone)}
         onClose={onClose}
       >
-        {factors.replaceCodesNote}
+        {text.factor.replaceCodesNote}
       </Confirm>
     ));
     onChanged();
     await showBackupCodes(codes);
   };
   return (
-    <Row title={factors.backupCodes} hint={factors.codesLeft(account.backupCodesLeft)}>
+    <Row title={text.factor.backupCodes} hint={text.factor.codesLeft(account.backupCodesLeft)}>
       <Button size="small" onClick={() => replace().catch(toastFailure)}>
-        {factors.replaceCodes}
+        {text.factor.replaceCodes}
       </Button>
     </Row>
   );
@@ -45,7 +44,7 @@ export async function showBackupCodes({ backupCodes }: BackupCodes) {
 }
 
 function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) {
-  const content = `${factors.backupCodes}: ${me.value?.username}, ${location.host}\n\n${codes.join("\n")}\n`;
+  const content = `${text.factor.backupCodes}: ${me.value?.username}, ${location.host}\n\n${codes.join("\n")}\n`;
   const copy = async () => (await copyText(content)) && toast(text.common.copied);
   const download = () => {
     const link = document.createElement("a");
@@ -54,8 +53,8 @@ function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) 
     link.click();
   };
   return (
-    <Dialog title={factors.saveCodes} onClose={onClose} sticky>
-      <p>{factors.saveCodesLead}</p>
+    <Dialog title={text.factor.saveCodes} onClose={onClose} sticky>
+      <p>{text.factor.saveCodesLead}</p>
       <ul class={css.codes} translate={false}>
         {codes.map((code) => (
           <li key={code}>{code}</li>
@@ -63,9 +62,9 @@ function CodeList({ codes, onClose }: { codes: string[]; onClose: () => void }) 
       </ul>
       <DialogActions>
         <Button onClick={copy}>{text.common.copy}</Button>
-        <Button onClick={download}>{factors.download}</Button>
+        <Button onClick={download}>{text.factor.download}</Button>
         <Button kind="primary" onClick={onClose}>
-          {factors.done}
+          {text.factor.done}
         </Button>
       </DialogActions>
     </Dialog>

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { prompt } from "../parts/prompt";
 import { toastFailure } from "../parts/toast";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
-import { factors } from "../text/factors";
 import type { Factors } from "../wire/types";
 
 export interface FactorProps {
@@ -15,9 +15,9 @@ export const countFactors = (account: Factors) => account.passkeys.length + (acc
 /** Asks before it removes a factor, and says what the account loses with its last one. */
 export const askToRemove = ({ account, onChanged }: FactorProps, title: string, remove: () => Promise<unknown>) =>
   prompt<unknown>(({ onDone, onClose }) => (
-    <Confirm title={title} button={factors.remove} action={() => confirmed(remove).then(onDone)} onClose={onClose}>
+    <Confirm title={title} button={text.factor.remove} action={() => confirmed(remove).then(onDone)} onClose={onClose}>
       {countFactors(account) > 1
-        ? factors.removeNote
-        : `${factors.removeLastNote} ${account.required ? factors.required : ""}`}
+        ? text.factor.removeNote
+        : `${text.factor.removeLastNote} ${account.required ? text.factor.required : ""}`}
     </Confirm>
   )).then(onChanged, toastFailure);

@@ -10,7 +10,6 @@ import { Heading } from "../settings/heading";
 import { createPasskey, supportsPasskeys } from "../settings/passkey";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
-import { factors } from "../text/factors";
 import { ago, date } from "../text/format";
 import { command } from "../wire/connection";
 import type { Passkey } from "../wire/types";
@@ -21,27 +20,27 @@ import * as css from "./factors.module.css";
 export function Passkeys(props: FactorProps) {
   const { passkeys, passkeyDomain } = props.account;
   const add = async () => {
-    const codes = await askForName(factors.addPasskey, factors.addPasskey, "", async (name) => {
+    const codes = await askForName(text.factor.addPasskey, text.factor.addPasskey, "", async (name) => {
       const passkey = await createPasskey(await confirmed(() => command("account.beginPasskey", {})));
-      return confirmed(() => command("account.addPasskey", { name: name || factors.passkey, passkey }));
+      return confirmed(() => command("account.addPasskey", { name: name || text.factor.passkey, passkey }));
     });
     props.onChanged();
     await showBackupCodes(codes);
   };
   const obstacle =
     passkeyDomain !== location.hostname
-      ? factors.wrongAddress(passkeyDomain)
-      : !supportsPasskeys() && factors.unsupported;
+      ? text.factor.wrongAddress(passkeyDomain)
+      : !supportsPasskeys() && text.factor.unsupported;
   return (
     <>
-      <Heading note={factors.passkeysNote}>{factors.passkeys}</Heading>
+      <Heading note={text.factor.passkeysNote}>{text.factor.passkeys}</Heading>
       <Rows>
         {passkeys.map((passkey) => (
           <PasskeyRow key={passkey.id} passkey={passkey} {...props} />
         ))}
       </Rows>
       <p class={css.add}>
-        {obstacle || <Button onClick={() => add().catch(toastFailure)}>{factors.addPasskey}</Button>}
+        {obstacle || <Button onClick={() => add().catch(toastFailure)}>{text.factor.addPasskey}</Button>}
       </p>
     </>
   );
@@ -50,17 +49,17 @@ export function Passkeys(props: FactorProps) {
 function PasskeyRow({ passkey, ...props }: FactorProps & { passkey: Passkey }) {
   const { id, name, domain, createdAt, lastUsedAt } = passkey;
   const rename = () =>
-    askForName(factors.rename(name), text.common.save, name, (newName) =>
+    askForName(text.factor.rename(name), text.common.save, name, (newName) =>
       confirmed(() => command("account.renamePasskey", { id, name: newName || name })),
     ).then(props.onChanged, toastFailure);
   const remove = () =>
-    askToRemove(props, `${factors.removeNamed(name)}?`, () => command("account.removePasskey", { id }));
-  const use = lastUsedAt ? factors.lastUsed(ago(lastUsedAt)) : factors.neverUsed;
-  const state = domain === props.account.passkeyDomain ? use : factors.otherDomain(domain);
+    askToRemove(props, `${text.factor.removeNamed(name)}?`, () => command("account.removePasskey", { id }));
+  const use = lastUsedAt ? text.factor.lastUsed(ago(lastUsedAt)) : text.factor.neverUsed;
+  const state = domain === props.account.passkeyDomain ? use : text.factor.otherDomain(domain);
   return (
-    <Row title={name} hint={`${factors.added(date(createdAt))} · ${state}`}>
-      <IconButton icon={Pencil} label={factors.rename(name)} onClick={rename} />
-      <IconButton icon={Trash2} label={factors.removeNamed(name)} onClick={remove} />
+    <Row title={name} hint={`${text.factor.added(date(createdAt))} · ${state}`}>
+      <IconButton icon={Pencil} label={text.factor.rename(name)} onClick={rename} />
+      <IconButton icon={Trash2} label={text.factor.removeNamed(name)} onClick={remove} />
     </Row>
   );
 }
@@ -73,8 +72,8 @@ function askForName<T>(title: string, button: string, current: string, save: (na
           <>
             <TextField
               name="name"
-              label={factors.passkeyName}
-              hint={factors.passkeyNameHint}
+              label={text.factor.passkeyName}
+              hint={text.factor.passkeyNameHint}
               error={errors.name}
               defaultValue={current}
               autocomplete="off"

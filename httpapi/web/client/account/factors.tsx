@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { useEffect } from "preact/hooks";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { needsFactor } from "../state/me";
-import { factors } from "../text/factors";
 import { Authenticator } from "./factor-authenticator";
 import { BackupCodesRow } from "./factor-backup";
 import { countFactors } from "./factor-change";
@@ -25,8 +25,8 @@ export function SecondFactors({ onChanged }: { onChanged: () => void }) {
   };
   return (
     <>
-      <Heading note={isOn ? factors.on : `${factors.off} ${account.required ? factors.required : ""}`}>
-        {factors.title}
+      <Heading note={isOn ? text.factor.on : `${text.factor.off} ${account.required ? text.factor.required : ""}`}>
+        {text.factor.title}
       </Heading>
       <Rows>
         <Authenticator account={account} onChanged={reload} />

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { PrivacySettings } from "../wire/types";
 
@@ -21,7 +21,7 @@ export function Privacy() {
       toastFailure(failure);
     });
   };
-  const { privacy } = texts;
+  const { privacy } = text;
   return (
     <Rows>
       <Row title={privacy.directMessages} hint={privacy.directMessagesHint}>

@@ -11,7 +11,6 @@ import { toast, toastFailure } from "../parts/toast";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
-import { texts } from "../text/settings";
 import type { PublicUser } from "../wire/types";
 import * as css from "./profile.module.css";
 
@@ -39,8 +38,8 @@ export function Profile() {
           <>
             <TextField
               name="displayName"
-              label={texts.account.displayName}
-              hint={texts.account.displayNameHint(user.username)}
+              label={text.account.displayName}
+              hint={text.account.displayNameHint(user.username)}
               error={errors.displayName}
               defaultValue={typed.displayName ?? user.displayName ?? ""}
               placeholder={user.username}
@@ -50,17 +49,17 @@ export function Profile() {
             />
             <TextField
               name="status"
-              label={texts.account.status}
+              label={text.account.status}
               error={errors.status}
               defaultValue={typed.status ?? user.status ?? ""}
-              placeholder={texts.account.statusExample}
+              placeholder={text.account.statusExample}
               autocomplete="off"
               maxLength={128}
               onInput={handleInput}
             />
             <TextArea
               name="bio"
-              label={texts.account.bio}
+              label={text.account.bio}
               error={errors.bio}
               defaultValue={typed.bio ?? user.bio ?? ""}
               rows={4}
@@ -101,15 +100,15 @@ function ProfileCard({ user }: { user: PublicUser }) {
   };
   const remove = (kind: PictureKind) => updateProfile({ [kind]: "" }).catch(toastFailure);
   return (
-    <section class={css.card} aria-label={texts.account.preview}>
+    <section class={css.card} aria-label={text.account.preview}>
       <div class={css.banner}>
         {user.bannerUrl && <img src={fileUrl(user.bannerUrl)} alt="" />}
         <span class={css.buttons}>
           <FileButton icon={Camera} size="small" accept="image/*" onFiles={(files) => choose("banner", files)}>
-            {texts.account.changeBanner}
+            {text.account.changeBanner}
           </FileButton>
           {user.bannerUrl && (
-            <IconButton icon={Trash2} label={texts.account.removeBanner} onClick={() => remove("banner")} />
+            <IconButton icon={Trash2} label={text.account.removeBanner} onClick={() => remove("banner")} />
           )}
         </span>
       </div>
@@ -119,10 +118,10 @@ function ProfileCard({ user }: { user: PublicUser }) {
         </span>
         <span class={css.buttons}>
           <FileButton icon={Camera} size="small" accept="image/*" onFiles={(files) => choose("avatar", files)}>
-            {texts.account.changeAvatar}
+            {text.account.changeAvatar}
           </FileButton>
           {user.avatarUrl && (
-            <IconButton icon={Trash2} label={texts.account.removeAvatar} onClick={() => remove("avatar")} />
+            <IconButton icon={Trash2} label={text.account.removeAvatar} onClick={() => remove("avatar")} />
           )}
         </span>
         <h2>{user.displayName?.trim() || user.username}</h2>
@@ -132,7 +131,7 @@ function ProfileCard({ user }: { user: PublicUser }) {
       </div>
       {chosen && (
         <Crop
-          title={chosen.kind === "avatar" ? texts.account.changeAvatar : texts.account.changeBanner}
+          title={chosen.kind === "avatar" ? text.account.changeAvatar : text.account.changeBanner}
           file={chosen.file}
           {...pictures[chosen.kind]}
           round={chosen.kind === "avatar"}

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, FormActions, type Values } from "../parts/form";
@@ -12,9 +13,6 @@ import { confirmed } from "../settings/reauthenticate";
 import { logout, me, needsFactor } from "../state/me";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
-import { texts } from "../text/settings";
-import { ssoText } from "../text/sso";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Session } from "../wire/types";
@@ -56,12 +54,12 @@ function PasswordForm({ onChanged }: { onChanged: () => void }) {
     await confirmed(() => changePassword(currentPassword, newPassword));
     passwordState.set(true);
     setFormKey(formKey + 1);
-    toast(hasPassword ? texts.account.passwordChanged : ssoText.passwordSet);
+    toast(hasPassword ? text.account.passwordChanged : text.sso.passwordSet);
     onChanged();
   };
   return (
     <>
-      <Heading note={hasPassword ? texts.account.passwordNote : ssoText.noPassword}>{texts.account.password}</Heading>
+      <Heading note={hasPassword ? text.account.passwordNote : text.sso.noPassword}>{text.account.password}</Heading>
       <Form key={formKey} submit={submit} explainFields={explainPassword}>
         {({ errors, busy }) => (
           <>
@@ -71,21 +69,21 @@ function PasswordForm({ onChanged }: { onChanged: () => void }) {
               {hasPassword && (
                 <PasswordField
                   name="currentPassword"
-                  label={texts.account.currentPassword}
+                  label={text.account.currentPassword}
                   error={errors.currentPassword}
                 />
               )}
               <PasswordField
                 name="newPassword"
-                label={texts.account.newPassword}
-                hint={start.passwordHint}
+                label={text.account.newPassword}
+                hint={text.login.passwordHint}
                 error={errors.newPassword}
                 isNew
               />
             </div>
             <FormActions>
               <Button type="submit" disabled={busy}>
-                {hasPassword ? texts.account.changePassword : ssoText.setPassword}
+                {hasPassword ? text.account.changePassword : text.sso.setPassword}
               </Button>
             </FormActions>
           </>
@@ -107,20 +105,20 @@ function Devices() {
   const others = sessions?.filter(({ isCurrent }) => !isCurrent) ?? [];
   return (
     <>
-      <Heading note={texts.account.devicesNote}>{texts.account.devices}</Heading>
+      <Heading note={text.account.devicesNote}>{text.account.devices}</Heading>
       <LoadError of={list} />
       {sessions && (
         <Rows>
           {[...sessions.filter(({ isCurrent }) => isCurrent), ...others].map((session) => (
             <Row
               key={session.id}
-              title={texts.account.deviceName(session.deviceName)}
-              hint={[session.isCurrent ? texts.account.thisDevice : ago(session.lastUsedAt), session.ipAddress]
+              title={text.account.deviceName(session.deviceName)}
+              hint={[session.isCurrent ? text.account.thisDevice : ago(session.lastUsedAt), session.ipAddress]
                 .filter(Boolean)
                 .join(" · ")}
             >
               <Button size="small" onClick={() => (session.isCurrent ? logout() : endLogin(session.id))}>
-                {texts.account.logOut}
+                {text.account.logOut}
               </Button>
             </Row>
           ))}
@@ -128,7 +126,7 @@ function Devices() {
       )}
       {others.length > 1 && (
         <p class={css.all}>
-          <Button onClick={() => endLogin()}>{texts.account.logOutOthers}</Button>
+          <Button onClick={() => endLogin()}>{text.account.logOutOthers}</Button>
         </p>
       )}
     </>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
@@ -9,7 +10,6 @@ import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { useIdentities } from "../settings/sso";
 import { startAttempt } from "../state/sso";
-import { ssoText } from "../text/sso";
 import { command } from "../wire/connection";
 import type { SSOIdentity } from "../wire/types";
 
@@ -26,41 +26,41 @@ export function LinkedAccounts() {
   const unlink = (id: string) => confirmed(() => command("sso.unlink", { id })).then(() => identities.reload());
   return (
     <>
-      <Heading note={ssoText.linkedAccountsNote}>{ssoText.linkedAccounts}</Heading>
+      <Heading note={text.sso.linkedAccountsNote}>{text.sso.linkedAccounts}</Heading>
       <Rows>
         {linked.map((identity) => (
           <Row
             key={identity.id}
             title={identity.providerName}
-            hint={identity.providerId ? identity.accountName || ssoText.isLinked : ssoText.unavailable}
+            hint={identity.providerId ? identity.accountName || text.sso.isLinked : text.sso.unavailable}
           >
             <Button
               size="small"
-              aria-label={ssoText.unlinkFrom(identity.providerName)}
+              aria-label={text.sso.unlinkFrom(identity.providerName)}
               onClick={() => setUnlinking(identity)}
             >
-              {ssoText.unlink}
+              {text.sso.unlink}
             </Button>
           </Row>
         ))}
         {providers
           .filter(({ id }) => !linked.some(({ providerId }) => providerId === id))
           .map(({ id, name }) => (
-            <Row key={id} title={name} hint={ssoText.notLinked}>
-              <Button size="small" aria-label={ssoText.linkWith(name)} onClick={() => link(id)}>
-                {ssoText.link}
+            <Row key={id} title={name} hint={text.sso.notLinked}>
+              <Button size="small" aria-label={text.sso.linkWith(name)} onClick={() => link(id)}>
+                {text.sso.link}
               </Button>
             </Row>
           ))}
       </Rows>
       {unlinking && (
         <Confirm
-          title={ssoText.unlinkTitle(unlinking.providerName)}
-          button={ssoText.unlink}
+          title={text.sso.unlinkTitle(unlinking.providerName)}
+          button={text.sso.unlink}
           action={() => unlink(unlinking.id)}
           onClose={() => setUnlinking(undefined)}
         >
-          {ssoText.unlinkNote}
+          {text.sso.unlinkNote}
         </Confirm>
       )}
     </>

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { computed, effect, signal } from "@preact/signals";
 import { call, callers, unansweredReason } from "../state/call";
 import { groupOf, othersIn } from "../state/group";
 import { nameOf, userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
-import { callText } from "../text/calling";
 import { on } from "../wire/connection";
 import { ringsForMs } from "./tone";
 
@@ -58,11 +58,11 @@ export const callees = computed((): Callee[] => {
 
 function whyUnanswered(all: Callee[]) {
   const [first] = all;
-  if (!first) return callText.alone;
+  if (!first) return text.call.alone;
   if (all.some(({ state }) => state === "ringing")) return "";
   return all.length === 1 && first.state === "declined"
-    ? callText.declined(nameOf(userOf(first.id)))
-    : callText.noAnswer;
+    ? text.call.declined(nameOf(userOf(first.id)))
+    : text.call.noAnswer;
 }
 
 effect(() => {

@@ -22,7 +22,6 @@ import { nameIn } from "../state/nickname";
 import { route } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import * as css from "./bar.module.css";
 import { formatDuration } from "./duration";
 import { allowSound, leave, toggleScreen } from "./join";
@@ -39,7 +38,7 @@ export function CallBar() {
   if (!current) return null;
   const sharing = !!ownCaller()?.screen;
   return (
-    <section class={`${css.bar} ${current.state === "lost" ? css.lost : ""}`} aria-label={callText.yours}>
+    <section class={`${css.bar} ${current.state === "lost" ? css.lost : ""}`} aria-label={text.call.yours}>
       <a class={css.top} href="/call" title={text.call.open}>
         <span class={css.icon}>
           <Icon of={AudioLines} />
@@ -54,13 +53,13 @@ export function CallBar() {
       </a>
       {soundBlocked.value && (
         <Button kind="primary" size="small" wide onClick={allowSound}>
-          {callText.hear}
+          {text.call.hear}
         </Button>
       )}
       <div class={css.keys}>
         <KeyButton
           icon={cameraOn.value ? Video : VideoOff}
-          label={cameraOn.value ? callText.cameraOff : callText.cameraOn}
+          label={cameraOn.value ? text.call.cameraOff : text.call.cameraOn}
           pressed={cameraOn.value}
           disabled={!cameraOn.value && lacksInCall("VIDEO")}
           onClick={() => {
@@ -72,22 +71,22 @@ export function CallBar() {
             {" "}
             <KeyButton
               icon={sharing ? ScreenShareOff : ScreenShare}
-              label={sharing ? callText.stopSharing : callText.share}
+              label={sharing ? text.call.stopSharing : text.call.share}
               pressed={sharing}
               disabled={!sharing && lacksInCall("SCREEN_SHARE")}
               onClick={() => toggleScreen().catch(toastFailure)}
             />
             <KeyButton
               icon={History}
-              label={sharing && !isRecordable() ? callText.notRecordable : callText.replayKey(replay.value, sharing)}
+              label={sharing && !isRecordable() ? text.call.notRecordable : text.call.replayKey(replay.value, sharing)}
               pressed={replay.value !== "off"}
               disabled={!sharing || !isRecordable() || lacksInCall("CAPTURE_REPLAY")}
               onClick={() => startOrShowReplay().catch(toastFailure)}
             />
           </>
         )}{" "}
-        {hasSoundboard() && <KeyButton icon={Music} label={callText.soundboard} onClick={openSoundboard} />}
-        <KeyButton icon={PhoneOff} label={callText.leave} danger onClick={leave} />
+        {hasSoundboard() && <KeyButton icon={Music} label={text.call.soundboard} onClick={openSoundboard} />}
+        <KeyButton icon={PhoneOff} label={text.call.leave} danger onClick={leave} />
       </div>
     </section>
   );
@@ -121,10 +120,10 @@ export function CallState({ of: call }: { of: Call }) {
   const own = me.value?.id;
   const speaker = [...speaking.value].find((id) => id !== own);
   const name = speaker && nameIn(call.community, userOf(speaker));
-  if (call.state !== "connected") return <>{call.state === "lost" ? callText.lost : callText.connecting}</>;
-  if (name) return <>{callText.speaks(name)}</>;
-  if (callers.value.length > 1) return <>{callText.people(callers.value.length)}</>;
-  return <>{call.where.kind === "group" ? unansweredReason.value || callText.calling : callText.alone}</>;
+  if (call.state !== "connected") return <>{call.state === "lost" ? text.call.lost : text.call.connecting}</>;
+  if (name) return <>{text.call.speaks(name)}</>;
+  if (callers.value.length > 1) return <>{text.call.people(callers.value.length)}</>;
+  return <>{call.where.kind === "group" ? unansweredReason.value || text.call.calling : text.call.alone}</>;
 }
 
 /** The time since the start of a call. */
@@ -143,7 +142,7 @@ export function CallStrip() {
   const currentRoute = route.value;
   if (!current || (currentRoute.at === "page" && currentRoute.page === "call")) return null;
   return (
-    <section class={css.strip} aria-label={callText.yours}>
+    <section class={css.strip} aria-label={text.call.yours}>
       <a href="/call">
         <Icon of={AudioLines} />
         <b>{placeName(current)}</b>

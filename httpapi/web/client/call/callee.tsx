@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { Avatar } from "../parts/avatar";
 import { nameOf, userOf } from "../state/user";
-import { callText } from "../text/calling";
 import type { Callee } from "./answer";
 import * as css from "./callee.module.css";
 
@@ -11,7 +11,7 @@ export function CalleeTile({ id, state }: Callee) {
     <figure class={css.callee} data-state={state}>
       <Avatar user={user ?? { id, avatarUrl: null }} />
       <figcaption aria-live="polite" aria-atomic="true">
-        <b>{nameOf(user)}</b> {callText.callee[state]}
+        <b>{nameOf(user)}</b> {text.call.callee[state]}
       </figcaption>
     </figure>
   );

@@ -53,7 +53,7 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
         class={`${css.channel} ${users.length > 0 ? css.live : ""} ${marks ? css.unread : ""}`}
         aria-current={isCurrent ? "page" : undefined}
         aria-disabled={isLocked}
-        title={isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.join(channel.name)}
+        title={isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.joinChannel(channel.name)}
         onClick={() => enterChannel(channel)}
       >
         <Icon of={isLocked ? Lock : Volume2} />

@@ -5,7 +5,6 @@ import { marksOfChannel } from "../state/marks";
 import { remember } from "../state/memory";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import { hidesChat } from "./channel";
 import * as css from "./chat-switch.module.css";
 
@@ -19,7 +18,7 @@ export function ShowChat({ of: { where, community } }: { of: Call }) {
     if (community) remember(hidesChat, undefined);
     go(community ? pathOf.channel(community, where.id) : pathOf.group(where.id));
   };
-  const label = hasNews ? `${callText.toMessages}, ${text.common.unread}` : callText.toMessages;
+  const label = hasNews ? `${text.call.toMessages}, ${text.common.unread}` : text.call.toMessages;
   return <IconButton class={hasNews ? css.unread : ""} icon={MessageSquare} label={label} onClick={show} />;
 }
 
@@ -28,5 +27,5 @@ export function HideChat() {
     remember(hidesChat, "yes");
     go("/call");
   };
-  return <IconButton icon={MessageSquareOff} label={callText.hideChat} onClick={hide} />;
+  return <IconButton icon={MessageSquareOff} label={text.call.hideChat} onClick={hide} />;
 }

@@ -11,7 +11,6 @@ import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
 import { changeClip, clips, deleteClip } from "../state/clip";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import { ago, bytes } from "../text/format";
 import type { Clip } from "../wire/types";
 import * as css from "./clips.module.css";
@@ -30,15 +29,15 @@ export default function Clips() {
           {text.call.clips}
         </h1>
         {all && all.length > 0 && (
-          <p>{callText.clipCount(all.length, bytes(all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)))}</p>
+          <p>{text.call.clipCount(all.length, bytes(all.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)))}</p>
         )}
       </header>
       <LoadError of={clips} />
       {all?.length === 0 && (
         <div class={css.none}>
           <Nest />
-          <h2>{callText.noClips}</h2>
-          <p>{callText.noClipsText}</p>
+          <h2>{text.call.noClips}</h2>
+          <p>{text.call.noClipsText}</p>
         </div>
       )}
       {all && all.length > 0 && (
@@ -68,7 +67,7 @@ function Preview({ clip }: { clip: Clip }) {
       {/* biome-ignore lint/a11y/useMediaCaption: nobody has written down what is said in it */}
       <video ref={video} src={`${fileUrl(clip.fileId)}#t=0.1`} preload="metadata" controls={opened} playsInline />
       {!opened && (
-        <button type="button" aria-label={`${callText.play}, ${formatDuration(clip.durationSeconds)}`} onClick={play}>
+        <button type="button" aria-label={`${text.call.play}, ${formatDuration(clip.durationSeconds)}`} onClick={play}>
           <Icon of={Play} />
           <time>{formatDuration(clip.durationSeconds)}</time>
         </button>
@@ -95,10 +94,10 @@ function ClipCard({ clip }: { clip: Clip }) {
       <Preview clip={clip} />
       <div class={css.about}>
         <span>
-          <b>{place ? callText.clipIn(place) : callText.clip}</b>
+          <b>{place ? text.call.clipIn(place) : text.call.clip}</b>
           <small>
             {bytes(clip.sizeBytes)}, {ago(clip.capturedAt)}
-            {clip.isPublic && <em>{callText.isPublic}</em>}
+            {clip.isPublic && <em>{text.call.isPublic}</em>}
           </small>
         </span>
         <IconButton
@@ -109,18 +108,18 @@ function ClipCard({ clip }: { clip: Clip }) {
         />
       </div>
       {menu && (
-        <Menu anchor={menu} label={callText.clip} onClose={() => setMenu(undefined)}>
+        <Menu anchor={menu} label={text.call.clip} onClose={() => setMenu(undefined)}>
           <MenuItem icon={Share2} onClick={closeAndRun(() => setDialog("share"))}>
-            {callText.shareClip}
+            {text.call.shareClip}
           </MenuItem>
           <MenuItem icon={Download} onClick={closeAndRun(() => downloadClip(clip.fileId))}>
-            {callText.download}
+            {text.call.download}
           </MenuItem>
           <MenuItem
             icon={clip.isPublic ? EyeOff : Eye}
             onClick={closeAndRun(() => changeClip(clip.id, !clip.isPublic).catch(toastFailure))}
           >
-            {clip.isPublic ? callText.makePrivate : callText.makePublic}
+            {clip.isPublic ? text.call.makePrivate : text.call.makePublic}
           </MenuItem>
           <MenuItem icon={Trash2} danger onClick={closeAndRun(() => setDialog("delete"))}>
             {text.common.delete}
@@ -129,8 +128,8 @@ function ClipCard({ clip }: { clip: Clip }) {
       )}
       {dialog === "share" && <ShareClip clip={clip} onClose={closeAll} />}
       {dialog === "delete" && (
-        <Dialog title={callText.deleteClip} onClose={closeAll}>
-          <p>{callText.deleteClipText}</p>
+        <Dialog title={text.call.deleteClip} onClose={closeAll}>
+          <p>{text.call.deleteClipText}</p>
           <DialogActions>
             <Button onClick={closeAll}>{text.common.cancel}</Button>
             <Button kind="danger" onClick={closeAndRun(() => deleteClip(clip.id).catch(toastFailure))}>

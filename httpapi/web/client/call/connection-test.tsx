@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { CircleCheck, CircleDashed, CircleMinus, CircleX, Copy } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -7,7 +8,6 @@ import { Icon } from "../parts/icon";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { Heading } from "../settings/heading";
-import { connectionText as words } from "../text/connection";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
 import { type Failure, offline } from "../wire/failure";
@@ -26,7 +26,7 @@ interface Props {
 /** The test as a section of a settings page. */
 export const ConnectionTest = (props: Props) => (
   <>
-    <Heading note={words.testNote}>{words.test}</Heading>
+    <Heading note={text.connectionTest.testNote}>{text.connectionTest.test}</Heading>
     <TestPanel {...props} />
   </>
 );
@@ -47,7 +47,7 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
       setState({ result });
     } catch (reason) {
       const isOff = (reason as Failure).errorCode === "CALLS_NOT_CONFIGURED";
-      setState({ error: isOff && forOperator ? words.remedies.voiceOff : explain(reason) });
+      setState({ error: isOff && forOperator ? text.connectionTest.remedies.voiceOff : explain(reason) });
     }
   };
   useEffect(() => {
@@ -58,33 +58,33 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
   const tested = result && testedServer(result, nodes);
   const options = Array.from({ length: nodeCount }, (_, i) => ({
     value: `${i + 1}`,
-    name: words.nodeOf(i + 1, nodeCount),
+    name: text.connectionTest.nodeOf(i + 1, nodeCount),
   }));
   return (
     <div class={css.panel}>
       <div class={css.actions}>
         {nodeCount > 1 && (
-          <Select label={words.node} options={options} value={`${node}`} onChange={(value) => setNode(Number(value))} />
+          <Select label={text.connectionTest.node} options={options} value={`${node}`} onChange={(value) => setNode(Number(value))} />
         )}
         {/* A disabled button would lose the focus. */}
         <Button aria-disabled={isRunning} onClick={run}>
-          {words.runTest}
+          {text.connectionTest.runTest}
         </Button>
         {report && (
           <Button
             icon={Copy}
             onClick={() =>
-              copyAndConfirm([`${words.test}: ${tested}`, formatReport(report), navigator.userAgent].join("\n"))
+              copyAndConfirm([`${text.connectionTest.test}: ${tested}`, formatReport(report), navigator.userAgent].join("\n"))
             }
           >
-            {words.copy}
+            {text.connectionTest.copy}
           </Button>
         )}
       </div>
       <div role="status">
         <Rows>
-          {isRunning && <Row title={words.testing} hint={words.testingNote} />}
-          {error && <Row title={words.notStarted} hint={error} />}
+          {isRunning && <Row title={text.connectionTest.testing} hint={text.connectionTest.testingNote} />}
+          {error && <Row title={text.connectionTest.notStarted} hint={error} />}
           {report && <Row title={report.verdict} hint={tested} />}
           {report?.findings.map((finding) => (
             <FindingRow key={finding.name} {...finding} remedy={forOperator ? finding.remedy : undefined} />
@@ -96,9 +96,9 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
 }
 
 function testedServer({ isExternal, node, nodeCount, nodeId }: TestResult, nodes: ConsoleNode[] = []) {
-  if (isExternal) return words.external.name;
+  if (isExternal) return text.connectionTest.external.name;
   const name = nodes.find(({ id }) => id === nodeId)?.name;
-  return (nodeCount > 1 ? words.nodeOf(node, nodeCount) : words.builtIn.name) + (name ? ` (${name})` : "");
+  return (nodeCount > 1 ? text.connectionTest.nodeOf(node, nodeCount) : text.connectionTest.builtIn.name) + (name ? ` (${name})` : "");
 }
 
 const icons = { works: CircleCheck, failed: CircleX, off: CircleMinus, untested: CircleDashed };
@@ -110,7 +110,7 @@ const FindingRow = ({ name, status, address, remedy }: Finding) => (
         <Icon of={icons[status]} />
       </span>
     }
-    title={`${name}: ${words.statuses[status]}`}
+    title={`${name}: ${text.connectionTest.statuses[status]}`}
     hint={
       (address || remedy) && (
         <>

@@ -19,7 +19,6 @@ import { toastFailure } from "../parts/toast";
 import { cameraOn, canShareScreen, lacksInCall, muted, ownCaller, silenced, toggleMuted } from "../state/call";
 import { preference } from "../state/call-preference";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import * as css from "./controls.module.css";
 import { leave, toggleScreen } from "./join";
 import { QualityMenu, qualityIcons } from "./quality";
@@ -40,14 +39,14 @@ export function Controls() {
       <div class={css.group}>
         <LabelledButton
           icon={isMuted ? MicOff : Mic}
-          name={isMuted ? callText.unmuteShort : text.call.mute}
+          name={isMuted ? text.call.unmuteShort : text.call.mute}
           disabled={silenced.value}
           onClick={toggleMuted}
         />
         <LabelledButton
           icon={cameraOn.value ? Video : VideoOff}
-          name={callText.camera}
-          label={cameraOn.value ? callText.cameraOff : callText.cameraOn}
+          name={text.call.camera}
+          label={cameraOn.value ? text.call.cameraOff : text.call.cameraOn}
           disabled={!cameraOn.value && lacksInCall("VIDEO")}
           onClick={() => {
             cameraOn.value = !cameraOn.value;
@@ -56,18 +55,18 @@ export function Controls() {
         {canShareScreen && (
           <LabelledButton
             icon={sharing ? ScreenShareOff : ScreenShare}
-            name={sharing ? callText.stopShort : callText.shareShort}
-            label={sharing ? callText.stopSharing : callText.share}
+            name={sharing ? text.call.stopShort : text.call.shareShort}
+            label={sharing ? text.call.stopSharing : text.call.share}
             disabled={!sharing && lacksInCall("SCREEN_SHARE")}
             onClick={() => toggleScreen().catch(toastFailure)}
           />
         )}
         {canShareScreen && !lacksInCall("SCREEN_SHARE") && <QualityButton />}
-        {hasSoundboard() && <LabelledButton icon={Music} name={callText.soundboard} onClick={openSoundboard} />}
-        <LabelledButton icon={Settings2} name={callText.devices} onClick={() => setDevices(true)} />
+        {hasSoundboard() && <LabelledButton icon={Music} name={text.call.soundboard} onClick={openSoundboard} />}
+        <LabelledButton icon={Settings2} name={text.call.devices} onClick={() => setDevices(true)} />
       </div>
       <div class={css.end}>
-        <LabelledButton icon={PhoneOff} name={callText.leave} danger onClick={leave} />
+        <LabelledButton icon={PhoneOff} name={text.call.leave} danger onClick={leave} />
       </div>
       {devices && <VoiceSettingsDialog onClose={() => setDevices(false)} />}
     </div>
@@ -97,8 +96,8 @@ function QualityButton() {
     <>
       <LabelledButton
         icon={qualityIcons[preference.value.streamQuality]}
-        name={callText.qualityShort}
-        label={callText.streamQuality}
+        name={text.call.qualityShort}
+        label={text.call.streamQuality}
         aria-haspopup="menu"
         onClick={(event) => setAnchor(event.currentTarget)}
       />
@@ -109,29 +108,29 @@ function QualityButton() {
 
 /** The buttons that record the user's shared screen and make clips of it. */
 function ReplayButtons() {
-  if (!isRecordable()) return <small class={css.note}>{callText.notRecordable}</small>;
+  if (!isRecordable()) return <small class={css.note}>{text.call.notRecordable}</small>;
   const startOrShow = () => startOrShowReplay().catch(toastFailure);
   switch (replay.value) {
     case "off":
       return (
-        <Button icon={History} title={callText.keepReplayText} onClick={startOrShow}>
-          {callText.keepReplay}
+        <Button icon={History} title={text.call.keepReplayText} onClick={startOrShow}>
+          {text.call.keepReplay}
         </Button>
       );
     case "filling":
       return (
         <Button icon={History} disabled>
-          {callText.replayStarts}
+          {text.call.replayStarts}
         </Button>
       );
     case "ready":
       return (
         <>
           <Button icon={Scissors} onClick={startOrShow}>
-            {callText.makeClip}
+            {text.call.makeClip}
           </Button>
           <Button kind="quiet" onClick={() => stopReplay().catch(toastFailure)}>
-            {callText.stopReplay}
+            {text.call.stopReplay}
           </Button>
         </>
       );

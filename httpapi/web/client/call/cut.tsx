@@ -5,7 +5,6 @@ import { Icon } from "../parts/icon";
 import { call } from "../state/call";
 import { onPageKeys, textFields } from "../state/key";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import * as css from "./cut.module.css";
 import { formatDuration } from "./duration";
 import { placeName } from "./place";
@@ -60,13 +59,13 @@ export default function Cut() {
       <header class={css.head}>
         <h1>
           <Icon of={Scissors} />
-          {callText.newClip}
+          {text.call.newClip}
         </h1>
-        {current && <p>{callText.clipFrom(placeName(current), formatDuration(length))}</p>}
+        {current && <p>{text.call.clipFrom(placeName(current), formatDuration(length))}</p>}
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
       <div class={css.columns}>
-        <section class={css.cut} aria-label={callText.recording}>
+        <section class={css.cut} aria-label={text.call.recording}>
           <div class={css.screen}>
             {/* biome-ignore lint/a11y/useMediaCaption: it is the user's own screen, a moment ago */}
             <video
@@ -78,20 +77,20 @@ export default function Cut() {
               onClick={toggle}
             />
           </div>
-          {failed && <p class={css.note}>{callText.recordingFailed}</p>}
+          {failed && <p class={css.note}>{text.call.recordingFailed}</p>}
           <div class={css.transport}>
             <button
               type="button"
               class={css.play}
-              aria-label={playing ? callText.pause : callText.play}
+              aria-label={playing ? text.call.pause : text.call.play}
               onClick={toggle}
             >
               <Icon of={playing ? Pause : Play} />
             </button>
             <b>{formatDuration(position - part.start)}</b>
-            <span>{callText.ofLength(formatDuration(part.end - part.start))}</span>
+            <span>{text.call.ofLength(formatDuration(part.end - part.start))}</span>
             <small>
-              <kbd>I</kbd> <kbd>O</kbd> {callText.setEnds}
+              <kbd>I</kbd> <kbd>O</kbd> {text.call.setEnds}
             </small>
           </div>
           {length > 0 && <Trim length={length} part={part} playerTime={position} onChange={change} onSeek={seek} />}

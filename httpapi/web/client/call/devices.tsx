@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Row, Rows } from "../parts/rows";
@@ -7,8 +8,6 @@ import { call, cameraOn, ownCaller } from "../state/call";
 import { changePreference, preference } from "../state/call-preference";
 import { capture, explainDevice } from "../state/capture";
 import { mediaDevices } from "../state/secure";
-import { callText } from "../text/calling";
-import { deviceText } from "../text/devices";
 import * as css from "./devices.module.css";
 import { isCapturing } from "./pipeline";
 import { canChooseSpeaker } from "./speaker";
@@ -19,23 +18,23 @@ import { LiveVideo } from "./video";
 export function Devices() {
   const [isPreviewing, setPreviewing] = useState(false);
   const [devices, refresh] = useDevices();
-  const testSpeaker = () => playTestSound().catch(() => toast(deviceText.noSpeaker, "error"));
+  const testSpeaker = () => playTestSound().catch(() => toast(text.device.noSpeaker, "error"));
   const accessHint = (kind: MediaDeviceKind) =>
-    devices.some((device) => device.kind === kind && !device.label) && deviceText.unnamedHint;
+    devices.some((device) => device.kind === kind && !device.label) && text.device.unnamedHint;
   return (
     <Rows>
-      <Row title={deviceText.microphone} hint={mediaDevices ? accessHint("audioinput") : deviceText.needsHttps}>
-        <Device kind="audioinput" label={deviceText.microphone} devices={devices} />
+      <Row title={text.device.microphone} hint={mediaDevices ? accessHint("audioinput") : text.device.needsHttps}>
+        <Device kind="audioinput" label={text.device.microphone} devices={devices} />
       </Row>
-      <Row title={deviceText.speaker} hint={!canChooseSpeaker && deviceText.speakerHint}>
-        <Button onClick={testSpeaker}>{deviceText.testSpeaker}</Button>
-        {canChooseSpeaker && <Device kind="audiooutput" label={deviceText.speaker} devices={devices} />}
+      <Row title={text.device.speaker} hint={!canChooseSpeaker && text.device.speakerHint}>
+        <Button onClick={testSpeaker}>{text.device.testSpeaker}</Button>
+        {canChooseSpeaker && <Device kind="audiooutput" label={text.device.speaker} devices={devices} />}
       </Row>
-      <Row title={deviceText.camera} hint={accessHint("videoinput")}>
+      <Row title={text.device.camera} hint={accessHint("videoinput")}>
         <Button disabled={!mediaDevices} onClick={() => setPreviewing(!isPreviewing)}>
-          {isPreviewing ? deviceText.stopPreview : deviceText.startPreview}
+          {isPreviewing ? text.device.stopPreview : text.device.startPreview}
         </Button>
-        <Device kind="videoinput" label={deviceText.camera} devices={devices} />
+        <Device kind="videoinput" label={text.device.camera} devices={devices} />
       </Row>
       {isPreviewing &&
         (call.value && cameraOn.value ? (
@@ -64,11 +63,11 @@ function Device({ kind, label, devices }: { kind: MediaDeviceKind; label: string
   const chosen = preference.value[kind] ?? "";
   const ofKind = devices.filter((device) => device.kind === kind && device.deviceId && device.deviceId !== "default");
   const options = [
-    { value: "", name: deviceText.systemDefault },
+    { value: "", name: text.device.systemDefault },
     ...ofKind.map((device) => ({ value: device.deviceId, name: device.label || label })),
   ];
   if (!options.some(({ value }) => value === chosen))
-    options.push({ value: chosen, name: ofKind.length > 0 ? deviceText.unavailable : deviceText.lastUsed });
+    options.push({ value: chosen, name: ofKind.length > 0 ? text.device.unavailable : text.device.lastUsed });
   const choose = async (id: string) => {
     if (call.value && kind !== "audioinput") await (await import("./room")).useDevice(kind, id || undefined);
     else changePreference({ [kind]: id || undefined });
@@ -102,7 +101,7 @@ function Preview({ onStart, onEnd }: { onStart: () => void; onEnd: () => void })
     };
     start().catch((reason) => {
       if (!isCurrent) return;
-      toast(explainDevice(reason, callText.noCamera), "error");
+      toast(explainDevice(reason, text.call.noCamera), "error");
       onEnd();
     });
     return () => {
@@ -112,8 +111,8 @@ function Preview({ onStart, onEnd }: { onStart: () => void; onEnd: () => void })
   }, [id]);
   return (
     <figure class={css.preview}>
-      <video ref={video} aria-label={deviceText.preview} autoplay muted playsInline />
-      <figcaption>{deviceText.previewHint}</figcaption>
+      <video ref={video} aria-label={text.device.preview} autoplay muted playsInline />
+      <figcaption>{text.device.previewHint}</figcaption>
     </figure>
   );
 }

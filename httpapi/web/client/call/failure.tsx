@@ -7,7 +7,6 @@ import { prompt } from "../parts/prompt";
 import { toastFailure } from "../parts/toast";
 import { type Call, call, cameraOn, joinFailure } from "../state/call";
 import { text } from "../text";
-import { connectionText as words } from "../text/connection";
 import { explain } from "../text/failure";
 import { connectionState, notify } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -27,11 +26,11 @@ joinFailure.subscribe((failure) => {
 });
 
 function explainJoinFailure(reason: unknown) {
-  if (!reason) return words.needsHttps;
-  if (reason instanceof ConnectFailure) return words.problems[reason.problem](reason.host);
+  if (!reason) return text.connectionTest.needsHttps;
+  if (reason instanceof ConnectFailure) return text.connectionTest.problems[reason.problem](reason.host);
   const explanation = explain(reason);
-  if ((reason as Failure).errorCode === "CALLS_NOT_CONFIGURED") return words.voiceOff;
-  return explanation === text.trouble.forbidden ? words.noPermission : explanation;
+  if ((reason as Failure).errorCode === "CALLS_NOT_CONFIGURED") return text.connectionTest.voiceOff;
+  return explanation === text.trouble.forbidden ? text.connectionTest.noPermission : explanation;
 }
 
 /** Leaves a line in the server's log. */
@@ -59,7 +58,7 @@ function JoinFailure({ failed, reason, onClose }: { failed: Call; reason: unknow
   }, [isOver]);
   return (
     <FailureDialog
-      title={words.joinFailed}
+      title={text.connectionTest.joinFailed}
       message={explainJoinFailure(reason)}
       offersTest={reason instanceof ConnectFailure}
       onClose={onClose}
@@ -96,12 +95,12 @@ function Stalled({ since, onClose }: { since: number; onClose: () => void }) {
   }, [isOver]);
   return (
     <FailureDialog
-      title={words.stalled}
-      message={isOnline ? words.stalledMedia : words.stalledOffline}
+      title={text.connectionTest.stalled}
+      message={isOnline ? text.connectionTest.stalledMedia : text.connectionTest.stalledOffline}
       offersTest={isOnline}
       onClose={onClose}
     >
-      <Button onClick={leave}>{words.leave}</Button>
+      <Button onClick={leave}>{text.connectionTest.leave}</Button>
       <Button kind="primary" onClick={() => call.value && retry(call.value)}>
         {text.common.retry}
       </Button>
@@ -123,11 +122,11 @@ function FailureDialog({ title, message, offersTest, onClose, children }: Props)
     <Dialog title={title} onClose={onClose} sticky>
       <p role="alert">{message}</p>
       <DialogActions>
-        {offersTest && <Button onClick={() => setShowsTest(true)}>{words.runTest}</Button>}
+        {offersTest && <Button onClick={() => setShowsTest(true)}>{text.connectionTest.runTest}</Button>}
         {children}
       </DialogActions>
       {showsTest && (
-        <Dialog title={words.test} onClose={() => setShowsTest(false)}>
+        <Dialog title={text.connectionTest.test} onClose={() => setShowsTest(false)}>
           <TestPanel autostart />
         </Dialog>
       )}

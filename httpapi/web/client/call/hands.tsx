@@ -7,7 +7,6 @@ import { nameIn } from "../state/nickname";
 import { type ChannelRef, may } from "../state/permission";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { callModeration } from "../text/call-moderation";
 import { command } from "../wire/connection";
 import type { VoiceUser } from "../wire/types";
 import * as css from "./hands.module.css";
@@ -21,7 +20,7 @@ export function Hands({ hands }: { hands: readonly VoiceUser[] }) {
     <>
       {hands.length > 0 && (
         <section class={css.hands}>
-          <h2>{callModeration.hands}</h2>
+          <h2>{text.call.hands}</h2>
           <ol>
             {hands.map((person) => (
               <RaisedHand key={person.id} channel={channel} person={person} />
@@ -44,10 +43,10 @@ function RaisedHand({ channel, person }: { channel: ChannelRef; person: VoiceUse
       <bdi>{name}</bdi>
       {may("MUTE_PARTICIPANT", channel) && (
         <>
-          <Button size="small" aria-label={`${callModeration.invite}: ${name}`} onClick={() => setSpeaker(true)}>
-            {callModeration.invite}
+          <Button size="small" aria-label={`${text.call.invite}: ${name}`} onClick={() => setSpeaker(true)}>
+            {text.call.invite}
           </Button>
-          <IconButton icon={X} label={callModeration.lowerHandOf(name)} onClick={() => setSpeaker(false)} />
+          <IconButton icon={X} label={text.call.lowerHandOf(name)} onClick={() => setSpeaker(false)} />
         </>
       )}
     </li>
@@ -56,22 +55,22 @@ function RaisedHand({ channel, person }: { channel: ChannelRef; person: VoiceUse
 
 /** What a user without the permission to speak sees, and can do next. */
 function handStep({ isInvitedToSpeak, handRaisedAt, isAudience }: VoiceUser) {
-  if (isInvitedToSpeak) return { note: callModeration.youAreInvited, action: callModeration.stepDown, raised: false };
-  if (handRaisedAt) return { note: callModeration.handIsUp, action: callModeration.lowerHand, raised: false };
-  return isAudience ? { note: callModeration.inAudience, action: callModeration.raiseHand, raised: true } : undefined;
+  if (isInvitedToSpeak) return { note: text.call.youAreInvited, action: text.call.stepDown, raised: false };
+  if (handRaisedAt) return { note: text.call.handIsUp, action: text.call.lowerHand, raised: false };
+  return isAudience ? { note: text.call.inAudience, action: text.call.raiseHand, raised: true } : undefined;
 }
 
 function OwnStanding({ channelId }: { channelId: string }) {
   const own = ownStanding();
   const step = own && handStep(own);
   const speech = own?.isServerMuted
-    ? callModeration.youAreMuted
+    ? text.call.youAreMuted
     : (step?.note ?? (silenced.value && text.call.silenced));
   if (!speech && !own?.isServerDeafened) return null;
   return (
     <p class={css.standing}>
       <span role="status">
-        {speech} {own?.isServerDeafened && callModeration.youAreDeafened}
+        {speech} {own?.isServerDeafened && text.call.youAreDeafened}
       </span>
       {step && (
         <Button

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
@@ -10,7 +11,6 @@ import { changePreference, preference, setSuppression, suppression, suppressions
 import { explainDevice } from "../state/capture";
 import { isMac } from "../state/key";
 import { mediaDevices } from "../state/secure";
-import { deviceText } from "../text/devices";
 import { reading } from "./gate";
 import { isTesting, openInput } from "./input";
 import * as css from "./input-settings.module.css";
@@ -24,17 +24,17 @@ export function InputSettings() {
   const { mode } = preference.value;
   return (
     <>
-      <Heading>{deviceText.voice}</Heading>
+      <Heading>{text.device.voice}</Heading>
       <Rows>
         <MicrophoneTest />
         <Level />
-        <Row title={deviceText.mode}>
+        <Row title={text.device.mode}>
           <Choice
-            label={deviceText.mode}
+            label={text.device.mode}
             value={mode}
             options={[
-              { value: "voice", name: deviceText.voiceActivity },
-              { value: "key", name: deviceText.pushToTalk },
+              { value: "voice", name: text.device.voiceActivity },
+              { value: "key", name: text.device.pushToTalk },
             ]}
             onChange={(next) => changePreference({ mode: next })}
           />
@@ -50,9 +50,9 @@ function MicrophoneTest() {
   const [isOn, setOn] = useState(false);
   useEffect(() => (isOn ? hearYourself(() => setOn(false)) : undefined), [isOn]);
   return (
-    <Row title={deviceText.test} hint={call.value ? deviceText.testHintInCall : deviceText.testHint}>
+    <Row title={text.device.test} hint={call.value ? text.device.testHintInCall : text.device.testHint}>
       <Button disabled={!mediaDevices} onClick={() => setOn(!isOn)}>
-        {isOn ? deviceText.stopTest : deviceText.startTest}
+        {isOn ? text.device.stopTest : text.device.startTest}
       </Button>
       {isOn && <TalkButton forTest />}
     </Row>
@@ -64,7 +64,7 @@ function hearYourself(onFailure: () => void) {
   isTesting.value = true;
   const input = openInput((reason) => {
     void input.setRunning(false); // or an update that is waiting would ask for the microphone again
-    toast(explainDevice(reason, deviceText.noMicrophone), "error");
+    toast(explainDevice(reason, text.device.noMicrophone), "error");
     onFailure();
   });
   const track = input.newTrack();
@@ -73,7 +73,7 @@ function hearYourself(onFailure: () => void) {
   const isPlaying = () => track.readyState === "live";
   const unsubscribe = preference.subscribe(async () => {
     await started;
-    if (isPlaying()) playOnSpeaker(player).catch(() => isPlaying() && toast(deviceText.noSpeaker, "error"));
+    if (isPlaying()) playOnSpeaker(player).catch(() => isPlaying() && toast(text.device.noSpeaker, "error"));
   });
   return () => {
     unsubscribe();
@@ -87,13 +87,13 @@ function hearYourself(onFailure: () => void) {
 function Level() {
   const { mode, threshold } = preference.value;
   const { level, isOpen } = reading.value;
-  const state = isOpen ? deviceText.gateOpen : deviceText.gateClosed;
+  const state = isOpen ? text.device.gateOpen : text.device.gateClosed;
   return (
-    <Row title={deviceText.level} hint={isCapturing.value ? state : deviceText.levelOff}>
+    <Row title={text.device.level} hint={isCapturing.value ? state : text.device.levelOff}>
       <span
         class={css.meter}
         role="meter"
-        aria-label={deviceText.level}
+        aria-label={text.device.level}
         aria-valuemin={0}
         aria-valuemax={100}
         aria-valuenow={level}
@@ -108,9 +108,9 @@ function Level() {
 function Sensitivity() {
   const { threshold } = preference.value;
   return (
-    <Row title={deviceText.threshold} hint={threshold ? deviceText.thresholdHint : deviceText.noThresholdHint}>
+    <Row title={text.device.threshold} hint={threshold ? text.device.thresholdHint : text.device.noThresholdHint}>
       <Range
-        label={deviceText.threshold}
+        label={text.device.threshold}
         min={0}
         max={80}
         value={threshold}
@@ -122,12 +122,12 @@ function Sensitivity() {
 
 const PushToTalk = () => (
   <>
-    <Row title={deviceText.key} hint={deviceText.keyHint}>
+    <Row title={text.device.key} hint={text.device.keyHint}>
       <KeyPicker />
     </Row>
-    <Row title={deviceText.releaseDelay} hint={deviceText.releaseDelayHint}>
+    <Row title={text.device.releaseDelay} hint={text.device.releaseDelayHint}>
       <Range
-        label={deviceText.releaseDelay}
+        label={text.device.releaseDelay}
         min={0}
         max={2000}
         step={50}
@@ -143,9 +143,9 @@ const PushToTalk = () => (
 function KeyPicker() {
   const [isWaiting, setWaiting] = useState(false);
   useLayoutEffect(() => (isWaiting ? pickKey(() => setWaiting(false)) : undefined), [isWaiting]);
-  const name = isWaiting ? deviceText.pressKey : keyName(preference.value.key);
+  const name = isWaiting ? text.device.pressKey : keyName(preference.value.key);
   return (
-    <Button aria-label={`${deviceText.key}: ${name}`} onClick={() => setWaiting(true)}>
+    <Button aria-label={`${text.device.key}: ${name}`} onClick={() => setWaiting(true)}>
       {name}
     </Button>
   );
@@ -172,7 +172,7 @@ function pickKey(onDone: () => void) {
 /** Turns key codes into names: "KeyV" into "V", "ControlLeft" into "Control Left". */
 const keyName = (code: string) =>
   code.startsWith("Mouse")
-    ? deviceText.mouseButton(Number(code.at(-1)))
+    ? text.device.mouseButton(Number(code.at(-1)))
     : code.replace(/^(Key|Digit)/, "").replace(/(?<=[a-z])(?=[A-Z])/g, " ");
 
 function Suppression() {
@@ -180,13 +180,13 @@ function Suppression() {
   const hasFailed = chosen === "enhanced" && suppressorFailed.value;
   return (
     <Row
-      title={deviceText.suppression}
-      hint={hasFailed ? deviceText.suppressorFailed : deviceText.suppressionHints[chosen]}
+      title={text.device.suppression}
+      hint={hasFailed ? text.device.suppressorFailed : text.device.suppressionHints[chosen]}
     >
       <Choice
-        label={deviceText.suppression}
+        label={text.device.suppression}
         value={chosen}
-        options={suppressions.map((value) => ({ value, name: deviceText.suppressions[value] }))}
+        options={suppressions.map((value) => ({ value, name: text.device.suppressions[value] }))}
         onChange={setSuppression}
       />
     </Row>

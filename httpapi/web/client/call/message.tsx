@@ -3,7 +3,6 @@ import { Icon } from "../parts/icon";
 import { call } from "../state/call";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import type { CallSummary, Message } from "../wire/types";
 import { joinAndOpen } from "./join";
 import * as css from "./message.module.css";
@@ -20,7 +19,7 @@ export function CallLine({ message, summary }: { message: Message; summary: Call
       {describeCall(summary, message)}
       {isOngoing && (
         <button type="button" onClick={() => joinAndOpen(groupId)}>
-          {call.value?.where.id === groupId ? text.call.open : callText.join}
+          {call.value?.where.id === groupId ? text.call.open : text.call.join}
         </button>
       )}
     </span>

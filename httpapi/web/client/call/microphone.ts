@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { computed } from "@preact/signals";
 import { LocalAudioTrack, type Room, Track } from "livekit-client";
 import { toast } from "../parts/toast";
 import { muted, silenced, toggleMuted } from "../state/call";
 import { explainDevice, recordings } from "../state/capture";
-import { callText } from "../text/calling";
 import { type Input, isTesting, openInput } from "./input";
 
 const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value && recordings.value === 0);
@@ -22,7 +22,7 @@ export function publishMicrophone(room: Room): () => void {
   const fail = (reason: unknown) => {
     if (hasEnded || !isOn.value) return;
     muted.value = true;
-    toast(explainDevice(reason, callText.noMicrophone), "error");
+    toast(explainDevice(reason, text.call.noMicrophone), "error");
   };
   const turnOn = async () => {
     input ??= openInput(fail);

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { computed, effect, untracked } from "@preact/signals";
 import { toast, toastFailure } from "../parts/toast";
 import { call, muted, silenced } from "../state/call";
@@ -8,7 +9,6 @@ import { may } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
-import { callModeration } from "../text/call-moderation";
 import { on } from "../wire/connection";
 import { join, leave } from "./join";
 
@@ -30,11 +30,11 @@ export const raisedHands = () =>
 on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
   if (call.value?.where.id !== channelId) return; // the call is in another tab
   if (!toChannelId) {
-    toast(callModeration.disconnected);
+    toast(text.call.disconnected);
     return void leave();
   }
   if (silenced.value) muted.value = true; // the other channel may allow speaking
-  toast(callModeration.moved(channelOf(toChannelId)?.name ?? callModeration.anotherChannel));
+  toast(text.call.moved(channelOf(toChannelId)?.name ?? text.call.anotherChannel));
   join({ kind: "channel", id: toChannelId }, { communityId }).catch(toastFailure);
   if (route.value.at === "community" && route.value.channelId === channelId)
     go(pathOf.channel(communityId, toChannelId));
@@ -42,13 +42,13 @@ on("voiceMoved", ({ communityId, channelId, toChannelId }) => {
 
 // These two reach a user who is on another page.
 const isDeafened = computed(() => !!ownStanding()?.isServerDeafened);
-isDeafened.subscribe((is) => is && toast(callModeration.youAreDeafened));
+isDeafened.subscribe((is) => is && toast(text.call.youAreDeafened));
 
 let hadHands = false;
 effect(() => {
   const [first] = raisedHands();
   const channel = channelOfCall();
   if (channel && may("MUTE_PARTICIPANT", channel) && first && !hadHands)
-    untracked(() => toast(callModeration.raisedHand(nameIn(channel.communityId, userOf(first.id)) || first.username)));
+    untracked(() => toast(text.call.raisedHand(nameIn(channel.communityId, userOf(first.id)) || first.username)));
   hadHands = !!first;
 });

@@ -8,7 +8,6 @@ import { lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import type { Channel } from "../wire/types";
 import { enterChannel } from "./channel";
 import * as css from "./pane.module.css";
@@ -30,13 +29,13 @@ export function CallPane({ channel }: { channel: Channel }) {
   const count = peopleInCall({ kind: "channel", id: channel.id }).length;
   return (
     <div class={`${css.pane} ${css.lobby}`}>
-      {count === 0 ? <p>{callText.empty}</p> : <CallPeople channel={channel} cards />}
+      {count === 0 ? <p>{text.call.empty}</p> : <CallPeople channel={channel} cards />}
       {!!channel.userLimit && <small>{text.call.seats(count, channel.userLimit)}</small>}
       {!ownCall && lacks("JOIN_CHANNEL", channel) ? (
         <p>{text.trouble.noPermissionToJoin}</p>
       ) : (
         <Button kind="primary" icon={PhoneCall} onClick={() => enterChannel(channel)}>
-          {ownCall ? text.call.open : callText.join}
+          {ownCall ? text.call.open : text.call.join}
         </Button>
       )}
     </div>

@@ -12,7 +12,6 @@ import { showProfile } from "../state/profile";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import type { Channel, VoiceUser } from "../wire/types";
 import * as css from "./people.module.css";
 
@@ -52,11 +51,11 @@ function Person({ user, channel, large }: { user: VoiceUser; channel: Channel; l
         <Avatar user={profile ?? { id: user.id, avatarUrl: user.avatarUrl ?? null }} size={large ? "row" : "tiny"} />
         <span class={css.name}>{nameIn(channel.communityId, profile) || user.displayName || user.username}</span>
         <TimeoutMark communityId={channel.communityId} userId={user.id} />
-        {user.handRaisedAt && <Mark of={Hand} label={callText.hasRaisedHand} tone="live" />}
+        {user.handRaisedAt && <Mark of={Hand} label={text.call.hasRaisedHand} tone="live" />}
         {user.tracks?.isStreaming && <Mark of={ScreenShare} label={text.call.sharesScreen} tone="live" />}
-        {user.tracks?.hasCamera && <Mark of={Video} label={callText.hasCamera} />}
+        {user.tracks?.hasCamera && <Mark of={Video} label={text.call.hasCamera} />}
         {user.isServerDeafened ? (
-          <Mark of={HeadphoneOff} label={callText.isServerDeafened} tone="danger" />
+          <Mark of={HeadphoneOff} label={text.call.isServerDeafened} tone="danger" />
         ) : (
           user.isDeafened && <Mark of={HeadphoneOff} label={text.call.isDeafened} />
         )}

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ArrowRightLeft, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
@@ -15,8 +16,6 @@ import { showProfile } from "../state/profile";
 import { outranks } from "../state/rank";
 import type { User } from "../state/user";
 import { peopleInCall } from "../state/voice";
-import { callModeration } from "../text/call-moderation";
-import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import { channelOfCall } from "./moderated";
 import * as css from "./person.module.css";
@@ -40,7 +39,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
   };
   if (channel && isMoving)
     return (
-      <Menu key="move" anchor={anchor} label={callModeration.moveTo} titled onClose={onClose}>
+      <Menu key="move" anchor={anchor} label={text.call.moveTo} titled onClose={onClose}>
         {destinationsFrom(channel).map((to) => (
           <MenuItem
             key={to.id}
@@ -60,7 +59,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
         <div class={css.volume}>
           <Icon of={Volume2} />
           <Range
-            label={callText.volumeOf(name)}
+            label={text.call.volumeOf(name)}
             min={0}
             max={200}
             step={5}
@@ -78,7 +77,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
           drawer.value = false; // it would cover the card
         }}
       >
-        {callText.profile}
+        {text.call.profile}
       </MenuItem>
       {channel && (
         <ModerationItems channel={channel} userId={user.id} onRequest={finish} onMove={() => setMoving(true)} />
@@ -117,37 +116,37 @@ function ModerationItems({ channel, userId, onRequest, onMove }: ItemsProps) {
     <>
       {isHost && person.isAudience && (
         <MenuItem icon={Mic} onClick={() => setSpeaker(true)}>
-          {callModeration.invite}
+          {text.call.invite}
         </MenuItem>
       )}
       {isHost && person.handRaisedAt && (
         <MenuItem icon={Hand} onClick={() => setSpeaker(false)}>
-          {callModeration.lowerHand}
+          {text.call.lowerHand}
         </MenuItem>
       )}
       {isHost && person.isInvitedToSpeak && (
         <MenuItem icon={Users} onClick={() => setSpeaker(false)}>
-          {callModeration.toAudience}
+          {text.call.toAudience}
         </MenuItem>
       )}
       {mayMove && destinationsFrom(channel).length > 0 && (
         <MenuItem icon={ArrowRightLeft} opensMenu onClick={onMove}>
-          {callModeration.moveTo}
+          {text.call.moveTo}
         </MenuItem>
       )}
       {isHost && isAbove && (
         <MenuItem icon={MicOff} danger={!isServerMuted} onClick={toggleMuted}>
-          {isServerMuted ? callText.letSpeak : callText.silence}
+          {isServerMuted ? text.call.letSpeak : text.call.silence}
         </MenuItem>
       )}
       {isAbove && mayInCommunity("MUTE_PARTICIPANT", communityId) && (
         <MenuItem icon={HeadphoneOff} danger={!isServerDeafened} onClick={toggleDeafened}>
-          {isServerDeafened ? callModeration.undeafen : callModeration.deafen}
+          {isServerDeafened ? text.call.undeafenMember : text.call.deafenMember}
         </MenuItem>
       )}
       {mayMove && (
         <MenuItem icon={PhoneOff} danger onClick={() => onRequest(command("voice.disconnect", member))}>
-          {callModeration.disconnect}
+          {text.call.disconnect}
         </MenuItem>
       )}
     </>

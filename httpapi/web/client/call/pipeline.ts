@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { computed, effect, signal } from "@preact/signals";
 import { toast } from "../parts/toast";
 import { preference, suppression } from "../state/call-preference";
 import { capture } from "../state/capture";
 import { mediaDevices } from "../state/secure";
-import { deviceText } from "../text/devices";
 import { createGate, mono } from "./gate";
 
 /** Whether a microphone feeds the pipeline. */
@@ -102,7 +102,7 @@ export class Pipeline {
       autoGainControl: true,
     });
     if (signal.aborted) return track.stop();
-    if (isFallback) toast(deviceText.usingDefault);
+    if (isFallback) toast(text.device.usingDefault);
     track.onended = () => this.#reopen();
     const source = this.#context.createMediaStreamSource(new MediaStream([track]));
     this.#device = { track, source, next: suppressor ?? this.#gate, setup: wanted.setup };
@@ -150,7 +150,7 @@ export class Pipeline {
     if (this.#closed.signal.aborted) return;
     this.#suppressor = undefined;
     suppressorFailed.value = true;
-    toast(deviceText.suppressorFailed, "error");
+    toast(text.device.suppressorFailed, "error");
   }
 
   #resume() {
@@ -158,7 +158,7 @@ export class Pipeline {
     if (!isStalled()) return;
     this.#context.resume().catch(() => undefined); // more often it never settles, so the timer reports both
     clearTimeout(this.#resumeTimer);
-    this.#resumeTimer = setTimeout(() => isStalled() && toast(deviceText.suspended, "error"), resumeTimeoutMs);
+    this.#resumeTimer = setTimeout(() => isStalled() && toast(text.device.suspended, "error"), resumeTimeoutMs);
   }
 }
 

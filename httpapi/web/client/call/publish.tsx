@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { fileUrl } from "../parts/avatar";
 import { Button } from "../parts/button";
@@ -6,7 +7,6 @@ import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { onKeys } from "../state/key";
-import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import * as css from "./publish.module.css";
 import { destinationOf, useTargets } from "./target";
@@ -37,18 +37,18 @@ export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
   const post = () =>
     runAndClose(async () => {
       await createClip(destinationOf(target), caption.trim());
-      return callText.posted;
+      return text.call.posted;
     });
   const keep = () =>
     runAndClose(async () => {
       await createClip({ destination: "library" });
-      return callText.kept;
+      return text.call.kept;
     });
   const download = () =>
     runAndClose(async () => {
       const { fileId } = await createClip({ destination: "library" });
       downloadClip(fileId);
-      return callText.kept;
+      return text.call.kept;
     });
   return (
     <form
@@ -59,25 +59,25 @@ export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
       }}
       onKeyDown={onKeys({ "Ctrl+Enter": () => busy || post() })}
     >
-      <SelectField label={callText.postTo} options={targets} value={target} onChange={setChosen} />
+      <SelectField label={text.call.postTo} options={targets} value={target} onChange={setChosen} />
       <TextArea
-        label={callText.saySomething}
+        label={text.call.saySomething}
         name="words"
-        placeholder={callText.optional}
+        placeholder={text.call.optional}
         value={caption}
         maxLength={2000}
         onInput={(event) => setCaption((event.currentTarget as HTMLTextAreaElement).value)}
       />
-      <p>{callText.onlyScreen}</p>
+      <p>{text.call.onlyScreen}</p>
       <footer>
         <Button kind="primary" type="submit" wide disabled={busy || !target}>
-          {callText.postClip}
+          {text.call.postClip}
         </Button>
         <Button kind="quiet" disabled={busy} onClick={keep}>
-          {callText.keep}
+          {text.call.keep}
         </Button>
         <Button kind="quiet" disabled={busy} onClick={download}>
-          {callText.download}
+          {text.call.download}
         </Button>
       </footer>
     </form>

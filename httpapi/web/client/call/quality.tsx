@@ -1,13 +1,13 @@
+import { text } from "../text";
 import { Gamepad2, Type } from "lucide";
 import { Menu, MenuItem } from "../parts/menu";
 import { changePreference, preference } from "../state/call-preference";
-import { callText } from "../text/calling";
 
 export const qualityIcons = { smooth: Gamepad2, sharp: Type };
 
 /** The choice between a smooth and a sharp screen share, before or while sharing. */
 export const QualityMenu = ({ anchor, onClose }: { anchor: Element; onClose: () => void }) => (
-  <Menu anchor={anchor} label={callText.streamQuality} titled onClose={onClose}>
+  <Menu anchor={anchor} label={text.call.streamQuality} titled onClose={onClose}>
     {(["smooth", "sharp"] as const).map((streamQuality) => (
       <MenuItem
         key={streamQuality}
@@ -18,7 +18,7 @@ export const QualityMenu = ({ anchor, onClose }: { anchor: Element; onClose: () 
           onClose();
         }}
       >
-        {callText.qualities[streamQuality]}
+        {text.call.qualities[streamQuality]}
       </MenuItem>
     ))}
   </Menu>

@@ -13,7 +13,6 @@ import { go, pathOf } from "../state/route";
 import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import { clock } from "../text/format";
 import { command, on } from "../wire/connection";
 import type { CallStarted } from "../wire/types";
@@ -96,42 +95,42 @@ function IncomingCall({ ring }: { ring: Ring }) {
     decline(groupId);
   };
   return (
-    <section class={css.ring} role="alertdialog" aria-label={`${nameOf(starter)} ${callText.callsYou}`}>
+    <section class={css.ring} role="alertdialog" aria-label={`${nameOf(starter)} ${text.call.callsYou}`}>
       <header class={css.who}>
         <span class={css.waves}>
           <Avatar user={starter} size="message" />
         </span>
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
-          <small>{callText.callsYou}</small>
+          <small>{text.call.callsYou}</small>
         </span>
         <Clock since={ring.since} />
       </header>
       <div class={css.actions}>
         <Button icon={PhoneOff} onClick={() => decline(groupId)}>
-          {callText.decline}
+          {text.call.decline}
         </Button>
         <Button
-          aria-label={callText.answerWithCamera}
-          title={callText.answerWithCamera}
+          aria-label={text.call.answerWithCamera}
+          title={text.call.answerWithCamera}
           onClick={() => joinAndOpen(groupId, { camera: true })}
         >
           <Icon of={Video} />
         </Button>
         <Button kind="primary" icon={Phone} onClick={() => joinAndOpen(groupId)}>
-          {callText.answer}
+          {text.call.answer}
         </Button>
       </div>
       <div class={css.replies}>
-        {[callText.soon, callText.later].map((message) => (
+        {[text.call.soon, text.call.later].map((message) => (
           <button key={message} type="button" onClick={() => reply(message)}>
             {message}
           </button>
         ))}
         <button
           type="button"
-          aria-label={callText.writeElse}
-          title={callText.writeElse}
+          aria-label={text.call.writeElse}
+          title={text.call.writeElse}
           onClick={() => {
             removeRing(groupId);
             go(pathOf.group(groupId));
@@ -153,11 +152,11 @@ function MissedCall({ ring }: { ring: Ring }) {
         <span class={css.names}>
           <b>{nameOf(starter)}</b>
           <small>
-            {callText.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
+            {text.call.missed}, <time>{clock(new Date(ring.since).toISOString())}</time>
           </small>
         </span>
         <Button size="small" icon={Phone} onClick={() => joinAndOpen(groupId)}>
-          {callText.callBack}
+          {text.call.callBack}
         </Button>
         <IconButton icon={X} label={text.common.close} onClick={() => removeRing(groupId)} />
       </header>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { effect } from "@preact/signals";
 import { DisconnectReason, type LocalParticipant, type Participant, Room, RoomEvent, Track } from "livekit-client";
 import { toast } from "../parts/toast";
@@ -14,7 +15,6 @@ import {
   speaking,
 } from "../state/call";
 import type { Conversation } from "../state/conversation";
-import { callText } from "../text/calling";
 import { notify, on, read } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import "./answer";
@@ -127,7 +127,7 @@ function applyChoices(room: Room, where: Conversation) {
       const on = cameraOn.value;
       me.setCameraEnabled(on).catch((reason) => {
         cameraOn.value = false;
-        toastDeviceError(reason, callText.noCamera);
+        toastDeviceError(reason, text.call.noCamera);
       });
     }),
     keepSubscribed(room),
@@ -218,7 +218,7 @@ function checkPermission(me: LocalParticipant) {
     me.permissions?.canPublish === false || (allowedSources.length > 0 && !allowedSources.includes(microphoneSource));
   if (silenced.value && !isSilenced) {
     muted.value = true; // the others must not hear the user before he knows it
-    toast(callText.mayspeak);
+    toast(text.call.mayspeak);
   }
   silenced.value = isSilenced;
 }
@@ -226,9 +226,9 @@ const microphoneSource = 2; // TrackSource.MICROPHONE in LiveKit's protocol; the
 
 /** The reasons after which the client does not join again, with what it informs the user. */
 const finalReasons: Partial<Record<DisconnectReason, () => string>> = {
-  [DisconnectReason.DUPLICATE_IDENTITY]: () => callText.elsewhere,
-  [DisconnectReason.PARTICIPANT_REMOVED]: () => callText.removed,
-  [DisconnectReason.ROOM_DELETED]: () => callText.removed,
+  [DisconnectReason.DUPLICATE_IDENTITY]: () => text.call.elsewhere,
+  [DisconnectReason.PARTICIPANT_REMOVED]: () => text.call.removed,
+  [DisconnectReason.ROOM_DELETED]: () => text.call.removed,
 };
 
 /** Waits for the event "voiceMoved" (moderated.ts), which the removal from the media server can overtake. */
@@ -262,7 +262,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
   }
 }
 
-on("replayBufferFailed", () => toast(callText.replayFailed, "error"));
+on("replayBufferFailed", () => toast(text.call.replayFailed, "error"));
 
 export const toggleScreen = async () => currentRoom && toggleScreenOf(currentRoom.localParticipant);
 
@@ -280,7 +280,7 @@ export async function useDevice(kind: "audiooutput" | "videoinput", id: string |
   try {
     await switchDevice(kind, id);
   } catch (reason) {
-    toastDeviceError(reason as Error, callText.noDevice);
+    toastDeviceError(reason as Error, text.call.noDevice);
     changePreference({ [kind]: previous });
     await switchDevice(kind, previous);
   }

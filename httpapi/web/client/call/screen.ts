@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { computed } from "@preact/signals";
 import {
   AudioPresets,
@@ -10,7 +11,6 @@ import {
 import { toast } from "../parts/toast";
 import { silenced } from "../state/call";
 import { preference } from "../state/call-preference";
-import { callText } from "../text/calling";
 
 const { ScreenShare, ScreenShareAudio } = Track.Source;
 
@@ -63,7 +63,7 @@ export async function toggleScreenOf(me: LocalParticipant) {
 export function followStreamQuality(me: LocalParticipant) {
   let lastChange: Promise<unknown> = Promise.resolve();
   return quality.subscribe(() => {
-    lastChange = lastChange.then(() => applyQuality(me)).catch(() => toast(callText.qualityFailed, "error"));
+    lastChange = lastChange.then(() => applyQuality(me)).catch(() => toast(text.call.qualityFailed, "error"));
   });
 }
 

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { Dialog } from "../parts/dialog";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { Heading } from "../settings/heading";
 import { changePreference, preference } from "../state/call-preference";
-import { deviceText } from "../text/devices";
 import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
 import { InputSettings } from "./input-settings";
@@ -21,7 +21,7 @@ export const VoiceSettings = () => (
 
 /** The same settings, without leaving the page of the call. */
 export const VoiceSettingsDialog = ({ onClose }: { onClose: () => void }) => (
-  <Dialog title={deviceText.title} wide onClose={onClose}>
+  <Dialog title={text.device.title} wide onClose={onClose}>
     <div>
       {/* Otherwise the dialog would scroll down to its first slider. */}
       <div class="hidden" autofocus tabIndex={-1} />
@@ -32,11 +32,11 @@ export const VoiceSettingsDialog = ({ onClose }: { onClose: () => void }) => (
 
 const Sounds = () => (
   <>
-    <Heading>{deviceText.sounds}</Heading>
+    <Heading>{text.device.sounds}</Heading>
     <Rows>
       <SwitchRow
-        label={deviceText.cues}
-        hint={deviceText.cuesHint}
+        label={text.device.cues}
+        hint={text.device.cuesHint}
         checked={preference.value.cues}
         onChange={(cues) => changePreference({ cues })}
       />

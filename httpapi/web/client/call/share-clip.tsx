@@ -5,7 +5,6 @@ import { TextArea } from "../parts/field";
 import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import { command } from "../wire/connection";
 import type { Clip } from "../wire/types";
 import { destinationOf, useTargets } from "./target";
@@ -18,16 +17,16 @@ export function ShareClip({ clip, onClose }: { clip: Clip; onClose: () => void }
   const target = chosen || targets[0]?.value || "";
   const share = async () => {
     await command("clip.share", { clipId: clip.id, caption: caption.trim(), ...destinationOf(target) });
-    toast(callText.posted);
+    toast(text.call.posted);
     onClose();
   };
   return (
-    <Dialog title={callText.shareClip} onClose={onClose}>
-      <SelectField label={callText.postTo} options={targets} value={target} onChange={setChosen} />
+    <Dialog title={text.call.shareClip} onClose={onClose}>
+      <SelectField label={text.call.postTo} options={targets} value={target} onChange={setChosen} />
       <TextArea
-        label={callText.saySomething}
+        label={text.call.saySomething}
         name="words"
-        placeholder={callText.optional}
+        placeholder={text.call.optional}
         value={caption}
         maxLength={2000}
         onInput={(event) => setCaption(event.currentTarget.value)}
@@ -35,7 +34,7 @@ export function ShareClip({ clip, onClose }: { clip: Clip; onClose: () => void }
       <DialogActions>
         <Button onClick={onClose}>{text.common.cancel}</Button>
         <Button kind="primary" disabled={!target} onClick={() => share().catch(toastFailure)}>
-          {callText.postClip}
+          {text.call.postClip}
         </Button>
       </DialogActions>
     </Dialog>

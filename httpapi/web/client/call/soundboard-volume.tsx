@@ -1,12 +1,12 @@
+import { text } from "../text";
 import { Range } from "../parts/range";
 import { Row } from "../parts/rows";
 import { changePreference, preference } from "../state/call-preference";
-import { soundTexts } from "../text/sounds";
 
 export const SoundboardVolume = () => (
-  <Row title={soundTexts.volume} hint={soundTexts.volumeHint}>
+  <Row title={text.sound.volume} hint={text.sound.volumeHint}>
     <Range
-      label={soundTexts.volume}
+      label={text.sound.volume}
       min={0}
       max={100}
       step={5}

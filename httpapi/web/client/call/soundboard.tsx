@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Music, Square } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { toastNotPlayed } from "../manage/sound-preview";
@@ -10,8 +11,6 @@ import { Rows } from "../parts/rows";
 import { call } from "../state/call";
 import { mayInCommunity } from "../state/permission";
 import { soundsIn } from "../state/sound";
-import { callText } from "../text/calling";
-import { soundTexts } from "../text/sounds";
 import type { Sound } from "../wire/types";
 import * as css from "./soundboard.module.css";
 import { obstacle, playing, playSound, prepareSoundboard, stopSound } from "./soundboard-player";
@@ -33,14 +32,14 @@ export default function Soundboard({ communityId, onClose }: { communityId: stri
     else if (canPlay) void prepareSoundboard();
   }, [hasLeft, canPlay]);
   return (
-    <Dialog title={callText.soundboard} wide onClose={onClose}>
+    <Dialog title={text.call.soundboard} wide onClose={onClose}>
       <LoadError of={list} />
-      {obstacle.value && <p role="alert">{soundTexts.obstacles[obstacle.value]}</p>}
+      {obstacle.value && <p role="alert">{text.sound.obstacles[obstacle.value]}</p>}
       {(sounds.length > mostWithoutSearch || query) && (
         <TextField
           name="query"
           type="search"
-          label={soundTexts.search}
+          label={text.sound.search}
           value={query}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
@@ -49,21 +48,21 @@ export default function Soundboard({ communityId, onClose }: { communityId: stri
       <div class={css.sounds}>
         {list.value?.length === 0 && (
           <p>
-            {soundTexts.none} {!mayAdd && soundTexts.askModerator}
+            {text.sound.none} {!mayAdd && text.sound.askModerator}
           </p>
         )}
-        {sounds.length > 0 && found.length === 0 && <p>{soundTexts.noneFound}</p>}
+        {sounds.length > 0 && found.length === 0 && <p>{text.sound.noneFound}</p>}
         {found.map((sound) => (
           <SoundButton key={sound.id} sound={sound} />
         ))}
       </div>
       <p class={css.actions}>
         <Button icon={Square} aria-disabled={!playing.value} onClick={stopSound}>
-          {soundTexts.stop}
+          {text.sound.stop}
         </Button>
         {mayAdd && (
           <a href={`/c/${communityId}/settings/soundboard`} onClick={onClose}>
-            {soundTexts.manage}
+            {text.sound.manage}
           </a>
         )}
       </p>

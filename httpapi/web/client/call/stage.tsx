@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Clapperboard, History, Phone, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -11,7 +12,6 @@ import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
-import { callText } from "../text/calling";
 import { callees } from "./answer";
 import { CallState } from "./bar";
 import { CalleeTile } from "./callee";
@@ -73,12 +73,12 @@ export const StageBesideChat = ({ of }: { of: Call }) => (
 const Tools = ({ children }: { children: ComponentChildren }) => (
   <div class={css.tools}>
     {replay.value !== "off" && (
-      <span class={css.replay} title={callText.replayOn}>
+      <span class={css.replay} title={text.call.replayOn}>
         <Icon of={History} />
-        <span>{callText.replayOn}</span>
+        <span>{text.call.replayOn}</span>
       </span>
     )}
-    <IconButton icon={Clapperboard} label={callText.toClips} onClick={() => go("/clips")} />
+    <IconButton icon={Clapperboard} label={text.call.toClips} onClick={() => go("/clips")} />
     {children}
   </div>
 );
@@ -95,9 +95,9 @@ function CallView({ of: current }: { of: Call }) {
       <Hands hands={raisedHands()} />
       {soundBlocked.value && (
         <p class={css.note}>
-          {callText.allowSound}
+          {text.call.allowSound}
           <Button kind="primary" size="small" onClick={allowSound}>
-            {callText.hear}
+            {text.call.hear}
           </Button>
         </p>
       )}
@@ -122,8 +122,8 @@ function useLeavePage(current: Call | undefined) {
 const NoCall = () => (
   <div class={css.none}>
     <Nest />
-    <h1>{callText.noCall}</h1>
-    <p>{callText.noCallText}</p>
+    <h1>{text.call.noCall}</h1>
+    <p>{text.call.noCallText}</p>
   </div>
 );
 
@@ -131,7 +131,7 @@ const NoCall = () => (
 function Topic({ of }: { of: Call }) {
   const presenter = callers.value.find(({ id, sharing }) => sharing && id !== me.value?.id);
   if (!presenter || of.state !== "connected") return <CallState of={of} />;
-  return <span>{callText.shares(nameIn(of.community, userOf(presenter.id)))}</span>;
+  return <span>{text.call.shares(nameIn(of.community, userOf(presenter.id)))}</span>;
 }
 
 /** A tile on the page: a person, or the screen that the person shares. */

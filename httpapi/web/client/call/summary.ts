@@ -1,12 +1,11 @@
 import { me } from "../state/me";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import type { CallSummary, Message } from "../wire/types";
 import { formatDuration } from "./duration";
 
 /** The sentence about the call that a message announces. */
 export function describeCall({ answered, endedAt }: CallSummary, message: Pick<Message, "authorId" | "sentAt">) {
   if (!endedAt) return text.call.started;
-  if (answered) return callText.lasted(formatDuration((Date.parse(endedAt) - Date.parse(message.sentAt)) / 1000));
-  return message.authorId === me.value?.id ? callText.unanswered : callText.missedCall;
+  if (answered) return text.call.lasted(formatDuration((Date.parse(endedAt) - Date.parse(message.sentAt)) / 1000));
+  return message.authorId === me.value?.id ? text.call.unanswered : text.call.missedCall;
 }

@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { Mic } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { muted, silenced } from "../state/call";
 import { preference } from "../state/call-preference";
 import { onKeys } from "../state/key";
-import { deviceText } from "../text/devices";
 import { isTalking, press, release } from "./push-to-talk";
 import * as css from "./talk-button.module.css";
 
@@ -36,7 +36,7 @@ export function TalkButton({ forTest, compact }: Props) {
       onContextMenu={(event) => event.preventDefault()}
     >
       {!compact && <Icon of={Mic} />}
-      {deviceText.holdToTalk}
+      {text.device.holdToTalk}
     </button>
   );
 }

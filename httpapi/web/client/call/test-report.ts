@@ -1,4 +1,4 @@
-import { connectionText as words } from "../text/connection";
+import { text } from "../text";
 import type { ConnectionTest } from "../wire/types";
 import { type ConnectFailure, type Endpoint, formatEndpoint } from "./diagnosis";
 
@@ -37,31 +37,31 @@ export interface Report {
 export function reportOf(result: TestResult, { isSecure = true, forOperator = false } = {}): Report {
   const findings = [signalingFinding(result), ...result.probes.map((probe) => pathFinding(probe, result))];
   if (result.isExternal && !result.isReachable)
-    findings.push({ name: words.api, status: "failed", remedy: words.remedies.api });
-  if (!isSecure) findings.unshift({ name: "HTTPS", status: "failed", remedy: words.remedies.https });
-  return { verdict: isSecure ? verdictOf(result, forOperator) : words.needsHttps, findings };
+    findings.push({ name: text.connectionTest.api, status: "failed", remedy: text.connectionTest.remedies.api });
+  if (!isSecure) findings.unshift({ name: "HTTPS", status: "failed", remedy: text.connectionTest.remedies.https });
+  return { verdict: isSecure ? verdictOf(result, forOperator) : text.connectionTest.needsHttps, findings };
 }
 
 function verdictOf({ probes }: TestResult, forOperator: boolean) {
   const failure = probes[0]?.failure;
-  if (!failure) return words.callsWork;
-  if (probes.some((probe) => !probe.failure)) return words.fallbackWorks;
+  if (!failure) return text.connectionTest.callsWork;
+  if (probes.some((probe) => !probe.failure)) return text.connectionTest.fallbackWorks;
   // Most explanations refer the user to the operator, who sees the remedies instead.
   return forOperator && failure.problem !== "noWebRTC"
-    ? words.callsFail
-    : words.problems[failure.problem](failure.host);
+    ? text.connectionTest.callsFail
+    : text.connectionTest.problems[failure.problem](failure.host);
 }
 
-const settingsOf = ({ isExternal }: TestResult) => (isExternal ? words.external : words.builtIn);
+const settingsOf = ({ isExternal }: TestResult) => (isExternal ? text.connectionTest.external : text.connectionTest.builtIn);
 
 function signalingFinding(result: TestResult): Finding {
-  const finding = { name: words.signaling, address: result.url };
+  const finding = { name: text.connectionTest.signaling, address: result.url };
   if (result.probes.some((probe) => probe.hasSignaling)) return { ...finding, status: "works" };
   switch (result.probes[0]?.failure?.problem) {
     case "noWebRTC":
       return { ...finding, status: "untested" };
     case "webSocketBlocked":
-      return { ...finding, status: "failed", remedy: words.remedies.webSocket };
+      return { ...finding, status: "failed", remedy: text.connectionTest.remedies.webSocket };
     case "mediaServerDown":
       return { ...finding, status: "failed", remedy: settingsOf(result).down };
     default:
@@ -70,17 +70,17 @@ function signalingFinding(result: TestResult): Finding {
 }
 
 function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: TestResult): Finding {
-  const name = words.paths[path];
+  const name = text.connectionTest.paths[path];
   const address = [...new Set(endpoints.map(formatEndpoint))].join(", ");
   const [first] = endpoints;
   if (!failure) return { name, address, status: "works" };
   if (!hasSignaling) return { name, status: "untested" };
   if (!first) return { name, status: "off", remedy: settingsOf(result).enable[path] };
-  const remedies = [words.remedies.openPort(first.protocol.toUpperCase(), first.port)];
+  const remedies = [text.connectionTest.remedies.openPort(first.protocol.toUpperCase(), first.port)];
   const isAddressReachable = result.probes.some((probe) => probe.path !== "turn" && !probe.failure);
-  if (path === "turn") remedies.push(words.remedies.turn(first.host));
+  if (path === "turn") remedies.push(text.connectionTest.remedies.turn(first.host));
   else if (!isAddressReachable) {
-    const check = failure.problem === "mediaBlocked" ? words.remedies.checkAddress : words.remedies.localAddress;
+    const check = failure.problem === "mediaBlocked" ? text.connectionTest.remedies.checkAddress : text.connectionTest.remedies.localAddress;
     remedies.push(check(failure.host, settingsOf(result).address));
   }
   return { name, address, status: "failed", remedy: remedies.join(" ") };
@@ -92,6 +92,6 @@ export const formatReport = ({ verdict, findings }: Report) =>
     verdict,
     ...findings.map(
       ({ name, status, address, remedy }) =>
-        `- ${name}${address ? ` (${address})` : ""}: ${words.statuses[status]}${remedy ? `. ${remedy}` : ""}`,
+        `- ${name}${address ? ` (${address})` : ""}: ${text.connectionTest.statuses[status]}${remedy ? `. ${remedy}` : ""}`,
     ),
   ].join("\n");

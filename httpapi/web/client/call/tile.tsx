@@ -11,7 +11,6 @@ import { nameIn } from "../state/nickname";
 import { type User, userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
-import { callText } from "../text/calling";
 import { canShowFullScreen, toggleFullScreen } from "./full-screen";
 import { PersonMenu } from "./person";
 import * as css from "./tile.module.css";
@@ -37,11 +36,11 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
   const isWatched = isOwn || watched.value.includes(caller.id);
   const video = screen ? isWatched && caller.screen : caller.camera;
   const userName = nameIn(call.value?.community, user);
-  const name = screen ? callText.screenOf(userName, isOwn) : isOwn ? callText.you(userName) : userName;
+  const name = screen ? text.call.screenOf(userName, isOwn) : isOwn ? text.call.you(userName) : userName;
   const person = call.value && !screen ? peopleInCall(call.value.where).find(({ id }) => id === caller.id) : undefined;
   const isSilenced = person?.isServerMuted;
   const deafenedText = person?.isServerDeafened
-    ? callText.isServerDeafened
+    ? text.call.isServerDeafened
     : person?.isDeafened && text.call.isDeafened;
   const mutedText = !screen && (isSilenced ? text.call.isSilenced : caller.muted && text.call.isMuted);
   const openMenu = (event: MouseEvent) => {
@@ -73,14 +72,14 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
       <button
         type="button"
         class={css.choose}
-        aria-label={callText.enlarge(name)}
+        aria-label={text.call.enlarge(name)}
         aria-pressed={!!large}
         onClick={onChoose}
       />
       {screen && !isOwn && (
         <span class={isWatched ? css.stop : css.watch}>
           <Button kind={isWatched ? "plain" : "primary"} size={isWatched ? "small" : "normal"} onClick={toggleWatching}>
-            {isWatched ? callText.stopWatching : callText.watch}
+            {isWatched ? text.call.stopWatching : text.call.watch}
           </Button>
         </span>
       )}
@@ -97,14 +96,14 @@ export function CallTile({ caller, screen, large, onChoose }: Props) {
         {video && large && canShowFullScreen && (
           <IconButton
             icon={Maximize}
-            label={callText.fullScreen}
+            label={text.call.fullScreen}
             onClick={() => frame.current && toggleFullScreen(frame.current).catch(toastFailure)}
           />
         )}
         {!isOwn && (
           <IconButton
             icon={Ellipsis}
-            label={callText.about(userName)}
+            label={text.call.about(userName)}
             aria-haspopup="menu"
             onClick={(event) => setMenu(event.currentTarget)}
           />
@@ -120,7 +119,7 @@ const PictureInPictureButton = ({ frame }: { frame: { current: HTMLElement | nul
   document.pictureInPictureEnabled ? (
     <IconButton
       icon={PictureInPicture2}
-      label={callText.ownWindow}
+      label={text.call.ownWindow}
       onClick={() => frame.current?.querySelector("video")?.requestPictureInPicture().catch(toastFailure)}
     />
   ) : null;
@@ -128,7 +127,7 @@ const PictureInPictureButton = ({ frame }: { frame: { current: HTMLElement | nul
 /** Says why a watched stream has no video. */
 function MissingStream() {
   const own = call.value && peopleInCall(call.value.where).find(({ id }) => id === me.value?.id);
-  return <span class={css.waiting}>{own?.isServerDeafened ? callText.streamWithheld : callText.streamLoads}</span>;
+  return <span class={css.waiting}>{own?.isServerDeafened ? text.call.streamWithheld : text.call.streamLoads}</span>;
 }
 
 const StillPicture = ({ user }: { user: Pick<User, "id" | "avatarUrl"> }) => (

@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { useEffect, useRef } from "preact/hooks";
 import { onKeys } from "../state/key";
-import { callText } from "../text/calling";
 import { formatDuration } from "./duration";
 import { drawStills } from "./player";
 import * as css from "./trim.module.css";
@@ -71,8 +71,8 @@ export function Trim({ length, part, playerTime, onChange, onSeek }: Props) {
       <div ref={timeline} class={css.band} onPointerDown={(event) => onSeek(timeOf(event))}>
         <canvas ref={stills} />
         <div class={css.window} style={{ left: positionOf(part.start), right: positionOf(length - part.end) }}>
-          {handle("start", callText.clipStart)}
-          {handle("end", callText.clipEnd)}
+          {handle("start", text.call.clipStart)}
+          {handle("end", text.call.clipEnd)}
         </div>
         <i class={css.head} style={{ left: positionOf(playerTime) }} />
       </div>

@@ -20,7 +20,6 @@ import { nameHere } from "../state/nickname";
 import { isRefusal } from "../state/resource";
 import { authorOf, userOf } from "../state/user";
 import { language, text } from "../text";
-import { commands } from "../text/commands";
 import { command, on } from "../wire/connection";
 import type { Message } from "../wire/types";
 import * as css from "./bot-parts.module.css";
@@ -45,7 +44,7 @@ function Used({ userId, label }: { userId: string | null; label: string }) {
       <Avatar user={user ?? { id: userId ?? "", avatarUrl: null }} size="tiny" />
       <b data-hue={hueOf(userId ?? "")}>{nameHere(user)}</b>{" "}
       <span dir="auto">
-        {commands.used} <bdi class={css.command}>{label}</bdi>
+        {text.command.used} <bdi class={css.command}>{label}</bdi>
       </span>
     </p>
   );
@@ -63,8 +62,8 @@ export function Thinking({ message: { id, authorId, sentAt, extra } }: { message
     const timer = setTimeout(setExpired, left, true);
     return () => clearTimeout(timer);
   }, []);
-  if (hasExpired) return <p class={css.expired}>{commands.noAnswer(botName(authorId))}</p>;
-  return <Working>{commands.thinking(botName(authorId))}</Working>;
+  if (hasExpired) return <p class={css.expired}>{text.command.noAnswer(botName(authorId))}</p>;
+  return <Working>{text.command.thinking(botName(authorId))}</Working>;
 }
 
 const Working = ({ children }: { children: string }) => (
@@ -79,8 +78,8 @@ let awaited: string | undefined;
 
 function announceAnswer({ authorId, spans, extra }: Message) {
   const bot = botName(authorId);
-  const said = extra?.interaction?.thinking ? commands.thinking(bot) : text.chat.arrived(bot, excerpt(spans));
-  announce(extra?.interaction?.private ? `${said} (${commands.onlyYou})` : said);
+  const said = extra?.interaction?.thinking ? text.command.thinking(bot) : text.chat.arrived(bot, excerpt(spans));
+  announce(extra?.interaction?.private ? `${said} (${text.command.onlyYou})` : said);
 }
 on("privateAnswer", ({ message }) => announceAnswer(message));
 on("updateMessage", ({ message }) => {
@@ -105,9 +104,9 @@ export function Controls({ message }: { message: Message }) {
       {message.extra?.interaction?.private && (
         <p class={css.private}>
           <Icon of={Eye} />
-          {commands.onlyYou} ·
+          {text.command.onlyYou} ·
           <button type="button" onClick={dismiss}>
-            {commands.dismiss}
+            {text.command.dismiss}
           </button>
         </p>
       )}
@@ -152,11 +151,11 @@ export function RunRow({ run }: { run: CommandRun }) {
             <span>
               {!files?.length && action(text.common.retry, repeatRun)}
               {draft && action(text.message.edit, editRun)}
-              {action(commands.dismiss, dismissRun)}
+              {action(text.command.dismiss, dismissRun)}
             </span>
           </Failed>
         ) : (
-          <Working>{commands.sending}</Working>
+          <Working>{text.command.sending}</Working>
         )}
       </div>
     </li>

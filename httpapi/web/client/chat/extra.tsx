@@ -1,11 +1,10 @@
+import { text } from "../text";
 import { Forward } from "lucide";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { channelOf } from "../state/channel";
 import { pathOf } from "../state/route";
 import { date } from "../text/format";
-import { replying } from "../text/replying";
-import { texts } from "../text/settings";
 import type { Attachment, Forwarded, Message, Sticker } from "../wire/types";
 import { Embed } from "./embed";
 import * as css from "./extra.module.css";
@@ -14,8 +13,8 @@ import { Preview } from "./preview";
 /** Where a forwarded message was written first. */
 function ForwardedFrom({ from }: { from: Forwarded }) {
   const channel = channelOf(from.channelId ?? "");
-  const source = texts.account.forwarded(from.from ?? (channel ? `#${channel.name}` : ""));
-  const detail = from.deleted ? replying.originalDeleted : from.sentAt && date(from.sentAt);
+  const source = text.account.forwarded(from.from ?? (channel ? `#${channel.name}` : ""));
+  const detail = from.deleted ? text.reply.originalDeleted : from.sentAt && date(from.sentAt);
   const where = [source, detail].filter(Boolean).join(" · ");
   return (
     <p class={css.forwarded}>
@@ -71,7 +70,7 @@ export function Extra({ message, above }: Props) {
 const stickerSize = 160;
 
 function StickerPicture({ sticker: { name = "" }, file }: { sticker: Sticker; file: Attachment | undefined }) {
-  const label = texts.account.sticker(name);
+  const label = text.account.sticker(name);
   if (file?.fileType !== "IMAGE") return <p class={css.nameOnly}>{label}</p>;
   const ratio = file.width && file.height ? file.width / file.height : 1;
   const room = { width: `${stickerSize * Math.min(1, ratio)}px`, aspectRatio: `${ratio}` }; // known before it loads

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings } from "lucide";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { HoldNotice, PendingNotice, TimeoutNotice } from "../manage/notice";
@@ -25,7 +26,6 @@ import { route } from "../state/route";
 import { timeoutIn } from "../state/timeout";
 import { isAttentive, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
-import { forum as words } from "../text/forum";
 import { command, read } from "../wire/connection";
 import type { Channel, Forum as ForumSettings } from "../wire/types";
 import * as css from "./forum.module.css";
@@ -105,8 +105,8 @@ export function Forum({ channel, forum, messages }: Props) {
             <Icon of={Search} />
             <input
               type="search"
-              aria-label={words.search}
-              placeholder={words.search}
+              aria-label={text.forum.search}
+              placeholder={text.forum.search}
               maxLength={512}
               value={typed}
               onInput={(event) => setTyped(event.currentTarget.value)}
@@ -115,19 +115,19 @@ export function Forum({ channel, forum, messages }: Props) {
           </label>
           {mayPost && (
             <Button kind="primary" icon={Plus} onClick={write}>
-              {words.newPost}
+              {text.forum.newPost}
             </Button>
           )}
           <span class={css.tools}>
             <IconButton
               icon={CheckCheck}
-              label={words.markAllRead}
+              label={text.forum.markAllRead}
               onClick={() => command("post.markAllRead", { channelId: channel.id }).catch(toastFailure)}
             />
             {may("UPDATE_CHANNEL", channel) && (
               <IconButton
                 icon={Settings}
-                label={words.settings}
+                label={text.forum.settings}
                 onClick={() => openDialog(() => import("../manage/channel-edit"), { channel, firstTab: "forum" })}
               />
             )}
@@ -135,25 +135,25 @@ export function Forum({ channel, forum, messages }: Props) {
         </div>
         <div class={css.filters}>
           <Choice
-            label={words.status}
+            label={text.forum.status}
             value={solved}
             onChange={setSolved}
             options={[
-              { value: "", name: words.all },
-              { value: "false", name: words.unsolved },
-              { value: "true", name: words.solved },
+              { value: "", name: text.forum.all },
+              { value: "false", name: text.forum.unsolved },
+              { value: "true", name: text.forum.solved },
             ]}
           />
           <Select
-            label={words.sort}
+            label={text.forum.sort}
             value={sort}
             disabled={!!q}
             onChange={setSort}
-            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: words.sorts[value] }))}
+            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: text.forum.sorts[value] }))}
           />
         </div>
         {forum.tags.length > 0 && (
-          <fieldset class={css.tags} aria-label={words.filterByTag}>
+          <fieldset class={css.tags} aria-label={text.forum.filterByTag}>
             <TagButtons forum={forum} chosen={tags} onChange={setTags} />
           </fieldset>
         )}
@@ -167,7 +167,7 @@ export function Forum({ channel, forum, messages }: Props) {
           <details class={css.guidelines}>
             <summary>
               <Icon of={BookOpen} />
-              {words.guidelines}
+              {text.forum.guidelines}
               <Icon of={ChevronDown} />
             </summary>
             <Guidelines text={forum.guidelines} />
@@ -198,21 +198,21 @@ function Posts(props: { list: Loadable<PostList>; query: PostQuery; mayPost: boo
   if (isEmpty && (query.q || query.solved || query.tags.length > 0))
     return (
       <div class={css.empty} role="status">
-        <p>{words.noMatches}</p>
-        <Button onClick={onClearFilters}>{words.clearFilters}</Button>
+        <p>{text.forum.noMatches}</p>
+        <Button onClick={onClearFilters}>{text.forum.clearFilters}</Button>
       </div>
     );
   if (isEmpty)
     return (
       <div class={css.empty}>
         <Nest />
-        <h2>{words.emptyTitle}</h2>
-        {mayPost && <p>{words.emptyText}</p>}
+        <h2>{text.forum.emptyTitle}</h2>
+        {mayPost && <p>{text.forum.emptyText}</p>}
       </div>
     );
   return (
     <>
-      <ul class={css.posts} aria-label={words.posts}>
+      <ul class={css.posts} aria-label={text.forum.posts}>
         {posts.map((post) => (
           <MessageBoundary key={post.message.id} resetOn={post}>
             <PostRow post={post} isOpen={post.message.id === openId} />
@@ -221,7 +221,7 @@ function Posts(props: { list: Loadable<PostList>; query: PostQuery; mayPost: boo
       </ul>
       {loaded.continuationToken && (
         <div ref={more} class={css.more}>
-          <Button onClick={loadMore}>{words.morePosts}</Button>
+          <Button onClick={loadMore}>{text.forum.morePosts}</Button>
         </div>
       )}
     </>

@@ -14,7 +14,6 @@ import { onKeys } from "../state/key";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { replying } from "../text/replying";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Message } from "../wire/types";
@@ -48,22 +47,22 @@ export default function Forward({ message, onClose }: { message: Message; onClos
       const where = conversationFields({ kind: isChannel ? "channel" : "group", id: key });
       await command("message.forward", { ...where, messageId: message.id, nonce: nonces.current[key] });
       onClose();
-      toast(replying.forwardedTo(isChannel ? `#${name}` : name));
+      toast(text.reply.forwardedTo(isChannel ? `#${name}` : name));
     } catch (reason) {
       setFailure(reason as Failure);
       setSending(false);
     }
   };
   return (
-    <Dialog title={replying.forwardMessage} onClose={onClose}>
+    <Dialog title={text.reply.forwardMessage} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <blockquote class={css.original} dir="auto">
           {excerpt(message.spans) || message.attachments.map(({ filename }) => filename).join(", ")}
         </blockquote>
         <TextField
           name="destination"
-          label={replying.forwardTo}
-          placeholder={replying.searchDestinations}
+          label={text.reply.forwardTo}
+          placeholder={text.reply.searchDestinations}
           value={typed}
           role="combobox"
           aria-expanded="true"
@@ -80,7 +79,7 @@ export default function Forward({ message, onClose }: { message: Message; onClos
             ArrowUp: () => setChosenKey(destinations.at(Math.max(index, 0) - 1)?.key),
           })}
         />
-        <div class={css.list} id={`${id}-list`} role="listbox" aria-label={replying.forwardTo}>
+        <div class={css.list} id={`${id}-list`} role="listbox" aria-label={text.reply.forwardTo}>
           {destinations.map((hit, i) => (
             <HitRow
               key={hit.key}
@@ -91,7 +90,7 @@ export default function Forward({ message, onClose }: { message: Message; onClos
             />
           ))}
         </div>
-        {destinations.length === 0 && <p role="status">{replying.noDestinations}</p>}
+        {destinations.length === 0 && <p role="status">{text.reply.noDestinations}</p>}
         {failure && (
           <p class={css.failure} role="alert">
             {explain(failure)}

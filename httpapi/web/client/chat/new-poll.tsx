@@ -15,7 +15,6 @@ import { type Conversation, conversationFields } from "../state/conversation";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { locale } from "../text/format";
-import { polls } from "../text/polls";
 import { command } from "../wire/connection";
 import * as css from "./new-poll.module.css";
 
@@ -71,7 +70,7 @@ export default function NewPoll({ where, parentId, onClose }: Props) {
           <>
             <TextField
               name="question"
-              label={polls.question}
+              label={text.poll.question}
               error={errors.question}
               required
               maxLength={maxQuestion}
@@ -79,15 +78,15 @@ export default function NewPoll({ where, parentId, onClose }: Props) {
             />
             <AnswerFields slots={slots} errors={errors} onChange={setSlots} />
             <SelectField
-              label={polls.duration}
+              label={text.poll.duration}
               value={hours}
               options={durationsInHours.map((option) => ({ value: String(option), name: durationName(option) }))}
               onChange={setHours}
             />
             <Rows>
-              <SwitchRow label={polls.allowMultiple} checked={multiple} onChange={setMultiple} />
+              <SwitchRow label={text.poll.allowMultiple} checked={multiple} onChange={setMultiple} />
             </Rows>
-            <p class={css.note}>{polls.createNote}</p>
+            <p class={css.note}>{text.poll.createNote}</p>
             <SubmitActions label={text.chat.createPoll} disabled={busy} onCancel={onClose} />
           </>
         )}
@@ -119,7 +118,7 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
         <div key={slot.name} class={css.answer}>
           <TextField
             name={slot.name}
-            label={polls.answer(i + 1)}
+            label={text.poll.answer(i + 1)}
             error={errors[slot.name]}
             required={i < minAnswers}
             maxLength={maxAnswer}
@@ -128,8 +127,8 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
           <button
             type="button"
             class={css.emoji}
-            aria-label={(slot.emoji ? polls.removeEmoji : polls.addEmoji)(i + 1)}
-            title={(slot.emoji ? polls.removeEmoji : polls.addEmoji)(i + 1)}
+            aria-label={(slot.emoji ? text.poll.removeEmoji : text.poll.addEmoji)(i + 1)}
+            title={(slot.emoji ? text.poll.removeEmoji : text.poll.addEmoji)(i + 1)}
             onClick={(event) => toggleEmoji(slot, event.currentTarget)}
           >
             {slot.emoji ? <AnyEmoji emoji={slot.emoji} /> : <Icon of={SmilePlus} />}
@@ -137,7 +136,7 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
           {slots.length > minAnswers && (
             <IconButton
               icon={X}
-              label={polls.removeAnswer(i + 1)}
+              label={text.poll.removeAnswer(i + 1)}
               onClick={() => onChange((all) => all.filter(({ name }) => name !== slot.name))}
             />
           )}
@@ -145,7 +144,7 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
       ))}
       {slots.length < maxAnswers && (
         <Button kind="quiet" icon={Plus} onClick={() => onChange((all) => [...all, newSlot()])}>
-          {polls.addAnswer}
+          {text.poll.addAnswer}
         </Button>
       )}
     </div>

@@ -21,7 +21,6 @@ import { addFiles, forgetFile, maxFiles, uploadsOf } from "../state/upload";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { forum as words } from "../text/forum";
 import { command } from "../wire/connection";
 import type { Channel, Forum } from "../wire/types";
 import * as css from "./new-post.module.css";
@@ -64,9 +63,9 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     const files = uploadsOf(channel.id);
     const attachments = files.flatMap(({ file }) => file ?? []);
     if (busy || !form.current?.reportValidity()) return;
-    if (draft.length + files.length === 0) return setError(words.needsBody);
+    if (draft.length + files.length === 0) return setError(text.forum.needsBody);
     if (files.some(({ state }) => state === "refused" || state === "lost")) return setError(text.message.fixFiles);
-    if (attachments.length < files.length) return setError(words.stillUploading);
+    if (attachments.length < files.length) return setError(text.forum.stillUploading);
     setBusy(true);
     try {
       const spans = await resolveMentions(where, draft.length > 0 ? draft : [{ type: "PLAINTEXT", text: "" }]);
@@ -97,23 +96,23 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     <form
       ref={form}
       class={css.form}
-      aria-label={words.newPost}
+      aria-label={text.forum.newPost}
       onKeyDown={onKeys({ Escape: () => onEnd() })}
       onSubmit={(event) => {
         event.preventDefault();
         editor.current?.send();
       }}
     >
-      <h2>{words.newPost}</h2>
+      <h2>{text.forum.newPost}</h2>
       {forum.guidelines && (
         <section class={css.guidelines}>
-          <h3>{words.guidelines}</h3>
+          <h3>{text.forum.guidelines}</h3>
           <Guidelines text={forum.guidelines} />
         </section>
       )}
       <TextField
         name="name"
-        label={words.title}
+        label={text.forum.title}
         value={name}
         required
         maxLength={maxThreadName}
@@ -129,8 +128,8 @@ export function NewPost({ channel, forum, onEnd }: Props) {
         <Editor
           control={editor}
           where={where}
-          name={words.body}
-          placeholder={words.bodyPlaceholder}
+          name={text.forum.body}
+          placeholder={text.forum.bodyPlaceholder}
           initial={draftOf(where)}
           isLong
           mayBeEmpty
@@ -171,7 +170,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
           {text.common.cancel}
         </Button>
         <Button kind="primary" type="submit" disabled={busy}>
-          {words.publish}
+          {text.forum.publish}
         </Button>
       </div>
       {mayAttach && <DropZone form={form} name={`#${channel.name}`} onFiles={attach} />}

@@ -9,8 +9,6 @@ import { usePages } from "../parts/use-pages";
 import { isCustomReaction } from "../state/emoji";
 import { pollOf } from "../state/poll";
 import { text } from "../text";
-import { manage } from "../text/managing";
-import { polls } from "../text/polls";
 import { read } from "../wire/connection";
 import type { Message, Poll } from "../wire/types";
 
@@ -25,14 +23,14 @@ export default function PollVoters({ message, poll, onClose }: Props) {
   const counts = pollOf(message).value?.results.counts ?? [];
   const [answer, setAnswer] = useState(() => Math.max(0, counts.indexOf(Math.max(...counts))));
   return (
-    <Dialog title={polls.votesTitle} onClose={onClose}>
+    <Dialog title={text.poll.votesTitle} onClose={onClose}>
       <SelectField
-        label={polls.answerLabel}
+        label={text.poll.answerLabel}
         value={String(answer)}
         options={poll.answers.map(({ emoji = "", text: name }, i) => ({
           value: String(i),
           // An option can't show the picture of a custom emoji.
-          name: `${isCustomReaction(emoji) ? "" : emoji} ${name} (${polls.votes(counts[i] ?? 0)})`.trim(),
+          name: `${isCustomReaction(emoji) ? "" : emoji} ${name} (${text.poll.votes(counts[i] ?? 0)})`.trim(),
         }))}
         onChange={(value) => setAnswer(Number(value))}
       />
@@ -47,7 +45,7 @@ function Voters({ messageId, answer }: { messageId: string; answer: number }) {
     return { rows: page.voters, next: page.continuationToken };
   });
   if (!rows) return source.failure ? <LoadError of={source} /> : <p>{text.common.loading}</p>;
-  if (rows.length === 0) return <p>{polls.noVotes}</p>;
+  if (rows.length === 0) return <p>{text.poll.noVotes}</p>;
   return (
     <>
       <Rows>
@@ -55,7 +53,7 @@ function Voters({ messageId, answer }: { messageId: string; answer: number }) {
           <PersonRow key={id} userId={id} />
         ))}
       </Rows>
-      {more && <Button onClick={more}>{manage.showMore}</Button>}
+      {more && <Button onClick={more}>{text.member.showMore}</Button>}
     </>
   );
 }

@@ -16,7 +16,6 @@ import { pathOf } from "../state/route";
 import { timeoutIn } from "../state/timeout";
 import { text } from "../text";
 import { ago, moment, number, percent } from "../text/format";
-import { polls } from "../text/polls";
 import type { EndedPoll, Message, Poll } from "../wire/types";
 import * as css from "./poll.module.css";
 import { AnswerText } from "./poll-answer";
@@ -79,7 +78,7 @@ function Ballot({ message, poll }: { message: Message; poll: Poll }) {
         {withEmoji(poll.question)}
       </p>
       <p id={`${id}-note`} class={css.note}>
-        {isOver ? polls.finalResults : poll.multiple ? polls.selectMany : polls.selectOne}
+        {isOver ? text.poll.finalResults : poll.multiple ? text.poll.selectMany : text.poll.selectOne}
       </p>
       {poll.answers.map((answer, i) => {
         const count = counts[i] ?? 0;
@@ -100,24 +99,24 @@ function Ballot({ message, poll }: { message: Message; poll: Poll }) {
             <AnswerText answer={answer} />
             <span class={css.count}>
               <span aria-hidden="true">{state && number(count)}</span>
-              <span class="hidden">{state && polls.votes(count)}</span> <b>{state && percent(share)}</b>
+              <span class="hidden">{state && text.poll.votes(count)}</span> <b>{state && percent(share)}</b>
             </span>
           </button>
         );
       })}
       <p class={css.foot}>
         <span title={moment(endedAt ?? poll.endsAt)}>
-          {[state && polls.voters(voters), isOver ? text.chat.pollEnded : polls.ends(timeLeft)]
+          {[state && text.poll.voters(voters), isOver ? text.chat.pollEnded : text.poll.ends(timeLeft)]
             .filter(Boolean)
             .join(" · ")}
         </span>
         <span>
           <button type="button" onClick={() => openDialog(() => import("./poll-voters"), { message, poll })}>
-            {polls.viewVotes}
+            {text.poll.viewVotes}
           </button>
           {isOpen && mayEnd(message) && (
             <button type="button" onClick={(event) => confirmEnd(message, event.currentTarget)}>
-              {polls.end}
+              {text.poll.end}
             </button>
           )}
         </span>
@@ -130,9 +129,9 @@ function confirmEnd(message: Message, button: Element) {
   // The dialog returns the focus to the message, because the button disappears.
   button.closest<HTMLElement>("[data-message]")?.focus({ preventScroll: true });
   return openDialog(() => import("../manage/confirm"), {
-    title: polls.endTitle,
-    note: polls.endNote,
-    button: polls.end,
+    title: text.poll.endTitle,
+    note: text.poll.endNote,
+    button: text.poll.end,
     action: () => endPoll(message),
   });
 }
@@ -148,19 +147,19 @@ function Outcome({ message, ended: { messageId, poll, results } }: { message: Me
         {withEmoji(poll.question)}
       </p>
       <p class={css.outcome}>
-        {winners.length === 0 ? polls.noVotes : `${winners.length > 1 ? polls.tie : polls.winner}: `}
+        {winners.length === 0 ? text.poll.noVotes : `${winners.length > 1 ? text.poll.tie : text.poll.winner}: `}
         {winners.map((answer, i) => (
           <b key={i}>
             {i > 0 && ", "}
             <AnswerText answer={answer} />
           </b>
         ))}
-        {winners.length > 0 && ` (${polls.votes(most)})`}
+        {winners.length > 0 && ` (${text.poll.votes(most)})`}
       </p>
       <p class={css.foot}>
         <span>{text.chat.pollEnded}</span>
         <a href={communityId ? pathOf.channel(communityId, id, messageId) : pathOf.group(id, messageId)}>
-          {polls.viewPoll}
+          {text.poll.viewPoll}
         </a>
       </p>
     </div>

@@ -15,7 +15,6 @@ import { channelAround } from "../state/thread-name";
 import { authorOf, userOf } from "../state/user";
 import { text } from "../text";
 import { ago, moment } from "../text/format";
-import { forum as words } from "../text/forum";
 import type { Message, Post } from "../wire/types";
 import { openPost } from "./forum-history";
 import * as css from "./post-row.module.css";
@@ -51,7 +50,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             dir="auto"
             onClick={open}
           >
-            {message.extra?.thread?.name || words.untitled}
+            {message.extra?.thread?.name || text.forum.untitled}
           </a>
           {isNew && <span class={css.new}>{text.chat.new}</span>}
         </h2>
@@ -64,9 +63,9 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             <Icon of={MessageSquare} />
             {text.chat.replyCount(message.replyCount)}
           </span>
-          {unread > 0 && !isNew && <b class={css.newReplies}>{words.newReplies(unread, unread >= maxUnread)}</b>}
+          {unread > 0 && !isNew && <b class={css.newReplies}>{text.forum.newReplies(unread, unread >= maxUnread)}</b>}
           <time dateTime={activeAt(message)} title={moment(activeAt(message))}>
-            {lastName ? words.repliedBy(lastName, ago(activeAt(message))) : ago(activeAt(message))}
+            {lastName ? text.forum.repliedBy(lastName, ago(activeAt(message))) : ago(activeAt(message))}
           </time>
         </div>
       </div>
@@ -74,7 +73,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
       <IconButton
         class={css.menu}
         icon={Ellipsis}
-        label={words.postOptions}
+        label={text.forum.postOptions}
         aria-haspopup="menu"
         onClick={(event) => showMenu(event.currentTarget)}
       />

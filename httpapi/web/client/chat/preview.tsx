@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
@@ -11,7 +12,6 @@ import { toastFailure } from "../parts/toast";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { may } from "../state/permission";
-import { previews } from "../text/previews";
 import type { Attachment, Embed, EmbedPicture, Message } from "../wire/types";
 import * as card from "./embed.module.css";
 import * as css from "./preview.module.css";
@@ -29,7 +29,7 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
     <IconButton
       icon={X}
       class={css.remove}
-      label={previews.remove}
+      label={text.preview.remove}
       onClick={(event) => {
         const row = event.currentTarget.closest<HTMLElement>("[data-message]");
         openDialog(() => import("./remove-preview"), { id: message.id, link, row });
@@ -93,7 +93,7 @@ function mayRemove({ authorId, channelId }: Message): boolean {
 export function LargeImage({ image, host, onError }: { image: EmbedPicture; host: string; onError: () => void }) {
   const file: Attachment = {
     id: image.fileId ?? "",
-    filename: previews.image(host),
+    filename: text.preview.image(host),
     mimeType: image.mimeType ?? "",
     fileType: "IMAGE",
     size: 0,

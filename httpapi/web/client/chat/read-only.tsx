@@ -5,7 +5,6 @@ import { roleName, roleSummaries } from "../state/member-role";
 import { type ChannelRef, permissionsOf } from "../state/permission";
 import { text } from "../text";
 import { list } from "../text/format";
-import { overrideText } from "../text/overrides";
 import * as css from "./dock.module.css";
 
 const maxNamedRoles = 4;
@@ -18,11 +17,11 @@ export function ReadOnlyNote({ channel }: { channel: ChannelRef }) {
   const named = posters.slice(0, maxNamedRoles);
   if (posters.length > named.length) named.push(text.chat.others(posters.length - named.length));
   const isReadOnly = preset === "READ_ONLY" || preset === "ANNOUNCEMENT";
-  const reason = isReadOnly ? overrideText.isReadOnly : text.trouble.noPermissionToWrite;
+  const reason = isReadOnly ? text.override.isReadOnly : text.trouble.noPermissionToWrite;
   return (
     <p class={css.note} role="status">
       <Icon of={archivedAt ? Archive : preset === "ANNOUNCEMENT" ? Megaphone : Lock} />
-      {archivedAt ? overrideText.isArchived : `${reason} ${named.length ? overrideText.whoPosts(list(named)) : ""}`}
+      {archivedAt ? text.override.isArchived : `${reason} ${named.length ? text.override.whoPosts(list(named)) : ""}`}
     </p>
   );
 }

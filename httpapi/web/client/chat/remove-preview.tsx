@@ -2,7 +2,6 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
-import { previews } from "../text/previews";
 import { command } from "../wire/connection";
 
 interface Props {
@@ -22,12 +21,12 @@ export default function RemovePreview({ id, link, row, onClose }: Props) {
     command("preview.remove", { id, link }).catch(toastFailure);
   };
   return (
-    <Dialog title={previews.removeTitle} onClose={onClose}>
-      <p>{previews.removeText}</p>
+    <Dialog title={text.preview.removeTitle} onClose={onClose}>
+      <p>{text.preview.removeText}</p>
       <DialogActions>
         <Button onClick={onClose}>{text.common.cancel}</Button>
         <Button kind="danger" onClick={remove}>
-          {previews.remove}
+          {text.preview.remove}
         </Button>
       </DialogActions>
     </Dialog>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Bell, BellOff, Reply, X } from "lucide";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { excerptWithEmoji } from "../markdown/excerpt";
@@ -19,7 +20,6 @@ import { pathOf } from "../state/route";
 import { thread } from "../state/thread";
 import { loadedRows } from "../state/timeline";
 import { authorOf, isDeleted } from "../state/user";
-import { replying } from "../text/replying";
 import { on } from "../wire/connection";
 import type { Message, Span } from "../wire/types";
 import * as css from "./reply.module.css";
@@ -30,7 +30,7 @@ const nameOfAuthor = (original: ReplyTarget) => original.name || nameHere(author
 export function Quote({ message }: { message: Message }) {
   const { replyTo, replyNotifies } = message;
   if (!replyTo || replyTo.deletedAt)
-    return <i class={css.quote}>{replyTo ? replying.originalRemoved : replying.originalDeleted}</i>;
+    return <i class={css.quote}>{replyTo ? text.reply.originalRemoved : text.reply.originalDeleted}</i>;
   return (
     <QuoteLink
       where={conversationOf(message)}
@@ -77,19 +77,19 @@ function QuoteLink({ where, original, spans, isInThread }: QuoteLinkProps) {
       onClick={isInThread ? scrollInThread : undefined}
     >
       {isBlocked(userId) ? (
-        <i>{replying.originalBlocked}</i>
+        <i>{text.reply.originalBlocked}</i>
       ) : (
         <>
           {author && !name && <Avatar user={author} size="tiny" />}
           <b
             data-hue={hueOf(userId)}
             style={nameStyle(communityId, userId)}
-            title={replying.replyingTo(nameOfAuthor(original))}
+            title={text.reply.replyingTo(nameOfAuthor(original))}
           >
             {!silent && userId && "@"}
             {nameOfAuthor(original)}
           </b>
-          <span dir="auto">{spans && (excerptWithEmoji(spans, communityId) || <i>{replying.attachment}</i>)}</span>
+          <span dir="auto">{spans && (excerptWithEmoji(spans, communityId) || <i>{text.reply.attachment}</i>)}</span>
         </>
       )}
     </a>
@@ -115,7 +115,7 @@ export function ReplyBar({ draftId, target }: { draftId: string; target: ReplyTa
   return (
     <div ref={bar} class={css.bar}>
       <Icon of={Reply} />
-      <p role="status">{replying.replyingTo(name)}</p>
+      <p role="status">{text.reply.replyingTo(name)}</p>
       {canNotify && (
         <Button
           kind="quiet"
@@ -123,14 +123,14 @@ export function ReplyBar({ draftId, target }: { draftId: string; target: ReplyTa
           icon={target.silent ? BellOff : Bell}
           role="switch"
           aria-checked={!target.silent}
-          aria-label={replying.notify(name)}
+          aria-label={text.reply.notify(name)}
           onMouseDown={(event) => event.preventDefault()} // the text box keeps the focus, and a phone its keyboard
           onClick={() => setReplyTarget(draftId, { ...target, silent: !target.silent })}
         >
-          {target.silent ? replying.silent : replying.notifying}
+          {target.silent ? text.reply.silent : text.reply.notifying}
         </Button>
       )}
-      <IconButton icon={X} label={replying.cancel} shortcut="Esc" onClick={cancel} />
+      <IconButton icon={X} label={text.reply.cancel} shortcut="Esc" onClick={cancel} />
     </div>
   );
 }

@@ -8,7 +8,6 @@ import { endSelection, listOf, maxSelected, select, selected, selectingIn, toggl
 import { authorOf, nameOf } from "../state/user";
 import { text } from "../text";
 import { clock } from "../text/format";
-import { moderating } from "../text/moderating";
 import type { Message } from "../wire/types";
 import * as css from "./selection.module.css";
 
@@ -27,7 +26,7 @@ export function SelectBox({ message }: { message: Message }) {
     <span class={isSelected ? css.selected : css.box}>
       <input
         type="checkbox"
-        aria-label={moderating.select(name, clock(message.sentAt))}
+        aria-label={text.moderation.select(name, clock(message.sentAt))}
         checked={isSelected}
         onClick={choose}
       />
@@ -69,13 +68,13 @@ export function SelectionBar({ list, channelId }: { list: string; channelId: str
     };
   }, [list]);
   return (
-    <div class={css.bar} role="toolbar" aria-label={moderating.selection}>
-      <span role="status">{count < maxSelected ? moderating.selected(count) : moderating.selectionFull(count)}</span>
+    <div class={css.bar} role="toolbar" aria-label={text.moderation.selection}>
+      <span role="status">{count < maxSelected ? text.moderation.selected(count) : text.moderation.selectionFull(count)}</span>
       <Button kind="quiet" onClick={endSelection}>
         {text.common.cancel}
       </Button>
       <Button kind="danger" icon={Trash2} disabled={count === 0} onClick={confirm}>
-        {moderating.deleteSelected}
+        {text.moderation.deleteSelected}
       </Button>
     </div>
   );

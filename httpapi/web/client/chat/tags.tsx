@@ -3,7 +3,6 @@ import { hues } from "../parts/bird";
 import { Icon } from "../parts/icon";
 import { channelAround, maxPostTags } from "../state/thread-name";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
 import type { Forum, ForumTag, Message } from "../wire/types";
 import * as css from "./tags.module.css";
 
@@ -25,13 +24,13 @@ export function PostLabels({ message }: { message: Message }) {
       {thread?.solved && (
         <span class={`${css.state} ${css.solved}`}>
           <Icon of={CircleCheck} />
-          {words.solved}
+          {text.forum.solved}
         </span>
       )}
       {thread?.locked && (
         <span class={css.state}>
           <Icon of={Lock} />
-          {words.locked}
+          {text.forum.locked}
         </span>
       )}
       {forum?.tags
@@ -88,7 +87,7 @@ export function TagField({ moderates, ...props }: Props & { moderates: boolean }
   return (
     <fieldset class={css.field}>
       <legend>
-        {words.tags} <small>{(forum.tagRequired ? words.chooseRequiredTags : words.chooseTags)(maxPostTags)}</small>
+        {text.forum.tags} <small>{(forum.tagRequired ? text.forum.chooseRequiredTags : text.forum.chooseTags)(maxPostTags)}</small>
       </legend>
       <TagButtons tags={tags} isDisabled={isDisabled} {...props} />
     </fieldset>

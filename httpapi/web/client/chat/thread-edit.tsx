@@ -5,7 +5,6 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { changeThread, channelAround, maxThreadName, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
 import type { Message } from "../wire/types";
 import { existingTags, TagField } from "./tags";
 
@@ -19,13 +18,13 @@ export default function EditThread({ first, onClose }: { first: Message; onClose
     onClose();
   };
   return (
-    <Dialog title={forum ? words.editPost : thread?.name ? words.renameThread : words.nameThread} onClose={onClose}>
+    <Dialog title={forum ? text.forum.editPost : thread?.name ? text.forum.renameThread : text.forum.nameThread} onClose={onClose}>
       <Form submit={submit}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="name"
-              label={forum ? words.title : words.threadName}
+              label={forum ? text.forum.title : text.forum.threadName}
               defaultValue={thread?.name}
               error={errors.name}
               required

@@ -15,7 +15,6 @@ import { loadMoreThreads, threadsIn } from "../state/thread-list";
 import { authorOf, deletedUser } from "../state/user";
 import { text } from "../text";
 import { ago } from "../text/format";
-import { forum } from "../text/forum";
 import type { Message } from "../wire/types";
 import * as frame from "./pins.module.css";
 import { UnseenReplies } from "./thread-link";
@@ -37,7 +36,7 @@ export function ThreadList({ channelId }: { channelId: string }) {
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
       <LoadError of={list} />
-      {threads?.length === 0 && <p class={frame.empty}>{forum.noThreads}</p>}
+      {threads?.length === 0 && <p class={frame.empty}>{text.forum.noThreads}</p>}
       <ul class={frame.list}>
         {threads?.map((message) => (
           <MessageBoundary key={message.id} resetOn={message}>
@@ -47,7 +46,7 @@ export function ThreadList({ channelId }: { channelId: string }) {
         {list.value?.continuationToken && (
           <li class={css.more}>
             <Button size="small" onClick={() => loadMoreThreads(channelId).catch(toastFailure)}>
-              {forum.olderThreads}
+              {text.forum.olderThreads}
             </Button>
           </li>
         )}

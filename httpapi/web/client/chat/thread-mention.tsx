@@ -4,7 +4,6 @@ import { Icon } from "../parts/icon";
 import { panel } from "../state/panel";
 import { markThreadRead } from "../state/unread";
 import { text } from "../text";
-import { start } from "../text/start";
 import * as css from "./dock.module.css";
 
 /** Leads to a thread with a mention, because the thread's first message may be far out of view. */
@@ -19,7 +18,7 @@ export function ThreadMention({ parentId }: { parentId: string }) {
       <Button size="small" onClick={open}>
         {text.chat.openThread}
       </Button>
-      <IconButton icon={X} label={start.notNow} onClick={() => markThreadRead(parentId)} />
+      <IconButton icon={X} label={text.login.notNow} onClick={() => markThreadRead(parentId)} />
     </div>
   );
 }

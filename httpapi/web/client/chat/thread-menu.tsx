@@ -17,7 +17,6 @@ import {
   threadNamer,
 } from "../state/thread-name";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
 import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
 
@@ -38,23 +37,23 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
       communityId: channel.communityId,
     });
   return (
-    <Menu label={thread.name || (isPost ? words.untitled : text.chat.thread)} titled {...menu}>
+    <Menu label={thread.name || (isPost ? text.forum.untitled : text.chat.thread)} titled {...menu}>
       {mayChange && isPost && (
         <MenuItem
           icon={thread.solved ? CircleDashed : CircleCheck}
           onClick={() => changeThread(first, { solved: !thread.solved }).catch(toastFailure)}
         >
-          {thread.solved ? words.markUnsolved : words.markSolved}
+          {thread.solved ? text.forum.markUnsolved : text.forum.markSolved}
         </MenuItem>
       )}
       {mayChange && (
         <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./thread-edit"), { first })}>
-          {isPost ? words.editPost : thread.name ? words.renameThread : words.nameThread}
+          {isPost ? text.forum.editPost : thread.name ? text.forum.renameThread : text.forum.nameThread}
         </MenuItem>
       )}
       {mayRemoveThreadName(first) && (
         <MenuItem icon={Eraser} onClick={() => removeThreadName(first.id).catch(toastFailure)}>
-          {isPost ? words.removeTitle : words.removeName}
+          {isPost ? text.forum.removeTitle : text.forum.removeName}
         </MenuItem>
       )}
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
@@ -65,7 +64,7 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
           icon={first.pinned ? PinOff : Pin}
           onClick={() => (first.pinned ? unpin(first) : pin(first)).catch(toastFailure)}
         >
-          {first.pinned ? words.unpin : words.pin}
+          {first.pinned ? text.forum.unpin : text.forum.pin}
         </MenuItem>
       )}
       {mayChange && moderates && (
@@ -73,12 +72,12 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
           icon={thread.locked ? LockOpen : Lock}
           onClick={() => changeThread(first, { locked: !thread.locked }).catch(toastFailure)}
         >
-          {thread.locked ? words.unlock : words.lock}
+          {thread.locked ? text.forum.unlock : text.forum.lock}
         </MenuItem>
       )}
       {thread.name && threadNamer(first) !== me.value?.id && (
         <MenuItem icon={Flag} onClick={reportName}>
-          {isPost ? words.reportTitle : words.reportName}
+          {isPost ? text.forum.reportTitle : text.forum.reportName}
         </MenuItem>
       )}
       {(moderates || isOwnAlone || (isOwn && isPost && !thread.emptied)) && (
@@ -89,7 +88,7 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
             moderates && !isOwnAlone ? openDialog(() => import("./thread-remove"), { first }) : confirmDelete(first)
           }
         >
-          {isPost ? words.deletePost : words.deleteThread}
+          {isPost ? text.forum.deletePost : text.forum.deleteThread}
         </MenuItem>
       )}
     </Menu>

@@ -6,8 +6,6 @@ import { Form } from "../parts/form";
 import { panel } from "../state/panel";
 import { channelAround } from "../state/thread-name";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
 
@@ -15,7 +13,7 @@ import type { Message } from "../wire/types";
 export default function RemoveThread({ first, onClose }: { first: Message; onClose: () => void }) {
   const [reason, setReason] = useState("");
   const isPost = !!channelAround(first)?.forum;
-  const title = isPost ? words.deletePost : words.deleteThread;
+  const title = isPost ? text.forum.deletePost : text.forum.deleteThread;
   const submit = async () => {
     await command("thread.remove", { parentMessageId: first.id, reason: reason.trim() || undefined });
     onClose();
@@ -27,8 +25,8 @@ export default function RemoveThread({ first, onClose }: { first: Message; onClo
       <Form submit={submit}>
         {({ busy }) => (
           <>
-            <p>{isPost ? words.deleteNote(first.extra?.thread?.name || words.untitled) : words.deleteThreadNote}</p>
-            <ReasonField label={manage.reason} value={reason} onChange={setReason} />
+            <p>{isPost ? text.forum.deleteNote(first.extra?.thread?.name || text.forum.untitled) : text.forum.deleteThreadNote}</p>
+            <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} />
             <DialogActions>
               <Button kind="quiet" onClick={onClose}>
                 {text.common.cancel}

@@ -17,7 +17,6 @@ import { route } from "../state/route";
 import { closeThread, deletedThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
 import { changeThread, mayChangeThread, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
 import type { Message } from "../wire/types";
 import { Dock } from "./dock";
 import { leaveEntry } from "./forum-history";
@@ -57,7 +56,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
   const channel = route.value.at === "community" ? channelOf(route.value.channelId ?? "") : undefined;
   const isPost = !!channel?.forum;
   const named = open?.parent.extra?.thread;
-  const title = named?.name || (isPost ? (named ? words.untitled : words.post) : text.chat.thread);
+  const title = named?.name || (isPost ? (named ? text.forum.untitled : text.forum.post) : text.chat.thread);
   usePostReading(isPost && named ? open : undefined, !!replyId);
   return (
     <aside
@@ -110,10 +109,10 @@ export function Thread({ parentId, replyId, communityId }: Props) {
             {named?.locked && !moderatesThread(open.parent) ? (
               <p class={css.locked} role="status">
                 <Icon of={Lock} />
-                {words.lockedNote}
+                {text.forum.lockedNote}
               </p>
             ) : (
-              <Dock messages={open.replies} communityId={communityId} name={words.inThread} />
+              <Dock messages={open.replies} communityId={communityId} name={text.forum.inThread} />
             )}
           </div>
         </>
@@ -134,7 +133,7 @@ function ThreadButton({ first, isPost }: PartProps) {
   return (
     <IconButton
       icon={hasMenu ? Ellipsis : Pencil}
-      label={hasMenu ? (isPost ? words.postOptions : words.threadOptions) : words.nameThread}
+      label={hasMenu ? (isPost ? text.forum.postOptions : text.forum.threadOptions) : text.forum.nameThread}
       aria-haspopup={hasMenu && "menu"}
       onClick={({ currentTarget }) =>
         hasMenu
@@ -158,7 +157,7 @@ function ThreadState({ first, isPost }: PartProps) {
           icon={isSolved ? undefined : CircleCheck}
           onClick={() => changeThread(first, { solved: !isSolved }).catch(toastFailure)}
         >
-          {isSolved ? words.markUnsolved : words.markSolved}
+          {isSolved ? text.forum.markUnsolved : text.forum.markSolved}
         </Button>
       )}
     </div>
@@ -167,10 +166,10 @@ function ThreadState({ first, isPost }: PartProps) {
 
 const Gone = ({ isPost, draft }: { isPost: boolean; draft: string }) => (
   <div class={css.gone}>
-    <p role="status">{isPost ? words.postGone : words.threadGone}</p>
+    <p role="status">{isPost ? text.forum.postGone : text.forum.threadGone}</p>
     {draft && (
       <>
-        <h3>{words.unsentReply}</h3>
+        <h3>{text.forum.unsentReply}</h3>
         <blockquote dir="auto">{draft}</blockquote>
       </>
     )}

@@ -16,7 +16,7 @@ export function Topic({ name, topic }: { name: string; topic: string }) {
       </div>
       <IconButton
         icon={ChevronDown}
-        label={text.manage.showTopic}
+        label={text.channel.showTopic}
         onClick={() => openDialog(() => import("./topic-dialog"), { name, spans })}
       />
     </div>

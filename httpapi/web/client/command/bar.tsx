@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { Check } from "lucide";
 import { Icon } from "../parts/icon";
-import { commands } from "../text/commands";
 import type { CommandOption } from "../wire/types";
 import { descriptionOf, labelOf } from "./catalog";
 import * as css from "./input.module.css";
@@ -38,7 +38,7 @@ export function CommandBar({ noteId, typed, current, mistake, status, onOption }
               key={option.name}
               type="button"
               class={option === wrong ? css.wrong : option.required ? css.required : css.optional}
-              aria-label={option.required ? undefined : `${labelOf(option)}, ${commands.optional}`}
+              aria-label={option.required ? undefined : `${labelOf(option)}, ${text.command.optional}`}
               aria-current={option === current}
               title={descriptionOf(option)}
               onMouseDown={(event) => event.preventDefault()}

@@ -1,15 +1,17 @@
 import { fold } from "../state/suggestion";
-import { language } from "../text";
+import { language, text } from "../text";
 import type { BotCommand, CommandOption } from "../wire/types";
 
 type Translations = Record<string, string> | undefined;
 
 /** The user's language, as bots name it. */
-export const botLocale = () =>
-  language === "de" ? "de" : navigator.languages?.find((name) => name.startsWith("en")) === "en-GB" ? "en-GB" : "en-US";
+export function botLocale(): string {
+  const preferred = navigator.languages?.find((name) => name.startsWith(language));
+  return text.language.botLocales.find((name) => name === preferred) ?? text.language.botLocales[0];
+}
 
 const translated = (original: string, all: Translations) =>
-  all?.[botLocale()] || (language === "en" && all?.["en-US"]) || original;
+  all?.[botLocale()] || all?.[text.language.botLocales[0]] || original;
 
 interface Named {
   name: string;

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { CircleAlert, ExternalLink } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -6,7 +7,6 @@ import { Icon } from "../parts/icon";
 import { toast } from "../parts/toast";
 import { conversationFields, conversationOf } from "../state/conversation";
 import { endInView } from "../state/unread";
-import { commands } from "../text/commands";
 import { command } from "../wire/connection";
 import type { Component, Message } from "../wire/types";
 import * as css from "./components.module.css";
@@ -40,7 +40,7 @@ export function Components({ message }: { message: Message }) {
       setUses((before) => new Map(before));
       const isOutOfSight = !message.parentMessageId && endInView.peek() !== where.id;
       if (isOutOfSight && /MESSAGE|THINKING/.test(outcome.answer?.type ?? ""))
-        toast(commands.answeredBelow(botName(message.authorId)));
+        toast(text.command.answeredBelow(botName(message.authorId)));
     };
     start(where, (fields) => command("component.use", { ...request, ...fields }), report);
   };
@@ -65,7 +65,7 @@ export function Components({ message }: { message: Message }) {
         </div>
       ))}
       <span class="hidden" role="status">
-        {[...uses.values()].some(({ outcome }) => !outcome) && commands.waiting}
+        {[...uses.values()].some(({ outcome }) => !outcome) && text.command.waiting}
       </span>
       {failed && <Failed>{explainOutcome(failed, message.authorId)}</Failed>}
     </>
@@ -123,7 +123,7 @@ function BotButton({ button: { style = "SECONDARY", label, emoji, url, disabled 
       <a
         class={names}
         href={address.href}
-        title={commands.opensLink(address.host)}
+        title={text.command.opensLink(address.host)}
         target="_blank"
         rel="noreferrer noopener"
       >

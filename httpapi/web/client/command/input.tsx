@@ -8,7 +8,6 @@ import { plainText } from "../state/draft";
 import { onKeys } from "../state/key";
 import { addFiles, fileOf, forgetFile, maxFiles, uploadsOf } from "../state/upload";
 import { text as words } from "../text";
-import { commands } from "../text/commands";
 import { explain, explainRule } from "../text/failure";
 import type { CommandOption } from "../wire/types";
 import { CommandBar, marksOf } from "./bar";
@@ -65,7 +64,7 @@ export function CommandInput(props: CommandInputProps) {
   });
   const attach = (file: File) => {
     const { value } = typing.place;
-    if (addFiles(draftId, [file]) > 0) toast(words.message.tooMany(maxFiles), "error");
+    if (addFiles(draftId, [file]) > 0) toast(text.message.tooMany(maxFiles), "error");
     else if (value) apply(setValue(typing, value, file.name, file.name));
   };
 
@@ -97,7 +96,7 @@ export function CommandInput(props: CommandInputProps) {
     [],
   );
 
-  const emptyNote = text === "/" && !usable.failure && (usable.value ? commands.noCommands : words.common.loading);
+  const emptyNote = text === "/" && !usable.failure && (usable.value ? text.command.noCommands : text.common.loading);
   const note = offer?.note ?? (offer && !first && emptyNote);
   return (
     <div class={css.input}>
@@ -106,7 +105,7 @@ export function CommandInput(props: CommandInputProps) {
         <div class={css.failure}>
           <LoadError of={usable} />
           <Button size="small" onClick={props.sendAsText}>
-            {commands.sendAsText}
+            {text.command.sendAsText}
           </Button>
         </div>
       )}
@@ -115,14 +114,14 @@ export function CommandInput(props: CommandInputProps) {
         typed={typed}
         current={typing.place.value?.option}
         mistake={mistake}
-        status={isUploading ? commands.waitingForUpload : undefined}
+        status={isUploading ? text.command.waitingForUpload : undefined}
         onOption={goTo}
       />
       <input
         ref={fileInput}
         type="file"
         hidden
-        aria-label={commands.uploadFile}
+        aria-label={text.command.uploadFile}
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
           if (file) attach(file);
@@ -192,7 +191,7 @@ function useSubmit(
         // The list lacks the commands that the user may not use, and their options aren't meant for everyone.
         if (!looksLikeCommand(plainText(draft))) return sendAsText();
         onRefused();
-        return showMistake({ message: commands.unavailable }, typed);
+        return showMistake({ message: text.command.unavailable }, typed);
       }
       const options = await readValues(typed, files, (option, name) => findEntities(where, option, name)).catch(
         (failure): Mistake => ({ message: explain(failure) }),

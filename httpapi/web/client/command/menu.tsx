@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { MenuItem } from "../parts/menu";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
 import { narrow, panel } from "../state/panel";
 import { lacks } from "../state/permission";
-import { commands } from "../text/commands";
 import type { BotCommand } from "../wire/types";
 import { labelOf } from "./catalog";
 import * as css from "./menu.module.css";
@@ -37,7 +37,7 @@ export function CommandItems({ type, targetId, where, parentId, onDone }: Comman
     runCommand({ where, botId: command.botId, label: labelOf(command), request });
   };
   return (
-    <div class={css.commands} role="group" aria-label={commands.commands}>
+    <div class={css.commands} role="group" aria-label={text.command.commands}>
       {usable.map((command) => (
         <MenuItem key={command.id} onClick={() => run(command)}>
           <BotAvatar id={command.botId} />

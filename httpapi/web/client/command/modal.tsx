@@ -7,7 +7,6 @@ import { useId } from "../parts/use-id";
 import { refusedFieldsOf } from "../parts/validity";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { text } from "../text";
-import { commands } from "../text/commands";
 import { command } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import type { Component, Modal, ModalField } from "../wire/types";
@@ -77,7 +76,7 @@ export default function BotModal({ where, interactionId, botId, modal, onClose }
     byField((c, i) => !isText(c) && !c.optional && (entries[i]?.length ?? 0) < countOf(c).least && text.form.required);
   const explainFields = (failure: Failure) => {
     if (failure.code === "incomplete") return emptySelects();
-    if (failure.code === "no_answer") return { form: commands.noAnswer(botName(botId)) };
+    if (failure.code === "no_answer") return { form: text.command.noAnswer(botName(botId)) };
     const refused = new Map(Object.entries(refusedFieldsOf(failure)));
     return byField(({ customId = "" }) => refused.get(customId));
   };
@@ -86,7 +85,7 @@ export default function BotModal({ where, interactionId, botId, modal, onClose }
       <Form submit={submit} explainFields={explainFields}>
         {({ errors, busy }) => (
           <>
-            <p class={css.note}>{commands.goesTo(botName(botId))}</p>
+            <p class={css.note}>{text.command.goesTo(botName(botId))}</p>
             {definitions.map((field, i) => (
               <Entry
                 key={i}
@@ -98,7 +97,7 @@ export default function BotModal({ where, interactionId, botId, modal, onClose }
                 onChange={change(i)}
               />
             ))}
-            <SubmitActions label={busy ? commands.waiting : commands.submit} onCancel={onClose} />
+            <SubmitActions label={busy ? text.command.waiting : text.command.submit} onCancel={onClose} />
           </>
         )}
       </Form>
@@ -119,7 +118,7 @@ function Entry({ where, field, name, values, error, onChange }: EntryProps) {
   const id = useId();
   const { component, description: hint } = field;
   if (!component) return <BotText source={field.text ?? ""} />;
-  const label = component.optional ? `${field.label} (${commands.optional})` : (field.label ?? "");
+  const label = component.optional ? `${field.label} (${text.command.optional})` : (field.label ?? "");
   if (!isText(component)) {
     const attributes = {
       label,

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
 import { openDialog } from "../manage/open";
 import { type CommandRun, commandRuns } from "../state/bot-answer";
@@ -5,7 +6,6 @@ import { type Conversation, conversationFields } from "../state/conversation";
 import { draftOf, plainText, returnDraft } from "../state/draft";
 import { addFiles } from "../state/upload";
 import { newUuid } from "../state/uuid";
-import { commands } from "../text/commands";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -21,7 +21,7 @@ export const start = (where: Conversation, send: Send, report: (outcome: Outcome
   });
 
 export const explainOutcome = ({ failure }: Outcome, botId: string | null) =>
-  failure ? explain(failure) : commands.noAnswer(botName(botId));
+  failure ? explain(failure) : text.command.noAnswer(botName(botId));
 
 /** The command that the server has refused last, and that is back in its text box. */
 export const refusal = signal<{ draftId: string; text: string; failure: Failure } | undefined>(undefined);

@@ -10,7 +10,6 @@ import type { Conversation } from "../state/conversation";
 import { onKeys } from "../state/key";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { commands } from "../text/commands";
 import type { Component } from "../wire/types";
 import { hasWords } from "./catalog";
 import { listedEntities, useEntities, userEntity } from "./entity";
@@ -51,7 +50,7 @@ function itemFor(where: Conversation, select: Component, value: string): Item {
 export function SelectMenu({ where, select, values, onChange, isPending, field }: Props) {
   const [anchor, setAnchor] = useState<HTMLElement>();
   const wasOpen = useRef(false);
-  const placeholder = select.placeholder || commands.select;
+  const placeholder = select.placeholder || text.command.select;
   const { label = placeholder, ...attributes } = field ?? {};
   const selected = values.map((value) => itemFor(where, select, value));
   const isBlocked = select.disabled || isPending;
@@ -188,8 +187,8 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
         <input
           role="combobox"
           class={css.search}
-          placeholder={commands.search}
-          aria-label={commands.search}
+          placeholder={text.command.search}
+          aria-label={text.command.search}
           aria-expanded="true"
           aria-controls={id}
           aria-activedescendant={itemId(id, active)}
@@ -211,13 +210,13 @@ function Choices({ where, select, values, onChange, label, anchor, onClose }: Ch
         onPick={pick}
       />
       <p class={css.note} role="status">
-        {items.length === 0 && commands.noResults}
+        {items.length === 0 && text.command.noResults}
       </p>
       {most > 1 && (
         <div class={css.foot}>
-          <span role="status">{`${commands.selectCount(least, most)} · ${selected.length}/${most}`}</span>
+          <span role="status">{`${text.command.selectCount(least, most)} · ${selected.length}/${most}`}</span>
           <Button kind="primary" size="small" disabled={selected.length < least} onClick={() => finish(selected)}>
-            {commands.done}
+            {text.command.done}
           </Button>
         </div>
       )}

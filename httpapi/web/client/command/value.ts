@@ -1,7 +1,6 @@
 import type { DraftSpan } from "../state/draft-span";
 import type { Upload } from "../state/upload";
-import { language, text } from "../text";
-import { commands } from "../text/commands";
+import { text } from "../text";
 import type { Choice, CommandOption, OptionValue } from "../wire/types";
 import { isCalled } from "./catalog";
 import type { Entity } from "./entity";
@@ -26,8 +25,8 @@ export const takesEntity = ({ type }: CommandOption) => entityTypes.includes(typ
 export const choicesOf = ({ type, choices }: CommandOption): Choice[] | undefined =>
   type === "BOOLEAN"
     ? [
-        { name: commands.yes, value: "true" },
-        { name: commands.no, value: "false" },
+        { name: text.command.yes, value: "true" },
+        { name: text.command.no, value: "false" },
       ]
     : choices;
 
@@ -41,7 +40,7 @@ export function plainValue(typed: TypedOption, siblings: readonly CommandOption[
       choices.find(({ value }) => value === chosen) ??
       choices.find((one) => isCalled(one, typed.text)) ??
       choices.find(({ value }) => value.toLowerCase() === typed.text.toLowerCase());
-    return choice?.value ?? { message: commands.chooseFromList };
+    return choice?.value ?? { message: text.command.chooseFromList };
   }
   if (option.type !== "STRING") return numberValue(option, chosen ?? typed.text);
   // A backslash keeps "name:" from beginning an option.
@@ -66,7 +65,7 @@ function sourceOf({ userId, roleId, communityId, text }: DraftSpan): string {
 }
 
 function numberValue({ type, minValue, maxValue }: CommandOption, typed: string): Checked {
-  const source = language === "de" ? typed.replace(",", ".") : typed;
+  const source = typed.replace(text.language.decimalSeparator, ".");
   if (type === "INTEGER" && !/^[+-]?\d+$/.test(source)) return { message: text.form.wholeNumber };
   if (!/^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(source)) return { message: text.form.number };
   const value = Number(source);
@@ -76,13 +75,13 @@ function numberValue({ type, minValue, maxValue }: CommandOption, typed: string)
 }
 
 /** A number as the user has to type it: without separators of thousands. */
-const typedNumber = (value: number) => (language === "de" ? `${value}`.replace(".", ",") : `${value}`);
+const typedNumber = (value: number) => `${value}`.replace(".", text.language.decimalSeparator);
 
 /** Says which numbers an option takes; undefined if it has no limits. */
 export function rangeOf({ minValue, maxValue }: CommandOption): string | undefined {
   const [least, most] = [minValue, maxValue].map((limit) => (limit === undefined ? "" : typedNumber(limit)));
-  if (least && most) return commands.between(least, most);
-  return least ? commands.atLeast(least) : most ? commands.atMost(most) : undefined;
+  if (least && most) return text.command.between(least, most);
+  return least ? text.command.atLeast(least) : most ? text.command.atMost(most) : undefined;
 }
 
 /** Loads the users, roles or channels that an option can take and that have a name in theirs. */
@@ -96,7 +95,7 @@ async function entityValue(typed: TypedOption, find: FindEntities): Promise<Chec
   const found = await find(typed.option, name);
   const byUsername = found.filter(({ user }) => user?.username.toLowerCase() === name);
   const [match, rival] = byUsername.length > 0 ? byUsername : found.filter((one) => one.name.toLowerCase() === name);
-  return rival ? { message: commands.severalMatches } : (match?.id ?? { message: commands.noMatch });
+  return rival ? { message: text.command.severalMatches } : (match?.id ?? { message: text.command.noMatch });
 }
 
 /** The files of the options that take one. An option that names no file gets the next one that is left. */
@@ -118,16 +117,16 @@ export async function readValues(
   files: readonly Upload[],
   find: FindEntities,
 ): Promise<OptionValue[] | Mistake> {
-  if (!typed.slash) return { message: commands.chooseCommand };
-  if (typed.stray) return { message: commands.strayText };
+  if (!typed.slash) return { message: text.command.chooseCommand };
+  if (typed.stray) return { message: text.command.strayText };
   const { options } = typed.slash;
   const assigned = assignFiles(typed, files);
   const check = (option: CommandOption) => {
     const value = typedOption(typed, option);
     const file = assigned.get(option);
-    if (file) return file.file ?? { message: commands.brokenFile };
-    if (!value?.text) return option.required ? { message: commands.required } : undefined;
-    if (option.type === "ATTACHMENT") return { message: commands.noFile };
+    if (file) return file.file ?? { message: text.command.brokenFile };
+    if (!value?.text) return option.required ? { message: text.command.required } : undefined;
+    if (option.type === "ATTACHMENT") return { message: text.command.noFile };
     return takesEntity(option) ? entityValue(value, find) : plainValue(value, options);
   };
   const values: OptionValue[] = [];

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ImagePlay } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -7,7 +8,6 @@ import { LoadError } from "../parts/load-error";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { onKeys } from "../state/key";
-import { previews } from "../text/previews";
 import { read } from "../wire/connection";
 import * as css from "./gif.module.css";
 
@@ -25,9 +25,9 @@ export function GifButton({ onPick }: { onPick: (url: string) => void }) {
   };
   return (
     <>
-      <IconButton icon={ImagePlay} label={previews.sendGif} aria-haspopup="dialog" onClick={() => setIsOpen(true)} />
+      <IconButton icon={ImagePlay} label={text.preview.sendGif} aria-haspopup="dialog" onClick={() => setIsOpen(true)} />
       {isOpen && (
-        <Dialog title={previews.sendGif} onClose={() => setIsOpen(false)} wide>
+        <Dialog title={text.preview.sendGif} onClose={() => setIsOpen(false)} wide>
           <GifSearch onPick={pick} />
         </Dialog>
       )}
@@ -50,8 +50,8 @@ function GifSearch({ onPick }: { onPick: (url: string) => void }) {
       <TextField
         type="search"
         name="gif"
-        label={previews.searchGifs(previews.gifs)}
-        placeholder={provider && previews.searchGifs(provider)} // KLIPY asks for this attribution
+        label={text.preview.searchGifs(text.preview.gifs)}
+        placeholder={provider && text.preview.searchGifs(provider)} // KLIPY asks for this attribution
         maxLength={maxQuery}
         autocomplete="off"
         value={typed}
@@ -60,15 +60,15 @@ function GifSearch({ onPick }: { onPick: (url: string) => void }) {
       />
       <div key={q} class={css.results} aria-busy={!rows && !source.failure}>
         <LoadError of={source} />
-        {rows?.length === 0 && <p role="status">{previews.noGifs}</p>}
+        {rows?.length === 0 && <p role="status">{text.preview.noGifs}</p>}
         <div class={css.grid}>
           {rows?.map(({ title, url, previewUrl }, i) => (
-            <button key={`${i} ${url}`} type="button" aria-label={title || previews.gif} onClick={() => onPick(url)}>
+            <button key={`${i} ${url}`} type="button" aria-label={title || text.preview.gif} onClick={() => onPick(url)}>
               <img src={previewUrl} alt="" loading="lazy" />
             </button>
           ))}
         </div>
-        {more && <Button onClick={more}>{previews.moreGifs}</Button>}
+        {more && <Button onClick={more}>{text.preview.moreGifs}</Button>}
       </div>
     </>
   );

@@ -6,7 +6,6 @@ import { preference } from "../state/call-preference";
 import { capture, explainDevice, recordings } from "../state/capture";
 import { addWorklet } from "../state/secure";
 import { text } from "../text";
-import { deviceText } from "../text/devices";
 import type { Memo } from "../wire/types";
 import captureUrl from "./capture.worklet.js";
 
@@ -26,10 +25,10 @@ export interface Recorded {
  */
 export async function record(stop: AbortSignal, onProgress: (seconds: number) => void): Promise<Recorded | undefined> {
   const microphone = await capture("audio", preference.value.audioinput).catch(
-    (reason) => void toast(explainDevice(reason, deviceText.noMicrophone), "error"),
+    (reason) => void toast(explainDevice(reason, text.device.noMicrophone), "error"),
   );
   if (!microphone) return undefined;
-  if (microphone.isFallback) toast(deviceText.usingDefault);
+  if (microphone.isFallback) toast(text.device.usingDefault);
   const context = new AudioContext(); // after the microphone, which permits it to start, and can change the rate on iOS
   context.resume().catch(() => undefined); // Safari may create it suspended; this fails if it closes first
   recordings.value++;
@@ -68,7 +67,7 @@ async function encode(source: MediaStreamAudioSourceNode, stop: AbortSignal, onP
   });
   tap.port.onmessage = null;
   if (stop.reason === "discard") return undefined;
-  if (seconds === 0) return void toast(deviceText.noMicrophone, "error");
+  if (seconds === 0) return void toast(text.device.noMicrophone, "error");
   const file = new File([...frames, encoder.finalize().slice()], nameWithTime(text.message.memo, "mp3"), {
     type: mp3Type,
   });

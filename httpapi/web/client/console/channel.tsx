@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { channelName } from "../state/console";
-import { texts } from "../text/settings";
 import type { ConsoleChannel } from "../wire/types";
 import * as css from "./side.module.css";
 
@@ -10,10 +10,10 @@ export function Busiest({ channels }: { channels: ConsoleChannel[] }) {
   return (
     <section>
       <h2>
-        {texts.console.busiest}
-        <small>{texts.console.perMinute}</small>
+        {text.console.busiest}
+        <small>{text.console.perMinute}</small>
       </h2>
-      {channels.length === 0 && <p class={css.note}>{texts.console.quiet}</p>}
+      {channels.length === 0 && <p class={css.note}>{text.console.quiet}</p>}
       <ol>
         {channels.slice(0, shown).map(({ id, perMinute }) => (
           <li key={id} class={css.channel}>
@@ -29,7 +29,7 @@ export function Busiest({ channels }: { channels: ConsoleChannel[] }) {
 
 function Name({ id }: { id: string }) {
   const known = channelName(id);
-  if (!known) return <p class={css.hidden}>{known === null ? texts.console.hidden : "…"}</p>;
+  if (!known) return <p class={css.hidden}>{known === null ? text.console.hidden : "…"}</p>;
   return (
     <p>
       <span aria-hidden="true">#</span>

@@ -10,7 +10,6 @@ import { go } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number } from "../text/format";
-import { texts } from "../text/settings";
 import type { Console } from "../wire/types";
 import { Busiest } from "./channel";
 import * as css from "./console.module.css";
@@ -44,7 +43,7 @@ export default function LiveConsole() {
             <LastEvent now={shown.now} />
             <NodeMap snapshot={shown} selected={selected} select={select} />
           </main>
-          <aside class={css.side} tabIndex={0} aria-label={texts.console.title}>
+          <aside class={css.side} tabIndex={0} aria-label={text.console.title}>
             {node && <NodeDetail node={node} close={() => select(undefined)} />}
             <Busiest channels={shown.now.channels} />
             <MailboxWait snapshot={shown} />
@@ -73,13 +72,13 @@ function Head({ shown }: { shown?: Snapshot }) {
       {now && <time dateTime={now.at}>{clock(now.at)}</time>}
       <IconButton
         icon={isPaused ? Play : Pause}
-        label={isPaused ? texts.console.resume : texts.console.pause}
+        label={isPaused ? text.console.resume : text.console.pause}
         onClick={() => {
           paused.value = !isPaused;
         }}
       />
       {document.fullscreenEnabled && (
-        <IconButton icon={Maximize} label={texts.console.fullScreen} onClick={toggleFullScreen} />
+        <IconButton icon={Maximize} label={text.console.fullScreen} onClick={toggleFullScreen} />
       )}
     </header>
   );
@@ -93,21 +92,21 @@ function Health({ snapshot: { now, places } }: { snapshot: Snapshot }) {
   const failed = places.find(({ left }) => left === "FAILED");
   const silent = now.nodes.filter(({ state }) => state === "UNKNOWN").length;
   const trouble = failed
-    ? texts.console.failed(failed.name)
-    : silent > 0 && texts.console.silent(silent, now.nodeCount);
+    ? text.console.failed(failed.name)
+    : silent > 0 && text.console.silent(silent, now.nodeCount);
   return (
     <p class={trouble ? css.trouble : css.health}>
       <Icon of={Activity} />
-      <span>{trouble || texts.console.allRun(now.nodeCount)}</span>
+      <span>{trouble || text.console.allRun(now.nodeCount)}</span>
     </p>
   );
 }
 
 const Totals = ({ now: { total } }: { now: Console }) => (
   <dl class={css.totals}>
-    <Total name={texts.console.connections} value={total.connections} />
-    <Total name={texts.console.channelsAwake} value={total.actors.channel ?? 0} />
-    <Total name={texts.console.calls} value={total.calls} />
+    <Total name={text.console.connections} value={total.connections} />
+    <Total name={text.console.channelsAwake} value={total.actors.channel ?? 0} />
+    <Total name={text.console.calls} value={total.calls} />
   </dl>
 );
 

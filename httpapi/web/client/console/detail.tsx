@@ -2,7 +2,6 @@ import { X } from "lucide";
 import { IconButton } from "../parts/button";
 import { text } from "../text";
 import { bytes, number, percent } from "../text/format";
-import { texts } from "../text/settings";
 import { when } from "../text/when";
 import type { ConsoleFigures, ConsoleNode } from "../wire/types";
 import * as css from "./detail.module.css";
@@ -15,11 +14,11 @@ export const NodeDetail = ({ node, close }: { node: ConsoleNode; close: () => vo
       <IconButton class={css.close} icon={X} label={text.common.close} onClick={close} />
     </h2>
     <dl class={css.rows}>
-      <Row name={texts.console.version} value={node.version} />
-      <Row name={texts.console.startedAt} value={node.startedAt ? when(node.startedAt) : ""} />
-      <Row name={texts.console.processor} value={percent(node.processor)} />
-      <Row name={texts.console.memory} value={bytes(node.memory)} />
-      <Row name={texts.console.connectionsTitle} value={number(node.figures.connections)} />
+      <Row name={text.console.version} value={node.version} />
+      <Row name={text.console.startedAt} value={node.startedAt ? when(node.startedAt) : ""} />
+      <Row name={text.console.processor} value={percent(node.processor)} />
+      <Row name={text.console.memory} value={bytes(node.memory)} />
+      <Row name={text.console.connectionsTitle} value={number(node.figures.connections)} />
       <ActorRows figures={node.figures} />
     </dl>
   </section>
@@ -28,7 +27,7 @@ export const NodeDetail = ({ node, close }: { node: ConsoleNode; close: () => vo
 /** How many actors of each kind there are. */
 export const Actors = ({ figures }: { figures: ConsoleFigures }) => (
   <section>
-    <h2>{texts.console.actors}</h2>
+    <h2>{text.console.actors}</h2>
     <dl class={css.rows}>
       <ActorRows figures={figures} />
     </dl>
@@ -42,7 +41,7 @@ function ActorRows({ figures: { actors } }: { figures: ConsoleFigures }) {
       {kinds
         .sort(([, a], [, b]) => b - a)
         .map(([kind, count]) => (
-          <Row key={kind} name={texts.console.kinds[kind] ?? kind} value={number(count)} />
+          <Row key={kind} name={text.console.kinds[kind] ?? kind} value={number(count)} />
         ))}
     </>
   );

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { ArrowRight, CircleX, type IconNode, Play, Square } from "lucide";
 import { Icon } from "../parts/icon";
 import { channelName, isFresh } from "../state/console";
 import { clock, list } from "../text/format";
-import { texts } from "../text/settings";
 import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./side.module.css";
 import { duration } from "./time";
@@ -17,8 +17,8 @@ const icons: Record<ConsoleEvent["type"], IconNode> = {
 const keyOf = ({ type, node, from, at }: ConsoleEvent) => `${type} ${node} ${from} ${at}`;
 
 export const Events = ({ events }: { events: ConsoleEvent[] }) => (
-  <section class={css.happened} aria-label={texts.console.events} tabIndex={0}>
-    <h2>{texts.console.events}</h2>
+  <section class={css.happened} aria-label={text.console.events} tabIndex={0}>
+    <h2>{text.console.events}</h2>
     <ol class={css.events}>
       {events.map((event) => (
         <li key={keyOf(event)}>
@@ -56,19 +56,19 @@ function Event({ event }: { event: ConsoleEvent }) {
 function describe({ type, name, fromName = "", actors = {}, channel, slowestMs = 0 }: ConsoleEvent) {
   switch (type) {
     case "STARTED":
-      return { title: texts.console.started(name) };
+      return { title: text.console.started(name) };
     case "STOPPED":
-      return { title: texts.console.stopped(name), note: texts.console.stoppedNote };
+      return { title: text.console.stopped(name), note: text.console.stoppedNote };
     case "FAILED":
-      return { title: texts.console.failed(name), note: texts.console.failedNote };
+      return { title: text.console.failed(name), note: text.console.failedNote };
   }
   const count = Object.values(actors).reduce((sum, n) => sum + n, 0);
   const only = count === 1 && channel ? channelName(channel) : undefined; // the sentence names a single channel
   const what = only
     ? `#${only.name}`
-    : list(Object.entries(actors).map(([kind, n]) => texts.console.count[kind]?.(n) ?? `${n} ${kind}`));
+    : list(Object.entries(actors).map(([kind, n]) => text.console.count[kind]?.(n) ?? `${n} ${kind}`));
   return {
-    title: texts.console.tookOver(name, what),
-    note: texts.console.tookOverNote(fromName, duration(Math.max(1, slowestMs))),
+    title: text.console.tookOver(name, what),
+    note: text.console.tookOverNote(fromName, duration(Math.max(1, slowestMs))),
   };
 }

@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { isFresh, type Place, type Snapshot } from "../state/console";
-import { texts } from "../text/settings";
 import { scaleOf } from "./dots";
 import { curve, type Layout, layOut, tallHeight, towards } from "./layout";
 import * as css from "./map.module.css";
@@ -57,11 +57,11 @@ export function NodeMap({ snapshot: { now, places }, selected, select }: Props) 
         )}
       </div>
       <p class={css.legend}>
-        <span class={css.ofChannel}>{texts.console.legendChannel}</span>
-        {now.total.calls > 0 && <span class={css.ofCall}>{texts.console.legendCall}</span>}
-        <span class={css.ofOther}>{texts.console.legendOther}</span>
-        {scale > 1 && <span>{texts.console.legendScale(scale)}</span>}
-        {now.nodeCount > now.nodes.length && <span>{texts.console.moreNodes(now.nodeCount - now.nodes.length)}</span>}
+        <span class={css.ofChannel}>{text.console.legendChannel}</span>
+        {now.total.calls > 0 && <span class={css.ofCall}>{text.console.legendCall}</span>}
+        <span class={css.ofOther}>{text.console.legendOther}</span>
+        {scale > 1 && <span>{text.console.legendScale(scale)}</span>}
+        {now.nodeCount > now.nodes.length && <span>{text.console.moreNodes(now.nodeCount - now.nodes.length)}</span>}
       </p>
     </>
   );
@@ -95,7 +95,7 @@ function NodeButton({
         width: `${2 * radius}px`,
         height: `${2 * radius}px`,
       }}
-      aria-label={`${name}: ${left ? texts.console.left[left] : figuresOf(node)}`}
+      aria-label={`${name}: ${left ? text.console.left[left] : figuresOf(node)}`}
       aria-pressed={isSelected}
       onClick={() => select(isSelected ? undefined : id)}
     />

@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { useMemo } from "preact/hooks";
 import type { Place } from "../state/console";
 import { number, percent } from "../text/format";
-import { texts } from "../text/settings";
 import { dotsOf } from "./dots";
 import type { Spot } from "./layout";
 import * as css from "./map.module.css";
@@ -42,7 +42,7 @@ export function NodeCircle({ place: { node, name, left }, at, radius, scale }: P
         {name}
       </text>
       <text class={css.figures} y={radius + 40}>
-        {left ? texts.console.left[left] : figuresOf(node)}
+        {left ? text.console.left[left] : figuresOf(node)}
       </text>
     </g>
   );
@@ -50,9 +50,9 @@ export function NodeCircle({ place: { node, name, left }, at, radius, scale }: P
 
 /** "168 channels, 31 % busy" */
 export function figuresOf(node: Place["node"]): string {
-  if (!node || node.state === "UNKNOWN") return texts.console.unknown;
-  if (node.state === "DRAINING") return texts.console.draining;
+  if (!node || node.state === "UNKNOWN") return text.console.unknown;
+  if (node.state === "DRAINING") return text.console.draining;
   const channels = node.figures.actors.channel ?? 0;
-  const count = texts.console.count.channel?.(channels) ?? number(channels);
-  return texts.console.nodeFigures(count, percent(node.processor));
+  const count = text.console.count.channel?.(channels) ?? number(channels);
+  return text.console.nodeFigures(count, percent(node.processor));
 }

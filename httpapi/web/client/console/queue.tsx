@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { quantile, type Snapshot, total } from "../state/console";
 import { number } from "../text/format";
-import { texts } from "../text/settings";
 import * as css from "./side.module.css";
 import { atMost, duration } from "./time";
 
@@ -11,19 +11,19 @@ export function MailboxWait({ snapshot: { mailboxWait: times, sinceStart } }: { 
   return (
     <section>
       <h2>
-        {texts.console.waiting}
-        <small>{sinceStart ? texts.console.sinceStart : texts.console.lastMinutes}</small>
+        {text.console.waiting}
+        <small>{sinceStart ? text.console.sinceStart : text.console.lastMinutes}</small>
       </h2>
       {half === undefined || slow === undefined ? (
-        <p class={css.note}>{texts.console.unmeasured}</p>
+        <p class={css.note}>{text.console.unmeasured}</p>
       ) : (
         <>
           <div class={css.wait}>
             <p>{atMost(half, times.bounds)}</p>
             <p>
-              {texts.console.waitingNote}
+              {text.console.waitingNote}
               <br />
-              {texts.console.waitingSlow(atMost(slow, times.bounds))}
+              {text.console.waitingSlow(atMost(slow, times.bounds))}
             </p>
           </div>
           <div class={css.ranges} aria-hidden="true">
@@ -50,19 +50,19 @@ export function Queues({ snapshot: { now, commitTime } }: { snapshot: Snapshot }
   const { queuedRows, databaseUsed, databaseCapacity, resumable, recordings } = now.total;
   const commit = total(commitTime) > 0 ? quantile(commitTime, 0.5) : undefined;
   const rowsNote =
-    commit === undefined ? texts.console.rowsEmpty : texts.console.rowsNote(atMost(commit, commitTime.bounds));
+    commit === undefined ? text.console.rowsEmpty : text.console.rowsNote(atMost(commit, commitTime.bounds));
   return (
     <section>
-      <h2>{texts.console.queues}</h2>
+      <h2>{text.console.queues}</h2>
       <dl class={css.queues}>
-        <Queue name={texts.console.rows} length={queuedRows} note={rowsNote} />
+        <Queue name={text.console.rows} length={queuedRows} note={rowsNote} />
         <Queue
-          name={texts.console.database}
+          name={text.console.database}
           length={databaseUsed}
-          note={texts.console.databaseNote(number(databaseCapacity))}
+          note={text.console.databaseNote(number(databaseCapacity))}
         />
-        <Queue name={texts.console.resumable} length={resumable} note={texts.console.resumableNote} />
-        <Queue name={texts.console.recordings} length={recordings} note={texts.console.recordingsNote} />
+        <Queue name={text.console.resumable} length={resumable} note={text.console.resumableNote} />
+        <Queue name={text.console.recordings} length={recordings} note={text.console.recordingsNote} />
       </dl>
     </section>
   );

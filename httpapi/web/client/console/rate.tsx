@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { useMemo } from "preact/hooks";
 import { messageRate } from "../state/console";
 import { locale } from "../text/format";
-import { texts } from "../text/settings";
 import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./rate.module.css";
 
@@ -15,9 +15,9 @@ export function Rate({ now }: { now: Console }) {
   return (
     <footer class={css.rate}>
       <div class={css.head}>
-        <h2>{texts.console.rate}</h2>
+        <h2>{text.console.rate}</h2>
         <b>{format.format(rate)}</b>
-        <small>{texts.console.lastQuarter}</small>
+        <small>{text.console.lastQuarter}</small>
       </div>
       <div class={css.flow} aria-hidden="true">
         <svg viewBox={`0 0 100 ${height}`} preserveAspectRatio="none" aria-hidden="true">
@@ -31,10 +31,10 @@ export function Rate({ now }: { now: Console }) {
             style={{ left: `${at}%` }}
           >
             {event.type === "FAILED"
-              ? texts.console.failed(event.name)
+              ? text.console.failed(event.name)
               : event.type === "STOPPED"
-                ? texts.console.stopped(event.name)
-                : texts.console.started(event.name)}
+                ? text.console.stopped(event.name)
+                : text.console.started(event.name)}
           </span>
         ))}
       </div>

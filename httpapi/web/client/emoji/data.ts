@@ -1,7 +1,7 @@
 import type { CompactEmoji } from "emojibase";
 import { loadCode } from "../parts/code";
 import { loadable } from "../state/loader";
-import { language } from "../text";
+import { text } from "../text";
 
 export interface Emoji {
   char: string;
@@ -22,7 +22,7 @@ const componentGroup = 2;
 
 async function load() {
   const [list, codes] = await Promise.all([
-    language === "de" ? import("emojibase-data/de/compact.json") : import("emojibase-data/en/compact.json"),
+    text.language.loadEmoji(),
     import("emojibase-data/en/shortcodes/github.json"), // names that people know from other programs: ":tada:"
   ]);
   const shortcodes: Record<string, string | string[]> = codes.default;

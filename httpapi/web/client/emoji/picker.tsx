@@ -25,7 +25,6 @@ import { customEmojiIn, isCustomReaction, reactionOf, typedAs } from "../state/e
 import { onKeys } from "../state/key";
 import { openCommunity } from "../state/nickname";
 import { text } from "../text";
-import { emojiTexts } from "../text/emoji";
 import { findCustomEmoji } from "./custom";
 import { type Emoji, emoji, findEmoji } from "./data";
 import { AnyEmoji } from "./image";
@@ -149,8 +148,8 @@ function Picker({ anchor, communityId, onDone }: Props) {
         <Icon of={Search} />
         <input
           value={query}
-          placeholder={emojiTexts.findEmoji}
-          aria-label={emojiTexts.findEmoji}
+          placeholder={text.emoji.findEmoji}
+          aria-label={text.emoji.findEmoji}
           aria-controls="emoji-list"
           aria-activedescendant={active?.element.id}
           autocomplete="off"
@@ -187,14 +186,14 @@ function Picker({ anchor, communityId, onDone }: Props) {
           <Group key={section.key} section={section} tone={tone} />
         ))}
         {!emoji.value && (emoji.failure ? <LoadError of={emoji} /> : <p class={css.none}>{text.common.loading}</p>)}
-        {emoji.value && sections.length === 0 && <p class={css.none}>{emojiTexts.noEmoji}</p>}
+        {emoji.value && sections.length === 0 && <p class={css.none}>{text.emoji.noEmoji}</p>}
       </div>
       <footer class={css.foot}>
         <span>{active && <AnyEmoji emoji={active.char} />}</span>
         <b>{active?.name}</b>
         <select
-          aria-label={emojiTexts.skinTone}
-          title={emojiTexts.skinTone}
+          aria-label={text.emoji.skinTone}
+          title={text.emoji.skinTone}
           value={tone}
           onChange={(event) => {
             const next = Number(event.currentTarget.value);
@@ -224,7 +223,7 @@ function sectionsFor(query: string, communityId?: string): Section[] {
   }));
   if (query.trim()) {
     const list = [...custom.slice(0, maxFound), ...findEmoji(query, maxFound)];
-    return list.length > 0 ? [{ key: "found", title: emojiTexts.foundEmoji, list }] : [];
+    return list.length > 0 ? [{ key: "found", title: text.emoji.foundEmoji, list }] : [];
   }
   const named = new Map([...all, ...custom].flatMap((one) => [one.char, ...one.tones].map((char) => [char, one.name])));
   const recent = habits()
@@ -232,12 +231,12 @@ function sectionsFor(query: string, communityId?: string): Section[] {
     .map((char) => ({ char, name: named.get(char) ?? "", tones: [] }));
   const groups = all.length === 0 ? [] : Object.entries(groupIcons);
   return [
-    { key: "recent", title: emojiTexts.recentEmoji, list: recent },
+    { key: "recent", title: text.emoji.recentEmoji, list: recent },
     { key: "custom", icon: Star, title: communityOf(communityId ?? "")?.name ?? "", list: custom },
     ...groups.map(([key, icon]) => ({
       key,
       icon,
-      title: emojiTexts.emojiGroups[Number(key)] ?? "",
+      title: text.emoji.emojiGroups[Number(key)] ?? "",
       list: all.filter(({ group }) => group === Number(key)),
     })),
   ].filter(({ list }) => list.length > 0);

@@ -92,7 +92,7 @@ const conversationsAndPeople = (found: User[]): Candidate[] => {
 
 const actionCandidates = (): Candidate[] =>
   actions
-    .filter(({ name }) => name() !== text.finding.jump)
+    .filter(({ name }) => name() !== text.find.jump)
     .map((action) => ({
       key: `do ${action.name()}`,
       name: action.name(),

@@ -5,7 +5,6 @@ import { Menu, MenuItem } from "../parts/menu";
 import { channelsIn } from "../state/channel";
 import { nameHere } from "../state/nickname";
 import { text } from "../text";
-import { searching } from "../text/searching";
 import type { Files } from "./conditions";
 import { PersonChooser } from "./person-chooser";
 import { type Age, ages, type Filters, filters } from "./query";
@@ -20,7 +19,6 @@ const fileKinds: Files[] = ["any", "IMAGE", "VIDEO", "AUDIO", "DOCUMENT"];
 /** The buttons that filter a search by channel, author, files and time. */
 export function FilterChips({ communityId }: { communityId?: string }) {
   const { channel, author, files, age } = filters.value;
-  const { finding } = text;
   const [isChoosingPerson, setIsChoosingPerson] = useState(false);
   const channels = communityId ? (channelsIn(communityId).value ?? []) : [];
   return (
@@ -28,7 +26,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       {communityId && (
         <FilterButton
           icon={Hash}
-          name={finding.inChannel}
+          name={text.find.inChannel}
           value={channel?.name}
           onClear={() => setFilter({ channel: undefined })}
         >
@@ -41,32 +39,32 @@ export function FilterChips({ communityId }: { communityId?: string }) {
       )}
       <FilterButton
         icon={UserRound}
-        name={finding.from}
+        name={text.find.from}
         value={author && nameHere(author)}
         onClear={() => setFilter({ author: undefined })}
         onOpen={() => setIsChoosingPerson(true)}
       />
       <FilterButton
         icon={Paperclip}
-        name={finding.has}
-        value={files && finding.files[files]}
+        name={text.find.has}
+        value={files && text.find.files[files]}
         onClear={() => setFilter({ files: undefined })}
       >
         {fileKinds.map((files) => (
           <MenuItem key={files} onClick={() => setFilter({ files })}>
-            {finding.files[files]}
+            {text.find.files[files]}
           </MenuItem>
         ))}
       </FilterButton>
       <FilterButton
         icon={CalendarDays}
-        name={finding.time}
-        value={age && finding.ages[age]}
+        name={text.find.time}
+        value={age && text.find.ages[age]}
         onClear={() => setFilter({ age: undefined })}
       >
         {(Object.keys(ages) as Age[]).map((age) => (
           <MenuItem key={age} onClick={() => setFilter({ age })}>
-            {finding.ages[age]}
+            {text.find.ages[age]}
           </MenuItem>
         ))}
       </FilterButton>
@@ -98,7 +96,7 @@ function FilterButton({ icon, name, value, onClear, onOpen, children }: Props) {
   const [anchor, setAnchor] = useState<Element>();
   if (value)
     return (
-      <button type="button" class={css.set} title={searching.removeFilter} onClick={onClear}>
+      <button type="button" class={css.set} title={text.find.removeFilter} onClick={onClear}>
         {name} <b>{value}</b>
         <Icon of={X} />
       </button>

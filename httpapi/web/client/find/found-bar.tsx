@@ -23,7 +23,7 @@ export function FoundBar() {
   );
   if (!narrow.value || index < 0 || panel.value) return null;
   return (
-    <section class={css.bar} aria-label={text.finding.searchHere}>
+    <section class={css.bar} aria-label={text.find.searchHere}>
       <button
         type="button"
         class={css.query}
@@ -32,18 +32,18 @@ export function FoundBar() {
         }}
       >
         <Icon of={Search} />
-        <b>{typed.value || text.finding.searchHere}</b>
+        <b>{typed.value || text.find.searchHere}</b>
       </button>
-      <span class={css.place}>{text.finding.place(index + 1, `${found.length}${complete.value ? "" : "+"}`)}</span>
+      <span class={css.place}>{text.find.place(index + 1, `${found.length}${complete.value ? "" : "+"}`)}</span>
       <IconButton
         icon={ChevronUp}
-        label={text.finding.previous}
+        label={text.find.previous}
         disabled={index === 0}
         onClick={() => showNextResult(-1)}
       />
       <IconButton
         icon={ChevronDown}
-        label={text.finding.next}
+        label={text.find.next}
         disabled={index === found.length - 1}
         onClick={() => showNextResult(1)}
       />

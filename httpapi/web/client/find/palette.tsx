@@ -18,9 +18,9 @@ import { searchFor } from "./query";
 import type { FinderProps } from "./switcher";
 
 const sectionNames: Record<Section, () => string> = {
-  goTo: () => text.finding.goTo,
-  people: () => text.finding.people,
-  actions: () => text.finding.actions,
+  goTo: () => text.find.goTo,
+  people: () => text.find.people,
+  actions: () => text.find.actions,
 };
 
 /** The quick switcher: the user types a few letters to open a channel, person or community, or to run an action. */
@@ -66,7 +66,7 @@ export default function Palette({ onClose }: FinderProps) {
     <dialog
       ref={dialog}
       class={css.palette}
-      aria-label={text.finding.jump}
+      aria-label={text.find.jump}
       onClose={onClose}
       onClick={(event) => event.target === dialog.current && onClose()}
     >
@@ -75,8 +75,8 @@ export default function Palette({ onClose }: FinderProps) {
         <input
           ref={input}
           value={typed}
-          placeholder={text.finding.placeholder}
-          aria-label={text.finding.jump}
+          placeholder={text.find.placeholder}
+          aria-label={text.find.jump}
           role="combobox"
           aria-expanded="true"
           aria-autocomplete="list"
@@ -89,10 +89,10 @@ export default function Palette({ onClose }: FinderProps) {
           onKeyDown={handleKey}
         />
         <button type="button" class={css.escape} title={text.common.close} onClick={onClose}>
-          <kbd>{text.finding.key.Escape}</kbd>
+          <kbd>{text.find.key.Escape}</kbd>
         </button>
       </div>
-      <div class={css.list} id={`${id}-list`} role="listbox" aria-label={text.finding.jump}>
+      <div class={css.list} id={`${id}-list`} role="listbox" aria-label={text.find.jump}>
         {(Object.keys(sectionNames) as Section[]).map(
           (section) =>
             hits[section].length > 0 && (
@@ -116,17 +116,17 @@ export default function Palette({ onClose }: FinderProps) {
       </div>
       {all.length === 0 && typed && (
         <p class={css.none} role="status">
-          {text.finding.nothing(typed)}
+          {text.find.nothing(typed)}
         </p>
       )}
       <footer class={css.foot}>
         <span class={css.how}>
           <kbd>↑</kbd>
-          <kbd>↓</kbd> {text.finding.choose}
+          <kbd>↓</kbd> {text.find.choose}
         </span>
-        <SignButton of="#" name={text.finding.channels} onClick={setText} />
-        <SignButton of="@" name={text.finding.people} onClick={setText} />
-        <SignButton of=">" name={text.finding.actionsSign} onClick={setText} />
+        <SignButton of="#" name={text.find.channels} onClick={setText} />
+        <SignButton of="@" name={text.find.people} onClick={setText} />
+        <SignButton of=">" name={text.find.actionsSign} onClick={setText} />
       </footer>
     </dialog>
   );
@@ -147,7 +147,7 @@ function searchHit(typed: string): Hit {
     searchFor(typed);
     panel.value = { show: "search" };
   };
-  const name = text.finding.searchFor(typed);
+  const name = text.find.searchFor(typed);
   return {
     key: "search",
     name,

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Dialog } from "../parts/dialog";
@@ -7,7 +8,6 @@ import { useDebounced, useLoad } from "../parts/use-load";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import type { User } from "../state/user";
-import { searching } from "../text/searching";
 import { findAuthors } from "./author";
 import * as css from "./search.module.css";
 
@@ -34,7 +34,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
     onClose();
   };
   return (
-    <Dialog title={searching.fromWhom} onClose={onClose}>
+    <Dialog title={text.find.fromWhom} onClose={onClose}>
       <form
         onSubmit={(event) => {
           event.preventDefault();
@@ -43,7 +43,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
       >
         <TextField
           name="person"
-          label={searching.personName}
+          label={text.find.personName}
           autocomplete="off"
           autofocus
           onInput={(event) => setTyped((event.currentTarget as HTMLInputElement).value)}

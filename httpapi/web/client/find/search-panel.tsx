@@ -11,7 +11,6 @@ import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import { searching } from "../text/searching";
 import { pendingWork } from "../wire/pending-work";
 import { FilterChips } from "./filter-chips";
 import { fold } from "./match";
@@ -74,7 +73,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
     if (scrollHeight - scrollTop - clientHeight < loadDistance) void loadMore();
   };
   return (
-    <aside class={css.panel} aria-label={text.finding.searchHere} onKeyDown={handleKey}>
+    <aside class={css.panel} aria-label={text.find.searchHere} onKeyDown={handleKey}>
       <search class={css.top}>
         {narrow.value && <IconButton icon={ArrowLeft} label={text.common.back} onClick={close} />}
         <div class={css.field}>
@@ -82,8 +81,8 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
           <input
             ref={input}
             value={typed.value}
-            placeholder={text.finding.searchHere}
-            aria-label={text.finding.searchHere}
+            placeholder={text.find.searchHere}
+            aria-label={text.find.searchHere}
             enterkeyhint="search"
             autocomplete="off"
             maxLength={500}
@@ -93,7 +92,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
           />
           <IconButton
             icon={X}
-            label={typed.value ? searching.clear : text.common.close}
+            label={typed.value ? text.find.clear : text.common.close}
             onClick={() => {
               if (!typed.value) return close();
               typed.value = "";
@@ -113,8 +112,8 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
       </ul>
       {searchedBackTo.value && (
         <div class={css.older}>
-          <p role="status">{searching.searchedBackTo(moment(searchedBackTo.value))}</p>
-          <Button onClick={searchOlder}>{busy.value ? searching.busy : searching.searchOlder}</Button>
+          <p role="status">{text.find.searchedBackTo(moment(searchedBackTo.value))}</p>
+          <Button onClick={searchOlder}>{busy.value ? text.find.busy : text.find.searchOlder}</Button>
         </div>
       )}
     </aside>
@@ -135,25 +134,25 @@ function SearchStatus() {
   if (unknown)
     return (
       <p class={css.hint} role="status">
-        {searching.unknown[unknown.filter](unknown.value)}
+        {text.find.unknown[unknown.filter](unknown.value)}
       </p>
     );
-  if (!found) return busy.value ? null : <p class={css.hint}>{searching.searchHint}</p>;
+  if (!found) return busy.value ? null : <p class={css.hint}>{text.find.searchHint}</p>;
   if (found.length > 0)
     return (
       <p class={css.sum} role="status">
-        {searching.found(found.length, complete.value)}
+        {text.find.found(found.length, complete.value)}
       </p>
     );
-  if (searchedBackTo.value) return <p class={css.sum}>{searching.noneYet}</p>;
+  if (searchedBackTo.value) return <p class={css.sum}>{text.find.noneYet}</p>;
   if (busy.value) return null;
   return (
     <div class={css.none} role="status">
       <Nest />
-      <h2>{words.value ? searching.noneTitle(words.value) : searching.none}</h2>
-      <p>{hasFilters.value ? searching.noneFiltered : searching.noneText}</p>
+      <h2>{words.value ? text.find.noneTitle(words.value) : text.find.none}</h2>
+      <p>{hasFilters.value ? text.find.noneFiltered : text.find.noneText}</p>
       {hasFilters.value && words.value && (
-        <Button onClick={() => searchFor(words.value)}>{searching.withoutFilters}</Button>
+        <Button onClick={() => searchFor(words.value)}>{text.find.withoutFilters}</Button>
       )}
     </div>
   );

@@ -6,15 +6,14 @@ import type { FinderProps } from "./switcher";
 
 /** The dialog with all keyboard shortcuts. */
 export default function Sheet({ onClose }: FinderProps) {
-  const { finding } = text;
   const textBoxKeys = [
-    { keys: "Enter", name: () => finding.send },
-    { keys: "Shift+Enter", name: () => finding.newLine },
-    { keys: "Escape", name: () => finding.closeIt },
+    { keys: "Enter", name: () => text.find.send },
+    { keys: "Shift+Enter", name: () => text.find.newLine },
+    { keys: "Escape", name: () => text.find.closeIt },
   ];
   const all = [...actions.filter(({ keys }) => keys), ...textBoxKeys];
   return (
-    <Dialog title={finding.shortcuts} onClose={onClose}>
+    <Dialog title={text.find.shortcuts} onClose={onClose}>
       <dl class={css.sheet}>
         {all.map(({ keys, name }) => (
           <div key={keys}>

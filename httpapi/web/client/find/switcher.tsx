@@ -53,13 +53,13 @@ export function openSwitcher() {
 
 const inConversation = () => route.peek().at === "group" || route.peek().at === "community";
 
-addShortcut("Ctrl+K", () => text.finding.jump, openSwitcher, Search);
+addShortcut("Ctrl+K", () => text.find.jump, openSwitcher, Search);
 const searchField = () => document.querySelector<HTMLInputElement>("aside search input");
 
 actions.push({
   keys: "Ctrl+F",
   otherKeys: "Ctrl+Shift+F",
-  name: () => text.finding.searchHere,
+  name: () => text.find.searchHere,
   icon: Search,
   takesKeys: () => inConversation() && document.activeElement !== searchField(), // pressed twice, they search the page
   run: () => {
@@ -70,7 +70,7 @@ actions.push({
 });
 addShortcut(
   "Ctrl+/",
-  () => text.finding.shortcuts,
+  () => text.find.shortcuts,
   () => {
     open.value = { which: "shortcuts" };
   },
@@ -78,22 +78,22 @@ addShortcut(
 );
 addShortcut(
   "Alt+ArrowUp",
-  () => text.finding.previousChannel,
+  () => text.find.previousChannel,
   () => openNext(-1),
 );
 addShortcut(
   "Alt+ArrowDown",
-  () => text.finding.nextChannel,
+  () => text.find.nextChannel,
   () => openNext(1),
 );
 addShortcut(
   "Alt+Shift+ArrowUp",
-  () => text.finding.previousUnread,
+  () => text.find.previousUnread,
   () => openNextUnread(-1),
 );
 addShortcut(
   "Alt+Shift+ArrowDown",
-  () => text.finding.nextUnread,
+  () => text.find.nextUnread,
   () => openNextUnread(1),
 );
 addAction(
@@ -102,7 +102,7 @@ addAction(
   Inbox,
 );
 addAction(
-  () => text.finding.members,
+  () => text.find.members,
   () => inConversation() && togglePanel({ show: "members" }),
   Users,
 );

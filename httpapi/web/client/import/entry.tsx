@@ -6,7 +6,6 @@ import { deleteImport } from "../state/import";
 import { exportUploadOf, stopUpload } from "../state/import-upload";
 import { text } from "../text";
 import { bytes, moment } from "../text/format";
-import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { platformNames, titleOf } from "./platform";
@@ -38,10 +37,10 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
           </small>
         </div>
         <span class={state === "FAILED" || upload?.state === "failed" ? css.bad : css.state} role="status">
-          {texts.imports.states[upload?.state ?? state]}
+          {text.imports.states[upload?.state ?? state]}
         </span>
         {state !== "IMPORTING" && ( // the server does not delete it then
-          <IconButton icon={Trash2} label={texts.imports.delete(title)} onClick={() => setDeleting(true)} />
+          <IconButton icon={Trash2} label={text.imports.delete(title)} onClick={() => setDeleting(true)} />
         )}
       </header>
       {state === "UPLOADING" && <UploadProgress entry={entry} upload={upload} />}
@@ -51,12 +50,12 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
       {state === "DONE" && entry.result && <Result result={entry.result} source={source} isOpen={isNewest} />}
       {deleting && (
         <Confirm
-          title={texts.imports.deleteTitle}
+          title={text.imports.deleteTitle}
           button={text.common.delete}
           action={remove}
           onClose={() => setDeleting(false)}
         >
-          {texts.imports.deleteNote}
+          {text.imports.deleteNote}
         </Confirm>
       )}
     </li>

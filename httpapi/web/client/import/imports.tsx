@@ -5,7 +5,6 @@ import { Heading } from "../settings/heading";
 import { PageHead } from "../settings/table";
 import { imports, watchImports } from "../state/import";
 import { text } from "../text";
-import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import { ImportEntry } from "./entry";
 import * as css from "./entry.module.css";
@@ -17,7 +16,7 @@ export default function Imports() {
   const list = imports.value;
   return (
     <>
-      <PageHead title={texts.imports.title} note={texts.imports.lead} />
+      <PageHead title={text.imports.title} note={text.imports.lead} />
       {list ? (
         <>
           <NewImport />
@@ -34,7 +33,7 @@ export default function Imports() {
 
 const List = ({ entries }: { entries: readonly Import[] }) => (
   <section class={css.imports} {...useKeptFocus<HTMLElement>()}>
-    <Heading>{texts.imports.all}</Heading>
+    <Heading>{text.imports.all}</Heading>
     <ul class={css.list}>
       {entries.map((entry, i) => (
         <ImportEntry key={entry.id} entry={entry} isNewest={i === 0} />

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
@@ -17,7 +18,6 @@ import {
 } from "../state/import-upload";
 import { explain } from "../text/failure";
 import { bytes } from "../text/format";
-import { texts } from "../text/settings";
 import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
 import { commands, type Platform, platformNames } from "./platform";
@@ -58,7 +58,7 @@ export function NewImport() {
     const [file] = files;
     if (!file) return;
     const interrupted = interruptedImportOf(file);
-    const problem = files.length > 1 ? texts.imports.oneFile : !interrupted && (await problemOf(file, platform));
+    const problem = files.length > 1 ? text.imports.oneFile : !interrupted && (await problemOf(file, platform));
     setError(problem || "");
     if (problem) return;
     if (interrupted) return continueUpload(interrupted, file);
@@ -73,14 +73,14 @@ export function NewImport() {
 
   return (
     <section class={css.form}>
-      <Choice label={texts.imports.from} options={options} value={platform} onChange={choose} />
-      <p class={css.about}>{texts.imports.about[platform]}</p>
-      {command && <CopyField label={texts.imports.command} value={command} />}
+      <Choice label={text.imports.from} options={options} value={platform} onChange={choose} />
+      <p class={css.about}>{text.imports.about[platform]}</p>
+      {command && <CopyField label={text.imports.command} value={command} />}
       {platform === "slack" && (
         <TextField
           name="name"
-          label={texts.imports.communityName}
-          hint={texts.imports.communityNameHint}
+          label={text.imports.communityName}
+          hint={text.imports.communityNameHint}
           value={name}
           maxLength={100}
           onInput={(event) => setName(event.currentTarget.value)}
@@ -89,8 +89,8 @@ export function NewImport() {
       {platform === "mattermost" && (
         <TextField
           name="name"
-          label={texts.imports.serverName}
-          hint={texts.imports.serverNameHint}
+          label={text.imports.serverName}
+          hint={text.imports.serverNameHint}
           value={name}
           maxLength={100}
           onInput={(event) => setName(event.currentTarget.value)}
@@ -99,8 +99,8 @@ export function NewImport() {
       {platform === "discord" && (
         <Rows>
           <SwitchRow
-            label={texts.imports.isPublic}
-            hint={texts.imports.isPublicHint}
+            label={text.imports.isPublic}
+            hint={text.imports.isPublicHint}
             checked={isPublic}
             onChange={setIsPublic}
           />
@@ -109,25 +109,25 @@ export function NewImport() {
       {platform === "semaphore" && (
         <>
           <ul class={css.effects}>
-            {texts.imports.semaphoreEffects.map((effect) => (
+            {text.imports.semaphoreEffects.map((effect) => (
               <li key={effect}>{effect}</li>
             ))}
           </ul>
           <OldServerFields value={oldServer} error={databaseError} onChange={setOldServer} />
-          <p>{texts.imports.oldFiles}</p>
+          <p>{text.imports.oldFiles}</p>
         </>
       )}
       <FileDrop
-        choose={texts.imports.choose}
-        orDrop={texts.imports.orDrop}
-        hint={texts.imports.interruptions}
+        choose={text.imports.choose}
+        orDrop={text.imports.orDrop}
+        hint={text.imports.interruptions}
         error={error}
         onFiles={upload}
       />
       {platform === "semaphore" && (
         <p>
           <Button disabled={isConnecting} onClick={() => connect()}>
-            {texts.imports.withoutFiles}
+            {text.imports.withoutFiles}
           </Button>
         </p>
       )}
@@ -138,8 +138,8 @@ export function NewImport() {
 /** Why a file can't be imported. The upload of a large file should not end with this. */
 async function problemOf(file: File, platform: Platform): Promise<string | undefined> {
   const unfinished = imports.peek()?.filter(({ state }) => state !== "DONE") ?? [];
-  if (unfinished.length >= maxUnfinished) return texts.imports.tooMany(unfinished.length);
-  if (!(await looksLikeExport(file, platform))) return texts.imports.noExport;
-  if (file.size > maxExportSize) return texts.imports.tooLarge(bytes(maxExportSize));
+  if (unfinished.length >= maxUnfinished) return text.imports.tooMany(unfinished.length);
+  if (!(await looksLikeExport(file, platform))) return text.imports.noExport;
+  if (file.size > maxExportSize) return text.imports.tooLarge(bytes(maxExportSize));
   return undefined;
 }

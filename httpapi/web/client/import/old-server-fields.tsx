@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { TextField } from "../parts/field";
-import { texts } from "../text/settings";
 import type { CreateSemaphoreImport } from "../wire/types";
 
 /** What the server needs to read an old Semaphore server. */
@@ -23,8 +23,8 @@ export const OldServerFields = ({ value, error, onChange }: Props) => (
     <TextField
       {...secret}
       name="databaseUrl"
-      label={texts.imports.databaseUrl}
-      hint={texts.imports.databaseUrlHint}
+      label={text.imports.databaseUrl}
+      hint={text.imports.databaseUrlHint}
       error={error}
       placeholder="postgresql://user:password@localhost:5432/semaphore"
       value={value.databaseUrl}
@@ -33,8 +33,8 @@ export const OldServerFields = ({ value, error, onChange }: Props) => (
     <TextField
       {...secret}
       name="refreshSecret"
-      label={texts.imports.refreshSecret}
-      hint={texts.imports.refreshSecretHint}
+      label={text.imports.refreshSecret}
+      hint={text.imports.refreshSecretHint}
       value={value.refreshSecret}
       onInput={(event) => onChange({ ...value, refreshSecret: event.currentTarget.value })}
     />

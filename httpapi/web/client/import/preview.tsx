@@ -1,4 +1,4 @@
-import { texts } from "../text/settings";
+import { text } from "../text";
 import type { ImportPreview } from "../wire/types";
 import * as entryCss from "./entry.module.css";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
@@ -10,12 +10,12 @@ export const Warnings = ({ preview: { damage, misplaced, misplacedIn } }: { prev
   <>
     {misplaced > 0 && (
       <p class={entryCss.error} role="alert">
-        {texts.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
+        {text.imports.misplaced(misplaced)} <bdi>{misplacedIn.join(", ")}</bdi>
       </p>
     )}
     {damage && (
       <p class={entryCss.error} role="alert">
-        {texts.imports.damaged} <span lang="en">({damage})</span>
+        {text.imports.damaged} <span lang="en">({damage})</span>
       </p>
     )}
   </>
@@ -25,8 +25,8 @@ export const Warnings = ({ preview: { damage, misplaced, misplacedIn } }: { prev
 export const PredictedReasons = ({ preview: { reasons } }: { preview: ImportPreview }) =>
   reasons.length > 0 && (
     <div class={css.result}>
-      <Reasons title={texts.imports.willBeLeftOut} reasons={reasons.filter(isLeftOut)} />
-      <Reasons title={texts.imports.willBeRepaired} reasons={reasons.filter(isRepaired)} />
-      <Reasons title={texts.imports.willBeMisplaced} reasons={reasons.filter(isMisplaced)} />
+      <Reasons title={text.imports.willBeLeftOut} reasons={reasons.filter(isLeftOut)} />
+      <Reasons title={text.imports.willBeRepaired} reasons={reasons.filter(isRepaired)} />
+      <Reasons title={text.imports.willBeMisplaced} reasons={reasons.filter(isMisplaced)} />
     </div>
   );

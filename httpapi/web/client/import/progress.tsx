@@ -4,7 +4,6 @@ import { imports, startImport } from "../state/import";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number, percent } from "../text/format";
-import { texts } from "../text/settings";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";
@@ -16,14 +15,14 @@ import { roughly } from "./time";
 /** What the server does with an export, and how long it still takes. */
 export function Running({ entry }: { entry: Import }) {
   const { progress } = entry;
-  if (!progress) return <p class={css.note}>{texts.imports.queued}</p>;
+  if (!progress) return <p class={css.note}>{text.imports.queued}</p>;
   const { phase, share, secondsLeft } = progress;
   return (
     <>
       <progress class={css.progress} max={1} value={share} aria-label={titleOf(entry)} />
       <p class={css.note}>
-        {texts.imports.phases[phase]}: {percent(share)}
-        {secondsLeft > 0 && `, ${texts.imports.left(roughly(secondsLeft))}`}
+        {text.imports.phases[phase]}: {percent(share)}
+        {secondsLeft > 0 && `, ${text.imports.left(roughly(secondsLeft))}`}
       </p>
     </>
   );
@@ -32,7 +31,7 @@ export function Running({ entry }: { entry: Import }) {
 /** What the export has, and the button that imports it. */
 export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
   const present = found.filter(({ count }) => count > 0);
-  if (present.length === 0) return <p>{texts.imports.empty}</p>;
+  if (present.length === 0) return <p>{text.imports.empty}</p>;
   return (
     <>
       {preview && <Warnings preview={preview} />}
@@ -45,8 +44,8 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
         ))}
       </dl>
       {preview && <PredictedReasons preview={preview} />}
-      <Start id={id} note={texts.imports.backUp}>
-        {texts.imports.start}
+      <Start id={id} note={text.imports.backUp}>
+        {text.imports.start}
       </Start>
     </>
   );
@@ -92,7 +91,7 @@ function Start({ id, oldServer, note, children }: StartProps) {
         <Button kind="primary" disabled={isBusy || mustWait} onClick={start}>
           {children}
         </Button>
-        {(mustWait || note) && <small>{mustWait ? texts.imports.mustWait : note}</small>}
+        {(mustWait || note) && <small>{mustWait ? text.imports.mustWait : note}</small>}
       </p>
       {failure !== undefined && (
         <p class={css.error} role="alert">

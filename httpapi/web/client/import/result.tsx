@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { number } from "../text/format";
-import { texts } from "../text/settings";
 import type { Import, ImportReason, ImportResult } from "../wire/types";
 import { kindName } from "./kind";
 import { isLeftOut, isMisplaced, isRepaired } from "./reason";
@@ -15,18 +15,18 @@ interface Props {
 
 /** What has happened to the records of an export, and what to do now. */
 export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
-  const [before, after] = [texts.imports.claimBefore, texts.imports.claimAfter];
-  if (kinds.length === 0) return <p>{texts.imports.empty}</p>;
+  const [before, after] = [text.imports.claimBefore, text.imports.claimAfter];
+  if (kinds.length === 0) return <p>{text.imports.empty}</p>;
   return (
     <details class={css.result} open={isOpen}>
-      <summary>{texts.imports.result}</summary>
+      <summary>{text.imports.result}</summary>
       <table>
         <thead>
           <tr>
-            <th scope="col">{texts.imports.kind}</th>
+            <th scope="col">{text.imports.kind}</th>
             {columns.map((column) => (
               <th key={column} scope="col">
-                {texts.imports[column]}
+                {text.imports[column]}
               </th>
             ))}
           </tr>
@@ -36,7 +36,7 @@ export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
             <tr key={row.kind}>
               <th scope="row">{kindName(row.kind)}</th>
               {columns.map((column) => (
-                <td key={column} data-column={texts.imports[column]} data-zero={row[column] === 0 || undefined}>
+                <td key={column} data-column={text.imports[column]} data-zero={row[column] === 0 || undefined}>
                   {number(row[column])}
                 </td>
               ))}
@@ -44,14 +44,14 @@ export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
           ))}
         </tbody>
       </table>
-      <Reasons title={texts.imports.whyLeftOut} reasons={reasons.filter(isLeftOut)} />
-      <Reasons title={texts.imports.whyRepaired} reasons={reasons.filter(isRepaired)} />
-      <Reasons title={texts.imports.whyMisplaced} reasons={reasons.filter(isMisplaced)} />
+      <Reasons title={text.imports.whyLeftOut} reasons={reasons.filter(isLeftOut)} />
+      <Reasons title={text.imports.whyRepaired} reasons={reasons.filter(isRepaired)} />
+      <Reasons title={text.imports.whyMisplaced} reasons={reasons.filter(isMisplaced)} />
       {source === "semaphore" ? (
-        <p>{texts.imports.oldPasswords}</p>
+        <p>{text.imports.oldPasswords}</p>
       ) : (
         <p>
-          {before} <a href="/instance/users">{texts.instance.users}</a> {after}
+          {before} <a href="/instance/users">{text.instance.users}</a> {after}
         </p>
       )}
     </details>

@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { secondsLeft } from "../composer/files";
 import { FileButton } from "../parts/file-button";
 import { continueUpload, type ExportUpload, isExportOf, partSize } from "../state/import-upload";
 import { explain } from "../text/failure";
 import { bytes, moment, percent } from "../text/format";
-import { texts } from "../text/settings";
 import { Failure } from "../wire/failure";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
@@ -27,10 +27,10 @@ export function UploadProgress({ entry, upload }: { entry: Import; upload: Expor
 }
 
 function describe({ state, failure, sent, sentBefore, since }: ExportUpload, size: number): string {
-  if (state === "waiting") return `${explain(failure)} ${texts.imports.waits}`;
+  if (state === "waiting") return `${explain(failure)} ${text.imports.waits}`;
   const left = secondsLeft(size - sentBefore, sent - sentBefore, since);
-  const progress = texts.imports.uploaded(bytes(sent), bytes(size));
-  return left === undefined ? progress : `${progress}, ${texts.imports.left(roughly(left))}`;
+  const progress = text.imports.uploaded(bytes(sent), bytes(size));
+  return left === undefined ? progress : `${progress}, ${text.imports.left(roughly(left))}`;
 }
 
 /** Lets the user choose the file again: the browser has forgotten it after a reload. */
@@ -43,7 +43,7 @@ function Continue({ entry, share, failure }: { entry: Import; share: number; fai
     if (matches) continueUpload(entry, file);
   };
   const error = isOther
-    ? texts.imports.otherFile(bytes(entry.fileSize), moment(entry.fileModifiedAt))
+    ? text.imports.otherFile(bytes(entry.fileSize), moment(entry.fileModifiedAt))
     : failure && explainUpload(failure);
   return (
     <>
@@ -52,15 +52,15 @@ function Continue({ entry, share, failure }: { entry: Import; share: number; fai
           {error}
         </p>
       )}
-      <p class={css.note}>{texts.imports.paused(percent(share))}</p>
+      <p class={css.note}>{text.imports.paused(percent(share))}</p>
       <p>
-        <FileButton onFiles={choose}>{texts.imports.chooseAgain}</FileButton>
+        <FileButton onFiles={choose}>{text.imports.chooseAgain}</FileButton>
       </p>
     </>
   );
 }
 
 function explainUpload(reason: unknown): string {
-  if (!(reason instanceof Failure)) return texts.imports.unreadable;
-  return reason.status === 413 ? texts.imports.refusedPart(bytes(partSize)) : explain(reason);
+  if (!(reason instanceof Failure)) return text.imports.unreadable;
+  return reason.status === 413 ? text.imports.refusedPart(bytes(partSize)) : explain(reason);
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
@@ -9,7 +10,6 @@ import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
 import { mayOnServer } from "../state/permission";
 import { date, number } from "../text/format";
-import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
 import type { CommunityStats } from "../wire/types";
 
@@ -28,20 +28,20 @@ export function Communities() {
   };
   return (
     <>
-      <PageHead title={texts.instance.communities} />
+      <PageHead title={text.instance.communities} />
       <div class={css.tools}>
-        <SearchBox label={texts.instance.findCommunities} value={typed} onInput={setTyped} />
+        <SearchBox label={text.instance.findCommunities} value={typed} onInput={setTyped} />
       </div>
       <Table
         {...communities}
-        none={texts.instance.noCommunities}
+        none={text.instance.noCommunities}
         head={
           <div class={`${css.head} ${css.communities}`} aria-hidden="true">
             <span />
-            <span>{texts.instance.name}</span>
-            <span class={css.end}>{texts.instance.members}</span>
-            <span class={css.end}>{texts.instance.channels}</span>
-            <span class={css.end}>{texts.instance.since}</span>
+            <span>{text.instance.name}</span>
+            <span class={css.end}>{text.instance.members}</span>
+            <span class={css.end}>{text.instance.channels}</span>
+            <span class={css.end}>{text.instance.since}</span>
           </div>
         }
       >
@@ -58,7 +58,7 @@ export function Communities() {
             {mayOnServer("DELETE_COMMUNITY") && (
               <IconButton
                 icon={Trash2}
-                label={texts.instance.deleteCommunity(community.name)}
+                label={text.instance.deleteCommunity(community.name)}
                 onClick={() => setDeleting(community)}
               />
             )}
@@ -67,12 +67,12 @@ export function Communities() {
       </Table>
       {deleting && (
         <Confirm
-          title={texts.instance.deleteCommunity(deleting.name)}
-          button={texts.account.deleteForever}
+          title={text.instance.deleteCommunity(deleting.name)}
+          button={text.account.deleteForever}
           action={() => remove(deleting.id)}
           onClose={() => setDeleting(undefined)}
         >
-          {texts.instance.deleteCommunityNote(deleting.memberCount)}
+          {text.instance.deleteCommunityNote(deleting.memberCount)}
         </Confirm>
       )}
     </>

@@ -7,7 +7,6 @@ import { me } from "../state/me";
 import { isServerOwner } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { AdminUser } from "../wire/types";
 
@@ -31,20 +30,20 @@ export function DeleteUser({ user, onDelete, onClose }: Props) {
     onClose();
   };
   return (
-    <Dialog title={texts.instance.deleteUser(nameOf(user))} onClose={onClose}>
-      <p>{texts.instance.deleteUserNote}</p>
+    <Dialog title={text.instance.deleteUser(nameOf(user))} onClose={onClose}>
+      <p>{text.instance.deleteUserNote}</p>
       <Form submit={submit}>
         {({ busy }) => (
           <>
             {isServerOwner(me.value) ? (
               <EraseMessages value={deletesMessages} onChange={setDeletesMessages} />
             ) : (
-              <p>{texts.instance.deleteNote}</p>
+              <p>{text.instance.deleteNote}</p>
             )}
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="danger" disabled={busy}>
-                {texts.account.deleteForever}
+                {text.account.deleteForever}
               </Button>
             </DialogActions>
           </>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { EmailField } from "../parts/email-field";
@@ -7,8 +8,6 @@ import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { PageHead } from "../settings/table";
-import { emailLanguage, emailText } from "../text/email";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { EmailStatus, TestEmailResult } from "../wire/types";
 
@@ -17,7 +16,7 @@ export function Email() {
   const status = useRead("settings", "email.status", {});
   return (
     <>
-      <PageHead title={texts.instance.email} note={emailText.serverNote} />
+      <PageHead title={text.instance.email} note={text.email.serverNote} />
       {status.value ? <Status {...status.value} /> : <LoadError of={status} />}
       {status.value?.server && <Test />}
     </>
@@ -27,14 +26,14 @@ export function Email() {
 const Status = ({ server, from, deliveries: { sent, queued, failed, lastError } }: EmailStatus) =>
   server ? (
     <Rows>
-      <Row title={emailText.server} hint={server} />
-      <Row title={emailText.from} hint={from} />
-      <Row title={emailText.recent} hint={emailText.counts(sent, queued, failed)} />
-      {lastError && <Row title={emailText.lastError} hint={lastError} />}
+      <Row title={text.email.server} hint={server} />
+      <Row title={text.email.from} hint={from} />
+      <Row title={text.email.recent} hint={text.email.counts(sent, queued, failed)} />
+      {lastError && <Row title={text.email.lastError} hint={lastError} />}
     </Rows>
   ) : (
     <Rows>
-      <Row title={emailText.off} hint={emailText.offHint} />
+      <Row title={text.email.off} hint={text.email.offHint} />
     </Rows>
   );
 
@@ -42,24 +41,24 @@ function Test() {
   const [result, setResult] = useState<TestEmailResult>();
   const send = async ({ email = "" }: Values) => {
     setResult(undefined);
-    setResult(await command("email.test", { email, language: emailLanguage }));
+    setResult(await command("email.test", { email, language: text.language.ofServer }));
   };
   return (
     <>
-      <Heading>{emailText.test}</Heading>
+      <Heading>{text.email.test}</Heading>
       <Form submit={send}>
         {({ errors, busy }) => (
           <>
-            <EmailField label={emailText.recipient} error={errors.email} />
+            <EmailField label={text.email.recipient} error={errors.email} />
             <FormActions>
               <Button type="submit" kind="primary" disabled={busy}>
-                {busy ? emailText.sending : emailText.sendTest}
+                {busy ? text.email.sending : text.email.sendTest}
               </Button>
             </FormActions>
             <div role="status">
               <Rows>
                 {result && (
-                  <Row title={result.isAccepted ? emailText.accepted : emailText.failed} hint={result.answer} />
+                  <Row title={result.isAccepted ? text.email.accepted : text.email.failed} hint={result.answer} />
                 )}
               </Rows>
             </div>

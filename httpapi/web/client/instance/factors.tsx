@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { prompt } from "../parts/prompt";
@@ -9,7 +10,6 @@ import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { mayOnServer } from "../state/permission";
-import { factors } from "../text/factors";
 import { command } from "../wire/connection";
 
 /** The switch that requires a second factor from users with privileges. */
@@ -22,11 +22,11 @@ export function FactorPolicy() {
   };
   return (
     <>
-      <Heading>{factors.title}</Heading>
+      <Heading>{text.factor.title}</Heading>
       <Rows>
         <SwitchRow
-          label={factors.require}
-          hint={factors.requireHint}
+          label={text.factor.require}
+          hint={text.factor.requireHint}
           checked={policy.value.required}
           onChange={(required) => change(required).catch(toastFailure)}
           disabled={!mayOnServer("UPDATE_INSTANCE_SETTINGS")}
@@ -44,19 +44,19 @@ export function UserFactors({ id, name }: { id: string; name: string }) {
   const ask = () =>
     prompt<unknown>(({ onDone, onClose }) => (
       <Confirm
-        title={factors.resetTitle(name)}
-        button={factors.reset}
+        title={text.factor.resetTitle(name)}
+        button={text.factor.reset}
         action={() => remove().then(onDone)}
         onClose={onClose}
       >
-        {factors.resetNote}
+        {text.factor.resetNote}
       </Confirm>
     )).then(() => state.set({ enabled: false }), toastFailure);
   return (
-    <Row title={factors.title} hint={state.value.enabled ? factors.userOn : factors.userOff}>
+    <Row title={text.factor.title} hint={state.value.enabled ? text.factor.userOn : text.factor.userOff}>
       {state.value.enabled && (
         <Button size="small" onClick={ask}>
-          {factors.reset}
+          {text.factor.reset}
         </Button>
       )}
     </Row>

@@ -14,7 +14,6 @@ import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
@@ -26,7 +25,7 @@ export function General() {
   const settings = useRead("settings", "instance.settings", {});
   return (
     <>
-      <PageHead title={texts.instance.settings} />
+      <PageHead title={text.instance.settings} />
       {settings.value ? <SettingsForm settings={settings.value} /> : <LoadError of={settings} />}
       {settings.value && <FactorPolicy />}
     </>
@@ -71,7 +70,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
         <>
           <TextField
             name="name"
-            label={texts.instance.name}
+            label={text.instance.name}
             error={errors.name}
             defaultValue={settings.name}
             disabled={isReadOnly}
@@ -80,7 +79,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
           />
           <TextArea
             name="description"
-            label={texts.instance.description}
+            label={text.instance.description}
             error={errors.description}
             defaultValue={settings.description ?? ""}
             disabled={isReadOnly}
@@ -88,9 +87,9 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             maxLength={500}
           />
           <SelectField
-            label={texts.instance.mode}
-            hint={texts.instance.modeHints[mode]}
-            options={modes.map((value) => ({ value, name: texts.instance.modes[value] }))}
+            label={text.instance.mode}
+            hint={text.instance.modeHints[mode]}
+            options={modes.map((value) => ({ value, name: text.instance.modes[value] }))}
             value={mode}
             onChange={setMode}
             disabled={isReadOnly}
@@ -98,8 +97,8 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
           {mode === "INVITE_ONLY" && (
             <Rows>
               <SwitchRow
-                label={texts.instance.memberInvites}
-                hint={texts.instance.memberInvitesHint}
+                label={text.instance.memberInvites}
+                hint={text.instance.memberInvitesHint}
                 checked={memberInvites}
                 onChange={setMemberInvites}
                 disabled={isReadOnly}
@@ -109,8 +108,8 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
           <TextField
             name="quota"
             type="number"
-            label={texts.instance.quota}
-            hint={texts.instance.quotaHint}
+            label={text.instance.quota}
+            hint={text.instance.quotaHint}
             error={errors.quota ?? errors.defaultStorageQuotaBytes}
             defaultValue={quota}
             end="GB"
@@ -122,7 +121,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
           <TextField
             name="largest"
             type="number"
-            label={texts.instance.largest}
+            label={text.instance.largest}
             error={errors.largest ?? errors.maxFileSizeBytes}
             defaultValue={largest}
             end="MB"
@@ -132,25 +131,25 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             required
           />
           <Period
-            label={texts.instance.keepMessages}
-            hint={texts.instance.keepMessagesHint}
-            endless={texts.instance.forEver}
+            label={text.instance.keepMessages}
+            hint={text.instance.keepMessagesHint}
+            endless={text.instance.forEver}
             value={messageRetentionDays}
             onChange={setMessageRetentionDays}
             disabled={isReadOnly}
           />
           <Period
-            label={texts.instance.keepFiles}
-            hint={texts.instance.keepFilesHint}
-            endless={texts.instance.withMessages}
+            label={text.instance.keepFiles}
+            hint={text.instance.keepFilesHint}
+            endless={text.instance.withMessages}
             value={fileRetentionDays}
             onChange={setFileRetentionDays}
             disabled={isReadOnly}
           />
           <Period
-            label={texts.instance.keepLogs}
-            hint={texts.instance.keepLogsHint}
-            endless={texts.instance.forEver}
+            label={text.instance.keepLogs}
+            hint={text.instance.keepLogsHint}
+            endless={text.instance.forEver}
             value={logRetentionDays}
             onChange={setLogRetentionDays}
             disabled={isReadOnly}

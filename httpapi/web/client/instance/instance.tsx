@@ -24,7 +24,7 @@ const AuditLog = lazily(() => import("../manage/audit-log").then((module) => mod
 
 const Log = () => (
   <>
-    <h1>{text.manage.pages.log}</h1>
+    <h1>{text.community.pages.log}</h1>
     <AuditLog />
   </>
 );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { UserPlus } from "lucide";
 import { useState } from "preact/hooks";
 import { openInvite } from "../manage/menu";
@@ -5,7 +6,6 @@ import { Button } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { communities } from "../state/community";
 import { mayOnServer } from "../state/permission";
-import { texts } from "../text/settings";
 
 /**
  * The button that invites people to the server. If the user has several communities, he first chooses one for the
@@ -22,10 +22,10 @@ export function InviteButton() {
         icon={UserPlus}
         onClick={(event) => (all.length > 1 ? setAnchor(event.currentTarget) : openInvite(first.id))}
       >
-        {texts.instance.invite}
+        {text.instance.invite}
       </Button>
       {anchor && (
-        <Menu anchor={anchor} label={texts.instance.invite} onClose={() => setAnchor(undefined)}>
+        <Menu anchor={anchor} label={text.instance.invite} onClose={() => setAnchor(undefined)}>
           {all.map(({ id, name }) => (
             <MenuItem key={id} onClick={() => openInvite(id)}>
               {name}

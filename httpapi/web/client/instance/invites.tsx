@@ -11,7 +11,6 @@ import { readServerInvites } from "../state/invite";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { list, moment } from "../text/format";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { InviteButton } from "./invite-button";
@@ -21,11 +20,11 @@ export function Invites() {
   const { source, rows, more } = usePages("invites", "", readServerInvites);
   return (
     <>
-      <PageHead title={texts.instance.invites} note={texts.instance.invitesNote}>
+      <PageHead title={text.instance.invites} note={text.instance.invitesNote}>
         <InviteButton />
       </PageHead>
       <LoadError of={source} />
-      {rows?.length === 0 && <p>{texts.instance.noInvites}</p>}
+      {rows?.length === 0 && <p>{text.instance.noInvites}</p>}
       <Rows>
         {rows?.map((invite) => (
           <InviteRow key={invite.id} invite={invite} onDeleted={() => source.invalidate()} />
@@ -44,18 +43,18 @@ function InviteRow({ invite, onDeleted }: { invite: Invite; onDeleted: () => voi
     .filter(Boolean);
   const details = [
     code,
-    createdBy && texts.instance.inviteBy(createdBy.displayName || createdBy.username),
-    texts.instance.used(uses, maxUses),
-    isInvalid ? texts.instance.over : validUntil && texts.instance.until(moment(validUntil)),
+    createdBy && text.instance.inviteBy(createdBy.displayName || createdBy.username),
+    text.instance.used(uses, maxUses),
+    isInvalid ? text.instance.over : validUntil && text.instance.until(moment(validUntil)),
   ];
   const copy = () => copyAndConfirm(`${location.origin}/join/${code}`);
   return (
-    <Row title={list(communityNames as string[]) || texts.instance.title} hint={details.filter(Boolean).join(" · ")}>
-      {!isInvalid && <IconButton icon={Copy} label={texts.instance.copyInvite(code)} onClick={copy} />}
+    <Row title={list(communityNames as string[]) || text.instance.title} hint={details.filter(Boolean).join(" · ")}>
+      {!isInvalid && <IconButton icon={Copy} label={text.instance.copyInvite(code)} onClick={copy} />}
       {mayOnServer("DELETE_INSTANCE_INVITE") && (
         <IconButton
           icon={Trash2}
-          label={texts.instance.deleteInvite(code)}
+          label={text.instance.deleteInvite(code)}
           onClick={() => command("invite.delete", { code }).then(onDeleted, toastFailure)}
         />
       )}

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Activity } from "lucide";
 import type { ComponentChildren } from "preact";
 import { Button } from "../parts/button";
@@ -11,7 +12,6 @@ import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { go } from "../state/route";
 import { bytes, number, percent } from "../text/format";
-import { texts } from "../text/settings";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
 import * as css from "./overview.module.css";
@@ -28,23 +28,23 @@ export function Overview() {
       <PageHead title={instance.value?.name ?? ""} note={location.host}>
         {mayOnServer("READ_INSTANCE_SETTINGS") && (
           <Button icon={Activity} onClick={() => go("/instance/console")}>
-            {texts.console.watch}
+            {text.console.watch}
           </Button>
         )}
       </PageHead>
       <LoadError of={figures} />
       {stats && storage && (
         <div class={css.cards}>
-          <Card title={texts.instance.users} value={number(stats.totalUsers)} href="/instance/users">
-            {texts.instance.bannedCount(stats.bannedUsers)}
+          <Card title={text.instance.users} value={number(stats.totalUsers)} href="/instance/users">
+            {text.instance.bannedCount(stats.bannedUsers)}
           </Card>
-          <Card title={texts.instance.messages} value={number(stats.totalMessages)}>
-            {texts.instance.channelCount(stats.totalChannels)}
+          <Card title={text.instance.messages} value={number(stats.totalMessages)}>
+            {text.instance.channelCount(stats.totalChannels)}
           </Card>
-          <Card title={texts.instance.storage} value={bytes(storage.totalStorageUsedBytes)} href="/instance/storage">
-            {texts.instance.free(bytes(storage.server.diskFreeBytes))}
+          <Card title={text.instance.storage} value={bytes(storage.totalStorageUsedBytes)} href="/instance/storage">
+            {text.instance.free(bytes(storage.server.diskFreeBytes))}
           </Card>
-          <Card title={texts.instance.running} value={texts.instance.uptime(storage.server.uptime)}>
+          <Card title={text.instance.running} value={text.instance.uptime(storage.server.uptime)}>
             {storage.server.hostname}
           </Card>
         </div>
@@ -85,15 +85,15 @@ function Machine({ storage: { server, storageByType, totalStorageUsedBytes } }: 
   const [load = 0] = server.loadAverage;
   return (
     <section>
-      <Heading>{texts.instance.machine}</Heading>
+      <Heading>{text.instance.machine}</Heading>
       <div class={css.gauges}>
-        <Gauge name={texts.instance.processor} share={load / server.cpuCores} />
-        <Gauge name={texts.instance.memory} share={server.memoryUsedPercent / 100} />
-        <Gauge name={texts.instance.disk} share={server.diskUsedPercent / 100} />
+        <Gauge name={text.instance.processor} share={load / server.cpuCores} />
+        <Gauge name={text.instance.memory} share={server.memoryUsedPercent / 100} />
+        <Gauge name={text.instance.disk} share={server.diskUsedPercent / 100} />
       </div>
       {totalStorageUsedBytes > 0 && (
         <>
-          <Heading>{texts.instance.filesTitle}</Heading>
+          <Heading>{text.instance.filesTitle}</Heading>
           <Shares types={storageByType} whole={totalStorageUsedBytes} />
         </>
       )}
@@ -129,16 +129,16 @@ function Newest() {
   return (
     <section>
       <Heading>
-        <a href="/instance/communities">{texts.instance.communities}</a>
+        <a href="/instance/communities">{text.instance.communities}</a>
       </Heading>
-      <Table rows={newest.value?.communities} source={newest} none={texts.instance.noCommunities}>
+      <Table rows={newest.value?.communities} source={newest} none={text.instance.noCommunities}>
         {(community) => (
           <div key={community.id} class={`${table.row} ${css.community}`}>
             <Tile community={{ ...community, avatar: null }} size="small" />
             <span class={table.name}>
               <b>{community.name}</b>
             </span>
-            <span>{texts.instance.memberCount(community.memberCount)}</span>
+            <span>{text.instance.memberCount(community.memberCount)}</span>
           </div>
         )}
       </Table>

@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { bytes } from "../text/format";
-import { texts } from "../text/settings";
 import type { TypeStorage } from "../wire/types";
 import * as css from "./shares.module.css";
 
@@ -14,7 +14,7 @@ export function Shares({ types, whole }: { types: TypeStorage[]; whole: number }
   const shown = largest.slice(0, shades.length - 1);
   const others = largest.slice(shades.length - 1).reduce((sum, type) => sum + type.bytes, 0);
   const segments = shown.map((type) => ({ name: typeName(type.type), size: type.bytes }));
-  if (others) segments.push({ name: texts.instance.otherFiles, size: others });
+  if (others) segments.push({ name: text.instance.otherFiles, size: others });
   let usedWidth = 0;
   return (
     <>
@@ -48,4 +48,4 @@ export function Shares({ types, whole }: { types: TypeStorage[]; whole: number }
   );
 }
 
-const typeName = (type: string) => texts.instance.files[type as keyof typeof texts.instance.files] ?? type;
+const typeName = (type: string) => text.instance.files[type as keyof typeof text.instance.files] ?? type;

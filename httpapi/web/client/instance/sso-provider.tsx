@@ -8,7 +8,6 @@ import { SwitchRow } from "../parts/switch";
 import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { ssoText } from "../text/sso";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { SSOProvider, SSOSettings } from "../wire/types";
@@ -63,52 +62,52 @@ export function ProviderDialog({ provider, settings, onSaved, onClose }: Props) 
     await onSaved(slug);
   };
   return (
-    <Dialog title={provider ? ssoText.edit(provider.name) : ssoText.add} onClose={onClose} wide sticky>
+    <Dialog title={provider ? text.sso.edit(provider.name) : text.sso.add} onClose={onClose} wide sticky>
       <Form submit={save} explainFields={explainIssuer}>
         {({ errors, values, busy }) => {
           const field = (name: "name" | "issuer" | "clientId" | "scopes" | "requiredClaim" | "requiredValue") => ({
             ...verbatim,
             name,
-            label: ssoText[name],
+            label: text.sso[name],
             error: errors[name],
             defaultValue: provider?.[name],
           });
           return (
             <>
-              <TextField {...field("name")} hint={ssoText.nameHint} required maxLength={50} />
+              <TextField {...field("name")} hint={text.sso.nameHint} required maxLength={50} />
               <CopyField
-                label={ssoText.redirectUri}
-                hint={ssoText.redirectUriHint}
+                label={text.sso.redirectUri}
+                hint={text.sso.redirectUriHint}
                 value={settings.redirectPrefix + slugFor(values.name)}
               />
-              <TextField {...field("issuer")} hint={provider && ssoText.issuerHint} placeholder="https://" required />
+              <TextField {...field("issuer")} hint={provider && text.sso.issuerHint} placeholder="https://" required />
               <TextField {...field("clientId")} required />
               <TextField
                 type="password"
                 name="clientSecret"
-                label={ssoText.clientSecret}
-                hint={provider?.hasClientSecret ? ssoText.keepSecretHint : ssoText.secretHint}
+                label={text.sso.clientSecret}
+                hint={provider?.hasClientSecret ? text.sso.keepSecretHint : text.sso.secretHint}
                 error={errors.clientSecret}
                 autocomplete="new-password"
                 disabled={removesSecret}
               />
               <TextField {...field("scopes")} defaultValue={provider?.scopes ?? "openid profile email"} />
               <Rows>
-                <SwitchRow label={ssoText.enabled} checked={enabled} onChange={setEnabled} />
+                <SwitchRow label={text.sso.enabled} checked={enabled} onChange={setEnabled} />
                 <SwitchRow
-                  label={ssoText.allowsRegistration}
-                  hint={ssoText.allowsRegistrationHint}
+                  label={text.sso.allowsRegistration}
+                  hint={text.sso.allowsRegistrationHint}
                   checked={allowsRegistration}
                   onChange={setAllowsRegistration}
                 />
                 {provider?.hasClientSecret && (
-                  <SwitchRow label={ssoText.removeSecret} checked={removesSecret} onChange={setRemovesSecret} />
+                  <SwitchRow label={text.sso.removeSecret} checked={removesSecret} onChange={setRemovesSecret} />
                 )}
               </Rows>
               <section class={css.group}>
                 <header>
-                  <h3>{ssoText.access}</h3>
-                  <p>{ssoText.accessNote}</p>
+                  <h3>{text.sso.access}</h3>
+                  <p>{text.sso.accessNote}</p>
                 </header>
                 <div class={css.pair}>
                   <TextField {...field("requiredClaim")} required={!!values.requiredValue} />

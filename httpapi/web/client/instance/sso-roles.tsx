@@ -9,7 +9,6 @@ import { usePages } from "../parts/use-pages";
 import { serverRoleText } from "../settings/user-roles";
 import { roleName } from "../state/member-role";
 import { text } from "../text";
-import { ssoText } from "../text/sso";
 import { read } from "../wire/connection";
 import type { RoleMapping } from "../wire/types";
 import * as css from "./sso.module.css";
@@ -48,8 +47,8 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
   return (
     <section class={css.group}>
       <header>
-        <h3>{ssoText.mappings}</h3>
-        <p>{ssoText.mappingsNote}</p>
+        <h3>{text.sso.mappings}</h3>
+        <p>{text.sso.mappingsNote}</p>
       </header>
       <LoadError of={communities.source} />
       <LoadError of={roles} />
@@ -57,14 +56,14 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
         const change = (fields: Partial<RoleMapping>) =>
           onChange(mappings.map((other) => (other === mapping ? { ...mapping, ...fields } : other)));
         return (
-          <fieldset key={index} class={css.mapping} aria-label={ssoText.mapping(index + 1)}>
+          <fieldset key={index} class={css.mapping} aria-label={text.sso.mapping(index + 1)}>
             <div class={css.pair}>
               {(["claim", "value"] as const).map((field) => (
                 <TextField
                   {...verbatim}
                   key={field}
                   name={field + index}
-                  label={ssoText[field]}
+                  label={text.sso[field]}
                   error={errors[field + index]}
                   value={mapping[field]}
                   onInput={({ currentTarget }) => change({ [field]: currentTarget.value })}
@@ -73,16 +72,16 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
                 />
               ))}
               <SelectField
-                label={ssoText.place}
-                options={[{ value: "", name: ssoText.server }, ...(communities.rows ?? [])]}
+                label={text.sso.place}
+                options={[{ value: "", name: text.sso.server }, ...(communities.rows ?? [])]}
                 value={mapping.communityId ?? ""}
                 onChange={(id) => change({ communityId: id || undefined, roleId: "" })}
               />
               <SelectField
-                label={ssoText.role}
+                label={text.sso.role}
                 hint={mapping.roleId ? undefined : text.form.required}
                 options={[
-                  { value: "", name: ssoText.chooseRole },
+                  { value: "", name: text.sso.chooseRole },
                   ...(roles.value?.get(mapping.communityId ?? "") ?? []),
                 ]}
                 value={mapping.roleId ?? ""}
@@ -91,7 +90,7 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
             </div>
             <p>
               <Button size="small" onClick={() => onChange(mappings.filter((other) => other !== mapping))}>
-                {ssoText.removeMapping}
+                {text.sso.removeMapping}
               </Button>
             </p>
           </fieldset>
@@ -99,11 +98,11 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
       })}
       <p class={css.buttons}>
         <Button icon={Plus} disabled={mappings.length >= maxMappings} onClick={add}>
-          {ssoText.addMapping}
+          {text.sso.addMapping}
         </Button>
         {communities.more && mappings.length > 0 && (
           <Button kind="quiet" onClick={communities.more}>
-            {ssoText.moreCommunities}
+            {text.sso.moreCommunities}
           </Button>
         )}
       </p>

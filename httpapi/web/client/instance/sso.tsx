@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Pencil, Plus, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -12,8 +13,6 @@ import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { PageHead } from "../settings/table";
 import { explain } from "../text/failure";
-import { texts } from "../text/settings";
-import { ssoText } from "../text/sso";
 import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
 import type { SSOCheck, SSOProvider, SSOSettings } from "../wire/types";
@@ -44,22 +43,22 @@ export default function SingleSignOn() {
   };
   return (
     <>
-      <PageHead title={texts.instance.sso} note={ssoText.lead}>
+      <PageHead title={text.instance.sso} note={text.sso.lead}>
         <Button kind="primary" icon={Plus} disabled={!settings} onClick={() => setEditing({})}>
-          {ssoText.add}
+          {text.sso.add}
         </Button>
       </PageHead>
       <LoadError of={source} />
       <Rows>
-        {settings?.providers.length === 0 && <Row title={ssoText.none} />}
+        {settings?.providers.length === 0 && <Row title={text.sso.none} />}
         {settings?.providers.map((provider) => (
           <Row key={provider.id} title={provider.name} hint={<Status provider={provider} {...tests[provider.slug]} />}>
             <RowButtons>
-              <Button size="small" aria-label={ssoText.testProvider(provider.name)} onClick={() => test(provider.slug)}>
-                {ssoText.test}
+              <Button size="small" aria-label={text.sso.testProvider(provider.name)} onClick={() => test(provider.slug)}>
+                {text.sso.test}
               </Button>
-              <IconButton icon={Pencil} label={ssoText.edit(provider.name)} onClick={() => setEditing({ provider })} />
-              <IconButton icon={Trash2} label={ssoText.delete(provider.name)} onClick={() => setDeleting(provider)} />
+              <IconButton icon={Pencil} label={text.sso.edit(provider.name)} onClick={() => setEditing({ provider })} />
+              <IconButton icon={Trash2} label={text.sso.delete(provider.name)} onClick={() => setDeleting(provider)} />
             </RowButtons>
           </Row>
         ))}
@@ -70,12 +69,12 @@ export default function SingleSignOn() {
       )}
       {deleting && (
         <Confirm
-          title={ssoText.deleteTitle}
-          button={ssoText.deleteButton}
+          title={text.sso.deleteTitle}
+          button={text.sso.deleteButton}
           action={() => remove(deleting.slug)}
           onClose={() => setDeleting(undefined)}
         >
-          {ssoText.deleteNote(deleting.name)}
+          {text.sso.deleteNote(deleting.name)}
         </Confirm>
       )}
     </>
@@ -90,10 +89,10 @@ interface TestState {
 
 const Status = ({ provider, isRunning, check, failure }: TestState & { provider: SSOProvider }) => (
   <>
-    {provider.enabled ? provider.issuer : `${ssoText.off} · ${provider.issuer}`}
+    {provider.enabled ? provider.issuer : `${text.sso.off} · ${provider.issuer}`}
     <span role="status" class={isRunning || check?.result === "OK" ? css.result : css.problem}>
-      {isRunning && ssoText.testing}
-      {check && ssoText.results[check.result](check.detail, provider.issuer)}
+      {isRunning && text.sso.testing}
+      {check && text.sso.results[check.result](check.detail, provider.issuer)}
       {!!failure && explain(failure)}
     </span>
   </>
@@ -107,15 +106,15 @@ function Requirement({ settings, onChanged }: { settings: SSOSettings; onChanged
     setPending(required ? "on" : "off");
     if (!required) change(false).catch(toastFailure).finally(done);
   };
-  const hint = `${ssoText.requireHint} ${settings.unlinkedUsers > 0 ? ssoText.unlinkedUsers(settings.unlinkedUsers) : ""}`;
+  const hint = `${text.sso.requireHint} ${settings.unlinkedUsers > 0 ? text.sso.unlinkedUsers(settings.unlinkedUsers) : ""}`;
   return (
     <>
-      <Heading>{ssoText.otherLogins}</Heading>
+      <Heading>{text.sso.otherLogins}</Heading>
       <Rows>
-        <SwitchRow label={ssoText.require} hint={hint} checked={settings.required} onChange={toggle} />
+        <SwitchRow label={text.sso.require} hint={hint} checked={settings.required} onChange={toggle} />
       </Rows>
       {pending === "on" && (
-        <Confirm title={ssoText.requireTitle} button={ssoText.require} action={() => change(true)} onClose={done}>
+        <Confirm title={text.sso.requireTitle} button={text.sso.require} action={() => change(true)} onClose={done}>
           {hint}
         </Confirm>
       )}

@@ -13,7 +13,6 @@ import * as css from "../settings/table.module.css";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { bytes, gigabyte, percent } from "../text/format";
-import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
 import type { UserStorage } from "../wire/types";
 import { Shares } from "./shares";
@@ -25,10 +24,10 @@ export function Storage() {
   return (
     <>
       <PageHead
-        title={texts.instance.storage}
+        title={text.instance.storage}
         note={
           answer &&
-          texts.instance.storageNote(
+          text.instance.storageNote(
             answer.totalFileCount,
             bytes(answer.totalStorageUsedBytes),
             bytes(answer.server.diskFreeBytes),
@@ -54,19 +53,19 @@ function UserList() {
   });
   return (
     <>
-      <Heading note={texts.instance.fullest}>{texts.instance.users}</Heading>
-      <Table {...users} none={texts.instance.nobody}>
+      <Heading note={text.instance.fullest}>{text.instance.users}</Heading>
+      <Table {...users} none={text.instance.nobody}>
         {(user) => (
           <div key={user.userId} class={`${css.row} ${css.quotas}`}>
             <span class={css.name}>
               <b>{user.username}</b>
-              <small>{texts.instance.fileCount(user.fileCount)}</small>
+              <small>{text.instance.fileCount(user.fileCount)}</small>
             </span>
             <span class={`${css.end} ${css.wide}`}>{percent(user.percentUsed / 100)}</span>
-            <span class={css.end}>{texts.instance.usedOf(bytes(user.usedBytes), bytes(user.quotaBytes))}</span>
+            <span class={css.end}>{text.instance.usedOf(bytes(user.usedBytes), bytes(user.quotaBytes))}</span>
             <IconButton
               icon={Pencil}
-              label={texts.instance.changeQuota(user.username)}
+              label={text.instance.changeQuota(user.username)}
               onClick={() => setEditedUser(user)}
             />
           </div>
@@ -95,15 +94,15 @@ function QuotaDialog({ user: { userId, username, quotaBytes }, onChange, onClose
     onClose();
   };
   return (
-    <Dialog title={texts.instance.changeQuota(username)} onClose={onClose}>
+    <Dialog title={text.instance.changeQuota(username)} onClose={onClose}>
       <Form submit={save}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="quota"
               type="number"
-              label={texts.instance.room}
-              hint={texts.instance.roomHint}
+              label={text.instance.room}
+              hint={text.instance.roomHint}
               error={errors.quota ?? errors.quotaBytes}
               defaultValue={(quotaBytes / gigabyte).toFixed(1)}
               end="GB"

@@ -15,7 +15,6 @@ import { isServerOwner, mayOnServer } from "../state/permission";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { date, moment } from "../text/format";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { AdminUser, ResetLink } from "../wire/types";
 import { DeleteUser } from "./delete-user";
@@ -45,25 +44,25 @@ export function UserDialog({ user, onChange, onClose }: Props) {
       <header class={css.person}>
         <Avatar user={user} size="large" />
         <dl>
-          <dt>{hasLogin ? texts.instance.logsInAs : texts.instance.name}</dt>
+          <dt>{hasLogin ? text.instance.logsInAs : text.instance.name}</dt>
           <dd>{user.username}</dd>
           {user.email && (
             <>
-              <dt>{texts.instance.email}</dt>
+              <dt>{text.instance.email}</dt>
               <dd>{user.email}</dd>
             </>
           )}
-          <dt>{texts.instance.since}</dt>
+          <dt>{text.instance.since}</dt>
           <dd>{date(user.createdAt)}</dd>
           {user.deletingSince && (
             <>
-              <dt>{texts.instance.isDeleting}</dt>
+              <dt>{text.instance.isDeleting}</dt>
               <dd>{moment(user.deletingSince)}</dd>
             </>
           )}
           {user.bannedAt && (
             <>
-              <dt>{texts.instance.isBanned}</dt>
+              <dt>{text.instance.isBanned}</dt>
               <dd>{moment(user.bannedAt)}</dd>
             </>
           )}
@@ -73,8 +72,8 @@ export function UserDialog({ user, onChange, onClose }: Props) {
       <Rows>
         {isOwner && hasLogin && (
           <SwitchRow
-            label={texts.instance.isOwner}
-            hint={texts.instance.ownerNote}
+            label={text.instance.isOwner}
+            hint={text.instance.ownerNote}
             checked={isServerOwner(user)}
             onChange={() => setChangingOwner(true)}
           />
@@ -90,14 +89,14 @@ export function UserDialog({ user, onChange, onClose }: Props) {
         )}
         {mayOnServer("BAN_USER") && !own && !user.placeholder && !isServerOwner(user) && !user.deletingSince && (
           <SwitchRow
-            label={texts.instance.isBanned}
-            hint={texts.instance.banNote}
+            label={text.instance.isBanned}
+            hint={text.instance.banNote}
             checked={banned}
             onChange={(on) => command("user.ban", { id, banned: on }).then(onChange, refused)}
           />
         )}
         {mayOnServer("DELETE_USER") && !own && !isServerOwner(user) && !user.deletingSince && (
-          <Row title={texts.instance.delete} hint={texts.instance.deleteNote}>
+          <Row title={text.instance.delete} hint={text.instance.deleteNote}>
             <Button size="small" onClick={() => setDeleting(true)}>
               {text.common.delete}
             </Button>
@@ -118,7 +117,7 @@ export function UserDialog({ user, onChange, onClose }: Props) {
 /** Asks before a user becomes an owner, or stops being one. */
 function ConfirmOwner({ user, onChange, onClose }: Props) {
   const isOwner = isServerOwner(user);
-  const { title, note, button } = isOwner ? texts.instance.removeOwner : texts.instance.makeOwner;
+  const { title, note, button } = isOwner ? text.instance.removeOwner : text.instance.makeOwner;
   const change = () => command("user.role", { id: user.id, role: isOwner ? "USER" : "OWNER" }).then(onChange);
   return (
     <Confirm title={title(nameOf(user))} button={button} action={change} onClose={onClose}>
@@ -135,16 +134,16 @@ function Reset({ user }: { user: string }) {
     return (
       <div class={css.link}>
         <CopyField
-          label={texts.instance.resetLink}
-          hint={texts.instance.resetUntil(moment(link.expiresAt))}
+          label={text.instance.resetLink}
+          hint={text.instance.resetUntil(moment(link.expiresAt))}
           value={new URL(link.url, location.origin).href}
         />
       </div>
     );
   return (
-    <Row title={texts.instance.forgotten} hint={texts.instance.resetNote}>
+    <Row title={text.instance.forgotten} hint={text.instance.resetNote}>
       <Button size="small" onClick={make}>
-        {texts.instance.makeLink}
+        {text.instance.makeLink}
       </Button>
     </Row>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ChevronRight } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -12,7 +13,6 @@ import { isServerOwner } from "../state/permission";
 import { isOnline } from "../state/presence";
 import { nameOf } from "../state/user";
 import { ago, bytes } from "../text/format";
-import { texts } from "../text/settings";
 import { read } from "../wire/connection";
 import type { AdminUser, ListAccounts } from "../wire/types";
 import { InviteButton } from "./invite-button";
@@ -37,31 +37,31 @@ export function Users() {
   const chosen = users.rows?.find(({ id }) => id === openId);
   return (
     <>
-      <PageHead title={texts.instance.users}>
+      <PageHead title={text.instance.users}>
         <InviteButton />
       </PageHead>
       <div class={css.tools}>
-        <SearchBox label={texts.instance.findUsers} value={typed} onInput={setTyped} />
+        <SearchBox label={text.instance.findUsers} value={typed} onInput={setTyped} />
         <Choice
-          label={texts.instance.show}
+          label={text.instance.show}
           value={filter}
           options={[
-            { value: "all", name: texts.instance.everybody },
-            { value: "owners", name: texts.instance.owners },
-            { value: "banned", name: texts.instance.banned },
+            { value: "all", name: text.instance.everybody },
+            { value: "owners", name: text.instance.owners },
+            { value: "banned", name: text.instance.banned },
           ]}
           onChange={setFilter}
         />
       </div>
       <Table
         {...users}
-        none={texts.instance.nobody}
+        none={text.instance.nobody}
         head={
           <div class={`${css.head} ${css.users}`} aria-hidden="true">
             <span />
-            <span>{texts.instance.name}</span>
-            <span>{texts.instance.lastHere}</span>
-            <span>{texts.instance.storage}</span>
+            <span>{text.instance.name}</span>
+            <span>{text.instance.lastHere}</span>
+            <span>{text.instance.storage}</span>
           </div>
         }
       >
@@ -88,7 +88,7 @@ const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
       <small>{user.email ?? (nameOf(user) !== user.username && user.username)}</small>
     </span>
     <span class={css.wide}>
-      {isOnline(user.id) ? texts.instance.now : user.lastSeen ? ago(user.lastSeen) : texts.instance.never}
+      {isOnline(user.id) ? text.instance.now : user.lastSeen ? ago(user.lastSeen) : text.instance.never}
     </span>
     <span class={css.wide}>{bytes(user.storageUsedBytes)}</span>
     <Tag user={user} />
@@ -98,7 +98,7 @@ const UserRow = ({ user, onOpen }: { user: AdminUser; onOpen: () => void }) => (
 
 /** The state of an account, if it is special. */
 function Tag({ user }: { user: AdminUser }) {
-  if (user.deletingSince) return <span class={css.tagDanger}>{texts.instance.isDeleting}</span>;
-  if (user.banned) return <span class={css.tagDanger}>{texts.instance.isBanned}</span>;
-  return isServerOwner(user) ? <span class={css.tag}>{texts.instance.isOwner}</span> : <span />;
+  if (user.deletingSince) return <span class={css.tagDanger}>{text.instance.isDeleting}</span>;
+  if (user.banned) return <span class={css.tagDanger}>{text.instance.isBanned}</span>;
+  return isServerOwner(user) ? <span class={css.tag}>{text.instance.isOwner}</span> : <span />;
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -6,7 +7,6 @@ import { hasJustJoined } from "../state/joining";
 import { instance } from "../state/me";
 import { go, route } from "../state/route";
 import { explain, explainRule } from "../text/failure";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { register } from "./entry";
 import { ProviderLogin } from "./sso";
@@ -18,7 +18,7 @@ export function explainAccount(failure: Failure): Values {
   const messages: Values = {};
   for (const broken of failure.details.brokenRules ?? []) {
     const field = formFields[broken.field];
-    if (field) messages[field] ??= broken.rule === "matches" ? start.nameShape : explainRule(broken);
+    if (field) messages[field] ??= broken.rule === "matches" ? text.login.nameShape : explainRule(broken);
   }
   return messages;
 }
@@ -36,8 +36,8 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
   <>
     <TextField
       name="username"
-      label={start.username}
-      hint={start.usernameHint}
+      label={text.login.username}
+      hint={text.login.usernameHint}
       error={errors.username}
       autocomplete="username"
       autocapitalize="none"
@@ -46,16 +46,16 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
       minLength={3}
       maxLength={32}
       pattern="[A-Za-z0-9_\-]+"
-      title={start.nameShape}
+      title={text.login.nameShape}
     />
     <TextField
       name="displayName"
-      label={start.displayName}
-      hint={start.displayNameHint}
+      label={text.login.displayName}
+      hint={text.login.displayNameHint}
       autocomplete="nickname"
       maxLength={32}
     />
-    <PasswordField name="password" label={start.password} hint={start.passwordHint} error={errors.password} isNew />
+    <PasswordField name="password" label={text.login.password} hint={text.login.passwordHint} error={errors.password} isNew />
   </>
 );
 

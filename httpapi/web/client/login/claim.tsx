@@ -1,3 +1,4 @@
+import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -8,8 +9,6 @@ import { go } from "../state/route";
 import { nameOf } from "../state/user";
 import { explain } from "../text/failure";
 import { list } from "../text/format";
-import { texts } from "../text/settings";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Claim } from "../wire/types";
@@ -30,13 +29,13 @@ export function ClaimByNewcomer() {
           <>
             <LoginForm />
             {allowsRegistration && (
-              <Alternative question={start.toRegister} answer={start.register} onClick={() => setKnown(false)} />
+              <Alternative question={text.login.toRegister} answer={text.login.register} onClick={() => setKnown(false)} />
             )}
           </>
         ) : (
           <>
-            <NewAccount code={tokenOf()} button={start.register} />
-            <Alternative question={start.toLogin} answer={start.login} onClick={() => setKnown(true)} />
+            <NewAccount code={tokenOf()} button={text.login.register} />
+            <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => setKnown(true)} />
           </>
         )
       }
@@ -57,11 +56,11 @@ export default function ClaimByUser() {
           <Form submit={claim}>
             {({ busy }) => (
               <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-                {texts.account.claim(nameOf(shown))}
+                {text.account.claim(nameOf(shown))}
               </Button>
             )}
           </Form>
-          <Alternative question={start.loggedInAs(nameOf(me.value))} answer={start.notNow} onClick={() => go("/")} />
+          <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
         </>
       )}
     </ClaimCard>
@@ -79,10 +78,10 @@ function ClaimCard({ children }: { children: (claim: Claim) => ComponentChildren
     return (
       <Card>
         <header class={css.head}>
-          <h1>{failure.temporary ? start.inviteUnread : texts.account.claimOver}</h1>
-          <p class={css.about}>{failure.temporary ? explain(failure) : texts.account.claimOverHint}</p>
+          <h1>{failure.temporary ? text.login.inviteUnread : text.account.claimOver}</h1>
+          <p class={css.about}>{failure.temporary ? explain(failure) : text.account.claimOverHint}</p>
         </header>
-        <Alternative question={start.toLogin} answer={start.login} onClick={() => go("/login")} />
+        <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => go("/login")} />
       </Card>
     );
   if (!claim) return null;
@@ -94,8 +93,8 @@ function ClaimCard({ children }: { children: (claim: Claim) => ComponentChildren
         ) : (
           <Avatar user={{ id: claim.username, avatarUrl: null }} size="card" />
         )}
-        <h1 dir="auto">{texts.account.claimTitle(nameOf(claim))}</h1>
-        <p class={css.about}>{texts.account.claimLead(nameOf(claim), list(claim.communities))}</p>
+        <h1 dir="auto">{text.account.claimTitle(nameOf(claim))}</h1>
+        <p class={css.about}>{text.account.claimLead(nameOf(claim), list(claim.communities))}</p>
       </header>
       {children(claim)}
     </Card>

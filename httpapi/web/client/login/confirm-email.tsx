@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { phase } from "../state/me";
 import { go } from "../state/route";
-import { emailText } from "../text/email";
 import { rest } from "../wire/rest";
 import { Card } from "./card";
 import * as css from "./card.module.css";
@@ -22,8 +22,8 @@ export default function ConfirmEmail() {
     return (
       <Card>
         <header>
-          <h1>{emailText.confirmTitle}</h1>
-          <p class={css.lead}>{emailText.confirmLogin}</p>
+          <h1>{text.email.confirmTitle}</h1>
+          <p class={css.lead}>{text.email.confirmLogin}</p>
         </header>
         <LoginForm />
       </Card>
@@ -31,13 +31,13 @@ export default function ConfirmEmail() {
   return (
     <Card>
       <header aria-live="polite">
-        <h1>{isDone ? emailText.confirmDone : emailText.confirmTitle}</h1>
-        <p class={css.lead}>{isDone ? emailText.confirmDoneLead : emailText.confirmLead}</p>
+        <h1>{isDone ? text.email.confirmDone : text.email.confirmTitle}</h1>
+        <p class={css.lead}>{isDone ? text.email.confirmDoneLead : text.email.confirmLead}</p>
       </header>
-      <Form submit={submit} explainFields={(): Values => (token ? {} : { form: emailText.incomplete })}>
+      <Form submit={submit} explainFields={(): Values => (token ? {} : { form: text.email.incomplete })}>
         {() => (
           <Button type="submit" kind="primary" size="large" wide>
-            {isDone ? emailText.proceed : emailText.confirm}
+            {isDone ? text.email.proceed : text.email.confirm}
           </Button>
         )}
       </Form>

@@ -1,11 +1,10 @@
+import { text } from "../text";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
-import { ssoText } from "../text/sso";
-import { start } from "../text/start";
 import { rest } from "../wire/rest";
 import type { DesktopCode } from "../wire/types";
 import { Alternative, Card } from "./card";
@@ -15,7 +14,7 @@ import { callbackUrl, readDesktopRequest } from "./desktop-request";
 /** The page on which a user who is logged in lets Semaphore Chat's desktop app log in too. */
 export default function DesktopLogin() {
   const request = readDesktopRequest(location.href);
-  const { desktop } = ssoText;
+  const { desktop } = text.sso;
   const allow = async () => {
     if (!request) return;
     const body = { codeChallenge: request.challenge, codeChallengeMethod: "S256" };
@@ -37,7 +36,7 @@ export default function DesktopLogin() {
           )}
         </Form>
       )}
-      <Alternative question={start.loggedInAs(nameOf(me.value))} answer={start.notNow} onClick={() => go("/")} />
+      <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
     </Card>
   );
 }

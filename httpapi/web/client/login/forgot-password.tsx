@@ -1,9 +1,8 @@
+import { text } from "../text";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { EmailField } from "../parts/email-field";
 import { Form, type Values } from "../parts/form";
-import { emailText } from "../text/email";
-import { start } from "../text/start";
 import { rest } from "../wire/rest";
 import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";
@@ -20,23 +19,23 @@ export function ForgotPassword({ onBack }: { onBack: () => void }) {
   return (
     <Card>
       <header aria-live="polite">
-        <h1>{sentTo ? emailText.forgotDone : emailText.forgotTitle}</h1>
-        <p class={css.lead}>{sentTo ? emailText.forgotDoneLead(sentTo) : emailText.forgotLead}</p>
+        <h1>{sentTo ? text.email.forgotDone : text.email.forgotTitle}</h1>
+        <p class={css.lead}>{sentTo ? text.email.forgotDoneLead(sentTo) : text.email.forgotLead}</p>
       </header>
       {!sentTo && (
         <Form submit={submit}>
           {({ errors, busy }) => (
             <>
-              <EmailField label={emailText.address} error={errors.email} />
+              <EmailField label={text.email.address} error={errors.email} />
               <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-                {emailText.send}
+                {text.email.send}
               </Button>
             </>
           )}
         </Form>
       )}
-      <Alternative question={emailText.remembered} answer={start.login} onClick={onBack} />
-      {sentTo && <small class={css.note}>{emailText.forgotHelp}</small>}
+      <Alternative question={text.email.remembered} answer={text.login.login} onClick={onBack} />
+      {sentTo && <small class={css.note}>{text.email.forgotHelp}</small>}
     </Card>
   );
 }

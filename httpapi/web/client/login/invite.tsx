@@ -1,3 +1,4 @@
+import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -6,7 +7,6 @@ import { instance } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
 import { explain } from "../text/failure";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Invite } from "../wire/types";
@@ -47,16 +47,16 @@ export function InviteCard({ code, children }: Props) {
         )}
         <p class={css.by}>
           {createdBy && <Avatar user={{ id: createdBy.id, avatarUrl: null }} size="tiny" />}
-          {createdBy ? start.invited(nameOf(createdBy)) : start.invitedNobody}
+          {createdBy ? text.login.invited(nameOf(createdBy)) : text.login.invitedNobody}
         </p>
         <h1>{name}</h1>
         {description && <p class={css.about}>{description}</p>}
-        {memberCount !== undefined && <p class={css.members}>{start.members(memberCount)}</p>}
+        {memberCount !== undefined && <p class={css.members}>{text.login.members(memberCount)}</p>}
       </header>
       {first?.community?.invitesPaused ? (
         <>
-          <p role="status">{start.invitesPaused}</p>
-          <Alternative question={start.alreadyMember} answer={start.openApp} onClick={() => go("/")} />
+          <p role="status">{text.login.invitesPaused}</p>
+          <Alternative question={text.login.alreadyMember} answer={text.login.openApp} onClick={() => go("/")} />
         </>
       ) : (
         children(name, invite)
@@ -71,10 +71,10 @@ function InvalidInvite({ failure }: { failure?: Failure }) {
   return (
     <Card>
       <header class={css.head}>
-        <h1>{isInvalid ? start.inviteInvalid : start.inviteUnread}</h1>
-        <p class={css.about}>{isInvalid ? start.inviteInvalidHint : explain(failure)}</p>
+        <h1>{isInvalid ? text.login.inviteInvalid : text.login.inviteUnread}</h1>
+        <p class={css.about}>{isInvalid ? text.login.inviteInvalidHint : explain(failure)}</p>
       </header>
-      <Alternative question={start.toLogin} answer={start.login} onClick={() => go("/login")} />
+      <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => go("/login")} />
     </Card>
   );
 }

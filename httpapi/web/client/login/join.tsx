@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
@@ -6,7 +7,6 @@ import { hasJustJoined } from "../state/joining";
 import { me } from "../state/me";
 import { go, pathOf, route } from "../state/route";
 import { nameOf } from "../state/user";
-import { start } from "../text/start";
 import { command } from "../wire/connection";
 import { NewAccount } from "./account";
 import { Alternative } from "./card";
@@ -21,15 +21,15 @@ export function Join({ code }: { code: string }) {
       {(into, { allowsRegistration }) =>
         allowsRegistration === false ? (
           <>
-            <p>{start.accountNeeded}</p>
+            <p>{text.login.accountNeeded}</p>
             <LoginForm />
           </>
         ) : (
           <>
-            {hasAccount ? <LoginForm /> : <NewAccount code={code} button={start.join(into)} />}
+            {hasAccount ? <LoginForm /> : <NewAccount code={code} button={text.login.join(into)} />}
             <Alternative
-              question={hasAccount ? start.toRegister : start.toLogin}
-              answer={hasAccount ? start.register : start.login}
+              question={hasAccount ? text.login.toRegister : text.login.toLogin}
+              answer={hasAccount ? text.login.register : text.login.login}
               onClick={() => setHasAccount(!hasAccount)}
             />
           </>
@@ -71,11 +71,11 @@ export default function Accept() {
           <Form submit={accept}>
             {({ busy }) => (
               <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-                {start.join(into)}
+                {text.login.join(into)}
               </Button>
             )}
           </Form>
-          <Alternative question={start.loggedInAs(nameOf(me.value))} answer={start.notNow} onClick={() => go("/")} />
+          <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
         </>
       )}
     </InviteCard>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
@@ -5,7 +6,6 @@ import { Form, type Values } from "../parts/form";
 import { lazily } from "../parts/lazily";
 import { PasswordField } from "../parts/password";
 import { instance, loginEnded } from "../state/me";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
 import { Alternative, Card } from "./card";
@@ -25,28 +25,28 @@ export function Login() {
   if (creating)
     return (
       <Card>
-        <h1>{start.register}</h1>
-        <NewAccount button={start.register} />
-        <Alternative question={start.toLogin} answer={start.login} onClick={() => setCreating(false)} />
+        <h1>{text.login.register}</h1>
+        <NewAccount button={text.login.register} />
+        <Alternative question={text.login.toLogin} answer={text.login.login} onClick={() => setCreating(false)} />
       </Card>
     );
   return (
     <Card>
       <header>
         <p class={css.by}>{name}</p>
-        <h1>{loginEnded.value ? start.endedTitle : start.loginTitle}</h1>
-        {loginEnded.value && <p class={css.lead}>{start.ended}</p>}
+        <h1>{loginEnded.value ? text.login.endedTitle : text.login.loginTitle}</h1>
+        {loginEnded.value && <p class={css.lead}>{text.login.ended}</p>}
       </header>
       <LoginForm />
       {registrationMode === "OPEN" && !ssoRequired && (
-        <Alternative question={start.toRegister} answer={start.register} onClick={() => setCreating(true)} />
+        <Alternative question={text.login.toRegister} answer={text.login.register} onClick={() => setCreating(true)} />
       )}
       <small class={css.note}>
-        {registrationMode === "INVITE_ONLY" && <p>{start.registerClosed}</p>}
+        {registrationMode === "INVITE_ONLY" && <p>{text.login.registerClosed}</p>}
         {ssoRequired ? null : instance.value?.passwordResetEnabled ? (
-          <Alternative question={start.toReset} answer={start.reset} onClick={() => setResetting(true)} />
+          <Alternative question={text.login.toReset} answer={text.login.reset} onClick={() => setResetting(true)} />
         ) : (
-          <p>{start.forgot}</p>
+          <p>{text.login.forgot}</p>
         )}
       </small>
     </Card>
@@ -54,7 +54,7 @@ export function Login() {
 }
 
 const explainLogin = ({ status, errorCode }: Failure): Values =>
-  status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: start.wrongLogin } : {};
+  status === 401 && errorCode !== "ACCOUNT_BANNED" ? { password: text.login.wrongLogin } : {};
 
 /** All ways to log in. */
 export const LoginForm = () => (
@@ -76,7 +76,7 @@ const PasswordLogin = () => (
       <>
         <TextField
           name="username"
-          label={start.username}
+          label={text.login.username}
           error={errors.username}
           autocomplete="username"
           autocapitalize="none"
@@ -84,9 +84,9 @@ const PasswordLogin = () => (
           required
           autofocus
         />
-        <PasswordField name="password" label={start.password} error={errors.password} />
+        <PasswordField name="password" label={text.login.password} error={errors.password} />
         <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-          {start.login}
+          {text.login.login}
         </Button>
       </>
     )}

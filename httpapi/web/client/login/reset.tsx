@@ -1,11 +1,10 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { refusedFieldsOf } from "../parts/validity";
 import { explain } from "../text/failure";
-import { texts } from "../text/settings";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import { Card } from "./card";
@@ -26,33 +25,33 @@ export default function Reset() {
     return (
       <Card>
         <header>
-          <h1>{done ? start.resetDone : texts.account.claimOver}</h1>
-          <p class={css.lead}>{done ? start.resetDoneHint : texts.account.claimOverHint}</p>
+          <h1>{done ? text.login.resetDone : text.account.claimOver}</h1>
+          <p class={css.lead}>{done ? text.login.resetDoneHint : text.account.claimOverHint}</p>
         </header>
         {/* Loads the page again, because the reset has ended the login of this browser. */}
         <Button kind="primary" size="large" wide onClick={() => location.assign("/login?password")}>
-          {start.login}
+          {text.login.login}
         </Button>
       </Card>
     );
   return (
     <Card>
       <header>
-        <h1>{start.resetTitle}</h1>
-        <p class={css.lead}>{start.resetLead}</p>
+        <h1>{text.login.resetTitle}</h1>
+        <p class={css.lead}>{text.login.resetLead}</p>
       </header>
       <Form submit={submit} explainFields={explainReset}>
         {({ errors, busy }) => (
           <>
             <PasswordField
               name="newPassword"
-              label={texts.account.newPassword}
-              hint={start.passwordHint}
+              label={text.account.newPassword}
+              hint={text.login.passwordHint}
               error={errors.newPassword}
               isNew
             />
             <Button type="submit" kind="primary" size="large" wide disabled={busy}>
-              {texts.account.changePassword}
+              {text.account.changePassword}
             </Button>
           </>
         )}
@@ -63,5 +62,5 @@ export default function Reset() {
 
 function explainReset(failure: Failure): Values {
   if (failure.errorCode === "PASSWORD_TOO_LONG") return { newPassword: explain(failure) };
-  return refusedFieldsOf(failure).token ? { form: start.resetOver } : {};
+  return refusedFieldsOf(failure).token ? { form: text.login.resetOver } : {};
 }

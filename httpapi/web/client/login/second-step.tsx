@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form } from "../parts/form";
@@ -5,7 +6,6 @@ import { type PromptProps, prompt } from "../parts/prompt";
 import { CodeField, explainCode } from "../settings/code-field";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
-import { factors } from "../text/factors";
 import { rest } from "../wire/rest";
 import type { ProveSecondFactor, SecondStep, Tokens } from "../wire/types";
 import { Alternative } from "./card";
@@ -22,24 +22,24 @@ function SecondStepDialog({ ticket, hasAuthenticator, hasPasskey, onDone, onClos
   const withPasskey = async () => prove({ passkey: await answerLoginChallenge(ticket) });
   return (
     // The key empties and focuses the field when the user chooses another kind of code.
-    <Dialog key={isBackup} title={factors.title} onClose={onClose}>
-      {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />}
+    <Dialog key={isBackup} title={text.factor.title} onClose={onClose}>
+      {hasPasskey && <PasskeyButton label={text.factor.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />}
       <Form submit={prove} explainFields={explainCode}>
         {({ errors, busy }) => (
           <>
             <CodeField isBackup={isBackup} error={errors.code} />
-            <SubmitActions label={factors.verify} disabled={busy} onCancel={onClose} />
+            <SubmitActions label={text.factor.verify} disabled={busy} onCancel={onClose} />
           </>
         )}
       </Form>
       {hasAuthenticator && (
         <Alternative
           question=""
-          answer={isBackup ? factors.useApp : factors.useBackupCode}
+          answer={isBackup ? text.factor.useApp : text.factor.useBackupCode}
           onClick={() => setIsBackup(!isBackup)}
         />
       )}
-      {isBackup && <small class={css.note}>{factors.lostAll}</small>}
+      {isBackup && <small class={css.note}>{text.factor.lostAll}</small>}
     </Dialog>
   );
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { CornerDownLeft, Hash, Plus, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Mark, Nest } from "../parts/bird";
@@ -9,7 +10,6 @@ import { Tile } from "../parts/tile";
 import { refusedFieldsOf } from "../parts/validity";
 import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
-import { start } from "../text/start";
 import type { Failure } from "../wire/failure";
 import { AccountFields, explainAccount } from "./account";
 import { setUp } from "./entry";
@@ -41,19 +41,19 @@ export function Setup() {
           Rookery
         </p>
         <header>
-          <h1>{start.setupTitle}</h1>
-          <p>{start.setupLead}</p>
+          <h1>{text.login.setupTitle}</h1>
+          <p>{text.login.setupLead}</p>
         </header>
         <Form submit={submit} explainFields={explainSetup}>
           {({ errors, busy }) => (
             <>
               {!setupToken.value && (
                 <fieldset>
-                  <legend>{start.server}</legend>
+                  <legend>{text.login.server}</legend>
                   <TextField
                     name="link"
-                    label={start.setupLink}
-                    hint={start.setupLinkHint}
+                    label={text.login.setupLink}
+                    hint={text.login.setupLinkHint}
                     error={errors.link}
                     required
                     autocomplete="off"
@@ -63,14 +63,14 @@ export function Setup() {
                 </fieldset>
               )}
               <fieldset>
-                <legend>{start.you}</legend>
+                <legend>{text.login.you}</legend>
                 <AccountFields errors={errors} />
               </fieldset>
               <fieldset>
-                <legend>{start.community}</legend>
+                <legend>{text.login.community}</legend>
                 <TextField
                   name="community"
-                  label={start.communityName}
+                  label={text.login.communityName}
                   error={errors.community}
                   onInput={(event) => setCommunity(event.currentTarget.value.trim())}
                   required
@@ -80,16 +80,16 @@ export function Setup() {
               </fieldset>
               <footer>
                 <Button type="submit" kind="primary" size="large" disabled={busy}>
-                  <span class={css.open}>{start.open(community)}</span>
+                  <span class={css.open}>{text.login.open(community)}</span>
                   <Icon of={CornerDownLeft} />
                 </Button>
-                <small>{start.private}</small>
+                <small>{text.login.private}</small>
               </footer>
             </>
           )}
         </Form>
       </div>
-      <Preview community={community || start.community} />
+      <Preview community={community || text.login.community} />
     </main>
   );
 }
@@ -99,7 +99,7 @@ function explainSetup(failure: Failure): Values {
   const isTokenRefused = failure.errorCode === "SETUP_TOKEN_INVALID" || refusedFieldsOf(failure).setupToken;
   if (!isTokenRefused) return explainAccount(failure);
   setupToken.value = "";
-  return { link: start.setupLinkInvalid };
+  return { link: text.login.setupLinkInvalid };
 }
 
 /** A drawing of the new community. */
@@ -134,8 +134,8 @@ const Preview = ({ community }: { community: string }) => (
         </b>
         <div class={css.empty}>
           <Nest />
-          <b>{start.ready}</b>
-          <span>{start.readyText}</span>
+          <b>{text.login.ready}</b>
+          <span>{text.login.readyText}</span>
         </div>
       </div>
     </div>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -6,7 +7,6 @@ import { hasJustJoined } from "../state/joining";
 import { go, parse } from "../state/route";
 import { type Attempt, reauthenticationChannel, takeAttempt } from "../state/sso";
 import { explain } from "../text/failure";
-import { ssoText } from "../text/sso";
 import { accessTokenReady } from "../wire/access";
 import { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
@@ -36,22 +36,22 @@ export default function Callback() {
     return (
       <Card>
         <div role="status">
-          <h1>{isConfirmed ? ssoText.confirmed : ssoText.finishing}</h1>
-          {isConfirmed && <p class={css.lead}>{ssoText.closeWindow}</p>}
+          <h1>{isConfirmed ? text.sso.confirmed : text.sso.finishing}</h1>
+          {isConfirmed && <p class={css.lead}>{text.sso.closeWindow}</p>}
         </div>
       </Card>
     );
   return (
     <Card>
       <div role="alert">
-        <h1>{ssoText.failed[attempt?.purpose ?? "LOGIN"]}</h1>
+        <h1>{text.sso.failed[attempt?.purpose ?? "LOGIN"]}</h1>
         <p class={css.lead}>{explain(failure)}</p>
       </div>
       {attempt?.purpose === "REAUTHENTICATE" ? (
-        <p>{ssoText.closeWindow}</p>
+        <p>{text.sso.closeWindow}</p>
       ) : (
         <Button kind="primary" size="large" wide onClick={() => leave(attempt?.returnTo)}>
-          {ssoText.back}
+          {text.sso.back}
         </Button>
       )}
     </Card>
@@ -71,7 +71,7 @@ async function finish(attempt: Attempt | undefined, callbackUrl: string) {
   await accessTokenReady();
   await rest("POST", "/api/account/sso/finish", request);
   if (attempt.purpose === "LINK") {
-    toast(ssoText.linked);
+    toast(text.sso.linked);
     return leave(attempt.returnTo);
   }
   reauthenticationChannel().postMessage("confirmed");

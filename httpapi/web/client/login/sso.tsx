@@ -1,9 +1,9 @@
+import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { ProviderButton } from "../settings/sso";
 import { instance } from "../state/me";
 import { startAttempt } from "../state/sso";
-import { ssoText } from "../text/sso";
 import { Alternative } from "./card";
 
 /** A button for each identity provider. `inviteCode` is for visitors who turn out to have no account. */
@@ -23,5 +23,5 @@ export function ProviderLogin({ inviteCode }: { inviteCode?: string }) {
 export function LocalLogin({ children }: { children: ComponentChildren }) {
   const [isWanted, setIsWanted] = useState(new URLSearchParams(location.search).has("password"));
   if (isWanted || !instance.value?.ssoRequired) return <>{children}</>;
-  return <Alternative question={ssoText.isOwner} answer={ssoText.usePassword} onClick={() => setIsWanted(true)} />;
+  return <Alternative question={text.sso.isOwner} answer={text.sso.usePassword} onClick={() => setIsWanted(true)} />;
 }

@@ -14,9 +14,7 @@ import { isRefusal } from "../state/resource";
 import { lastCommunity } from "../state/route";
 import { nameOf } from "../state/user";
 import { text } from "../text";
-import { bots } from "../text/bots";
 import { explain } from "../text/failure";
-import { roleTexts } from "../text/roles";
 import { command } from "../wire/connection";
 import type { BotOffer } from "../wire/types";
 import * as css from "./add-bot.module.css";
@@ -38,7 +36,7 @@ export default function AddBot({ link, ...rest }: Props) {
   const offer = useRead("bots", "bot.offer", link);
   const { value, failure } = offer;
   return (
-    <Dialog title={value ? bots.addTitle(nameOf(value.user)) : bots.add} onClose={rest.onClose}>
+    <Dialog title={value ? text.bot.addTitle(nameOf(value.user)) : text.bot.add} onClose={rest.onClose}>
       {value ? (
         <OfferForm offer={value} {...rest} />
       ) : failure && isRefusal(failure) ? (
@@ -55,7 +53,7 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
   const [switched, setSwitched] = useState<Record<string, boolean>>({});
   const own = communities.value ?? [];
   const communityId = fixed ?? (own.find(({ id }) => id === chosen) ?? own[0])?.id;
-  if (!communityId) return <p>{communities.value ? bots.noCommunity : text.common.loading}</p>;
+  if (!communityId) return <p>{communities.value ? text.bot.noCommunity : text.common.loading}</p>;
 
   const groups = permissions();
   const all = groups.flatMap(({ entries }) => entries);
@@ -76,7 +74,7 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
               actions={actions}
               changed={false}
               disabled={false}
-              reason={mayGrant(entry, communityId) ? undefined : roleTexts.notHeld}
+              reason={mayGrant(entry, communityId) ? undefined : text.role.notHeld}
               onChange={(on) => setSwitched({ ...switched, [entry.key]: on })}
             />
           ))}
@@ -85,7 +83,7 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
     );
   const add = async () => {
     await command("bot.add", { communityId, botId: offer.user.id, actions: [...actions] });
-    toast(bots.added(nameOf(offer.user)));
+    toast(text.bot.added(nameOf(offer.user)));
     onAdd();
     onClose();
   };
@@ -97,7 +95,7 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
             <Row
               start={<Avatar user={offer.user} />}
               title={nameOf(offer.user)}
-              hint={bots.ownedBy(`${nameOf(offer.owner)} (@${offer.owner.username})`)}
+              hint={text.bot.ownedBy(`${nameOf(offer.owner)} (@${offer.owner.username})`)}
             >
               <BotTag of={offer.user} />
             </Row>
@@ -105,7 +103,7 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
           {offer.user.bio && <p class={page.quote}>{offer.user.bio}</p>}
           {!fixed && (
             <SelectField
-              label={bots.community}
+              label={text.bot.community}
               options={own.map(({ id, name }) => ({ value: id, name }))}
               value={communityId}
               onChange={setChosen}
@@ -113,10 +111,10 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
           )}
           {mayAdd ? (
             <>
-              <p class={page.lead}>{bots.addNote}</p>
-              {section(bots.requested, all.filter(isRequested))}
+              <p class={page.lead}>{text.bot.addNote}</p>
+              {section(text.bot.requested, all.filter(isRequested))}
               <details class={css.more}>
-                <summary>{bots.morePermissions}</summary>
+                <summary>{text.bot.morePermissions}</summary>
                 {groups.map(({ name, entries }) =>
                   section(
                     name,
@@ -126,9 +124,9 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
               </details>
             </>
           ) : (
-            permissionsKnown(communityId) && <p class={page.error}>{bots.mayNotAdd}</p>
+            permissionsKnown(communityId) && <p class={page.error}>{text.bot.mayNotAdd}</p>
           )}
-          <SubmitActions label={bots.add} disabled={busy || !mayAdd} onCancel={onClose} />
+          <SubmitActions label={text.bot.add} disabled={busy || !mayAdd} onCancel={onClose} />
         </>
       )}
     </Form>

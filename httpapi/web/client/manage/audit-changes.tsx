@@ -1,6 +1,5 @@
-import { audit } from "../text/audit";
+import { text } from "../text";
 import { bytes, moment, number } from "../text/format";
-import { overrideText } from "../text/overrides";
 import type { Action, AuditChange, AuditEntry } from "../wire/types";
 import * as css from "./audit.module.css";
 import { formatDuration } from "./duration";
@@ -30,7 +29,7 @@ export function Changes({ entry, nameOf }: { entry: AuditEntry; nameOf: NameOf }
   if (JSON.stringify(changes).length <= maxOpenLength) return list;
   return (
     <details>
-      <summary>{audit.details}</summary>
+      <summary>{text.audit.details}</summary>
       {list}
     </details>
   );
@@ -40,12 +39,12 @@ const labelIn = (labels: Record<string, string>, key: string) => (Object.hasOwn(
 
 function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
   const { field, of, before, after, omitted } = change;
-  const whose = of && (of === zeroId ? audit.everyone : nameOf(of) || audit.deleted);
+  const whose = of && (of === zeroId ? text.audit.everyone : nameOf(of) || text.audit.deleted);
   const isSet = Array.isArray(before ?? after) && !field.endsWith("Order");
   return (
     <div>
       <dt>
-        {labelIn(audit.fields, field) ?? field}
+        {labelIn(text.audit.fields, field) ?? field}
         {whose && ` (${whose})`}:
       </dt>{" "}
       <dd>
@@ -62,7 +61,7 @@ function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
             {describe(field, after, nameOf)}
           </ins>
         )}
-        {omitted && ` ${audit.omitted(omitted)}`}
+        {omitted && ` ${text.audit.omitted(omitted)}`}
       </dd>
     </div>
   );
@@ -71,9 +70,9 @@ function Change({ change, nameOf }: { change: AuditChange; nameOf: NameOf }) {
 /** Writes a value for people. The end of the field's name says its unit. */
 function describe(field: string, value: unknown, nameOf: NameOf): string {
   if (Array.isArray(value)) return [...new Set(value.map((item) => describe(field, item, nameOf)))].join(", ");
-  if (typeof value === "boolean") return value ? audit.yes : audit.no;
+  if (typeof value === "boolean") return value ? text.audit.yes : text.audit.no;
   if (typeof value === "number") return describeNumber(field, value);
-  if (!value) return audit.empty;
+  if (!value) return text.audit.empty;
   if (typeof value === "string") return describeText(field, value, nameOf);
   const { name } = value as { name?: string };
   return (
@@ -96,11 +95,11 @@ const fieldsWithConstants = new Set(["channelType", "defaultSort", "kind", "regi
 const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|members|roles|roleOrder|userId|\w+Ids)$/;
 
 function describeText(field: string, value: string, nameOf: NameOf): string {
-  if (fieldsWithConstants.has(field)) return labelIn(audit.values, value) ?? value;
-  if (field.endsWith("File")) return audit.image;
+  if (fieldsWithConstants.has(field)) return labelIn(text.audit.values, value) ?? value;
+  if (field.endsWith("File")) return text.audit.image;
   if (/(At|Since|Until)$/.test(field) && Date.parse(value)) return moment(value);
-  if (fieldsWithIds.test(field)) return value === zeroId ? audit.hidden : nameOf(value) || audit.deleted;
-  if (field === "allowed" || field === "denied") return labelIn(overrideText.actions, value) ?? permissionName(value);
+  if (fieldsWithIds.test(field)) return value === zeroId ? text.audit.hidden : nameOf(value) || text.audit.deleted;
+  if (field === "allowed" || field === "denied") return labelIn(text.override.actions, value) ?? permissionName(value);
   return field === "permissions" ? permissionName(value) : value;
 }
 
@@ -108,5 +107,5 @@ const permissionName = (action: string) =>
   permissions()
     .flatMap(({ entries }) => entries)
     .find(({ actions }) => actions.includes(action as Action))?.name ??
-  labelIn(audit.values, action) ??
+  labelIn(text.audit.values, action) ??
   action;

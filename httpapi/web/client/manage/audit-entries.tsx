@@ -9,9 +9,7 @@ import { roleName, roleSummaries } from "../state/member-role";
 import { nameHere } from "../state/nickname";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
-import { audit } from "../text/audit";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
 import { read } from "../wire/connection";
 import type { AuditEntry, AuditKind, AuditLog } from "../wire/types";
 import * as css from "./audit.module.css";
@@ -46,7 +44,7 @@ export function AuditEntries({ communityId, userId, actorId, kinds }: Props) {
   return (
     <>
       <LoadError of={source} />
-      {rows?.length === 0 && <p class={pageCss.none}>{audit.none}</p>}
+      {rows?.length === 0 && <p class={pageCss.none}>{text.audit.none}</p>}
       <ol class={css.entries}>
         {rows?.map((row) => (
           <Entry key={row.entry.id} communityId={communityId} {...row} />
@@ -54,7 +52,7 @@ export function AuditEntries({ communityId, userId, actorId, kinds }: Props) {
       </ol>
       {more && (
         <p class={pageCss.none}>
-          <Button onClick={more}>{manage.showMore}</Button>
+          <Button onClick={more}>{text.member.showMore}</Button>
         </p>
       )}
     </>
@@ -70,7 +68,7 @@ const sourceIcons = {
 };
 
 /** Its type makes the compiler demand a label for each kind. */
-const kindLabels: Record<AuditKind, string> = { ...audit.serverKinds, ...audit.communityKinds };
+const kindLabels: Record<AuditKind, string> = { ...text.audit.serverKinds, ...text.audit.communityKinds };
 
 function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog; communityId?: string }) {
   const { source, channelId, targetId } = entry;
@@ -80,11 +78,11 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
     return role ? roleName(role) : page.names[id] || nameHere(userWith(id));
   };
   const actor = userWith(entry.actorId);
-  const actorName = source === "USER" ? nameHere(actor) || text.chat.deletedUser : audit.sources[source];
+  const actorName = source === "USER" ? nameHere(actor) || text.chat.deletedUser : text.audit.sources[source];
   const user = entry.userDeleted ? text.chat.deletedUser : nameHere(userWith(entry.userId));
   const target = entry.targetName ?? (user || (targetId && nameOf(targetId)));
-  const channel = channelId && (nameOf(channelId) ? `#${nameOf(channelId)}` : audit.deletedChannel);
-  const place = entry.hidden ? audit.hiddenChannel : (user || targetId !== channelId) && channel;
+  const channel = channelId && (nameOf(channelId) ? `#${nameOf(channelId)}` : text.audit.deletedChannel);
+  const place = entry.hidden ? text.audit.hiddenChannel : (user || targetId !== channelId) && channel;
   return (
     <li>
       {actor ? <Avatar user={actor} size="small" /> : <Icon of={sourceIcons[source]} />}
@@ -98,7 +96,7 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
           )}
         </b>
         <small>
-          <bdi title={actor?.username}>{manage.by(actorName)}</bdi> <BotTag of={actor} />
+          <bdi title={actor?.username}>{text.moderation.by(actorName)}</bdi> <BotTag of={actor} />
           {place && <bdi> · {place}</bdi>} · <time dateTime={entry.createdAt}>{moment(entry.createdAt)}</time>
         </small>
         {entry.reason && <q>{entry.reason}</q>}

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -9,7 +10,6 @@ import { useId } from "../parts/use-id";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
 import { language } from "../text";
-import { audit } from "../text/audit";
 import * as css from "./audit.module.css";
 import { AuditEntries } from "./audit-entries";
 import { PersonPicker } from "./person";
@@ -19,13 +19,13 @@ export function AuditLog({ communityId }: { communityId?: string }) {
   const [kinds, setKinds] = useState("");
   const [actorId, setActorId] = useState<string>();
   const [userId, setUserId] = useState<string>();
-  const options = kindOptions(communityId ? audit.communityKinds : audit.serverKinds);
+  const options = kindOptions(communityId ? text.audit.communityKinds : text.audit.serverKinds);
   return (
     <>
       <div class={css.filters}>
-        <SelectField label={audit.kind} value={kinds} onChange={setKinds} options={options} />
-        <UserFilter label={audit.actor} userId={actorId} onChange={setActorId} />
-        <UserFilter label={audit.user} userId={userId} onChange={setUserId} />
+        <SelectField label={text.audit.kind} value={kinds} onChange={setKinds} options={options} />
+        <UserFilter label={text.audit.actor} userId={actorId} onChange={setActorId} />
+        <UserFilter label={text.audit.user} userId={userId} onChange={setUserId} />
       </div>
       <AuditEntries communityId={communityId} kinds={kinds} actorId={actorId} userId={userId} />
     </>
@@ -36,7 +36,7 @@ export function AuditLog({ communityId }: { communityId?: string }) {
 function kindOptions(labels: Record<string, string>) {
   const kindsNamed = (name: string) => Object.keys(labels).filter((kind) => labels[kind] === name);
   const names = [...new Set(Object.values(labels))].sort((a, b) => a.localeCompare(b, language));
-  return [{ value: "", name: audit.allKinds }, ...names.map((name) => ({ value: kindsNamed(name).join(), name }))];
+  return [{ value: "", name: text.audit.allKinds }, ...names.map((name) => ({ value: kindsNamed(name).join(), name }))];
 }
 
 interface FilterProps {
@@ -53,13 +53,13 @@ function UserFilter({ label, userId, onChange }: FilterProps) {
     <div {...useKeptFocus<HTMLDivElement>()}>
       {userId ? (
         <Field label={label} id={id}>
-          <Button id={id} aria-label={audit.clearFilter(name)} onClick={() => onChange()}>
+          <Button id={id} aria-label={text.audit.clearFilter(name)} onClick={() => onChange()}>
             <span class={css.chosen}>{name}</span>
             <Icon of={X} />
           </Button>
         </Field>
       ) : (
-        <PersonPicker label={label} placeholder={audit.anyone} action={audit.filterBy} onPick={onChange} />
+        <PersonPicker label={label} placeholder={text.audit.anyone} action={text.audit.filterBy} onPick={onChange} />
       )}
     </div>
   );

@@ -4,7 +4,6 @@ import { Button } from "../parts/button";
 import { Row, Rows } from "../parts/rows";
 import { channelOf } from "../state/channel";
 import { text } from "../text";
-import { autoMod } from "../text/automod";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
 import type { AutoModRule, DryRun, DryRunHit } from "../wire/types";
@@ -32,11 +31,11 @@ export function DryRunSection({ rule, run }: { rule: AutoModRule; run: () => Pro
   };
   return (
     <section class={css.section}>
-      <h2>{autoMod.dryRun}</h2>
-      <p class={css.lead}>{autoMod.dryRunLead}</p>
+      <h2>{text.autoMod.dryRun}</h2>
+      <p class={css.lead}>{text.autoMod.dryRunLead}</p>
       <p>
         <Button icon={FlaskConical} onClick={start}>
-          {busy ? autoMod.running : autoMod.startDryRun}
+          {busy ? text.autoMod.running : text.autoMod.startDryRun}
         </Button>
       </p>
       <p role="status" class={error ? css.error : undefined}>
@@ -53,10 +52,10 @@ export function DryRunSection({ rule, run }: { rule: AutoModRule; run: () => Pro
 
 const summarize = ({ caught, checked, exempt, hits }: DryRun, isOutdated: boolean) =>
   [
-    autoMod.caught(caught, checked),
-    hits.filter(({ message }) => message).length < caught && autoMod.newestOnly,
-    exempt > 0 && autoMod.exempt(exempt),
-    isOutdated && autoMod.outdated,
+    text.autoMod.caught(caught, checked),
+    hits.filter(({ message }) => message).length < caught && text.autoMod.newestOnly,
+    exempt > 0 && text.autoMod.exempt(exempt),
+    isOutdated && text.autoMod.outdated,
   ]
     .filter(Boolean)
     .join(" ");
@@ -65,6 +64,6 @@ function describe({ message, authorName, matched }: DryRunHit) {
   const channel = channelOf(message?.channelId ?? "");
   const source = message
     ? [authorName || text.chat.deletedUser, channel && `#${channel.name}`, moment(message.sentAt)]
-    : [autoMod.memberName];
-  return [...source, matched && autoMod.matched(matched)].filter(Boolean).join(" · ");
+    : [text.autoMod.memberName];
+  return [...source, matched && text.autoMod.matched(matched)].filter(Boolean).join(" · ");
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
@@ -10,7 +11,6 @@ import { SwitchRow } from "../parts/switch";
 import { channelsIn } from "../state/channel";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
-import { autoMod } from "../text/automod";
 import type { AutoModRule } from "../wire/types";
 import { formatDuration } from "./duration";
 import * as css from "./page.module.css";
@@ -30,16 +30,16 @@ export function Trigger(props: FieldsProps) {
     case "WORDS":
       return (
         <>
-          <List {...props} name="words" label={autoMod.words} hint={autoMod.wordsHint} />
-          <List {...props} name="patterns" label={autoMod.patterns} hint={autoMod.patternsHint} />
-          <List {...props} name="allowed" label={autoMod.allowedWords} hint={autoMod.allowedWordsHint} />
+          <List {...props} name="words" label={text.autoMod.words} hint={text.autoMod.wordsHint} />
+          <List {...props} name="patterns" label={text.autoMod.patterns} hint={text.autoMod.patternsHint} />
+          <List {...props} name="allowed" label={text.autoMod.allowedWords} hint={text.autoMod.allowedWordsHint} />
         </>
       );
     case "LINKS":
       return (
         <>
-          <List {...props} name="sites" label={autoMod.sites} hint={autoMod.sitesHint} />
-          <List {...props} name="allowed" label={autoMod.allowedSites} hint={autoMod.allowedSitesHint} />
+          <List {...props} name="sites" label={text.autoMod.sites} hint={text.autoMod.sitesHint} />
+          <List {...props} name="allowed" label={text.autoMod.allowedSites} hint={text.autoMod.allowedSitesHint} />
         </>
       );
     case "INVITES":
@@ -47,14 +47,14 @@ export function Trigger(props: FieldsProps) {
         <List
           {...props}
           name="allowed"
-          label={autoMod.allowedSites}
-          hint={autoMod.allowedInvitesHint(location.hostname)}
+          label={text.autoMod.allowedSites}
+          hint={text.autoMod.allowedInvitesHint(location.hostname)}
         />
       );
     case "MENTIONS":
-      return <Limit {...props} label={autoMod.mentionLimit} hint={autoMod.mentionLimitHint} />;
+      return <Limit {...props} label={text.autoMod.mentionLimit} hint={text.autoMod.mentionLimitHint} />;
     case "REPEATS":
-      return <Limit {...props} label={autoMod.repeatLimit} hint={autoMod.repeatLimitHint} />;
+      return <Limit {...props} label={text.autoMod.repeatLimit} hint={text.autoMod.repeatLimitHint} />;
     case "NEW_ACCOUNTS":
       return <AccountAge {...props} />;
   }
@@ -107,11 +107,11 @@ const numberOptions = (usual: number[], current: number, nameOf: (value: number)
 
 const AccountAge = ({ rule: { kind, accountAgeHours = 0 }, change }: FieldsProps) => (
   <SelectField
-    label={autoMod.accountAge}
+    label={text.autoMod.accountAge}
     options={numberOptions(
       [...(kind === "NEW_ACCOUNTS" ? [] : [0]), 1, 6, 24, 72, 168, 720],
       accountAgeHours,
-      (hours) => (hours ? autoMod.youngerThan(formatDuration(hours * 3600)) : autoMod.allAccounts),
+      (hours) => (hours ? text.autoMod.youngerThan(formatDuration(hours * 3600)) : text.autoMod.allAccounts),
     )}
     value={`${accountAgeHours}`}
     onChange={(hours) => change({ accountAgeHours: Number(hours) })}
@@ -124,7 +124,7 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
   const timeouts = mayInCommunity("TIMEOUT_USER", communityId) ? [0, 60, 300, 600, 3600, 86_400, 604_800] : [0];
   return (
     <section class={css.section}>
-      <h2>{autoMod.actions}</h2>
+      <h2>{text.autoMod.actions}</h2>
       {errors.block && (
         <p class={css.error} role="alert" ref={reveal}>
           {errors.block}
@@ -132,14 +132,14 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
       )}
       <Rows>
         <SwitchRow
-          label={autoMod.block}
-          hint={autoMod.blockHint}
+          label={text.autoMod.block}
+          hint={text.autoMod.blockHint}
           checked={!!rule.block}
           onChange={(block) => change({ block })}
         />
         <SwitchRow
-          label={autoMod.alert}
-          hint={autoMod.alertHint}
+          label={text.autoMod.alert}
+          hint={text.autoMod.alertHint}
           checked={!!rule.alert}
           onChange={(alert) => change({ alert })}
         />
@@ -147,8 +147,8 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
       {rule.block && (
         <TextField
           name="explanation"
-          label={autoMod.explanation}
-          hint={autoMod.explanationHint}
+          label={text.autoMod.explanation}
+          hint={text.autoMod.explanationHint}
           error={errors.explanation}
           maxLength={300}
           autocomplete="off"
@@ -157,10 +157,10 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
         />
       )}
       <SelectField
-        label={autoMod.timeout}
-        hint={timeoutSeconds ? autoMod.timeoutHint : undefined}
+        label={text.autoMod.timeout}
+        hint={timeoutSeconds ? text.autoMod.timeoutHint : undefined}
         options={numberOptions(timeouts, timeoutSeconds, (seconds) =>
-          seconds ? formatDuration(seconds) : autoMod.noTimeout,
+          seconds ? formatDuration(seconds) : text.autoMod.noTimeout,
         )}
         value={`${timeoutSeconds}`}
         onChange={(seconds) => change({ timeoutSeconds: Number(seconds) })}
@@ -174,34 +174,34 @@ export function Scope(props: FieldsProps) {
   const { communityId, rule, change } = props;
   return (
     <section class={css.section}>
-      <h2>{autoMod.scope}</h2>
+      <h2>{text.autoMod.scope}</h2>
       <Rows>
         {["WORDS", "LINKS", "INVITES"].includes(rule.kind) && (
           <SwitchRow
-            label={autoMod.names}
-            hint={autoMod.namesHint}
+            label={text.autoMod.names}
+            hint={text.autoMod.namesHint}
             checked={!rule.skipNames}
             onChange={(checksNames) => change({ skipNames: !checksNames })}
           />
         )}
         <SwitchRow
-          label={autoMod.bots}
-          hint={autoMod.botsHint}
+          label={text.autoMod.bots}
+          hint={text.autoMod.botsHint}
           checked={!!rule.checkBots}
           onChange={(checkBots) => change({ checkBots })}
         />
       </Rows>
       {rule.kind !== "NEW_ACCOUNTS" && <AccountAge {...props} />}
       <Exemptions
-        label={autoMod.exemptRoles}
-        prompt={autoMod.addRole}
+        label={text.autoMod.exemptRoles}
+        prompt={text.autoMod.addRole}
         options={roleSummaries(communityId).value?.map((role) => ({ value: role.id, name: roleName(role) }))}
         chosen={rule.exemptRoleIds}
         onChange={(exemptRoleIds) => change({ exemptRoleIds })}
       />
       <Exemptions
-        label={autoMod.exemptChannels}
-        prompt={autoMod.addChannel}
+        label={text.autoMod.exemptChannels}
+        prompt={text.autoMod.addChannel}
         options={channelsIn(communityId).value?.map(({ id, name }) => ({ value: id, name: `#${name}` }))}
         chosen={rule.exemptChannelIds}
         onChange={(exemptChannelIds) => change({ exemptChannelIds })}
@@ -234,7 +234,7 @@ const Exemptions = ({ label, prompt, options = [], chosen = [], onChange }: Exem
           <Row key={value} title={name}>
             <IconButton
               icon={X}
-              label={autoMod.removeExemption(name)}
+              label={text.autoMod.removeExemption(name)}
               onClick={() => onChange(chosen.filter((id) => id !== value))}
             />
           </Row>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ArrowLeft, Trash2 } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -5,7 +6,6 @@ import { TextField } from "../parts/field";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
-import { autoMod } from "../text/automod";
 import { explainRule } from "../text/failure";
 import { command } from "../wire/connection";
 import { Failure } from "../wire/failure";
@@ -52,7 +52,7 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
         : command("automod.create", { communityId, rule }),
     );
     await onClose();
-    toast(autoMod.saved);
+    toast(text.autoMod.saved);
   };
   /** The bar would go on showing an error that the user has corrected at its field. */
   const saveFromBar = () =>
@@ -66,9 +66,9 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
   };
   const confirmDelete = () =>
     openDialog(() => import("./confirm"), {
-      title: autoMod.removeTitle,
-      note: autoMod.removeNote(stored.name),
-      button: autoMod.remove,
+      title: text.autoMod.removeTitle,
+      note: text.autoMod.removeNote(stored.name),
+      button: text.autoMod.remove,
       action: () => command("automod.delete", { communityId, ruleId }).then(onClose),
     });
   const fields = { communityId, rule, change, errors };
@@ -76,12 +76,12 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
     <div ref={root} class={css.form}>
       <p>
         <Button kind="quiet" icon={ArrowLeft} disabled={changes > 0} onClick={onClose}>
-          {autoMod.allRules}
+          {text.autoMod.allRules}
         </Button>
       </p>
       <TextField
         name="name"
-        label={autoMod.name}
+        label={text.autoMod.name}
         error={errors.name}
         value={rule.name}
         maxLength={100}
@@ -90,8 +90,8 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
       />
       <Rows>
         <SwitchRow
-          label={autoMod.enabled}
-          hint={autoMod.kinds[rule.kind].hint}
+          label={text.autoMod.enabled}
+          hint={text.autoMod.kinds[rule.kind].hint}
           checked={rule.enabled}
           onChange={(enabled) => change({ enabled })}
         />
@@ -103,7 +103,7 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
       {ruleId && (
         <p>
           <Button kind="danger" icon={Trash2} onClick={confirmDelete}>
-            {autoMod.remove}
+            {text.autoMod.remove}
           </Button>
         </p>
       )}
@@ -120,9 +120,9 @@ function errorsOf({ details: { brokenRules: [broken] = [], entry } }: Failure): 
   if (!broken) return {};
   const { field, rule, limit = 0 } = broken;
   if (entry) {
-    const explainEntry = autoMod.badEntry[rule as keyof typeof autoMod.badEntry];
-    return { [field]: rule === "maxLength" ? autoMod.entryTooLong(entry, limit) : explainEntry(entry) };
+    const explainEntry = text.autoMod.badEntry[rule as keyof typeof text.autoMod.badEntry];
+    return { [field]: rule === "maxLength" ? text.autoMod.entryTooLong(entry, limit) : explainEntry(entry) };
   }
-  if (rule === "arrayMaxSize") return { [field]: autoMod.tooMany(limit) };
-  return { [field]: { block: autoMod.needsAction, words: autoMod.needsWords }[field] ?? explainRule(broken) };
+  if (rule === "arrayMaxSize") return { [field]: text.autoMod.tooMany(limit) };
+  return { [field]: { block: text.autoMod.needsAction, words: text.autoMod.needsWords }[field] ?? explainRule(broken) };
 }

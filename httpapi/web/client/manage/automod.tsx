@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { AtSign, Copy, type IconNode, Link, Pencil, Plus, Ticket, UserPlus, WholeWord } from "lucide";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
@@ -7,7 +8,6 @@ import { Row, Rows } from "../parts/rows";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
-import { autoMod } from "../text/automod";
 import { command } from "../wire/connection";
 import type { AutoModRule } from "../wire/types";
 import { RuleEditor } from "./automod-rule";
@@ -29,7 +29,7 @@ const kinds: Record<Kind, { icon: IconNode; defaults?: Partial<AutoModRule> }> =
 const newRule = (kind: Kind): AutoModRule => ({
   id: "",
   kind,
-  name: autoMod.kinds[kind].name,
+  name: text.autoMod.kinds[kind].name,
   enabled: true,
   block: true,
   alert: true,
@@ -37,7 +37,7 @@ const newRule = (kind: Kind): AutoModRule => ({
 });
 
 const describeActions = ({ block, alert, timeoutSeconds }: AutoModRule) =>
-  [block && autoMod.block, alert && autoMod.alert, timeoutSeconds && autoMod.timeoutFor(formatDuration(timeoutSeconds))]
+  [block && text.autoMod.block, alert && text.autoMod.alert, timeoutSeconds && text.autoMod.timeoutFor(formatDuration(timeoutSeconds))]
     .filter(Boolean)
     .join(" · ");
 
@@ -71,9 +71,9 @@ export function AutoMod({ communityId }: { communityId: string }) {
         <RuleEditor communityId={communityId} stored={open} onClose={close} />
       ) : (
         <div class={css.form}>
-          <p class={css.lead}>{autoMod.lead}</p>
+          <p class={css.lead}>{text.autoMod.lead}</p>
           <LoadError of={list} />
-          {list.value?.length === 0 && <p class={css.none}>{autoMod.none}</p>}
+          {list.value?.length === 0 && <p class={css.none}>{text.autoMod.none}</p>}
           <Rows>
             {list.value?.map((rule) => (
               <Row
@@ -83,18 +83,18 @@ export function AutoMod({ communityId }: { communityId: string }) {
                 hint={describeActions(rule)}
               >
                 <Switch label={rule.name} checked={rule.enabled} onChange={(enabled) => setEnabled(rule.id, enabled)} />
-                <IconButton icon={Pencil} label={autoMod.edit(rule.name)} onClick={() => setOpen(rule)} />
+                <IconButton icon={Pencil} label={text.autoMod.edit(rule.name)} onClick={() => setOpen(rule)} />
               </Row>
             ))}
           </Rows>
           <section class={css.section}>
-            <h2>{autoMod.add}</h2>
+            <h2>{text.autoMod.add}</h2>
             <Rows>
               {(Object.keys(kinds) as Kind[]).map((kind) => {
-                const { name, hint } = autoMod.kinds[kind];
+                const { name, hint } = text.autoMod.kinds[kind];
                 return (
                   <Row key={kind} start={<Icon of={kinds[kind].icon} />} title={name} hint={hint}>
-                    <IconButton icon={Plus} label={autoMod.addKind(name)} onClick={() => setOpen(newRule(kind))} />
+                    <IconButton icon={Plus} label={text.autoMod.addKind(name)} onClick={() => setOpen(newRule(kind))} />
                   </Row>
                 );
               })}

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { keepUsers } from "../state/user";
 import { explain } from "../text/failure";
-import { moderating } from "../text/moderating";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { openDialog } from "./open";
@@ -22,23 +22,23 @@ export default function BanByName({ communityId, onClose }: { communityId: strin
       onClose();
       await openDialog(() => import("./sanction"), { communityId, userId: user.id, kind: "ban" });
     } catch (failure) {
-      setError((failure as Failure).status === 404 ? moderating.noSuchUser : explain(failure));
+      setError((failure as Failure).status === 404 ? text.moderation.noSuchUser : explain(failure));
     }
   };
   return (
-    <Dialog title={moderating.banByName} onClose={onClose}>
+    <Dialog title={text.moderation.banByName} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{moderating.banByNameHint}</p>
+        <p class={css.lead}>{text.moderation.banByNameHint}</p>
         <TextField
           name="username"
-          label={moderating.username}
+          label={text.moderation.username}
           autocomplete="off"
           autocapitalize="none"
           value={name}
           error={error}
           onInput={(event) => setName(event.currentTarget.value)}
         />
-        <SubmitActions label={moderating.findUser} disabled={!username} onCancel={onClose} />
+        <SubmitActions label={text.moderation.findUser} disabled={!username} onCancel={onClose} />
       </form>
     </Dialog>
   );

@@ -11,8 +11,6 @@ import { mayInCommunity } from "../state/permission";
 import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
-import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
 import type { Ban, MemberMute, Timeout } from "../wire/types";
 import { useReloadWhenModerated } from "./moderated";
@@ -28,34 +26,34 @@ const sections = () =>
   [
     {
       list: "bans",
-      title: manage.bans,
-      none: manage.noBans,
+      title: text.moderation.bans,
+      none: text.moderation.noBans,
       end: "unban",
-      button: manage.unban,
+      button: text.moderation.unban,
       permission: "UNBAN_USER",
     },
     {
       list: "timeouts",
-      title: manage.timeouts,
-      none: manage.noTimeouts,
+      title: text.moderation.timeouts,
+      none: text.moderation.noTimeouts,
       end: "removeTimeout",
-      button: manage.endTimeout,
+      button: text.moderation.endTimeout,
       permission: "TIMEOUT_USER",
     },
     {
       list: "mutes",
-      title: moderating.mutes,
-      none: moderating.noMutes,
+      title: text.moderation.mutes,
+      none: text.moderation.noMutes,
       end: "unmute",
-      button: moderating.unmute,
+      button: text.moderation.unmute,
       permission: "MUTE_PARTICIPANT",
     },
     {
       list: "deafened",
-      title: moderating.deafened,
-      none: moderating.noDeafened,
+      title: text.moderation.deafened,
+      none: text.moderation.noDeafened,
       end: "undeafen",
-      button: moderating.undeafen,
+      button: text.moderation.undeafen,
       permission: "MUTE_PARTICIPANT",
     },
   ] as const;
@@ -68,14 +66,14 @@ export function Bans({ communityId }: { communityId: string }) {
     <>
       {mayInCommunity("BAN_USER", communityId) && (
         <Button onClick={() => openDialog(() => import("./ban-by-name"), { communityId })}>
-          {moderating.banByName}
+          {text.moderation.banByName}
         </Button>
       )}
       <div class={css.section}>
         <TextField
           name="query"
           type="search"
-          label={moderating.search}
+          label={text.moderation.search}
           value={query}
           maxLength={100}
           autocomplete="off"
@@ -104,7 +102,7 @@ function Section({ communityId, search, list, title, none, end, button, permissi
     <section class={css.section}>
       <h2>{title}</h2>
       <LoadError of={source} />
-      {rows?.length === 0 && <p class={css.note}>{search ? moderating.noResults : none}</p>}
+      {rows?.length === 0 && <p class={css.note}>{search ? text.moderation.noResults : none}</p>}
       <Rows>
         {rows?.map((entry) => (
           <PersonRow key={entry.id} userId={entry.userId} linkIn={communityId} about={detailsOf(entry)}>
@@ -116,16 +114,16 @@ function Section({ communityId, search, list, title, none, end, button, permissi
           </PersonRow>
         ))}
       </Rows>
-      {more && <Button onClick={more}>{manage.showMore}</Button>}
+      {more && <Button onClick={more}>{text.member.showMore}</Button>}
     </section>
   );
 }
 
 /** When a sanction ends, who has imposed it, and why. A mute has only a beginning. */
 function detailsOf(entry: Entry) {
-  const by = manage.by(nameOf(entry.moderator ?? undefined) || text.chat.deletedUser);
+  const by = text.moderation.by(nameOf(entry.moderator ?? undefined) || text.chat.deletedUser);
   if (!("expiresAt" in entry)) return `${moment(entry.createdAt)} · ${by}`;
-  const until = entry.expiresAt ? manage.until(moment(entry.expiresAt)) : manage.permanent;
+  const until = entry.expiresAt ? text.moderation.until(moment(entry.expiresAt)) : text.moderation.permanent;
   const isAutomatic = !entry.moderator && entry.reason?.startsWith("AutoMod: ");
   return [until, !isAutomatic && by, entry.reason].filter(Boolean).join(" · ");
 }

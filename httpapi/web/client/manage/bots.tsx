@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Plus, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -8,7 +9,6 @@ import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { authorOf, nameOf, type User } from "../state/user";
-import { bots } from "../text/bots";
 import { command } from "../wire/connection";
 import { type BotLink, parseBotLink } from "./bot-link";
 import { openDialog } from "./open";
@@ -26,31 +26,31 @@ export function CommunityBots({ communityId }: { communityId: string }) {
     openDialog(() => import("./add-bot"), { link, communityId, onAdd: () => list.reload() });
   const addByLink = async ({ link = "" }: Values) => {
     const parsed = parseBotLink(link);
-    setLinkError(parsed ? undefined : bots.badLink);
+    setLinkError(parsed ? undefined : text.bot.badLink);
     if (parsed) await add(parsed);
   };
   const confirmRemoval = (bot: User) =>
     openDialog(() => import("./confirm"), {
-      title: bots.removeTitle(nameOf(bot)),
-      note: bots.removeNote,
-      button: bots.remove,
+      title: text.bot.removeTitle(nameOf(bot)),
+      note: text.bot.removeNote,
+      button: text.bot.remove,
       action: () => command("bot.remove", { communityId, botId: bot.id }).then(() => void list.reload()),
     });
   return (
     <>
-      <p class={css.lead}>{bots.communityLead}</p>
+      <p class={css.lead}>{text.bot.communityLead}</p>
       <section class={css.section}>
         <LoadError of={list} />
-        {members?.length === 0 && <p class={css.none}>{bots.none}</p>}
+        {members?.length === 0 && <p class={css.none}>{text.bot.none}</p>}
         <Rows>
           {members?.map(({ user, ownerId }) => (
             <Row
               key={user.id}
               start={<Avatar user={user} presence />}
               title={nameOf(user)}
-              hint={bots.ownedBy(nameOf(authorOf({ authorId: ownerId })))}
+              hint={text.bot.ownedBy(nameOf(authorOf({ authorId: ownerId })))}
             >
-              <IconButton icon={Trash2} label={bots.removeOf(nameOf(user))} onClick={() => confirmRemoval(user)} />
+              <IconButton icon={Trash2} label={text.bot.removeOf(nameOf(user))} onClick={() => confirmRemoval(user)} />
             </Row>
           ))}
         </Rows>
@@ -61,15 +61,15 @@ export function CommunityBots({ communityId }: { communityId: string }) {
             <>
               <TextField
                 name="link"
-                label={bots.linkOrId}
-                hint={bots.linkOrIdHint}
+                label={text.bot.linkOrId}
+                hint={text.bot.linkOrIdHint}
                 error={errors.link ?? linkError}
                 required
                 autocomplete="off"
               />
               <FormActions>
                 <Button type="submit" kind="primary">
-                  {bots.add}
+                  {text.bot.add}
                 </Button>
               </FormActions>
             </>
@@ -78,11 +78,11 @@ export function CommunityBots({ communityId }: { communityId: string }) {
       </section>
       {!!notAdded?.length && (
         <section class={css.section}>
-          <h2>{bots.yourBots}</h2>
+          <h2>{text.bot.yourBots}</h2>
           <Rows>
             {notAdded.map(({ user }) => (
               <Row key={user.id} start={<Avatar user={user} />} title={nameOf(user)}>
-                <IconButton icon={Plus} label={bots.addTitle(nameOf(user))} onClick={() => add({ botId: user.id })} />
+                <IconButton icon={Plus} label={text.bot.addTitle(nameOf(user))} onClick={() => add({ botId: user.id })} />
               </Row>
             ))}
           </Rows>

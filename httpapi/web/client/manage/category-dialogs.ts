@@ -1,4 +1,4 @@
-import { layout } from "../text/layout";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Category } from "../wire/types";
 import { openDialog } from "./open";
@@ -10,8 +10,8 @@ export const openCategorySettings = (category: Category) =>
 
 export const confirmCategoryDeletion = ({ id, communityId, name }: Category) =>
   openDialog(() => import("./confirm"), {
-    title: layout.deleteCategoryTitle(name),
-    note: layout.deleteCategoryNote,
-    button: layout.deleteCategory,
+    title: text.channel.deleteCategoryTitle(name),
+    note: text.channel.deleteCategoryNote,
+    button: text.channel.deleteCategory,
     action: () => command("category.delete", { communityId, id }),
   });

@@ -3,7 +3,6 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
-import { layout } from "../text/layout";
 import { command } from "../wire/connection";
 import type { Category } from "../wire/types";
 import { DialogWithPermissions } from "./permission-tabs";
@@ -28,25 +27,25 @@ export default function EditCategory({ communityId, category, onClose }: Props) 
         <>
           <TextField
             name="name"
-            label={layout.categoryName}
-            hint={category ? undefined : layout.newCategoryHint}
+            label={text.channel.categoryName}
+            hint={category ? undefined : text.channel.newCategoryHint}
             defaultValue={category?.name}
             error={errors.name}
             required
             maxLength={100}
             autocomplete="off"
           />
-          <SubmitActions label={category ? text.common.save : layout.newCategory} disabled={busy} onCancel={onClose} />
+          <SubmitActions label={category ? text.common.save : text.channel.newCategory} disabled={busy} onCancel={onClose} />
         </>
       )}
     </Form>
   );
   return category ? (
-    <DialogWithPermissions title={layout.categorySettings} of={category} onClose={onClose}>
+    <DialogWithPermissions title={text.channel.categorySettings} of={category} onClose={onClose}>
       {mayInCommunity("UPDATE_CHANNEL", communityId) && form}
     </DialogWithPermissions>
   ) : (
-    <Dialog title={layout.newCategory} onClose={onClose}>
+    <Dialog title={text.channel.newCategory} onClose={onClose}>
       {form}
     </Dialog>
   );

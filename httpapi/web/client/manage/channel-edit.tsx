@@ -6,7 +6,6 @@ import { channelOf } from "../state/channel";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { CategoryField, PrivateSwitch, SlowMode, TopicField, UserLimit } from "./channel-fields";
@@ -59,7 +58,7 @@ export default function EditChannel(props: { channel: Channel; firstTab?: string
         <form class={css.form} onSubmit={submit}>
           <TextField
             name="name"
-            label={manage.channelName}
+            label={text.channel.channelName}
             error={error}
             value={name}
             required
@@ -89,7 +88,7 @@ export default function EditChannel(props: { channel: Channel; firstTab?: string
     </div>
   );
   return (
-    <DialogWithPermissions title={manage.channelTitle(current.name)} of={current} firstTab={firstTab} onClose={onClose}>
+    <DialogWithPermissions title={text.channel.channelTitle(current.name)} of={current} firstTab={firstTab} onClose={onClose}>
       {(mayChange || showsPeople) && overview}
     </DialogWithPermissions>
   );

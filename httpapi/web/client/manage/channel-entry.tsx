@@ -1,17 +1,17 @@
+import { text } from "../text";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
-import { manage } from "../text/managing";
 import type { Channel } from "../wire/types";
 import { ChannelPeople } from "./channel-people";
 
 /** The dialog after creating a private channel, in which the user adds members. */
 export default function ChannelEntry({ channel, onClose }: { channel: Channel; onClose: () => void }) {
   return (
-    <Dialog title={manage.channelTitle(channel.name)} onClose={onClose}>
+    <Dialog title={text.channel.channelTitle(channel.name)} onClose={onClose}>
       <ChannelPeople channel={channel} />
       <DialogActions>
         <Button kind="primary" onClick={onClose}>
-          {manage.done}
+          {text.common.done}
         </Button>
       </DialogActions>
     </Dialog>

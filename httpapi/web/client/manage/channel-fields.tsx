@@ -1,10 +1,9 @@
+import { text } from "../text";
 import { TextArea } from "../parts/field";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { categoriesIn } from "../state/category";
-import { layout } from "../text/layout";
-import { manage } from "../text/managing";
 import { formatDuration } from "./duration";
 
 /** The options for slow mode, in seconds. The server allows up to 6 hours. */
@@ -15,10 +14,10 @@ export function SlowMode({ value, onChange }: { value: number; onChange: (second
   const choices = delays.includes(value) ? delays : [...delays, value].sort((a, b) => a - b);
   return (
     <SelectField
-      label={manage.slowMode}
-      hint={manage.slowModeHint}
+      label={text.channel.slowMode}
+      hint={text.channel.slowModeHint}
       value={String(value)}
-      options={choices.map((s) => ({ value: String(s), name: s ? formatDuration(s) : manage.off }))}
+      options={choices.map((s) => ({ value: String(s), name: s ? formatDuration(s) : text.common.off }))}
       onChange={(seconds) => onChange(Number(seconds))}
     />
   );
@@ -29,12 +28,12 @@ const maxUserLimit = 99;
 /** The field for how many members fit into a voice channel. 0 means any number. */
 export const UserLimit = ({ value, onChange }: { value: number; onChange: (limit: number) => void }) => (
   <SelectField
-    label={manage.userLimit}
-    hint={manage.userLimitHint}
+    label={text.channel.userLimit}
+    hint={text.channel.userLimitHint}
     value={String(value)}
     options={Array.from({ length: maxUserLimit + 1 }, (_, n) => ({
       value: String(n),
-      name: n ? String(n) : manage.noUserLimit,
+      name: n ? String(n) : text.channel.noUserLimit,
     }))}
     onChange={(limit) => onChange(Number(limit))}
   />
@@ -48,8 +47,8 @@ interface TextProps {
 export const TopicField = ({ value, onChange }: TextProps) => (
   <TextArea
     name="topic"
-    label={layout.topic}
-    hint={layout.topicHint}
+    label={text.channel.topic}
+    hint={text.channel.topicHint}
     rows={2}
     maxLength={1024}
     value={value}
@@ -62,13 +61,13 @@ export function CategoryField({ communityId, ...field }: TextProps & { community
   const options = (categoriesIn(communityId).value ?? []).map(({ id, name }) => ({ value: id, name }));
   if (options.length === 0) return null;
   return (
-    <SelectField label={layout.category} options={[{ value: "", name: layout.noCategory }, ...options]} {...field} />
+    <SelectField label={text.channel.category} options={[{ value: "", name: text.channel.noCategory }, ...options]} {...field} />
   );
 }
 
 /** The switch that makes a channel private. Then only people who are added can see it. */
 export const PrivateSwitch = ({ value, onChange }: { value: boolean; onChange: (value: boolean) => void }) => (
   <Rows>
-    <SwitchRow label={manage.private} hint={manage.privateHint} checked={value} onChange={onChange} />
+    <SwitchRow label={text.channel.private} hint={text.channel.privateHint} checked={value} onChange={onChange} />
   </Rows>
 );

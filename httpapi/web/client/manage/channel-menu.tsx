@@ -3,7 +3,6 @@ import { MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
-import { layout } from "../text/layout";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { MoveItems } from "./move-items";
@@ -13,9 +12,9 @@ export const openChannelSettings = (channel: Channel) => openDialog(() => import
 
 export const confirmChannelDeletion = ({ id, name }: Channel) =>
   openDialog(() => import("./confirm"), {
-    title: layout.deleteChannelTitle(name),
-    note: layout.deleteChannelNote,
-    button: layout.deleteChannel,
+    title: text.channel.deleteChannelTitle(name),
+    note: text.channel.deleteChannelNote,
+    button: text.channel.deleteChannel,
     action: () => command("channel.delete", { id }),
   });
 
@@ -23,7 +22,7 @@ export const confirmChannelDeletion = ({ id, name }: Channel) =>
 export function setArchived({ id, name }: Channel, archived: boolean) {
   const action = () => command("channel.update", { id, archived });
   if (!archived) return action().catch(toastFailure);
-  const texts = { title: layout.archiveTitle(name), note: layout.archiveNote, button: layout.archive };
+  const texts = { title: text.channel.archiveTitle(name), note: text.channel.archiveNote, button: text.channel.archive };
   return openDialog(() => import("./confirm"), { ...texts, action });
 }
 
@@ -39,7 +38,7 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
     <>
       {(hasSettings || maySeePeople) && (
         <MenuItem icon={hasSettings ? Settings : Users} onClick={() => openChannelSettings(channel)}>
-          {hasSettings ? layout.channelSettings : text.manage.channelPeople}
+          {hasSettings ? text.channel.channelSettings : text.channel.channelPeople}
         </MenuItem>
       )}
       {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}
@@ -48,12 +47,12 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
           icon={channel.archivedAt ? ArchiveRestore : Archive}
           onClick={() => setArchived(channel, !channel.archivedAt)}
         >
-          {channel.archivedAt ? layout.restore : layout.archive}
+          {channel.archivedAt ? text.channel.restore : text.channel.archive}
         </MenuItem>
       )}
       {may("DELETE_CHANNEL", channel) && (
         <MenuItem icon={Trash2} danger onClick={() => confirmChannelDeletion(channel)}>
-          {layout.deleteChannel}
+          {text.channel.deleteChannel}
         </MenuItem>
       )}
     </>

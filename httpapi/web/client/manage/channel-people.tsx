@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
@@ -8,7 +9,6 @@ import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { may } from "../state/permission";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import * as css from "./page.module.css";
@@ -26,22 +26,22 @@ export function ChannelPeople({ channel }: { channel: Channel }) {
   return (
     <section class={css.form}>
       <h3>
-        <b>{manage.channelPeople}</b>
+        <b>{text.channel.channelPeople}</b>
       </h3>
       {may("CREATE_MEMBER", channel) && (
-        <PersonPicker label={manage.letIn} communityId={communityId} without={memberIds} onPick={add} />
+        <PersonPicker label={text.channel.letIn} communityId={communityId} without={memberIds} onPick={add} />
       )}
       <LoadError of={members} />
       <Rows>
         {people?.map(({ userId, user }) => (
           <PersonRow key={userId} userId={userId}>
             {may("DELETE_MEMBER", channel) && userId !== me.value?.id && (
-              <IconButton icon={X} label={manage.showOut(nameHere(user))} onClick={() => remove(userId)} />
+              <IconButton icon={X} label={text.channel.showOut(nameHere(user))} onClick={() => remove(userId)} />
             )}
           </PersonRow>
         ))}
       </Rows>
-      {more && <Button onClick={more}>{manage.showMore}</Button>}
+      {more && <Button onClick={more}>{text.member.showMore}</Button>}
     </section>
   );
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ArchiveRestore, FolderPlus, GripVertical, Plus, Settings, Trash2 } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -9,8 +10,6 @@ import { channelGroupsIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { onKeys } from "../state/key";
 import { may, mayInCommunity } from "../state/permission";
-import { layout } from "../text/layout";
-import { manage } from "../text/managing";
 import type { Category, Channel } from "../wire/types";
 import { confirmCategoryDeletion, openCategorySettings, openNewCategory } from "./category-dialogs";
 import { followChannelDrags } from "./channel-drag";
@@ -47,7 +46,7 @@ export function Channels({ communityId }: { communityId: string }) {
         <IconButton
           icon={GripVertical}
           class={sortable.handle}
-          label={manage.move(item.name)}
+          label={text.common.move(item.name)}
           data-handle={item.id}
           onKeyDown={onKeys({ ArrowUp: stepBy(-1), ArrowDown: stepBy(1) })}
         />
@@ -57,15 +56,15 @@ export function Channels({ communityId }: { communityId: string }) {
   return (
     <div ref={list}>
       <div class={css.toolbar}>
-        <p class={css.lead}>{layout.lead}</p>
+        <p class={css.lead}>{text.channel.orderLead}</p>
         {mayArrange && (
           <Button icon={FolderPlus} onClick={() => openNewCategory(communityId)}>
-            {layout.newCategory}
+            {text.channel.newCategory}
           </Button>
         )}
         {mayInCommunity("CREATE_CHANNEL", communityId) && (
           <Button icon={Plus} kind="primary" onClick={() => openNewChannel(communityId)}>
-            {manage.newChannel}
+            {text.channel.newChannel}
           </Button>
         )}
       </div>
@@ -74,14 +73,14 @@ export function Channels({ communityId }: { communityId: string }) {
           {category ? (
             <CategoryHeading category={category} handle={handleOf(category)} />
           ) : (
-            groups.length > 1 && <Heading name={layout.noCategory} />
+            groups.length > 1 && <Heading name={text.channel.noCategory} />
           )}
           <ChannelRows channels={channels} handleOf={handleOf} />
         </section>
       ))}
       {archived.length > 0 && (
         <section class={own.group}>
-          <Heading name={manage.archived} />
+          <Heading name={text.channel.archived} />
           <ChannelRows channels={archived} />
         </section>
       )}
@@ -111,14 +110,14 @@ function CategoryHeading({ category, handle }: { category: Category; handle: Com
   return (
     <Heading name={name} handle={handle}>
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
-        <IconButton icon={Plus} label={manage.newChannelIn(name)} onClick={() => openNewChannel(communityId, id)} />
+        <IconButton icon={Plus} label={text.channel.newChannelIn(name)} onClick={() => openNewChannel(communityId, id)} />
       )}
       {mayInCommunity("UPDATE_CHANNEL", communityId) && (
         <>
-          <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openCategorySettings(category)} />
+          <IconButton icon={Settings} label={text.channel.settingsOf(name)} onClick={() => openCategorySettings(category)} />
           <IconButton
             icon={Trash2}
-            label={manage.deleteNamed(name)}
+            label={text.common.deleteNamed(name)}
             onClick={() => confirmCategoryDeletion(category)}
           />
         </>
@@ -142,8 +141,8 @@ function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentCh
   const { name, isPrivate, slowmodeSeconds, archivedAt } = channel;
   const icon = channelIcon(channel);
   const about = [
-    isPrivate && manage.private,
-    slowmodeSeconds > 0 && manage.slow(formatDuration(slowmodeSeconds)),
+    isPrivate && text.channel.private,
+    slowmodeSeconds > 0 && text.channel.slow(formatDuration(slowmodeSeconds)),
   ].filter(Boolean);
   const mayChange = may("UPDATE_CHANNEL", channel);
   const start = (
@@ -157,15 +156,15 @@ function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentCh
       {mayChange && archivedAt && (
         <IconButton
           icon={ArchiveRestore}
-          label={layout.restoreNamed(name)}
+          label={text.channel.restoreNamed(name)}
           onClick={() => setArchived(channel, false)}
         />
       )}
       {mayChange && (
-        <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openChannelSettings(channel)} />
+        <IconButton icon={Settings} label={text.channel.settingsOf(name)} onClick={() => openChannelSettings(channel)} />
       )}
       {may("DELETE_CHANNEL", channel) && (
-        <IconButton icon={Trash2} label={manage.deleteNamed(name)} onClick={() => confirmChannelDeletion(channel)} />
+        <IconButton icon={Trash2} label={text.common.deleteNamed(name)} onClick={() => confirmChannelDeletion(channel)} />
       )}
     </Row>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
@@ -5,7 +6,6 @@ import { useRead } from "../parts/use-load";
 import { me } from "../state/me";
 import { roleName, roleSummaries } from "../state/member-role";
 import { list } from "../text/format";
-import { overrideText } from "../text/overrides";
 import type { Channel, PermissionDecision, RoleSummary } from "../wire/types";
 import { overridableIn } from "./override-action";
 import * as css from "./page.module.css";
@@ -20,8 +20,8 @@ export function CheckMember({ channel }: { channel: Channel }) {
   const roles = roleSummaries(communityId).value ?? [];
   return (
     <div class={css.form}>
-      <p class={css.lead}>{overrideText.checkLead}</p>
-      <PersonPicker label={overrideText.member} communityId={communityId} without={new Set()} onPick={setUserId} />
+      <p class={css.lead}>{text.override.checkLead}</p>
+      <PersonPicker label={text.override.member} communityId={communityId} without={new Set()} onPick={setUserId} />
       <LoadError of={source} />
       <Rows>
         <PersonRow userId={userId} />
@@ -29,9 +29,9 @@ export function CheckMember({ channel }: { channel: Channel }) {
           const decision = decisions.find((other) => other.action === action);
           return (
             decision && (
-              <Row key={action} title={overrideText.actions[action]} hint={describe(decision, roles)}>
+              <Row key={action} title={text.override.actions[action]} hint={describe(decision, roles)}>
                 <span class={decision.allowed ? css.tag : css.warning}>
-                  {decision.allowed ? overrideText.allowed : overrideText.denied}
+                  {decision.allowed ? text.override.allowed : text.override.denied}
                 </span>
               </Row>
             )
@@ -44,6 +44,6 @@ export function CheckMember({ channel }: { channel: Channel }) {
 
 function describe({ decidedBy, allowed, roleIds }: PermissionDecision, roles: readonly RoleSummary[]): string {
   const names = list(roles.filter(({ id }) => roleIds.includes(id)).map(roleName));
-  if (decidedBy === "roles" && allowed) return overrideText.grantedBy(names || overrideText.role);
-  return decidedBy === "role" && names ? overrideText.overrideFor(names) : overrideText.decidedBy[decidedBy];
+  if (decidedBy === "roles" && allowed) return text.override.grantedBy(names || text.override.role);
+  return decidedBy === "role" && names ? text.override.overrideFor(names) : text.override.decidedBy[decidedBy];
 }

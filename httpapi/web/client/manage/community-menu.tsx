@@ -10,9 +10,6 @@ import { mayInCommunity, mayInvite } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { markCommunityRead } from "../state/unread";
 import { text } from "../text";
-import { layout } from "../text/layout";
-import { overrideText } from "../text/overrides";
-import { roleTexts } from "../text/roles";
 import { command } from "../wire/connection";
 import { openNewCategory } from "./category-dialogs";
 import { MarkReadItem, MuteItem } from "./mark-items";
@@ -28,27 +25,27 @@ export default function CommunityMenu({ communityId, ...menu }: MenuProps & { co
       <MarkReadItem conversations={channelsIn(communityId).value ?? []} mark={() => markCommunityRead(communityId)} />
       {mayInvite(communityId) && (
         <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
-          {text.manage.invite}
+          {text.invite.invite}
         </MenuItem>
       )}
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId)}>
-          {text.manage.newChannel}
+          {text.channel.newChannel}
         </MenuItem>
       )}
       {mayInCommunity("UPDATE_CHANNEL", communityId) && (
         <MenuItem icon={FolderPlus} onClick={() => openNewCategory(communityId)}>
-          {layout.newCategory}
+          {text.channel.newCategory}
         </MenuItem>
       )}
       {firstSettingsPage && (
         <MenuItem icon={Settings} onClick={() => go(pathOf.manage(communityId, firstSettingsPage))}>
-          {text.manage.settings}
+          {text.community.settings}
         </MenuItem>
       )}
       {selfAssignableRoles(communityId).length > 0 && (
         <MenuItem icon={Tags} onClick={() => openDialog(() => import("./self-roles"), { communityId })}>
-          {roleTexts.choose}
+          {text.role.choose}
         </MenuItem>
       )}
       {mayInCommunity("CHANGE_NICKNAME", communityId) && (
@@ -56,25 +53,25 @@ export default function CommunityMenu({ communityId, ...menu }: MenuProps & { co
           icon={Pencil}
           onClick={() => openDialog(() => import("./nickname"), { communityId, userId: me.value?.id ?? "" })}
         >
-          {text.manage.changeNickname}
+          {text.member.changeNickname}
         </MenuItem>
       )}
       {joiningOf(communityId).value?.rules && (
         <MenuItem icon={BookOpen} onClick={() => openDialog(() => import("./welcome"), { communityId })}>
-          {layout.rules}
+          {text.community.rules}
         </MenuItem>
       )}
       {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
         <MenuItem icon={Eye} onClick={() => openDialog(() => import("./view-as-role"), { communityId })}>
-          {overrideText.viewAsRole}
+          {text.override.viewAsRole}
         </MenuItem>
       )}
       <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
       <MenuItem icon={Bell} onClick={() => go("/settings/notifications")}>
-        {text.manage.notifications}
+        {text.community.notifications}
       </MenuItem>
       <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
-        {text.manage.leave}
+        {text.community.leave}
       </MenuItem>
     </Menu>
   );
@@ -82,8 +79,8 @@ export default function CommunityMenu({ communityId, ...menu }: MenuProps & { co
 
 const confirmLeaving = (communityId: string, name: string) =>
   openDialog(() => import("./confirm"), {
-    title: text.manage.leaveTitle(name),
-    note: layout.leaveNote,
-    button: text.manage.leave,
+    title: text.community.leaveTitle(name),
+    note: text.community.leaveNote,
+    button: text.community.leave,
     action: () => command("member.leave", { communityId }),
   });

@@ -23,7 +23,7 @@ export function CommunityTitle({ communityId }: { communityId: string }) {
           type="button"
           aria-haspopup="menu"
           title={name}
-          aria-label={text.manage.menu(name)}
+          aria-label={text.community.menu(name)}
           onClick={(event) => openCommunityMenu(event.currentTarget, communityId)}
           {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))}
         >
@@ -32,7 +32,7 @@ export function CommunityTitle({ communityId }: { communityId: string }) {
         </button>
       </h2>
       {mayInvite(communityId) && (
-        <IconButton icon={UserPlus} label={text.manage.invite} onClick={() => openInvite(communityId)} />
+        <IconButton icon={UserPlus} label={text.invite.invite} onClick={() => openInvite(communityId)} />
       )}
     </>
   );

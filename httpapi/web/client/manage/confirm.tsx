@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { reveal } from "../parts/reveal";
 import { explain } from "../text/failure";
-import { manage } from "../text/managing";
 import * as css from "./page.module.css";
 
 interface Props {
@@ -41,7 +41,7 @@ export default function Confirm({ title, note, button, action, typed, onClose }:
         {typed && (
           <TextField
             name="typed"
-            label={manage.typeName(typed)}
+            label={text.form.typeName(typed)}
             value={input}
             autocomplete="off"
             onInput={(event) => setInput(event.currentTarget.value)}

@@ -4,7 +4,6 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { typedAs } from "../state/emoji";
 import { text } from "../text";
-import { emojiTexts } from "../text/emoji";
 import { command } from "../wire/connection";
 import type { CustomEmoji } from "../wire/types";
 
@@ -15,19 +14,19 @@ export default function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; on
     onClose();
   };
   return (
-    <Dialog title={emojiTexts.rename(typedAs(emoji))} onClose={onClose}>
+    <Dialog title={text.emoji.rename(typedAs(emoji))} onClose={onClose}>
       <Form submit={submit}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="name"
-              label={emojiTexts.name}
-              hint={emojiTexts.nameHint}
+              label={text.emoji.name}
+              hint={text.emoji.nameHint}
               defaultValue={emoji.name}
               error={errors.name}
               required
               pattern="\w{2,32}"
-              title={emojiTexts.nameHint}
+              title={text.emoji.nameHint}
               maxLength={32}
               autocomplete="off"
               autocapitalize="off"
@@ -38,7 +37,7 @@ export default function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; on
                 {text.common.cancel}
               </Button>
               <Button kind="primary" type="submit" disabled={busy}>
-                {emojiTexts.renameButton}
+                {text.emoji.renameButton}
               </Button>
             </DialogActions>
           </>

@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
 import { customEmojiIn, keepEmoji } from "../state/emoji";
-import { emojiTexts } from "../text/emoji";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
 import { rest } from "../wire/rest";
@@ -65,10 +65,10 @@ async function add({ communityId, file, mayBeNumbered }: EmojiUpload): Promise<R
   const existing = (await customEmojiIn(communityId).settled()) ?? [];
   const isTaken = (name: string) => existing.some((emoji) => emoji.name === name);
   const wanted = nameFromFile(file.name);
-  if (existing.length >= maxEmoji) return { state: "failed", problem: emojiTexts.full };
+  if (existing.length >= maxEmoji) return { state: "failed", problem: text.emoji.full };
   const picture = await emojiPicture(file);
-  if (typeof picture === "string") return { state: "refused", problem: emojiTexts.problems[picture] };
-  if (wanted && isTaken(wanted) && !mayBeNumbered) return { state: "duplicate", problem: emojiTexts.duplicate(wanted) };
+  if (typeof picture === "string") return { state: "refused", problem: text.emoji.problems[picture] };
+  if (wanted && isTaken(wanted) && !mayBeNumbered) return { state: "duplicate", problem: text.emoji.duplicate(wanted) };
 
   const name = freeName(wanted ?? "emoji", isTaken);
   const create = (fileId: string) =>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { CircleAlert, Pencil, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { findCustomEmoji } from "../emoji/custom";
@@ -11,9 +12,7 @@ import { Row, Rows } from "../parts/rows";
 import { customEmojiIn, typedAs } from "../state/emoji";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
-import { emojiTexts } from "../text/emoji";
 import { number } from "../text/format";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { CustomEmoji } from "../wire/types";
 import * as own from "./emoji.module.css";
@@ -32,12 +31,12 @@ export function EmojiSettings({ communityId }: { communityId: string }) {
   const found = findCustomEmoji(communityId, query);
   return (
     <>
-      <p class={css.lead}>{emojiTexts.lead}</p>
+      <p class={css.lead}>{text.emoji.lead}</p>
       <section class={css.section}>
         <FileDrop
-          choose={emojiTexts.choose}
-          orDrop={emojiTexts.orDrop}
-          hint={emojiTexts.hint}
+          choose={text.emoji.choose}
+          orDrop={text.emoji.orDrop}
+          hint={text.emoji.hint}
           accept="image/*"
           multiple
           onFiles={(files) => uploadEmoji(communityId, files)}
@@ -46,25 +45,25 @@ export function EmojiSettings({ communityId }: { communityId: string }) {
       </section>
       <section class={css.section}>
         <LoadError of={list} />
-        {count === 0 && <p class={css.none}>{emojiTexts.none}</p>}
-        {!!count && <h2>{emojiTexts.count(number(count), number(maxEmoji))}</h2>}
+        {count === 0 && <p class={css.none}>{text.emoji.none}</p>}
+        {!!count && <h2>{text.emoji.count(number(count), number(maxEmoji))}</h2>}
         {!!count && (count > 10 || query) && (
           <TextField
             name="query"
             type="search"
-            label={emojiTexts.search}
+            label={text.emoji.search}
             value={query}
             autocomplete="off"
             onInput={(event) => setQuery(event.currentTarget.value)}
           />
         )}
-        {!!count && found.length === 0 && <p class={css.none}>{emojiTexts.noneFound}</p>}
+        {!!count && found.length === 0 && <p class={css.none}>{text.emoji.noneFound}</p>}
         <Rows>
           {found.slice(0, shown).map((emoji) => (
             <EmojiRow key={emoji.id} emoji={emoji} />
           ))}
         </Rows>
-        {found.length > shown && <Button onClick={() => setShown(shown + rowsPerStep)}>{manage.showMore}</Button>}
+        {found.length > shown && <Button onClick={() => setShown(shown + rowsPerStep)}>{text.member.showMore}</Button>}
       </section>
     </>
   );
@@ -77,8 +76,8 @@ function UploadResults({ communityId }: { communityId: string }) {
   const notAdded = uploads.filter(({ problem }) => problem);
   const summary =
     waiting > 0
-      ? emojiTexts.uploading(uploads.length - waiting + 1, uploads.length)
-      : emojiTexts.uploaded(uploads.length - notAdded.length, notAdded.length);
+      ? text.emoji.uploading(uploads.length - waiting + 1, uploads.length)
+      : text.emoji.uploaded(uploads.length - notAdded.length, notAdded.length);
   return (
     <>
       <p role="status" class={own.summary}>
@@ -94,7 +93,7 @@ function UploadResults({ communityId }: { communityId: string }) {
           >
             {upload.state !== "refused" && (
               <Button size="small" onClick={() => uploadAgain(upload)}>
-                {upload.state === "duplicate" ? emojiTexts.keepBoth : emojiTexts.retry}
+                {upload.state === "duplicate" ? text.emoji.keepBoth : text.emoji.retry}
               </Button>
             )}
           </Row>
@@ -110,9 +109,9 @@ function EmojiRow({ emoji }: { emoji: CustomEmoji }) {
   const creator = createdBy && !isDeleted(createdBy) && nameHere(userOf(createdBy));
   const confirmDelete = () =>
     openDialog(() => import("./confirm"), {
-      title: emojiTexts.deleteTitle(name),
-      note: emojiTexts.deleteNote,
-      button: emojiTexts.deleteButton,
+      title: text.emoji.deleteTitle(name),
+      note: text.emoji.deleteNote,
+      button: text.emoji.deleteButton,
       action: () => command("emoji.delete", { communityId, emojiId }),
     });
   return (
@@ -123,14 +122,14 @@ function EmojiRow({ emoji }: { emoji: CustomEmoji }) {
         </span>
       }
       title={name}
-      hint={creator && emojiTexts.addedBy(creator)}
+      hint={creator && text.emoji.addedBy(creator)}
     >
       <IconButton
         icon={Pencil}
-        label={emojiTexts.rename(name)}
+        label={text.emoji.rename(name)}
         onClick={() => openDialog(() => import("./emoji-rename"), { emoji })}
       />
-      <IconButton icon={Trash2} label={emojiTexts.delete(name)} onClick={confirmDelete} />
+      <IconButton icon={Trash2} label={text.emoji.delete(name)} onClick={confirmDelete} />
     </Row>
   );
 }

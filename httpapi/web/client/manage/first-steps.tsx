@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { Plus, UserPlus } from "lucide";
 import { Button } from "../parts/button";
 import { communityOf } from "../state/community";
 import { mayInCommunity } from "../state/permission";
-import { manage } from "../text/managing";
 import { openInvite, openNewChannel } from "./menu";
 import * as css from "./notice.module.css";
 
@@ -12,15 +12,15 @@ export function FirstSteps({ communityId }: { communityId: string }) {
   return (
     <section class={css.steps}>
       <p>
-        <b>{manage.ready(name)}</b> {manage.firstSteps}
+        <b>{text.community.ready(name)}</b> {text.community.firstSteps}
       </p>
       <div>
         <Button icon={UserPlus} kind="primary" onClick={() => openInvite(communityId)}>
-          {manage.invite}
+          {text.invite.invite}
         </Button>
         {mayInCommunity("CREATE_CHANNEL", communityId) && (
           <Button icon={Plus} onClick={() => openNewChannel(communityId)}>
-            {manage.newChannel}
+            {text.channel.newChannel}
           </Button>
         )}
       </div>

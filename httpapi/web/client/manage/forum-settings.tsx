@@ -9,7 +9,6 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
-import { forum as words } from "../text/forum";
 import { command } from "../wire/connection";
 import type { Forum, ForumTag } from "../wire/types";
 import * as css from "./forum-settings.module.css";
@@ -36,8 +35,8 @@ export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum
         <>
           <TextArea
             name="guidelines"
-            label={words.guidelines}
-            hint={words.guidelinesHint}
+            label={text.forum.guidelines}
+            hint={text.forum.guidelinesHint}
             error={errors.guidelines}
             rows={4}
             maxLength={maxGuidelines}
@@ -47,17 +46,17 @@ export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum
           <TagEditor tags={draft.tags} hasDuplicate={hasDuplicate} onChange={(next) => change({ tags: next })} />
           <Rows>
             <SwitchRow
-              label={words.tagRequired}
-              hint={canRequire ? undefined : words.tagRequiredHint}
+              label={text.forum.tagRequired}
+              hint={canRequire ? undefined : text.forum.tagRequiredHint}
               checked={tagRequired}
               disabled={!canRequire}
               onChange={(isOn) => change({ tagRequired: isOn })}
             />
           </Rows>
           <SelectField
-            label={words.defaultSort}
+            label={text.forum.defaultSort}
             value={draft.defaultSort}
-            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: words.sorts[value] }))}
+            options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: text.forum.sorts[value] }))}
             onChange={(defaultSort) => change({ defaultSort })}
           />
           <DialogActions>
@@ -84,13 +83,13 @@ function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (
     onChange(tags.map((other) => (other === tag ? { ...tag, ...part } : other)));
   return (
     <fieldset ref={root} class={css.tags}>
-      <legend>{words.tags}</legend>
-      <small>{words.tagsHint(maxTags)}</small>
+      <legend>{text.forum.tags}</legend>
+      <small>{text.forum.tagsHint(maxTags)}</small>
       <ul>
         {tags.map((tag, i) => (
           <li key={tag.id}>
             <input
-              aria-label={words.tagName(i + 1)}
+              aria-label={text.forum.tagName(i + 1)}
               value={tag.name}
               maxLength={maxTagName}
               autocomplete="off"
@@ -102,23 +101,23 @@ function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (
                 checked={tag.moderated}
                 onChange={(event) => change(tag, { moderated: event.currentTarget.checked })}
               />
-              {words.moderatorsOnly}
+              {text.forum.moderatorsOnly}
             </label>
             <IconButton
               icon={X}
-              label={words.removeTag(tag.name)}
+              label={text.forum.removeTag(tag.name)}
               onClick={() => onChange(tags.filter((other) => other !== tag))}
             />
           </li>
         ))}
       </ul>
-      {hasDuplicate && <p role="alert">{words.duplicateTag}</p>}
+      {hasDuplicate && <p role="alert">{text.forum.duplicateTag}</p>}
       <Button
         icon={Plus}
         disabled={tags.length >= maxTags}
         onClick={() => onChange([...tags, { id: newUuid(), name: "", moderated: false }])}
       >
-        {words.addTag}
+        {text.forum.addTag}
       </Button>
     </fieldset>
   );

@@ -11,7 +11,6 @@ import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
-import { manage } from "../text/managing";
 import { command, read } from "../wire/connection";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
@@ -37,7 +36,7 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
   const group = loaded.value;
   if (!group)
     return loaded.failure ? (
-      <Dialog title={text.manage.pages.groups} onClose={onClose}>
+      <Dialog title={text.community.pages.groups} onClose={onClose}>
         <LoadError of={loaded} />
       </Dialog>
     ) : null;
@@ -56,9 +55,9 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
   const confirmDeletion = () => {
     onClose();
     void openDialog(() => import("./confirm"), {
-      title: manage.deleteTitle(`@${group.name}`),
-      note: manage.deleteGroupNote,
-      button: manage.deleteGroup,
+      title: text.community.deleteTitle(`@${group.name}`),
+      note: text.member.deleteGroupNote,
+      button: text.member.deleteGroup,
       action: () => command("alias.delete", { groupId }).then(onChange),
     });
   };
@@ -67,7 +66,7 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
       <LoadError of={loaded} />
       {mayInCommunity("CREATE_ALIAS_GROUP_MEMBER", communityId) && (
         <PersonPicker
-          label={manage.addToGroup}
+          label={text.member.addToGroup}
           communityId={communityId}
           without={new Set(group.members.map(({ id }) => id))}
           onPick={(userId) => reloadAfter(command("alias.addMember", { groupId, userId }))}
@@ -79,7 +78,7 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
             {mayInCommunity("DELETE_ALIAS_GROUP_MEMBER", communityId) && (
               <IconButton
                 icon={X}
-                label={manage.showOut(nameHere(member))}
+                label={text.channel.showOut(nameHere(member))}
                 onClick={() => reloadAfter(command("alias.removeMember", { groupId, userId: member.id }))}
               />
             )}
@@ -88,12 +87,12 @@ export default function Group({ id: groupId, communityId, onChange, onClose }: P
       </Rows>
       <form class={css.form} onSubmit={rename}>
         {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
-          <TextField name="name" label={manage.groupName} value={group.name} error={error} required maxLength={50} />
+          <TextField name="name" label={text.member.groupName} value={group.name} error={error} required maxLength={50} />
         )}
         <DialogActions>
           {mayInCommunity("DELETE_ALIAS_GROUP", communityId) && (
             <Button kind="quiet" onClick={confirmDeletion}>
-              {manage.deleteGroup}
+              {text.member.deleteGroup}
             </Button>
           )}
           {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { AtSign, Settings } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -7,7 +8,6 @@ import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { mentionGroups } from "../state/mention-group";
 import { mayInCommunity } from "../state/permission";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import { explainGroupName } from "./group-name";
 import { openDialog } from "./open";
@@ -36,13 +36,13 @@ export function Groups({ communityId }: { communityId: string }) {
   };
   return (
     <>
-      <p class={css.lead}>{manage.groupsLead}</p>
+      <p class={css.lead}>{text.member.groupsLead}</p>
       {mayInCommunity("CREATE_ALIAS_GROUP", communityId) && (
         <form class={css.section} onSubmit={create}>
           <TextField
             name="group"
-            label={manage.groupName}
-            hint={manage.groupHint}
+            label={text.member.groupName}
+            hint={text.member.groupHint}
             error={error}
             required
             maxLength={50}
@@ -50,18 +50,18 @@ export function Groups({ communityId }: { communityId: string }) {
           />
           <div>
             <Button type="submit" kind="primary">
-              {manage.newGroup}
+              {text.member.newGroup}
             </Button>
           </div>
         </form>
       )}
       <section class={css.section}>
         <LoadError of={list} />
-        {groups?.length === 0 && <p class={css.none}>{manage.noGroups}</p>}
+        {groups?.length === 0 && <p class={css.none}>{text.member.noGroups}</p>}
         <Rows>
           {groups?.map(({ id, name, memberCount }) => (
-            <Row key={id} start={<Icon of={AtSign} />} title={name} hint={manage.memberCount(memberCount)}>
-              <IconButton icon={Settings} label={manage.settingsOf(name)} onClick={() => openGroup(id)} />
+            <Row key={id} start={<Icon of={AtSign} />} title={name} hint={text.member.memberCount(memberCount)}>
+              <IconButton icon={Settings} label={text.channel.settingsOf(name)} onClick={() => openGroup(id)} />
             </Row>
           ))}
         </Rows>

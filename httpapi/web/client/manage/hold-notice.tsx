@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { Hourglass } from "lucide";
 import { Icon } from "../parts/icon";
 import { holdIn } from "../state/community-permission";
 import { moment } from "../text/format";
-import { raids } from "../text/raids";
 import * as css from "./notice.module.css";
 
 /** Says why a new member can't write, and until when. It replaces the text box. */
@@ -13,7 +13,7 @@ export function HoldNotice({ communityId }: { communityId: string }) {
     <div class={css.timeout} role="status">
       <Icon of={Hourglass} />
       <p>
-        <b>{raids.heldTitle(moment(hold.until))}</b> {raids.heldBecause[hold.cause]}
+        <b>{text.raid.heldTitle(moment(hold.until))}</b> {text.raid.heldBecause[hold.cause]}
       </p>
     </div>
   );

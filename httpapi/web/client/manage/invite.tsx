@@ -13,7 +13,6 @@ import { pathOf } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
 import type { Invite } from "../wire/types";
 import { Amount } from "./amount";
 import * as css from "./invite.module.css";
@@ -51,36 +50,36 @@ export default function InvitePeople({ communityId, onClose }: { communityId: st
   };
   const link = invite ? linkOf(invite) : "";
   return (
-    <Dialog title={manage.inviteTo(communityOf(communityId)?.name ?? "")} onClose={onClose} wide>
+    <Dialog title={text.invite.inviteTo(communityOf(communityId)?.name ?? "")} onClose={onClose} wide>
       <div class={css.invite}>
         <figure class={css.code}>
           <Qr of={link} />
-          <figcaption>{manage.scan}</figcaption>
+          <figcaption>{text.invite.scan}</figcaption>
         </figure>
         <div class={css.terms}>
           <LinkField link={link} />
           <LocalLinkWarning link={location.origin} />
           {error && <p role="alert">{error}</p>}
           <Amount
-            label={manage.worksFor}
+            label={text.invite.worksFor}
             options={uses}
-            name={manage.people}
+            name={text.invite.people}
             value={terms.uses ?? 0}
             onChange={(value) => changeTerms({ uses: value || undefined })}
           />
           <Amount
-            label={manage.validFor}
+            label={text.invite.validFor}
             options={days}
-            name={manage.days}
+            name={text.invite.days}
             value={terms.days ?? 0}
             onChange={(value) => changeTerms({ days: value || undefined })}
           />
-          {!allowsRegistration() && <p class={css.note}>{manage.accountsOnly}</p>}
+          {!allowsRegistration() && <p class={css.note}>{text.invite.accountsOnly}</p>}
           <p class={css.note}>
-            {invite?.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways}{" "}
+            {invite?.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways}{" "}
             {(mayInCommunity("CREATE_INVITE", communityId) || mayOnServer("READ_INSTANCE_INVITE")) && (
               <a href={pathOf.manage(communityId, "invites")} onClick={onClose}>
-                {manage.allInvites}
+                {text.invite.allInvites}
               </a>
             )}
           </p>
@@ -96,7 +95,7 @@ function LinkField({ link }: { link: string }) {
   const copy = async () => setCopied(await copyText(link));
   return (
     <div class={css.link}>
-      <label for="invite-link">{manage.link}</label>
+      <label for="invite-link">{text.invite.link}</label>
       <div>
         <input
           id="invite-link"

@@ -12,7 +12,6 @@ import { deleteInvite, invitesFor, isValid, lastCreatedInvite, linkOf } from "..
 import { mayInCommunity, mayInvite, mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
 import { command, read } from "../wire/connection";
 import type { Invite } from "../wire/types";
 import { openInvite } from "./menu";
@@ -25,10 +24,10 @@ export function Invites({ communityId }: { communityId: string }) {
   return (
     <>
       <div class={css.toolbar}>
-        <p class={css.lead}>{isManager ? manage.allInvitesLead : manage.invitesLead}</p>
+        <p class={css.lead}>{isManager ? text.invite.allInvitesLead : text.invite.invitesLead}</p>
         {mayInvite(communityId) && (
           <Button icon={UserPlus} kind="primary" onClick={() => openInvite(communityId)}>
-            {manage.invite}
+            {text.invite.invite}
           </Button>
         )}
       </div>
@@ -51,8 +50,8 @@ function AllInvites({ communityId }: { communityId: string }) {
   };
   const askToRevoke = async ({ id, code }: Invite) => {
     await openDialog(() => import("./confirm"), {
-      title: manage.deleteInviteTitle(code),
-      note: manage.deleteInviteNote,
+      title: text.invite.deleteInviteTitle(code),
+      note: text.invite.deleteInviteNote,
       button: text.common.delete,
       action: () => revoke(id),
     });
@@ -64,14 +63,14 @@ function AllInvites({ communityId }: { communityId: string }) {
         <TextField
           name="query"
           type="search"
-          label={manage.findInvite}
+          label={text.invite.findInvite}
           value={query}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
         />
       </div>
       <LoadError of={source} />
-      {rows?.length === 0 && !more && <p class={css.none}>{manage.noInviteFound}</p>}
+      {rows?.length === 0 && !more && <p class={css.none}>{text.invite.noInviteFound}</p>}
       <Rows>
         {rows?.map((invite) => (
           <InviteRow key={invite.id} invite={invite} onDelete={() => askToRevoke(invite)} />
@@ -79,7 +78,7 @@ function AllInvites({ communityId }: { communityId: string }) {
       </Rows>
       {more && (
         <p class={css.none}>
-          <Button onClick={more}>{manage.showMore}</Button>
+          <Button onClick={more}>{text.member.showMore}</Button>
         </p>
       )}
     </>
@@ -93,7 +92,7 @@ function OwnInvites({ communityId }: { communityId: string }) {
   return (
     <>
       <LoadError of={invites} />
-      {rows?.length === 0 && <p class={css.none}>{manage.noInvites}</p>}
+      {rows?.length === 0 && <p class={css.none}>{text.invite.noInvites}</p>}
       <Rows>
         {rows?.map((invite) => (
           <InviteRow
@@ -112,17 +111,17 @@ function InviteRow({ invite, onDelete }: { invite: Invite; onDelete?: () => Prom
   const copy = () => copyAndConfirm(linkOf(invite));
   const valid = isValid(invite);
   const isShortened = code.endsWith("…");
-  const until = invite.validUntil ? manage.validUntil(moment(invite.validUntil)) : manage.validAlways;
+  const until = invite.validUntil ? text.invite.validUntil(moment(invite.validUntil)) : text.invite.validAlways;
   const facts = [
-    createdBy && manage.inviteCreator(createdBy.username),
-    manage.uses(invite.uses, invite.maxUses),
-    valid ? until : manage.invalid,
+    createdBy && text.invite.inviteCreator(createdBy.username),
+    text.invite.uses(invite.uses, invite.maxUses),
+    valid ? until : text.invite.invalid,
   ];
   return (
     <Row title={code} hint={facts.filter(Boolean).join(" · ")}>
-      {valid && !isShortened && <IconButton icon={Copy} label={manage.copyInvite(code)} onClick={copy} />}
+      {valid && !isShortened && <IconButton icon={Copy} label={text.invite.copyInvite(code)} onClick={copy} />}
       {onDelete && (
-        <IconButton icon={Trash2} label={manage.deleteNamed(code)} onClick={() => onDelete().catch(toastFailure)} />
+        <IconButton icon={Trash2} label={text.common.deleteNamed(code)} onClick={() => onDelete().catch(toastFailure)} />
       )}
     </Row>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { TextArea } from "../parts/field";
 import { LoadError } from "../parts/load-error";
@@ -5,7 +6,6 @@ import { SelectField } from "../parts/select";
 import { channelsIn } from "../state/channel";
 import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
-import { joining } from "../text/joining";
 import { command } from "../wire/connection";
 import * as css from "./page.module.css";
 import { SaveBar } from "./save-bar";
@@ -31,10 +31,10 @@ export function Joining({ communityId }: { communityId: string }) {
   return (
     <div class={css.form}>
       <SelectField
-        label={joining.joinChannel}
-        hint={joining.joinChannelHint}
+        label={text.joining.joinChannel}
+        hint={text.joining.joinChannelHint}
         options={[
-          { value: "", name: joining.noChannel },
+          { value: "", name: text.joining.noChannel },
           ...channels.map((c) => ({ value: c.id, name: `#${c.name}` })),
         ]}
         value={current.joinChannelId}
@@ -42,8 +42,8 @@ export function Joining({ communityId }: { communityId: string }) {
       />
       <TextArea
         name="rules"
-        label={joining.rules}
-        hint={joining.rulesHint}
+        label={text.joining.rules}
+        hint={text.joining.rulesHint}
         rows={10}
         maxLength={4000}
         value={current.rules}

@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { formatDays, Period } from "../parts/period";
 import { instance } from "../state/me";
-import { manage } from "../text/managing";
 
 interface Props {
   /** In days; null: for ever. */
@@ -12,12 +12,12 @@ interface Props {
 export function KeepMessages({ value, onChange }: Props) {
   const serverLimit = instance.value?.messageRetentionDays;
   const hint = serverLimit
-    ? `${manage.keepMessagesHint} ${manage.serverKeeps(formatDays(serverLimit))}`
-    : manage.keepMessagesHint;
-  return <Period label={manage.keepMessages} hint={hint} endless={manage.forEver} value={value} onChange={onChange} />;
+    ? `${text.community.keepMessagesHint} ${text.community.serverKeeps(formatDays(serverLimit))}`
+    : text.community.keepMessagesHint;
+  return <Period label={text.community.keepMessages} hint={hint} endless={text.moderation.forEver} value={value} onChange={onChange} />;
 }
 
 /** How long a community or a channel keeps the files of messages. */
 export function KeepFiles(props: Props) {
-  return <Period label={manage.keepFiles} hint={manage.keepFilesHint} endless={manage.withMessages} {...props} />;
+  return <Period label={text.community.keepFiles} hint={text.community.keepFilesHint} endless={text.community.withMessages} {...props} />;
 }

@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { Bell, BellOff, CheckCheck } from "lucide";
 import { MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { type MuteTarget, muteOf, unmute } from "../state/mute";
 import { unreadOf } from "../state/unread";
 import { clock } from "../text/format";
-import { notifying } from "../text/notifying";
 import { openMenu } from "./open";
 
 interface MarkReadProps {
@@ -17,7 +17,7 @@ export function MarkReadItem({ conversations, mark }: MarkReadProps) {
   if (!conversations.some(({ id }) => unreadOf(id).messages + unreadOf(id).mentions > 0)) return null;
   return (
     <MenuItem icon={CheckCheck} onClick={() => mark().catch(toastFailure)}>
-      {notifying.markAsRead}
+      {text.notice.markAsRead}
     </MenuItem>
   );
 }
@@ -27,11 +27,11 @@ export function MuteItem({ target, anchor }: { target: MuteTarget; anchor: Eleme
   const current = muteOf(target.id);
   return current ? (
     <MenuItem icon={Bell} onClick={() => unmute(target).catch(toastFailure)}>
-      {current.until ? notifying.unmuteBefore(clock(current.until)) : notifying.unmute}
+      {current.until ? text.notice.unmuteBefore(clock(current.until)) : text.notice.unmute}
     </MenuItem>
   ) : (
     <MenuItem icon={BellOff} opensMenu onClick={() => openMenu(() => import("./mute-menu"), anchor, { target })}>
-      {notifying.mute}
+      {text.notice.mute}
     </MenuItem>
   );
 }

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -9,7 +10,6 @@ import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { authorOf } from "../state/user";
 import { moment } from "../text/format";
-import { reportTexts } from "../text/reports";
 import { command } from "../wire/connection";
 import type { MemberRecord } from "../wire/types";
 import { openDialog } from "./open";
@@ -32,9 +32,9 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
   };
   const confirmDeletion = (noteId: string) =>
     openDialog(() => import("./confirm"), {
-      title: reportTexts.deleteMemberNoteTitle,
-      note: reportTexts.cannotBeUndone,
-      button: reportTexts.deleteMemberNote,
+      title: text.report.deleteMemberNoteTitle,
+      note: text.report.cannotBeUndone,
+      button: text.report.deleteMemberNote,
       action: () => command("moderation.deleteNote", { communityId, noteId }).finally(onChange),
     });
   return (
@@ -45,7 +45,7 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
             <b>{nameHere(authorOf(note))}</b>
             <time dateTime={note.createdAt}>{moment(note.createdAt)}</time>
             {(note.authorId === me.value?.id || mayInCommunity("UPDATE_COMMUNITY", communityId)) && (
-              <IconButton icon={Trash2} label={reportTexts.deleteMemberNote} onClick={() => confirmDeletion(note.id)} />
+              <IconButton icon={Trash2} label={text.report.deleteMemberNote} onClick={() => confirmDeletion(note.id)} />
             )}
           </header>
           <PlainText>{note.text}</PlainText>
@@ -56,8 +56,8 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
           <>
             <TextArea
               name="text"
-              label={reportTexts.newNote}
-              hint={reportTexts.noteHint}
+              label={text.report.newNote}
+              hint={text.report.noteHint}
               error={errors.text}
               rows={2}
               maxLength={2000}
@@ -66,7 +66,7 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
               onInput={(event) => setDraft(event.currentTarget.value)}
             />
             <FormActions>
-              <Button type="submit">{reportTexts.addNote}</Button>
+              <Button type="submit">{text.report.addNote}</Button>
             </FormActions>
           </>
         )}

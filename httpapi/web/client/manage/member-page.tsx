@@ -14,8 +14,6 @@ import { mayInCommunity } from "../state/permission";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { list, moment } from "../text/format";
-import { manage } from "../text/managing";
-import { reportTexts } from "../text/reports";
 import { command } from "../wire/connection";
 import type { MemberRecord, Sanction } from "../wire/types";
 import { AuditEntries } from "./audit-entries";
@@ -42,11 +40,11 @@ export function MemberPage({ communityId, userId }: { communityId: string; userI
       <Standing communityId={communityId} record={record} />
       <Facts communityId={communityId} record={record} />
       {!isOwn && (
-        <Section title={reportTexts.notes}>
+        <Section title={text.report.notes}>
           <MemberNotes communityId={communityId} record={record} onChange={() => source.invalidate()} />
         </Section>
       )}
-      <Section title={reportTexts.pastActions}>
+      <Section title={text.report.pastActions}>
         {mayInCommunity("VIEW_MODERATION_LOGS", communityId) ? (
           <AuditEntries communityId={communityId} userId={userId} />
         ) : (
@@ -54,7 +52,7 @@ export function MemberPage({ communityId, userId }: { communityId: string; userI
         )}
       </Section>
       {!isOwn && mayInCommunity("DELETE_ANY_MESSAGE", communityId) && (
-        <Section title={text.manage.pages.reports}>
+        <Section title={text.community.pages.reports}>
           <ReportList communityId={communityId} userId={userId} />
         </Section>
       )}
@@ -75,9 +73,9 @@ interface Props {
 }
 
 function standingOf({ isBanned, isMember, timeoutUntil }: MemberRecord) {
-  if (isBanned) return reportTexts.banned;
-  const timeout = timeoutUntil && text.manage.timedOutUntil(moment(timeoutUntil)); // it outlasts the membership
-  return [!isMember && reportTexts.notMember, timeout].filter(Boolean).join(" · ") || reportTexts.member;
+  if (isBanned) return text.report.banned;
+  const timeout = timeoutUntil && text.moderation.timedOutUntil(moment(timeoutUntil)); // it outlasts the membership
+  return [!isMember && text.report.notMember, timeout].filter(Boolean).join(" · ") || text.report.member;
 }
 
 function Standing({ communityId, record }: Props) {
@@ -91,12 +89,12 @@ function Standing({ communityId, record }: Props) {
       <PersonRow userId={userId} about={[user?.username, standingOf(record)].filter(Boolean).join(" · ")}>
         {isBanned && mayInCommunity("UNBAN_USER", communityId) && (
           <Button size="small" onClick={() => end("moderation.unban")}>
-            {manage.unban}
+            {text.moderation.unban}
           </Button>
         )}
         {!isBanned && timeoutUntil && mayInCommunity("TIMEOUT_USER", communityId) && (
           <Button size="small" onClick={() => end("moderation.removeTimeout")}>
-            {manage.endTimeout}
+            {text.moderation.endTimeout}
           </Button>
         )}
         {!isMember && !isBanned && mayInCommunity("BAN_USER", communityId) && (
@@ -104,13 +102,13 @@ function Standing({ communityId, record }: Props) {
             size="small"
             onClick={() => openDialog(() => import("./sanction"), { communityId, userId, kind: "ban" })}
           >
-            {text.manage.ban}
+            {text.moderation.ban}
           </Button>
         )}
         {isMember && (
           <IconButton
             icon={Ellipsis}
-            label={manage.actionsFor(nameHere(user))}
+            label={text.member.actionsFor(nameHere(user))}
             aria-haspopup="menu"
             aria-expanded={!!anchor}
             onClick={(event) => setAnchor(event.currentTarget)}
@@ -129,15 +127,15 @@ function Standing({ communityId, record }: Props) {
 function Facts({ communityId, record }: Props) {
   const { registeredAt, joinedAt, leftAt, inviteCode, inviterId } = record;
   const facts: [string, ComponentChildren][] = [
-    [reportTexts.registered, registeredAt && moment(registeredAt)],
-    [reportTexts.joined, joinedAt && moment(joinedAt)],
-    [reportTexts.left, leftAt && moment(leftAt)],
-    [reportTexts.invite, inviteCode ?? (joinedAt && !inviterId && reportTexts.noInvite)],
+    [text.report.registered, registeredAt && moment(registeredAt)],
+    [text.report.joined, joinedAt && moment(joinedAt)],
+    [text.report.left, leftAt && moment(leftAt)],
+    [text.report.invite, inviteCode ?? (joinedAt && !inviterId && text.report.noInvite)],
     [
-      inviteCode ? reportTexts.invitedBy : reportTexts.addedBy,
+      inviteCode ? text.report.invitedBy : text.report.addedBy,
       inviterId && <MemberLink communityId={communityId} userId={inviterId} />,
     ],
-    [reportTexts.roles, record.isMember && list(rolesOf(communityId, record.userId).map(roleName))],
+    [text.report.roles, record.isMember && list(rolesOf(communityId, record.userId).map(roleName))],
   ];
   return (
     <dl class={css.facts}>
@@ -154,7 +152,7 @@ function Facts({ communityId, record }: Props) {
 }
 
 function Sanctions({ of: sanctions }: { of: Sanction[] }) {
-  if (sanctions.length === 0) return <p class={page.note}>{reportTexts.noActions}</p>;
+  if (sanctions.length === 0) return <p class={page.note}>{text.report.noActions}</p>;
   return (
     <Rows>
       {sanctions.map((sanction) => (
@@ -165,16 +163,16 @@ function Sanctions({ of: sanctions }: { of: Sanction[] }) {
 }
 
 function titleOf({ action, voiceMute, deafen }: Sanction) {
-  if (deafen) return action === "TIMEOUT_USER" ? reportTexts.deafened : reportTexts.undeafened;
-  if (!voiceMute) return reportTexts.sanctions[action];
-  return action === "TIMEOUT_USER" ? reportTexts.muted : reportTexts.unmuted;
+  if (deafen) return action === "TIMEOUT_USER" ? text.report.deafened : text.report.undeafened;
+  if (!voiceMute) return text.report.sanctions[action];
+  return action === "TIMEOUT_USER" ? text.report.muted : text.report.unmuted;
 }
 
 const detailsOf = ({ createdAt, moderatorId, expiresAt, reason }: Sanction) =>
   [
     moment(createdAt),
-    moderatorId && manage.by(nameHere(userOf(moderatorId))),
-    expiresAt && manage.until(moment(expiresAt)),
+    moderatorId && text.moderation.by(nameHere(userOf(moderatorId))),
+    expiresAt && text.moderation.until(moment(expiresAt)),
     reason,
   ]
     .filter(Boolean)

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
@@ -10,9 +11,6 @@ import { isServerOwner, mayGrant, mayOnServer } from "../state/permission";
 import { mayManageRole } from "../state/rank";
 import { isMemberRole, rolesIn } from "../state/role";
 import { userOf } from "../state/user";
-import { manage } from "../text/managing";
-import { roleTexts } from "../text/roles";
-import { texts } from "../text/settings";
 import { command, read } from "../wire/connection";
 import type { Role } from "../wire/types";
 import * as css from "./page.module.css";
@@ -39,9 +37,9 @@ export default function MemberRoles(props: { communityId: string; userId: string
   const roles =
     rolesIn(communityId).value?.filter((role) => !isMemberRole(role) && (role.botId ?? userId) === userId) ?? [];
   const whyNot = (role: Role) => {
-    if (role.botId) return roleTexts.ofBot;
-    if (!mayManageRole(communityId, role)) return roleTexts.notBelowShort;
-    return mayGrant(role, communityId) ? undefined : roleTexts.exceedsOwn;
+    if (role.botId) return text.role.ofBot;
+    if (!mayManageRole(communityId, role)) return text.role.notBelowShort;
+    return mayGrant(role, communityId) ? undefined : text.role.exceedsOwn;
   };
   // Inviting new people is a right on the whole server. It is set here as well, because moderators look for it here.
   const mayLetInvite =
@@ -50,7 +48,7 @@ export default function MemberRoles(props: { communityId: string; userId: string
     !isServerOwner(userOf(userId)) &&
     !userOf(userId)?.bot;
   return (
-    <Dialog title={manage.rolesOf(nameHere(userOf(userId)))} onClose={onClose}>
+    <Dialog title={text.role.rolesOf(nameHere(userOf(userId)))} onClose={onClose}>
       <LoadError of={assigned.failure ? assigned : rolesIn(communityId)} />
       <Rows>
         {memberRoleIds &&
@@ -65,10 +63,10 @@ export default function MemberRoles(props: { communityId: string; userId: string
             />
           ))}
       </Rows>
-      <p class={css.note}>{manage.rolesNote}</p>
+      <p class={css.note}>{text.role.rolesNote}</p>
       {mayLetInvite && (
         <section class={css.section}>
-          <h3>{texts.instance.title}</h3>
+          <h3>{text.instance.title}</h3>
           <Rows>
             <UserRoles user={userId} only="INVITE_MANAGER" />
           </Rows>

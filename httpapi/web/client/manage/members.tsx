@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Ellipsis } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -13,7 +14,6 @@ import { nameIn } from "../state/nickname";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
 import { on } from "../wire/connection";
 import type { Membership } from "../wire/types";
 import { ModerationItems } from "./moderate";
@@ -41,14 +41,14 @@ export function Members({ communityId }: { communityId: string }) {
         <TextField
           name="query"
           type="search"
-          label={manage.findMember}
+          label={text.member.findMember}
           value={query}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
         />
       </div>
       <LoadError of={source} />
-      {shown?.length === 0 && <p class={css.none}>{manage.nobodyFound}</p>}
+      {shown?.length === 0 && <p class={css.none}>{text.member.nobodyFound}</p>}
       <Rows>
         {shown?.map((member) => (
           <MemberRow key={member.userId} communityId={communityId} member={member} />
@@ -56,7 +56,7 @@ export function Members({ communityId }: { communityId: string }) {
       </Rows>
       {more && (
         <p class={css.none}>
-          <Button onClick={more}>{manage.showMore}</Button>
+          <Button onClick={more}>{text.member.showMore}</Button>
         </p>
       )}
     </>
@@ -89,7 +89,7 @@ function MemberRow({ communityId, member }: { communityId: string; member: Membe
   const name = nameIn(communityId, userOf(id));
   const roles = rolesOf(communityId, id).filter((role) => !isMemberRole(role));
   return (
-    <PersonRow userId={id} linkIn={communityId} about={manage.since(moment(member.joinedAt))}>
+    <PersonRow userId={id} linkIn={communityId} about={text.member.since(moment(member.joinedAt))}>
       {member.pending && <PendingMember communityId={communityId} userId={id} name={name} />}
       <span class={css.tags}>
         {roles.map((role) => (
@@ -100,7 +100,7 @@ function MemberRow({ communityId, member }: { communityId: string; member: Membe
       </span>
       <IconButton
         icon={Ellipsis}
-        label={manage.actionsFor(name)}
+        label={text.member.actionsFor(name)}
         aria-haspopup="menu"
         aria-expanded={!!anchor}
         onClick={(event) => setAnchor(event.currentTarget)}

@@ -20,7 +20,6 @@ interface Props {
 
 /** The entries for moderators in the menus of messages, members and profiles. */
 export function ModerationItems({ communityId, userId, message }: Props) {
-  const { manage } = text;
   const member = userOf(userId) ?? { id: userId };
   const mayActOn = (permission: Action) =>
     maySanction(permission, member, communityId) && outranks(communityId, userId);
@@ -33,37 +32,37 @@ export function ModerationItems({ communityId, userId, message }: Props) {
     <>
       {message && userId !== me.value?.id && may("DELETE_ANY_MESSAGE", message.channel) && (
         <MenuItem icon={Trash2} danger onClick={() => openDialog(() => import("./remove-message"), { message })}>
-          {manage.removeMessage}
+          {text.moderation.removeMessage}
         </MenuItem>
       )}
       {!message && mayInCommunity("VIEW_BAN_LIST", communityId) && (
         <MenuItem icon={Info} onClick={() => go(pathOf.member(communityId, userId))}>
-          {manage.memberPage}
+          {text.moderation.memberPage}
         </MenuItem>
       )}
       {!message && mayInCommunity("UPDATE_MEMBER", communityId) && mayChangeRolesOf(communityId, userId) && (
         <MenuItem icon={Tags} onClick={() => openDialog(() => import("./member-roles"), { communityId, userId })}>
-          {manage.changeRoles}
+          {text.member.changeRoles}
         </MenuItem>
       )}
       {!message && mayRename() && (
         <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./nickname"), { communityId, userId })}>
-          {manage.changeNickname}
+          {text.member.changeNickname}
         </MenuItem>
       )}
       {mayActOn("TIMEOUT_USER") && (
         <MenuItem icon={Timer} onClick={openSanction("timeout")}>
-          {manage.timeout}
+          {text.moderation.timeout}
         </MenuItem>
       )}
       {mayActOn("KICK_USER") && (
         <MenuItem icon={DoorOpen} danger onClick={openSanction("kick")}>
-          {manage.kick}
+          {text.moderation.kick}
         </MenuItem>
       )}
       {mayActOn("BAN_USER") && (
         <MenuItem icon={Ban} danger onClick={openSanction("ban")}>
-          {manage.ban}
+          {text.moderation.ban}
         </MenuItem>
       )}
     </>

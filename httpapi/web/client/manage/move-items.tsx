@@ -13,12 +13,12 @@ export function MoveItems({ item }: { item: Movable }) {
     <>
       {nextPlace(item, -1, groups) && (
         <MenuItem icon={ArrowUp} onClick={() => step(item, -1, toast)}>
-          {text.manage.moveUp}
+          {text.channel.moveUp}
         </MenuItem>
       )}
       {nextPlace(item, 1, groups) && (
         <MenuItem icon={ArrowDown} onClick={() => step(item, 1, toast)}>
-          {text.manage.moveDown}
+          {text.channel.moveDown}
         </MenuItem>
       )}
     </>

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { toastFailure } from "../parts/toast";
 import { categoriesIn, channelGroupsIn } from "../state/category";
 import { channelOf, channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
-import { layout } from "../text/layout";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { openDialog } from "./open";
@@ -16,7 +16,7 @@ export async function move(item: Movable, place: Place, announce?: Announce) {
   const { id, communityId } = item;
   const done = () => {
     const { list, index } = locate(item, channelGroupsIn(communityId));
-    announce?.(layout.place(item.name, index + 1, list.items.length, list.category?.name));
+    announce?.(text.channel.moved(item.name, index + 1, list.items.length, list.category?.name));
   };
   if (!isChannel(item)) {
     categoriesIn(communityId).set(await command("category.move", { communityId, id, beforeId: place.beforeId }));

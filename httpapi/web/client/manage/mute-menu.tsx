@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { type MuteTarget, mute } from "../state/mute";
-import { notifying } from "../text/notifying";
 import { formatDuration } from "./duration";
 import type { MenuProps } from "./open";
 
@@ -11,13 +11,13 @@ const durations = [15, 60, 3 * 60, 8 * 60, 24 * 60];
 /** The menu that asks for how long to mute a community or DM. */
 export default function MuteMenu({ target, ...menu }: MenuProps & { target: MuteTarget }) {
   return (
-    <Menu label={notifying.mute} titled {...menu}>
+    <Menu label={text.notice.mute} titled {...menu}>
       {durations.map((minutes) => (
         <MenuItem key={minutes} onClick={() => mute(target, minutes).catch(toastFailure)}>
-          {notifying.muteFor(formatDuration(minutes * 60))}
+          {text.notice.muteFor(formatDuration(minutes * 60))}
         </MenuItem>
       ))}
-      <MenuItem onClick={() => mute(target).catch(toastFailure)}>{notifying.muteForever}</MenuItem>
+      <MenuItem onClick={() => mute(target).catch(toastFailure)}>{text.notice.muteForever}</MenuItem>
     </Menu>
   );
 }

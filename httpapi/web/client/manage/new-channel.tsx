@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Hash, MessagesSquare, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
@@ -5,8 +6,6 @@ import { TextField } from "../parts/field";
 import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { explain } from "../text/failure";
-import { forum } from "../text/forum";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import { Cards } from "./cards";
 import { CategoryField, PrivateSwitch, SlowMode, UserLimit } from "./channel-fields";
@@ -58,21 +57,21 @@ export default function NewChannel({ communityId, categoryId: firstCategory = ""
     }
   };
   return (
-    <Dialog title={manage.newChannel} onClose={onClose}>
+    <Dialog title={text.channel.newChannel} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <Cards
-          label={manage.kind}
+          label={text.channel.kind}
           value={kind}
           onChange={setKind}
           options={[
-            { value: "TEXT", name: manage.textChannel, hint: manage.textChannelHint, icon: Hash },
-            { value: "FORUM", name: forum.forum, hint: forum.forumHint, icon: MessagesSquare },
-            { value: "VOICE", name: manage.voiceChannel, hint: manage.voiceChannelHint, icon: Volume2 },
+            { value: "TEXT", name: text.channel.textChannel, hint: text.channel.textChannelHint, icon: Hash },
+            { value: "FORUM", name: text.forum.forum, hint: text.forum.forumHint, icon: MessagesSquare },
+            { value: "VOICE", name: text.channel.voiceChannel, hint: text.channel.voiceChannelHint, icon: Volume2 },
           ]}
         />
         <TextField
           name="name"
-          label={manage.channelName}
+          label={text.channel.channelName}
           error={error}
           autofocus
           required
@@ -86,7 +85,7 @@ export default function NewChannel({ communityId, categoryId: firstCategory = ""
         <PrivateSwitch value={isPrivate} onChange={setPrivate} />
         {type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
         {type === "VOICE" && <UserLimit value={userLimit} onChange={setUserLimit} />}
-        <SubmitActions label={manage.create} disabled={busy} onCancel={onClose} />
+        <SubmitActions label={text.channel.create} disabled={busy} onCancel={onClose} />
       </form>
     </Dialog>
   );

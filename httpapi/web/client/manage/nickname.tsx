@@ -7,7 +7,6 @@ import { nicknameIn } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { joining } from "../text/joining";
 import { command } from "../wire/connection";
 
 interface Props {
@@ -28,14 +27,14 @@ export default function ChangeNickname({ communityId, userId, onClose }: Props) 
     onClose();
   };
   return (
-    <Dialog title={text.manage.changeNickname} onClose={onClose}>
+    <Dialog title={text.member.changeNickname} onClose={onClose}>
       <Form submit={save}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="nickname"
-              label={isOwn ? joining.nickname : joining.nicknameOf(name)}
-              hint={joining.nicknameHint(communityOf(communityId)?.name ?? "")}
+              label={isOwn ? text.joining.nickname : text.joining.nicknameOf(name)}
+              hint={text.joining.nicknameHint(communityOf(communityId)?.name ?? "")}
               error={errors.nickname}
               defaultValue={nicknameIn(communityId, userId) ?? ""}
               placeholder={name}

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { Row, Rows } from "../parts/rows";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { isMemberRole, rolesIn } from "../state/role";
 import { list } from "../text/format";
-import { overrideText } from "../text/overrides";
 import type { RoleSummary } from "../wire/types";
 import type { Override } from "./override-draft";
 import * as css from "./page.module.css";
@@ -16,17 +16,17 @@ export function OpeningRoles({ communityId, overrides }: { communityId: string; 
   if (!opening?.length) return null;
   const roles = (mayInCommunity("READ_ROLE", communityId) && rolesIn(communityId).value) || [];
   const whoAssigns = (role: RoleSummary) => {
-    if (role.selfAssignable) return overrideText.anyoneTakes;
+    if (role.selfAssignable) return text.override.anyoneTakes;
     const names = assignersOf(role, roles).map((assigner) => roleName(assigner));
-    return names.length > 0 ? overrideText.assignedBy(list(names)) : undefined;
+    return names.length > 0 ? text.override.assignedBy(list(names)) : undefined;
   };
   return (
     <>
       <div>
         <h3>
-          <b>{overrideText.openingRoles}</b>
+          <b>{text.override.openingRoles}</b>
         </h3>
-        <p class={css.note}>{overrideText.openingRolesNote}</p>
+        <p class={css.note}>{text.override.openingRolesNote}</p>
       </div>
       <Rows>
         {opening.map((role) => (

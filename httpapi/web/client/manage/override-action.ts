@@ -1,7 +1,7 @@
-import type { overrides } from "../text/en/overrides";
+import type { Texts } from "../text";
 import type { Channel } from "../wire/types";
 
-type Overridable = keyof (typeof overrides)["actions"];
+type Overridable = keyof Texts["override"]["actions"];
 
 const inText: Overridable[] = [
   "CREATE_MESSAGE",

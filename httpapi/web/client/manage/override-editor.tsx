@@ -11,7 +11,6 @@ import { roleName, roleSummaries, rolesOf } from "../state/member-role";
 import { isServerOwner, mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { overrideText } from "../text/overrides";
 import type { Action, Channel } from "../wire/types";
 import { overridableIn } from "./override-action";
 import { emptyOverride, everyone, isDenied, type Override, stateOf, targetOf, withState } from "./override-draft";
@@ -32,11 +31,11 @@ interface Props {
 }
 
 const icons = { EVERYONE: Users, ROLE: Shield, MEMBER: User };
-const states = (["deny", "inherit", "allow"] as const).map((value) => ({ value, name: overrideText.states[value] }));
+const states = (["deny", "inherit", "allow"] as const).map((value) => ({ value, name: text.override.states[value] }));
 
 const ownDenialWarnings: Partial<Record<Action, string>> = {
-  READ_CHANNEL: overrideText.deniesOwnViewing,
-  CREATE_MESSAGE: overrideText.deniesOwnSending,
+  READ_CHANNEL: text.override.deniesOwnViewing,
+  CREATE_MESSAGE: text.override.deniesOwnSending,
 };
 
 /** Overrides apply to admins too, but not to the owners of the server. */
@@ -57,7 +56,7 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
   const titleOf = (override: Override) => {
     const role = roleOf(override);
     if (override.userId) return nameOf(userOf(override.userId)) || text.common.somebody;
-    return role ? roleName(role) : override.roleId ? overrideText.role : overrideText.everyone;
+    return role ? roleName(role) : override.roleId ? text.override.role : text.override.everyone;
   };
   const add = (targetType: Override["targetType"], id: string) => {
     onChange([...overrides, emptyOverride(targetType, id)]);
@@ -96,31 +95,31 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
         </div>
         {otherRoles.length > 0 && (
           <SelectField
-            label={overrideText.addRole}
+            label={text.override.addRole}
             value=""
             onKeyDown={openInsteadOfChoosing}
             options={[
-              { value: "", name: overrideText.chooseRole },
+              { value: "", name: text.override.chooseRole },
               ...otherRoles.map((role) => ({ value: role.id, name: roleName(role) })),
             ]}
             onChange={(id) => add("ROLE", id)}
           />
         )}
         <PersonPicker
-          label={overrideText.addMember}
+          label={text.override.addMember}
           communityId={communityId}
           without={targets}
           onPick={(id) => add("MEMBER", id)}
         />
       </div>
       <section class={css.override}>
-        <h4>{overrideText.overrideFor(titleOf(selected))}</h4>
+        <h4>{text.override.overrideFor(titleOf(selected))}</h4>
         <Rows>
           {overridableIn(type).map((action) => (
-            <Row key={action} title={overrideText.actions[action]} hint={warningAbout(action)}>
+            <Row key={action} title={text.override.actions[action]} hint={warningAbout(action)}>
               <span class={css[stateOf(selected, action)]}>
                 <Choice
-                  label={overrideText.actions[action]}
+                  label={text.override.actions[action]}
                   options={states}
                   value={stateOf(selected, action)}
                   disabled={!mayInCommunity(action, communityId)}
@@ -132,7 +131,7 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
         </Rows>
         <div class={css.buttons}>
           {selected.targetType !== "EVERYONE" && (
-            <Button onClick={() => replaceSelected()}>{overrideText.remove}</Button>
+            <Button onClick={() => replaceSelected()}>{text.override.remove}</Button>
           )}
           {selectedRole && onLeave && (
             <Button
@@ -142,7 +141,7 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
                 viewAsRole(communityId, selectedRole);
               }}
             >
-              {overrideText.viewAsRole}
+              {text.override.viewAsRole}
             </Button>
           )}
         </div>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Link2, Link2Off } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -10,7 +11,6 @@ import { categoriesIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { reloadPermissions } from "../state/community-permission";
 import { list } from "../text/format";
-import { overrideText } from "../text/overrides";
 import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Category, Channel, ChannelOverrides } from "../wire/types";
@@ -56,18 +56,18 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
     source.set(answer);
     setDraft(undefined);
     reloadPermissions(communityId);
-    toast(overrideText.saved);
+    toast(text.override.saved);
   };
   const apply = (change: Change) =>
     change(true).then(store, (failure: Failure) => {
       if (failure.errorCode !== "LOCKS_OUT") throw failure;
-      const { lockOutTitle, lockOutNote, lockOut } = overrideText;
+      const { lockOutTitle, lockOutNote, lockOut } = text.override;
       return confirm(lockOutTitle, lockOutNote, lockOut, () => change(false).then(store));
     });
   const replaceAll = (change: Change) => {
     const isHidden = savedOverrides.some(({ deny }) => deny.includes("READ_CHANNEL"));
     if (saved.preset !== "CUSTOM" && !isHidden && changes === 0) return apply(change).catch(toastFailure);
-    const { replaceTitle, replaceNote, replace } = overrideText;
+    const { replaceTitle, replaceNote, replace } = text.override;
     return confirm(replaceTitle, replaceNote, replace, () => apply(change));
   };
   const saveDraft = () => {
@@ -89,9 +89,9 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       />
       <div>
         <h3>
-          <b>{overrideText.overrides}</b>
+          <b>{text.override.overrides}</b>
         </h3>
-        <p class={css.note}>{overrideText.order}</p>
+        <p class={css.note}>{text.override.order}</p>
       </div>
       <OverrideEditor
         communityId={communityId}
@@ -114,8 +114,8 @@ function CategoryLead({ id, communityId }: Pick<Category, "id" | "communityId">)
   const unsynced = channelsIn(communityId).value?.filter((c) => c.categoryId === id && !c.permissionsSynced) ?? [];
   return (
     <p class={css.lead}>
-      {overrideText.categoryLead}{" "}
-      {unsynced.length > 0 && <b>{overrideText.unsynced(list(unsynced.map(({ name }) => `#${name}`)))}</b>}
+      {text.override.categoryLead}{" "}
+      {unsynced.length > 0 && <b>{text.override.unsynced(list(unsynced.map(({ name }) => `#${name}`)))}</b>}
     </p>
   );
 }
@@ -128,10 +128,10 @@ function SyncState({ channel, isSynced, onSync }: { channel: Channel; isSynced: 
     <Rows>
       <Row
         start={<Icon of={isSynced ? Link2 : Link2Off} />}
-        title={(isSynced ? overrideText.synced : overrideText.notSynced)(category.name)}
-        hint={isSynced ? overrideText.syncedHint : overrideText.notSyncedHint}
+        title={(isSynced ? text.override.synced : text.override.notSynced)(category.name)}
+        hint={isSynced ? text.override.syncedHint : text.override.notSyncedHint}
       >
-        {!isSynced && <Button onClick={onSync}>{overrideText.syncNow}</Button>}
+        {!isSynced && <Button onClick={onSync}>{text.override.syncNow}</Button>}
       </Row>
     </Rows>
   );

@@ -6,7 +6,6 @@ import { Tile } from "../parts/tile";
 import { communityOf } from "../state/community";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Community } from "../wire/types";
 import { KeepFiles, KeepMessages } from "./keep-messages";
@@ -73,8 +72,8 @@ function About({ community }: { community: Community }) {
       />
       <TextArea
         name="description"
-        label={manage.description}
-        hint={manage.descriptionHint}
+        label={text.community.description}
+        hint={text.community.descriptionHint}
         rows={3}
         maxLength={500}
         value={current.description}
@@ -82,14 +81,14 @@ function About({ community }: { community: Community }) {
       />
       <div class={css.pictures}>
         <PictureField
-          label={manage.avatar}
-          hint={manage.avatarHint}
+          label={text.community.avatar}
+          hint={text.community.avatarHint}
           picture={current.avatar}
           onChange={(avatar) => set({ avatar })}
         />
         <PictureField
-          label={manage.banner}
-          hint={manage.bannerHint}
+          label={text.community.banner}
+          hint={text.community.bannerHint}
           picture={current.banner}
           onChange={(banner) => set({ banner })}
         />
@@ -102,9 +101,9 @@ function About({ community }: { community: Community }) {
           />
           <KeepFiles value={current.fileRetentionDays} onChange={(value) => set({ fileRetentionDays: value })} />
           <Period
-            label={manage.keepLog}
-            hint={manage.keepLogHint}
-            endless={manage.forEver}
+            label={text.community.keepLog}
+            hint={text.community.keepLogHint}
+            endless={text.moderation.forEver}
             value={current.logRetentionDays}
             onChange={(value) => set({ logRetentionDays: value })}
           />
@@ -128,7 +127,7 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
   const bannerUrl = usePreview(banner);
   const avatarUrl = usePreview(avatar);
   return (
-    <section class={css.card} aria-label={manage.preview}>
+    <section class={css.card} aria-label={text.community.preview}>
       <div class={css.banner}>{bannerUrl && <img src={bannerUrl} alt="" />}</div>
       <div class={css.about}>
         {avatarUrl ? <img class={css.avatar} src={avatarUrl} alt="" /> : <Tile community={{ id, name }} size="large" />}
@@ -143,19 +142,19 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
 function DeleteSection({ community: { id, name } }: { community: Community }) {
   const confirmDeletion = () =>
     openDialog(() => import("./confirm"), {
-      title: manage.deleteTitle(name),
-      note: manage.deleteNote,
-      button: manage.deleteCommunity,
+      title: text.community.deleteTitle(name),
+      note: text.community.deleteNote,
+      button: text.community.deleteCommunity,
       typed: name,
       action: () => command("community.delete", { id }),
     });
   return (
     <section class={page.section}>
-      <h2>{manage.deleteCommunity}</h2>
+      <h2>{text.community.deleteCommunity}</h2>
       <div class={page.toolbar}>
-        <p class={page.lead}>{manage.deleteNote}</p>
+        <p class={page.lead}>{text.community.deleteNote}</p>
         <Button kind="danger" onClick={confirmDeletion}>
-          {manage.deleteCommunity}
+          {text.community.deleteCommunity}
         </Button>
       </div>
     </section>

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
 import { mayInCommunity } from "../state/permission";
-import { joining } from "../text/joining";
 import { command } from "../wire/connection";
 import * as css from "./page.module.css";
 
@@ -13,10 +13,10 @@ export function PendingMember({ name, ...member }: { communityId: string; userId
   const approve = () => command("joining.approve", member).then(() => setApproved(true), toastFailure);
   return (
     <>
-      <span class={css.tag}>{joining.pending}</span>
+      <span class={css.tag}>{text.joining.pending}</span>
       {mayInCommunity("CREATE_MEMBER", member.communityId) && (
-        <Button aria-label={joining.approveMember(name)} onClick={approve}>
-          {joining.approve}
+        <Button aria-label={text.joining.approveMember(name)} onClick={approve}>
+          {text.joining.approve}
         </Button>
       )}
     </>

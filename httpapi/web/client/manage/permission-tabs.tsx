@@ -1,9 +1,9 @@
+import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Choice } from "../parts/choice";
 import { Dialog } from "../parts/dialog";
 import { may, mayInCommunity } from "../state/permission";
-import { overrideText } from "../text/overrides";
 import type { Category, Channel } from "../wire/types";
 import { CheckMember } from "./check-member";
 import { ForumSettings } from "./forum-settings";
@@ -42,8 +42,8 @@ export function DialogWithPermissions({ title, of, firstTab, onClose, children }
     <Dialog title={title} wide={hasTabs} onClose={onClose}>
       {tabs.length > 1 && (
         <Choice
-          label={overrideText.tabs}
-          options={tabs.map((value) => ({ value, name: overrideText[value] }))}
+          label={text.override.tabs}
+          options={tabs.map((value) => ({ value, name: text.override[value] }))}
           value={tab}
           onChange={choose}
         />

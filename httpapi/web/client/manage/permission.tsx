@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { Row } from "../parts/rows";
 import { Switch } from "../parts/switch";
 import { useId } from "../parts/use-id";
-import { manage } from "../text/managing";
 import type { Action } from "../wire/types";
 import * as page from "./page.module.css";
 import type { PermissionEntry } from "./permissions";
@@ -26,8 +26,8 @@ export function PermissionRow({ entry, actions, changed, disabled, reason, onCha
   const isComplete = allowedCount === entry.actions.length;
   const title = (
     <span class={changed ? css.changed : undefined}>
-      {entry.name} {entry.powerful && <span class={page.warning}>{manage.powerful}</span>}
-      {allowedCount > 0 && !isComplete && <span class={page.tag}>{manage.partly}</span>}
+      {entry.name} {entry.powerful && <span class={page.warning}>{text.role.powerful}</span>}
+      {allowedCount > 0 && !isComplete && <span class={page.tag}>{text.role.partly}</span>}
     </span>
   );
   return (

@@ -1,4 +1,4 @@
-import { manage } from "../text/managing";
+import { text } from "../text";
 import type { Action } from "../wire/types";
 
 /**
@@ -106,9 +106,9 @@ export interface PermissionEntry {
 /** All permissions in groups, with names and hints in the user's language. */
 export const permissions = (): { name: string; entries: PermissionEntry[] }[] =>
   (Object.keys(actionsByPermission) as PermissionGroup[]).map((group) => ({
-    name: manage.permissionGroups[group],
+    name: text.role.permissionGroups[group],
     entries: (Object.entries(actionsByPermission[group]) as [Permission, Action[]][]).map(([key, actions]) => {
-      const [name = "", hint] = manage.permissions[key];
+      const [name = "", hint] = text.role.permissions[key];
       return { key, name, hint, actions, powerful: powerful.has(key), everyday: everyday.has(key) };
     }),
   }));

@@ -13,7 +13,6 @@ import { nameHere } from "../state/nickname";
 import { pageOf, readPages } from "../state/pages";
 import { keepUsers, type User, userOf } from "../state/user";
 import { text } from "../text";
-import { manage } from "../text/managing";
 import { read } from "../wire/connection";
 import { MemberLink } from "./member-link";
 import * as css from "./person.module.css";
@@ -67,7 +66,7 @@ const maxResults = 6;
 const limit = 50;
 
 /** A search field for members. A click on a result picks the member, and Enter picks the first one. */
-export function PersonPicker({ label, placeholder, action = manage.add, communityId, without, onPick }: PickerProps) {
+export function PersonPicker({ label, placeholder, action = text.member.add, communityId, without, onPick }: PickerProps) {
   const [query, setQuery] = useState("");
   /** The text for which Enter was pressed before its results arrived. */
   const entered = useRef("");
@@ -108,7 +107,7 @@ export function PersonPicker({ label, placeholder, action = manage.add, communit
         type="search"
         label={label}
         autocomplete="off"
-        placeholder={placeholder ?? manage.findMember}
+        placeholder={placeholder ?? text.member.findMember}
         value={query}
         onKeyDown={onKeys({ Enter: pickFirst })}
         onInput={(event) => {
@@ -120,7 +119,7 @@ export function PersonPicker({ label, placeholder, action = manage.add, communit
       {results?.map(({ userId }) => (
         <SearchResult key={userId} userId={userId} action={action} onClick={() => pick(userId)} />
       ))}
-      {results?.length === 0 && <small>{manage.nobodyFound}</small>}
+      {results?.length === 0 && <small>{text.member.nobodyFound}</small>}
     </div>
   );
 }

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { ImageUp } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { FileButton } from "../parts/file-button";
-import { manage } from "../text/managing";
 import { rest } from "../wire/rest";
 import type { File as StoredFile } from "../wire/types";
 import * as css from "./picture.module.css";
@@ -54,11 +54,11 @@ export const PictureField = ({ label, hint, picture, onChange }: Props) => (
         accept="image/png,image/jpeg,image/gif,image/webp"
         onFiles={([file]) => file && onChange(file)}
       >
-        {manage.choosePicture(label)}
+        {text.form.choosePicture(label)}
       </FileButton>
       {picture && (
         <Button kind="quiet" onClick={() => onChange(null)}>
-          {manage.removePicture}
+          {text.form.removePicture}
         </Button>
       )}
     </div>

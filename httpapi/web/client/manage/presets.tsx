@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { BookOpen, Hand, type IconNode, Megaphone, Shield, Users } from "lucide";
 import { Icon } from "../parts/icon";
-import { overrideText } from "../text/overrides";
 import type { Channel, ChannelOverrides } from "../wire/types";
 import * as css from "./presets.module.css";
 
@@ -35,9 +35,9 @@ interface Props {
 /** The usual sets of overrides. They aren't radio buttons, because each arrow key would then apply one. */
 export const Presets = ({ type, value, inherits, onChoose }: Props) => (
   <fieldset class={css.presets}>
-    <legend>{overrideText.access}</legend>
+    <legend>{text.override.access}</legend>
     {presetsFor(type).map((preset) => {
-      const [name, hint] = inherits && preset === "NORMAL" ? overrideText.likeCategory : overrideText.presets[preset];
+      const [name, hint] = inherits && preset === "NORMAL" ? text.override.likeCategory : text.override.presets[preset];
       return (
         <button key={preset} type="button" aria-pressed={preset === value} onClick={() => onChoose(preset)}>
           <Icon of={icons[preset]} />

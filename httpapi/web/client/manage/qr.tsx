@@ -1,12 +1,12 @@
+import { text } from "../text";
 import { encode } from "uqr";
-import { manage } from "../text/managing";
 import * as css from "./invite.module.css";
 
 /** The squares in three corners of a QR code have this size, in modules. */
 const finderSize = 7;
 
 /** A QR code of a text. The squares in the corners have rounded edges; all other modules are one path. */
-export default function Qr({ of, label = manage.qr }: { of: string; label?: string }) {
+export default function Qr({ of, label = text.invite.qr }: { of: string; label?: string }) {
   const { data, size } = encode(of, { ecc: "M", border: 0 });
   const farCorner = size - finderSize;
   const isInFinder = (x: number, y: number) =>

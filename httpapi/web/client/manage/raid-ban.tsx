@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Rows } from "../parts/rows";
@@ -5,8 +6,6 @@ import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
-import { raids } from "../text/raids";
 import { command } from "../wire/connection";
 import * as css from "./page.module.css";
 import { inBatches } from "./raid-selection";
@@ -23,7 +22,7 @@ interface Props {
 
 /** The dialog that bans the selected accounts and deletes their messages. */
 export default function BanRaiders({ communityId, userIds, since, onDone, onClose }: Props) {
-  const [reason, setReason] = useState(raids.banReason);
+  const [reason, setReason] = useState(text.raid.banReason);
   const [deletes, setDeletes] = useState(true);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
@@ -38,26 +37,26 @@ export default function BanRaiders({ communityId, userIds, since, onDone, onClos
       onClose();
       onDone();
       const skipped = userIds.length - banned;
-      toast(skipped ? `${raids.banned(banned)} ${raids.skipped(skipped)}` : raids.banned(banned));
+      toast(skipped ? `${text.raid.banned(banned)} ${text.raid.skipped(skipped)}` : text.raid.banned(banned));
     } catch (failure) {
       setError(explain(failure));
       setBusy(false);
     }
   };
-  const action = raids.banCount(userIds.length);
+  const action = text.raid.banCount(userIds.length);
   return (
     <Dialog title={`${action}?`} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{raids.banNote}</p>
+        <p class={css.lead}>{text.raid.banNote}</p>
         <Rows>
           <SwitchRow
-            label={raids.deleteMessages}
-            hint={raids.deleteHint(moment(since))}
+            label={text.raid.deleteMessages}
+            hint={text.raid.deleteHint(moment(since))}
             checked={deletes}
             onChange={setDeletes}
           />
         </Rows>
-        <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
+        <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} error={error} />
         <SubmitActions label={action} kind="danger" disabled={busy} onCancel={onClose} />
       </form>
     </Dialog>

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { RefreshCw } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -12,8 +13,6 @@ import { usePages } from "../parts/use-pages";
 import { mayInCommunity } from "../state/permission";
 import { nameOf } from "../state/user";
 import { brief, number } from "../text/format";
-import { manage } from "../text/managing";
-import { raids } from "../text/raids";
 import { command, read } from "../wire/connection";
 import type { Newcomer, RaidProtection } from "../wire/types";
 import { formatDuration } from "./duration";
@@ -62,67 +61,67 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
   };
   const release = async () => {
     for (const batch of inBatches(userIds)) await command("raid.release", { communityId, userIds: batch });
-    toast(raids.released);
+    toast(text.raid.released);
     onDone();
   };
   // A raid's accounts are selected from the start, so one stray click would let them all in.
   const confirmRelease = () =>
     openDialog(() => import("./confirm"), {
-      title: raids.releaseTitle(userIds.length),
-      note: raids.releaseNote,
-      button: raids.release,
+      title: text.raid.releaseTitle(userIds.length),
+      note: text.raid.releaseNote,
+      button: text.raid.release,
       action: release,
     });
   const mayBan = mayInCommunity("BAN_USER", communityId);
   const ban = () => openDialog(() => import("./raid-ban"), { communityId, userIds, since, onDone });
   return (
     <section class={page.section}>
-      <h2>{raids.review}</h2>
-      {!mayBan && <p class={page.note}>{raids.cannotBan}</p>}
+      <h2>{text.raid.review}</h2>
+      {!mayBan && <p class={page.note}>{text.raid.cannotBan}</p>}
       <div class={css.filters}>
         <TextField
           name="query"
           type="search"
-          label={raids.filter}
+          label={text.raid.filter}
           value={query}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
         />
         <SelectField
-          label={raids.period}
+          label={text.raid.period}
           options={(lastRaid ? [sinceLastRaid, ...periods] : periods).map((period) => ({
             value: `${period}`,
-            name: period ? formatDuration(period * 60) : raids.lastRaid,
+            name: period ? formatDuration(period * 60) : text.raid.lastRaid,
           }))}
           value={`${minutes}`}
           onChange={(period) => setPeriod(Number(period))}
         />
-        <IconButton icon={RefreshCw} label={raids.refresh} onClick={() => source.retry()} />
+        <IconButton icon={RefreshCw} label={text.raid.refresh} onClick={() => source.retry()} />
       </div>
       <LoadError of={source} />
-      {rows && more && <p class={page.note}>{manage.firstOnly(number(rows.length))}</p>}
-      {rows && shown.length === 0 && <p class={page.note}>{raids.noJoins}</p>}
+      {rows && more && <p class={page.note}>{text.member.firstOnly(number(rows.length))}</p>}
+      {rows && shown.length === 0 && <p class={page.note}>{text.raid.noJoins}</p>}
       {shown.length > 0 && (
         <>
           <div class={css.actions}>
             <label>
               <input
                 type="checkbox"
-                aria-label={raids.selectAll}
+                aria-label={text.raid.selectAll}
                 checked={userIds.length === shown.length}
                 onChange={(event) => select(shownIds, event.currentTarget.checked)}
               />
-              <span role="status">{raids.selected(userIds.length, shown.length)}</span>
+              <span role="status">{text.raid.selected(userIds.length, shown.length)}</span>
             </label>
             <Button
               disabled={userIds.length === 0}
               onClick={() => (userIds.length > 1 ? confirmRelease() : release().catch(toastFailure))}
             >
-              {raids.release}
+              {text.raid.release}
             </Button>
             {mayBan && (
               <Button kind="danger" disabled={userIds.length === 0} onClick={ban}>
-                {raids.ban}
+                {text.raid.ban}
               </Button>
             )}
           </div>
@@ -131,7 +130,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
               <label key={row.user.id}>
                 <input
                   type="checkbox"
-                  aria-label={raids.select(row.user.username)}
+                  aria-label={text.raid.select(row.user.username)}
                   checked={selection.has(row.user.id)}
                   tabIndex={row.user.id === tabStop ? 0 : -1}
                   onFocus={() => setFocusedId(row.user.id)}
@@ -145,7 +144,7 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
           </div>
         </>
       )}
-      {more && <Button onClick={more}>{manage.showMore}</Button>}
+      {more && <Button onClick={more}>{text.member.showMore}</Button>}
     </section>
   );
 }
@@ -166,13 +165,13 @@ const matches = ({ user, lastMessage, inviteCode }: Newcomer, query: string) =>
 
 const Account = memo(({ of: row }: { of: Newcomer }) => {
   const { user } = row;
-  const status = row.hasLeft ? raids.left : row.isTrusted ? raids.trusted : row.heldUntil && raids.held;
+  const status = row.hasLeft ? text.raid.left : row.isTrusted ? text.raid.trusted : row.heldUntil && text.raid.held;
   const facts = [
     nameOf(user) !== user.username && user.username,
-    raids.joined(brief(row.joinedAt)),
-    raids.created(brief(row.accountCreatedAt)),
-    row.inviteCode && raids.invite(row.inviteCode),
-    raids.messages(row.messageCount),
+    text.raid.joined(brief(row.joinedAt)),
+    text.raid.created(brief(row.accountCreatedAt)),
+    row.inviteCode && text.raid.invite(row.inviteCode),
+    text.raid.messages(row.messageCount),
   ];
   return (
     <>

@@ -1,8 +1,8 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
-import { raids } from "../text/raids";
 import { command } from "../wire/connection";
 import type { RaidSettings } from "../wire/types";
 import { formatDuration } from "./duration";
@@ -26,27 +26,27 @@ export function RaidSettingsForm({ communityId, protection: { settings }, onChan
   const edit = (key: keyof RaidSettings) => (value: number | boolean) =>
     setDraft((before) => ({ ...before, [key]: value }));
   const field = (key: Exclude<keyof RaidSettings, "pauseInvites" | "holdNewcomers">) => ({
-    label: raids[key],
+    label: text.raid[key],
     value: current[key],
     onChange: edit(key),
   });
   return (
     <>
       <section class={css.section}>
-        <h2>{raids.detection}</h2>
-        <p class={css.note}>{raids.detectionNote}</p>
+        <h2>{text.raid.detection}</h2>
+        <p class={css.note}>{text.raid.detectionNote}</p>
         <Rows>
-          <NumberRow {...field("joinThreshold")} choices={[0, 5, 10, 20, 50, 100, 250]} format={raids.accounts} />
-          <NumberRow {...field("messageThreshold")} choices={[0, 3, 5, 10, 20, 50]} format={raids.accounts} />
+          <NumberRow {...field("joinThreshold")} choices={[0, 5, 10, 20, 50, 100, 250]} format={text.raid.accounts} />
+          <NumberRow {...field("messageThreshold")} choices={[0, 3, 5, 10, 20, 50]} format={text.raid.accounts} />
           <NumberRow {...field("windowSeconds")} choices={[10, minute, 5 * minute, 15 * minute, hour]} />
-          <SwitchRow label={raids.autoPause} checked={current.pauseInvites} onChange={edit("pauseInvites")} />
-          <SwitchRow label={raids.autoHold} checked={current.holdNewcomers} onChange={edit("holdNewcomers")} />
+          <SwitchRow label={text.raid.autoPause} checked={current.pauseInvites} onChange={edit("pauseInvites")} />
+          <SwitchRow label={text.raid.autoHold} checked={current.holdNewcomers} onChange={edit("holdNewcomers")} />
           <NumberRow {...field("lockdownSeconds")} choices={lockdownDurations} />
         </Rows>
       </section>
       <section class={css.section}>
-        <h2>{raids.verification}</h2>
-        <p class={css.note}>{raids.verificationNote}</p>
+        <h2>{text.raid.verification}</h2>
+        <p class={css.note}>{text.raid.verificationNote}</p>
         <Rows>
           <NumberRow {...field("minAccountSeconds")} choices={[0, 5 * minute, hour, day, 7 * day, 30 * day]} />
           <NumberRow {...field("minMemberSeconds")} choices={[0, minute, 10 * minute, hour, day]} />
@@ -72,7 +72,7 @@ export const NumberRow = ({ label, choices, value, onChange, format = formatDura
       label={label}
       options={[...new Set([...choices, value])]
         .sort((a, b) => a - b)
-        .map((choice) => ({ value: `${choice}`, name: choice ? format(choice) : raids.off }))}
+        .map((choice) => ({ value: `${choice}`, name: choice ? format(choice) : text.raid.off }))}
       value={`${value}`}
       onChange={(choice) => onChange(Number(choice))}
     />

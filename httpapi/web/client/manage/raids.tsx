@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ShieldAlert } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
@@ -8,8 +9,6 @@ import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { mayInCommunity } from "../state/permission";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
-import { raids } from "../text/raids";
 import { command } from "../wire/connection";
 import type { RaidProtection } from "../wire/types";
 import { useReloadWhenModerated } from "./moderated";
@@ -40,7 +39,7 @@ export function Raids({ communityId }: { communityId: string }) {
         <div class={notice.timeout} role="status">
           <Icon of={ShieldAlert} />
           <p>
-            <b>{raids.detected(moment(raid.detectedAt))}</b> {raids.causes[raid.cause]}
+            <b>{text.raid.detected(moment(raid.detectedAt))}</b> {text.raid.causes[raid.cause]}
           </p>
         </div>
       )}
@@ -75,21 +74,21 @@ function Lockdown({ communityId, protection, onChange }: ProtectionProps) {
   };
   return (
     <section class={css.section}>
-      <h2>{raids.lockdown}</h2>
+      <h2>{text.raid.lockdown}</h2>
       <Rows>
         <SwitchRow
-          label={raids.pauseInvites}
-          hint={invitesPausedUntil ? manage.until(moment(invitesPausedUntil)) : raids.pauseHint}
+          label={text.raid.pauseInvites}
+          hint={invitesPausedUntil ? text.moderation.until(moment(invitesPausedUntil)) : text.raid.pauseHint}
           checked={!!invitesPausedUntil}
           onChange={(isOn) => change({ pauseSeconds: isOn ? duration : 0 })}
         />
         <SwitchRow
-          label={raids.hold}
-          hint={holdUntil ? manage.until(moment(holdUntil)) : raids.holdHint}
+          label={text.raid.hold}
+          hint={holdUntil ? text.moderation.until(moment(holdUntil)) : text.raid.holdHint}
           checked={!!holdUntil}
           onChange={(isOn) => change({ holdSeconds: isOn ? duration : 0 })}
         />
-        <NumberRow label={raids.duration} choices={lockdownDurations} value={duration} onChange={changeDuration} />
+        <NumberRow label={text.raid.duration} choices={lockdownDurations} value={duration} onChange={changeDuration} />
       </Rows>
     </section>
   );

@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { TextArea } from "../parts/field";
-import { manage } from "../text/managing";
 import * as css from "./reason.module.css";
 
 interface Props {
@@ -22,7 +22,7 @@ export const ReasonField = ({ label, value, onChange, error }: Props) => (
       onInput={(event) => onChange(event.currentTarget.value)}
     />
     <div class={css.usual}>
-      {manage.reasons.map((reason) => (
+      {text.moderation.reasons.map((reason) => (
         <button key={reason} type="button" aria-pressed={value === reason} onClick={() => onChange(reason)}>
           {reason}
         </button>

@@ -6,7 +6,6 @@ import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
 import * as css from "./page.module.css";
@@ -32,13 +31,13 @@ export default function RemoveMessage({ message, onClose }: { message: Message; 
     }
   };
   return (
-    <Dialog title={manage.removeMessageTitle(nameHere(userOf(message.authorId ?? "")))} onClose={onClose}>
+    <Dialog title={text.moderation.removeMessageTitle(nameHere(userOf(message.authorId ?? "")))} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{manage.removeMessageNote}</p>
+        <p class={css.lead}>{text.moderation.removeMessageNote}</p>
         {message.replyCount > 0 && (
           <Rows>
             <SwitchRow
-              label={manage.removeReplies}
+              label={text.moderation.removeReplies}
               hint={text.chat.replyCount(message.replyCount)}
               checked={withReplies}
               disabled={isEmptied}
@@ -46,8 +45,8 @@ export default function RemoveMessage({ message, onClose }: { message: Message; 
             />
           </Rows>
         )}
-        <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
-        <SubmitActions label={manage.removeMessage} kind="danger" onCancel={onClose} />
+        <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} error={error} />
+        <SubmitActions label={text.moderation.removeMessage} kind="danger" onCancel={onClose} />
       </form>
     </Dialog>
   );

@@ -1,8 +1,7 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { explain } from "../text/failure";
-import { manage } from "../text/managing";
-import { moderating } from "../text/moderating";
 import { command } from "../wire/connection";
 import * as css from "./page.module.css";
 import { ReasonField } from "./reason";
@@ -32,11 +31,11 @@ export default function RemoveMessages({ channelId, messageIds, onDeleted, onClo
     }
   };
   return (
-    <Dialog title={moderating.deleteTitle(messageIds.length)} onClose={onClose}>
+    <Dialog title={text.moderation.deleteTitle(messageIds.length)} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
-        <p class={css.lead}>{moderating.deleteNote}</p>
-        <ReasonField label={manage.reason} value={reason} onChange={setReason} error={error} />
-        <SubmitActions label={moderating.deleteSelected} kind="danger" disabled={busy} onCancel={onClose} />
+        <p class={css.lead}>{text.moderation.deleteNote}</p>
+        <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} error={error} />
+        <SubmitActions label={text.moderation.deleteSelected} kind="danger" disabled={busy} onCancel={onClose} />
       </form>
     </Dialog>
   );

@@ -11,8 +11,6 @@ import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number } from "../text/format";
-import { manage } from "../text/managing";
-import { moderating } from "../text/moderating";
 import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
 import type { Message, Reaction } from "../wire/types";
@@ -41,7 +39,7 @@ export default function RemoveReactions({ messageId, onClose }: { messageId: str
     <Dialog title={text.chat.removeReactions} onClose={onClose}>
       <div class={css.form}>
         <LoadError of={message} />
-        {reactions?.length === 0 && <p class={css.note}>{moderating.noReactions}</p>}
+        {reactions?.length === 0 && <p class={css.note}>{text.moderation.noReactions}</p>}
         {reactions?.map((reaction) => (
           <EmojiRows key={reaction.emoji} reaction={reaction} onRemove={remove} />
         ))}
@@ -55,7 +53,7 @@ export default function RemoveReactions({ messageId, onClose }: { messageId: str
             {text.common.close}
           </Button>
           <Button kind="danger" disabled={!reactions?.length} onClick={() => remove({})}>
-            {moderating.removeAllReactions}
+            {text.moderation.removeAllReactions}
           </Button>
         </DialogActions>
       </div>
@@ -80,18 +78,18 @@ function EmojiRows({ reaction, onRemove }: { reaction: Reaction; onRemove: (filt
       >
         {userIds.length > shown && (
           <Button size="small" kind="quiet" onClick={() => setShown(shown + moreUsers)}>
-            {manage.showMore}
+            {text.member.showMore}
           </Button>
         )}
         <Button size="small" onClick={() => onRemove({ emoji })}>
-          {moderating.removeEmoji(emojiLabel(emoji))}
+          {text.moderation.removeEmoji(emojiLabel(emoji))}
         </Button>
       </Row>
       {userIds.slice(0, shown).map((userId) => (
         <PersonRow key={userId} userId={userId}>
           <IconButton
             icon={X}
-            label={moderating.removeReactionOf(nameOf(userOf(userId)) || text.common.somebody, emojiLabel(emoji))}
+            label={text.moderation.removeReactionOf(nameOf(userOf(userId)) || text.common.somebody, emojiLabel(emoji))}
             onClick={() => onRemove({ emoji, userId })}
           />
         </PersonRow>

@@ -6,7 +6,6 @@ import { go, pathOf } from "../state/route";
 import { removeThreadName } from "../state/thread-name";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { reportTexts } from "../text/reports";
 import { command } from "../wire/connection";
 import type { Action, Report } from "../wire/types";
 import { reportModerated } from "./moderated";
@@ -47,10 +46,10 @@ export function ReportActions({ report, communityId }: EntryProps) {
       {report.status === "open" && (
         <span class={css.closing}>
           <Button size="small" kind="quiet" onClick={() => close("dismissed")}>
-            {reportTexts.dismiss}
+            {text.report.dismiss}
           </Button>
           <Button size="small" kind="primary" onClick={() => close("resolved")}>
-            {reportTexts.resolve}
+            {text.report.resolve}
           </Button>
         </span>
       )}
@@ -67,7 +66,7 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
     maySanction(permission, userOf(userId) ?? { id: userId }, communityId) &&
     outranks(communityId, userId) && (
       <Button size="small" onClick={() => openDialog(() => import("./sanction"), { communityId, userId, kind })}>
-        {text.manage[kind]}
+        {text.moderation[kind]}
       </Button>
     );
   const remove = (id: string) =>
@@ -78,12 +77,12 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
     <>
       {raid && mayInCommunity("KICK_USER", communityId) && (
         <Button size="small" onClick={() => go(pathOf.manage(communityId, "raids"))}>
-          {reportTexts.reviewRaid}
+          {text.report.reviewRaid}
         </Button>
       )}
       {channelId && messageId && (
         <Button size="small" onClick={() => go(pathOf.channel(communityId, channelId, messageId))}>
-          {reportTexts.jump}
+          {text.report.jump}
         </Button>
       )}
       {messageId && mayDelete && hasName && (
@@ -91,7 +90,7 @@ function InCommunity({ report, communityId }: Required<EntryProps>) {
       )}
       {messageId && mayDelete && !ofThreadName && (
         <Button size="small" onClick={() => remove(messageId)}>
-          {reportTexts.deleteMessage}
+          {text.report.deleteMessage}
         </Button>
       )}
       {sanctionButton("timeout", "TIMEOUT_USER")}
@@ -108,12 +107,12 @@ function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: E
       {messageId && status === "open" && ofThreadName && <RemoveName action={remove} />}
       {messageId && status === "open" && !ofThreadName && (
         <Button size="small" onClick={() => confirmDeletion(remove)}>
-          {reportTexts.deleteMessage}
+          {text.report.deleteMessage}
         </Button>
       )}
       {user?.id && !isServerOwner(user) && (
         <Button size="small" onClick={() => confirmBan(user.id, nameOf(user))}>
-          {reportTexts.banFromServer}
+          {text.report.banFromServer}
         </Button>
       )}
     </>
@@ -121,23 +120,23 @@ function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: E
 }
 
 const RemoveName = ({ action }: { action: () => Promise<unknown> }) => (
-  <Button size="small" onClick={() => action().then(() => toast(reportTexts.nameRemoved), toastFailure)}>
-    {reportTexts.removeName}
+  <Button size="small" onClick={() => action().then(() => toast(text.report.nameRemoved), toastFailure)}>
+    {text.report.removeName}
   </Button>
 );
 
 const confirmDeletion = (action: () => Promise<unknown>) =>
   openDialog(() => import("./confirm"), {
-    title: reportTexts.deleteTitle,
-    note: reportTexts.deleteNote,
-    button: reportTexts.deleteMessage,
+    title: text.report.deleteTitle,
+    note: text.report.deleteNote,
+    button: text.report.deleteMessage,
     action,
   });
 
 const confirmBan = (id: string, name: string) =>
   openDialog(() => import("./confirm"), {
-    title: reportTexts.banTitle(name),
-    note: reportTexts.banNote,
-    button: reportTexts.banFromServer,
-    action: () => command("user.ban", { id, banned: true }).then(() => toast(reportTexts.banned)),
+    title: text.report.banTitle(name),
+    note: text.report.banNote,
+    button: text.report.banFromServer,
+    action: () => command("user.ban", { id, banned: true }).then(() => toast(text.report.banned)),
   });

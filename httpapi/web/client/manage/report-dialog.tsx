@@ -10,7 +10,6 @@ import { nameIn } from "../state/nickname";
 import { threadNamer } from "../state/thread-name";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { reportTexts } from "../text/reports";
 import { command } from "../wire/connection";
 import type { Complaint, Message } from "../wire/types";
 import * as page from "./page.module.css";
@@ -24,7 +23,7 @@ interface Props {
   onClose: () => void;
 }
 
-const categories = Object.entries(reportTexts.categories).map(([value, name]) => ({ value: value as Category, name }));
+const categories = Object.entries(text.report.categories).map(([value, name]) => ({ value: value as Category, name }));
 
 /** The dialog in which anyone reports a message, the name of its thread, or a user. */
 export default function ReportDialog({ about, communityId, onClose }: Props) {
@@ -37,14 +36,14 @@ export default function ReportDialog({ about, communityId, onClose }: Props) {
   const submit = async ({ comment }: Values) => {
     if (isMessage) await command("report.message", { messageId: about.message.id, threadName, category, comment });
     else await command("report.user", { userId: about.userId, communityId, category, comment });
-    toast(reportTexts.sent);
+    toast(text.report.sent);
     onClose();
   };
   const title = isMessage
     ? threadName
-      ? reportTexts.reportName
+      ? text.report.reportName
       : text.chat.report
-    : reportTexts.reportUser(nameIn(communityId, userOf(about.userId)));
+    : text.report.reportUser(nameIn(communityId, userOf(about.userId)));
   const quote =
     isMessage &&
     (threadName ? name : excerpt(hasTwoAuthors ? ownSpans(about.message) : about.message.spans, communityId));
@@ -55,10 +54,10 @@ export default function ReportDialog({ about, communityId, onClose }: Props) {
           <>
             {hasTwoAuthors && !about.threadName && (
               <SelectField
-                label={reportTexts.part}
+                label={text.report.part}
                 options={[
-                  { value: "message", name: reportTexts.theMessage },
-                  { value: "name", name: reportTexts.theName(name) },
+                  { value: "message", name: text.report.theMessage },
+                  { value: "name", name: text.report.theName(name) },
                 ]}
                 value={part}
                 onChange={setPart}
@@ -66,17 +65,17 @@ export default function ReportDialog({ about, communityId, onClose }: Props) {
             )}
             {quote && <blockquote class={`${css.copy} ${css.oneLine}`}>{quote}</blockquote>}
             <SelectField
-              label={reportTexts.category}
+              label={text.report.category}
               options={categories}
               value={category}
               onChange={setCategory}
               autofocus
             />
-            <TextArea name="comment" label={reportTexts.comment} rows={3} maxLength={1000} error={errors.comment} />
+            <TextArea name="comment" label={text.report.comment} rows={3} maxLength={1000} error={errors.comment} />
             <p class={page.note}>
-              {communityId ? reportTexts.toModerators : reportTexts.toAdmins} {reportTexts.staysHidden}
+              {communityId ? text.report.toModerators : text.report.toAdmins} {text.report.staysHidden}
             </p>
-            <SubmitActions label={reportTexts.send} disabled={busy} onCancel={onClose} />
+            <SubmitActions label={text.report.send} disabled={busy} onCancel={onClose} />
           </>
         )}
       </Form>

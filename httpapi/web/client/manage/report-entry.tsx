@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Bot, Flag, Siren, UserRound } from "lucide";
 import { Attachments } from "../attachment/attachments";
 import { Markdown } from "../markdown/markdown";
@@ -6,7 +7,6 @@ import { TimeoutMark } from "../parts/timeout-mark";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
 import { ago, moment } from "../text/format";
-import { reportTexts } from "../text/reports";
 import type { AutoModAlert, Evidence } from "../wire/types";
 import { formatDuration } from "./duration";
 import { MemberLink } from "./member-link";
@@ -19,7 +19,7 @@ const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren };
 export function ReportEntry(props: EntryProps) {
   const { report, communityId } = props;
   const { kind, userId, autoMod, raid, closedBy } = report;
-  const title = report.ofThreadName ? reportTexts.reportedName : reportTexts.kinds[kind];
+  const title = report.ofThreadName ? text.report.reportedName : text.report.kinds[kind];
   return (
     <article class={css.entry} aria-label={title}>
       <header>
@@ -36,15 +36,15 @@ export function ReportEntry(props: EntryProps) {
         <Copy key={index} of={evidence} />
       ))}
       {kind === "message" && !report.messageId && (
-        <small>{report.ofThreadName ? reportTexts.nameGone : reportTexts.messageDeleted}</small>
+        <small>{report.ofThreadName ? text.report.nameGone : text.report.messageDeleted}</small>
       )}
       {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
-      {autoMod && report.evidence.length === 0 && <small>{reportTexts.onlyCounted}</small>}
-      {raid && <p>{reportTexts.raidAccounts(raid.accounts)}</p>}
+      {autoMod && report.evidence.length === 0 && <small>{text.report.onlyCounted}</small>}
+      {raid && <p>{text.report.raidAccounts(raid.accounts)}</p>}
       {report.complaints.length > 0 && <Complaints {...props} />}
       {report.status !== "open" && (
         <small>
-          {reportTexts.statuses[report.status]}
+          {text.report.statuses[report.status]}
           {closedBy && " · "}
           {closedBy && <MemberLink communityId={communityId} userId={closedBy} />}
         </small>
@@ -55,22 +55,22 @@ export function ReportEntry(props: EntryProps) {
 }
 
 function placeOf({ report, communityId }: EntryProps) {
-  if (report.autoMod && !report.channelId) return reportTexts.memberName;
+  if (report.autoMod && !report.channelId) return text.report.memberName;
   if (communityId) {
     const channel = channelsIn(communityId).value?.find(({ id }) => id === report.channelId);
     return channel && `#${channel.name}`;
   }
-  if (report.communityId) return communityOf(report.communityId)?.name ?? reportTexts.inCommunity;
-  return report.kind === "message" && report.messageId && reportTexts.directMessage;
+  if (report.communityId) return communityOf(report.communityId)?.name ?? text.report.inCommunity;
+  return report.kind === "message" && report.messageId && text.report.directMessage;
 }
 
 const describeHits = ({ ruleName, matched, blocked, timeoutSeconds }: AutoModAlert, count: number) =>
   [
-    reportTexts.rule(ruleName),
-    matched && reportTexts.matched(matched),
-    blocked ? reportTexts.blocked : reportTexts.notBlocked,
-    timeoutSeconds > 0 && reportTexts.timedOutFor(formatDuration(timeoutSeconds)),
-    count > 1 && reportTexts.hits(count),
+    text.report.rule(ruleName),
+    matched && text.report.matched(matched),
+    blocked ? text.report.blocked : text.report.notBlocked,
+    timeoutSeconds > 0 && text.report.timedOutFor(formatDuration(timeoutSeconds)),
+    count > 1 && text.report.hits(count),
   ]
     .filter(Boolean)
     .join(" · ");
@@ -98,12 +98,12 @@ const Complaints = ({ report: { complaints, count }, communityId }: EntryProps) 
   <ul class={css.complaints}>
     {complaints.map(({ reporterId, category, comment }, index) => (
       <li key={index}>
-        <b>{reportTexts.categories[category]}</b>
-        {` · ${reporterId ? reportTexts.reportedBy : reportTexts.anonymous} `}
+        <b>{text.report.categories[category]}</b>
+        {` · ${reporterId ? text.report.reportedBy : text.report.anonymous} `}
         {reporterId && <MemberLink communityId={communityId} userId={reporterId} />}
         {comment && <PlainText>{comment}</PlainText>}
       </li>
     ))}
-    {count > complaints.length && <li>{reportTexts.moreComplaints(count - complaints.length)}</li>}
+    {count > complaints.length && <li>{text.report.moreComplaints(count - complaints.length)}</li>}
   </ul>
 );

@@ -9,7 +9,6 @@ import { PageHead } from "../settings/table";
 import { communityOf } from "../state/community";
 import { recountReports, reportCounts } from "../state/report";
 import { text } from "../text";
-import { reportTexts } from "../text/reports";
 import { read } from "../wire/connection";
 import type { Report } from "../wire/types";
 import { useReloadWhenModerated } from "./moderated";
@@ -22,7 +21,7 @@ import * as css from "./reports.module.css";
 
 type Status = Report["status"];
 
-const statuses = Object.entries(reportTexts.statuses).map(([value, name]) => ({ value: value as Status, name }));
+const statuses = Object.entries(text.report.statuses).map(([value, name]) => ({ value: value as Status, name }));
 
 /** The queue of a community, or without one that of the server. */
 export function Reports({ communityId }: { communityId?: string }) {
@@ -32,13 +31,13 @@ export function Reports({ communityId }: { communityId?: string }) {
   return (
     <>
       <div class={css.filters}>
-        <Choice label={reportTexts.status} options={statuses} value={status} onChange={setStatus} />
+        <Choice label={text.report.status} options={statuses} value={status} onChange={setStatus} />
         {others.length > 0 && (
           <div class={css.actions}>
-            <span class={page.note}>{reportTexts.otherQueues}</span>
+            <span class={page.note}>{text.report.otherQueues}</span>
             {others.map(({ communityId: id, open }) => (
               <a key={id} class={css.link} href={pathOfQueue(id)}>
-                {id ? communityOf(id)?.name : reportTexts.serverQueue} ({open})
+                {id ? communityOf(id)?.name : text.report.serverQueue} ({open})
               </a>
             ))}
           </div>
@@ -51,7 +50,7 @@ export function Reports({ communityId }: { communityId?: string }) {
 
 export const ServerReports = () => (
   <>
-    <PageHead title={text.manage.pages.reports} note={reportTexts.serverNote} />
+    <PageHead title={text.community.pages.reports} note={text.report.serverNote} />
     <Reports />
   </>
 );
@@ -78,15 +77,15 @@ export function ReportList({ communityId, status, userId }: Filter) {
   useReloadWhenModerated(communityId ?? "", list);
   const confirmDismissal = () =>
     openDialog(() => import("./confirm"), {
-      title: reportTexts.dismissTitle(reports.length),
-      note: reportTexts.dismissNote,
-      button: reportTexts.dismiss,
+      title: text.report.dismissTitle(reports.length),
+      note: text.report.dismissNote,
+      button: text.report.dismiss,
       action: () => closeReports(communityId, reports, "dismissed"),
     });
   return (
     <div class={css.list} {...useKeptFocus<HTMLDivElement>()}>
       <LoadError of={list} />
-      {list.value?.rows.length === 0 && <p class={status ? page.none : page.note}>{reportTexts.none}</p>}
+      {list.value?.rows.length === 0 && <p class={status ? page.none : page.note}>{text.report.none}</p>}
       {reports.map((report) => (
         <Boundary key={report.id}>
           <ReportEntry report={report} communityId={communityId} />
@@ -96,7 +95,7 @@ export function ReportList({ communityId, status, userId }: Filter) {
         {more && <Button onClick={more}>{text.common.more}</Button>}
         {status === "open" && reports.length > 1 && (
           <Button kind="quiet" onClick={confirmDismissal}>
-            {reportTexts.dismissAll}
+            {text.report.dismissAll}
           </Button>
         )}
       </div>

@@ -8,7 +8,6 @@ import { isAboveRole } from "../state/rank";
 import { isMemberRole, reorderRoles, rolesIn } from "../state/role";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { roleTexts } from "../text/roles";
 import type { Role } from "../wire/types";
 import * as page from "./page.module.css";
 import { RoleDot } from "./role-dot";
@@ -42,18 +41,18 @@ export default function RoleOrder({ communityId, onClose }: { communityId: strin
     }
   };
   return (
-    <Dialog title={roleTexts.reorder} onClose={onClose}>
+    <Dialog title={text.role.reorder} onClose={onClose}>
       <form class={page.form} onSubmit={submit}>
-        <p class={page.note}>{roleTexts.reorderNote}</p>
-        <FixedRoles roles={fixed} reason={roleTexts.notBelowShort} />
-        <Sortable label={roleTexts.reorder} items={movable} onMove={move}>
+        <p class={page.note}>{text.role.reorderNote}</p>
+        <FixedRoles roles={fixed} reason={text.role.notBelowShort} />
+        <Sortable label={text.role.reorder} items={movable} onMove={move}>
           {(role, handle) => (
             <Row title={role.name} start={handle}>
               <RoleDot color={role.color} />
             </Row>
           )}
         </Sortable>
-        <FixedRoles roles={roles.filter(isMemberRole)} reason={roleTexts.alwaysLast} />
+        <FixedRoles roles={roles.filter(isMemberRole)} reason={text.role.alwaysLast} />
         {error && (
           <p class={page.error} role="alert" ref={reveal}>
             {error}

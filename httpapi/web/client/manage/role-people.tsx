@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { Button, IconButton } from "../parts/button";
 import { LoadError } from "../parts/load-error";
@@ -7,7 +8,6 @@ import { paged } from "../parts/use-pages";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { mayChangeRolesOf, mayManageRole } from "../state/rank";
 import { holderCounts, holderPages, holdersOf } from "../state/role";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
 import { PersonPicker, PersonRow } from "./person";
@@ -27,10 +27,10 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
     mayManageRole(communityId, role);
   return (
     <section class={css.people}>
-      <h2>{count === undefined ? manage.pages.members : manage.roleHolders(count)}</h2>
+      <h2>{count === undefined ? text.community.pages.members : text.role.roleHolders(count)}</h2>
       {mayGive && (
         <PersonPicker
-          label={manage.giveRole}
+          label={text.role.giveRole}
           communityId={communityId}
           without={new Set(people.map(({ userId }) => userId))}
           onPick={(userId) => command("role.assign", { ...roleFields, userId }).catch(toastFailure)}
@@ -42,14 +42,14 @@ export function RolePeople({ communityId, role }: { communityId: string; role: R
             {mayGive && mayChangeRolesOf(communityId, userId) && (
               <IconButton
                 icon={X}
-                label={manage.takeRole(displayName || username)}
+                label={text.role.takeRole(displayName || username)}
                 onClick={() => command("role.unassign", { ...roleFields, userId }).catch(toastFailure)}
               />
             )}
           </PersonRow>
         ))}
       </Rows>
-      {more && <Button onClick={more}>{manage.showMore}</Button>}
+      {more && <Button onClick={more}>{text.member.showMore}</Button>}
     </section>
   );
 }

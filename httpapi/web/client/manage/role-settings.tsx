@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { readableColor } from "../state/role-color";
-import { roleTexts } from "../text/roles";
 import type { Role } from "../wire/types";
 import * as page from "./page.module.css";
 import * as css from "./role-color.module.css";
@@ -25,8 +25,8 @@ const palette = ["#e5484d", "#f07b1d", "#e2a400", "#30a46c", "#12a594", "#3e7bfa
 export function RoleSettings({ name, role, settings, disabled, notSelfAssignable, onChange }: Props) {
   const row = (key: Exclude<keyof Settings, "color">, reason?: string) => (
     <SwitchRow
-      label={roleTexts[key]}
-      hint={reason ?? roleTexts[`${key}Hint`]}
+      label={text.role[key]}
+      hint={reason ?? text.role[`${key}Hint`]}
       checked={settings[key]}
       disabled={disabled || !!reason}
       onChange={(on) => onChange({ [key]: on })}
@@ -72,15 +72,15 @@ function ColorField({ name, color, disabled, onChange }: ColorProps) {
   const isCustom = !!color && !palette.includes(color);
   return (
     <fieldset class={css.field} disabled={disabled}>
-      <legend>{roleTexts.color}</legend>
+      <legend>{text.role.color}</legend>
       <div class={css.swatches}>
-        {swatch(null, roleTexts.noColor)}
-        {palette.map((value, i) => swatch(value, roleTexts.colors[i]))}
+        {swatch(null, text.role.noColor)}
+        {palette.map((value, i) => swatch(value, text.role.colors[i]))}
         <input
           type="color"
           class={`${css.custom} ${isCustom ? css.chosen : ""}`}
-          aria-label={roleTexts.customColor}
-          title={roleTexts.customColor}
+          aria-label={text.role.customColor}
+          title={text.role.customColor}
           value={color ?? "#808080"}
           onInput={(event) => onChange(event.currentTarget.value)}
         />
@@ -90,7 +90,7 @@ function ColorField({ name, color, disabled, onChange }: ColorProps) {
           </span>
         )}
       </div>
-      <p class={page.note}>{roleTexts.colorHint}</p>
+      <p class={page.note}>{text.role.colorHint}</p>
     </fieldset>
   );
 }

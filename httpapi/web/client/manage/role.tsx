@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
@@ -5,8 +6,6 @@ import { Rows } from "../parts/rows";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";
 import { createRole, holderCounts, isMemberRole } from "../state/role";
-import { manage } from "../text/managing";
-import { roleTexts } from "../text/roles";
 import { command } from "../wire/connection";
 import type { Action, Role } from "../wire/types";
 import { openDialog } from "./open";
@@ -49,8 +48,8 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
   const moderating = all.filter((entry) => !entry.everyday && isOn(entry)).map((entry) => entry.name);
   const whyNot = (entry: PermissionEntry) => {
     if (whyLocked) return undefined;
-    if (!mayGrant(entry, communityId)) return roleTexts.notHeld;
-    return settings.selfAssignable && !entry.everyday && !isOn(entry) ? roleTexts.notSelfAssignable : undefined;
+    if (!mayGrant(entry, communityId)) return text.role.notHeld;
+    return settings.selfAssignable && !entry.everyday && !isOn(entry) ? text.role.notSelfAssignable : undefined;
   };
   const undo = () => {
     setName(savedName);
@@ -68,12 +67,12 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
     <div class={page.form}>
       {role?.isDefault ? (
         <p class={page.lead}>
-          <b>{roleName(role)}</b>. {isMemberRole(role) ? manage.forAll : manage.defaultRole}
+          <b>{roleName(role)}</b>. {isMemberRole(role) ? text.role.forAll : text.role.defaultRole}
         </p>
       ) : (
         <TextField
           name="role"
-          label={manage.roleName}
+          label={text.role.roleName}
           value={name}
           required
           disabled={!!whyLocked}
@@ -82,13 +81,13 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
           onInput={(event) => setName(event.currentTarget.value)}
         />
       )}
-      {(whyLocked || exceedsUser) && <p class={page.note}>{whyLocked || manage.roleAbove}</p>}
+      {(whyLocked || exceedsUser) && <p class={page.note}>{whyLocked || text.role.roleAbove}</p>}
       <RoleSettings
         name={role?.isDefault ? roleName(role) : name}
         role={role}
         settings={settings}
         disabled={!!whyLocked}
-        notSelfAssignable={moderating.length > 0 ? roleTexts.turnOffFirst(moderating.join(", ")) : undefined}
+        notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(moderating.join(", ")) : undefined}
         onChange={(change) => setEdited({ ...edited, ...change })}
       />
       {permissions().map((group) => (
@@ -115,7 +114,7 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
         mayInCommunity("DELETE_ROLE", communityId) &&
         isAboveRole(communityId, role) && (
           <div>
-            <Button onClick={() => confirmDeletion(communityId, role)}>{manage.deleteRole}</Button>
+            <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
           </div>
         )}
       <SaveBar changes={name.trim() ? changes : 0} onUndo={undo} onSave={save} />
@@ -124,8 +123,8 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
 }
 
 function whyNotEditable(communityId: string, role: Role): string | undefined {
-  if (!mayInCommunity("UPDATE_ROLE", communityId)) return roleTexts.mayNotEdit;
-  return mayManageRole(communityId, role) ? undefined : roleTexts.notBelow;
+  if (!mayInCommunity("UPDATE_ROLE", communityId)) return text.role.mayNotEdit;
+  return mayManageRole(communityId, role) ? undefined : text.role.notBelow;
 }
 
 function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolean): ReadonlySet<Action> {
@@ -140,9 +139,9 @@ function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolea
 async function confirmDeletion(communityId: string, role: Role) {
   const count = (await holderCounts(communityId).reload())?.get(role.id);
   return openDialog(() => import("./confirm"), {
-    title: manage.deleteRoleTitle(role.name),
-    note: count === undefined ? manage.deleteRoleUncounted : manage.deleteRoleNote(count),
-    button: manage.deleteRole,
+    title: text.role.deleteRoleTitle(role.name),
+    note: count === undefined ? text.role.deleteRoleUncounted : text.role.deleteRoleNote(count),
+    button: text.role.deleteRole,
     // Deleting a role without members doesn't need the permissions that it gives.
     action: () => command(count === 0 ? "role.delete" : "role.forceDelete", { communityId, roleId: role.id }),
   });

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { ArrowUpDown, Plus } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -5,8 +6,6 @@ import { LoadError } from "../parts/load-error";
 import { mayInCommunity } from "../state/permission";
 import { isAboveRole } from "../state/rank";
 import { holderCounts, isMemberRole, rolesIn } from "../state/role";
-import { manage } from "../text/managing";
-import { roleTexts } from "../text/roles";
 import { openDialog } from "./open";
 import { RoleEditor } from "./role";
 import { RoleDot } from "./role-dot";
@@ -25,7 +24,7 @@ export function Roles({ communityId }: { communityId: string }) {
   const role = roles.find(({ id }) => id === chosen) ?? (chosen === newRole ? undefined : roles[0]);
   return (
     <div class={css.roles}>
-      <nav class={css.list} aria-label={manage.pages.roles}>
+      <nav class={css.list} aria-label={text.community.pages.roles}>
         {roles.map((r) => (
           <button key={r.id} type="button" aria-current={r.id === role?.id} onClick={() => setChosen(r.id)}>
             <RoleDot color={r.color} />
@@ -36,7 +35,7 @@ export function Roles({ communityId }: { communityId: string }) {
         <div class={css.buttons}>
           {mayInCommunity("CREATE_ROLE", communityId) && (
             <Button icon={Plus} size="small" onClick={() => setChosen(newRole)}>
-              {manage.newRole}
+              {text.role.newRole}
             </Button>
           )}
           {mayInCommunity("UPDATE_ROLE", communityId) &&
@@ -46,7 +45,7 @@ export function Roles({ communityId }: { communityId: string }) {
                 size="small"
                 onClick={() => openDialog(() => import("./role-order"), { communityId })}
               >
-                {roleTexts.reorder}
+                {text.role.reorder}
               </Button>
             )}
         </div>

@@ -28,8 +28,6 @@ import { userOf } from "../state/user";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { list, moment } from "../text/format";
-import { manage } from "../text/managing";
-import { moderating } from "../text/moderating";
 import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Action } from "../wire/types";
@@ -94,11 +92,11 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
       if (latest && !shortens && outlasts(latest, seconds)) return setBusy(false);
       await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds, historySeconds);
       reportModerated({ communityId });
-      toast(manage.sanctions[kind].done(name));
+      toast(text.moderation.sanctions[kind].done(name));
       onClose();
     } catch (failure) {
       // The dialog offers only what the moderator may do. So "forbidden" means that the member has a higher rank.
-      setError((failure as Failure).errorCode === "OUTRANKED" ? manage.outranked(name) : explain(failure));
+      setError((failure as Failure).errorCode === "OUTRANKED" ? text.moderation.outranked(name) : explain(failure));
       setBusy(false);
     }
   };
@@ -110,24 +108,24 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
             <MemberSummary userId={userId} summary={summary} />
             <LoadError of={source} />
             <Cards
-              label={manage.whatToDo}
+              label={text.moderation.whatToDo}
               value={kind}
               onChange={setKind}
               options={kinds.map((value) => ({
                 value,
-                name: manage[value],
-                hint: manage.sanctions[value].hint,
+                name: text.moderation[value],
+                hint: text.moderation.sanctions[value].hint,
                 icon: icons[value],
               }))}
             />
             <ReasonField
-              label={isMember ? manage.reasonFor(name) : manage.reason}
+              label={isMember ? text.moderation.reasonFor(name) : text.moderation.reason}
               value={reason}
               onChange={setReason}
             />
             {kind === "timeout" && (
               <Amount
-                label={manage.howLong}
+                label={text.moderation.howLong}
                 options={timeouts}
                 name={formatDuration}
                 value={timeoutSeconds}
@@ -136,18 +134,18 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
             )}
             {kind === "ban" && (
               <Amount
-                label={manage.howLong}
+                label={text.moderation.howLong}
                 options={bans}
-                name={(s) => (s ? formatDuration(s) : manage.permanent)}
+                name={(s) => (s ? formatDuration(s) : text.moderation.permanent)}
                 value={banSeconds}
                 onChange={setBanSeconds}
               />
             )}
             {kind === "ban" && (
               <Amount
-                label={moderating.deleteHistory}
+                label={text.moderation.deleteHistory}
                 options={histories}
-                name={(s) => (s ? formatDuration(s) : moderating.keepMessages)}
+                name={(s) => (s ? formatDuration(s) : text.moderation.keepMessages)}
                 value={historySeconds}
                 onChange={setHistorySeconds}
               />
@@ -163,12 +161,12 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
         <div class={css.actions}>
           {current && (
             <p class={shortens ? css.error : css.current} role="status">
-              {moderating[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
+              {text.moderation[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
                 name,
                 current.expiresAt ? moment(current.expiresAt) : "",
               )}{" "}
-              {shortens && (isRefused ? moderating.mayNotShorten : moderating.shortens[kind])}{" "}
-              {current.reason && moderating.keptReason(current.reason)}
+              {shortens && (isRefused ? text.moderation.mayNotShorten : text.moderation.shortens[kind])}{" "}
+              {current.reason && text.moderation.keptReason(current.reason)}
             </p>
           )}
           <DialogActions>
@@ -182,7 +180,7 @@ export default function SanctionDialog({ communityId, userId, kind: initialKind,
               disabled={busy || isRefused}
             >
               <span class={css.button}>
-                {shortens ? moderating.shorten[kind] : manage.sanctions[kind].button(name, formatDuration(seconds))}
+                {shortens ? text.moderation.shorten[kind] : text.moderation.sanctions[kind].button(name, formatDuration(seconds))}
               </span>
             </Button>
           </DialogActions>
@@ -236,13 +234,13 @@ const useMemberSummary = (communityId: string, userId: string) =>
     const who = { communityId, userId };
     const [{ joinedAt }, { roles }] = await Promise.all([read("member.get", who), read("role.ofMember", who)]);
     const special = roles.filter((role) => !isMemberRole(role)).map(roleName);
-    return `${list(special) || manage.member} · ${manage.since(moment(joinedAt))}`;
+    return `${list(special) || text.member.member} · ${text.member.since(moment(joinedAt))}`;
   });
 
 function MemberSummary({ userId, summary }: { userId: string; summary: Loadable<string> }) {
   const { value, failure } = summary;
   if (failure && !isRefusal(failure)) return <LoadError of={summary} />;
-  const line = failure ? manage.noMember : value;
+  const line = failure ? text.member.noMember : value;
   return (
     <p class={css.about}>
       <Avatar user={userOf(userId) ?? { id: userId, avatarUrl: null }} size="small" />
@@ -268,15 +266,15 @@ interface EffectsProps {
 /** The effects of a sanction on the member. */
 function Effects({ kind, name, seconds, historySeconds, isMember }: EffectsProps) {
   const until = seconds ? moment(new Date(Date.now() + 1000 * seconds).toISOString()) : "";
-  const effects = manage.sanctions[kind]
+  const effects = text.moderation.sanctions[kind]
     .effects(name, until)
     .map((lines, i) => ({ lines, icon: effectIcons[kind][i] ?? Bell }));
   if (kind === "ban" && historySeconds)
-    effects[1] = { lines: moderating.messagesDeleted(formatDuration(historySeconds)), icon: MessageSquareOff };
+    effects[1] = { lines: text.moderation.messagesDeleted(formatDuration(historySeconds)), icon: MessageSquareOff };
   if (!isMember) effects.shift(); // the first one is the removal
   return (
     <aside class={`${css.effects} ${kind === "timeout" ? "" : css.severe}`}>
-      <h3>{manage.whatHappens}</h3>
+      <h3>{text.moderation.whatHappens}</h3>
       <ul>
         {effects.map(({ lines: [what, more], icon }) => (
           <li key={what}>

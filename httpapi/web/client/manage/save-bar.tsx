@@ -3,7 +3,6 @@ import { Button } from "../parts/button";
 import { onPageKeys } from "../state/key";
 import { text } from "../text";
 import { explain } from "../text/failure";
-import { manage } from "../text/managing";
 import * as css from "./save-bar.module.css";
 
 interface Props {
@@ -60,9 +59,9 @@ export function SaveBar({ changes, onUndo, onSave }: Props) {
   if (!hasChanges) return null;
   return (
     <div class={`${css.bar} ${wasHeld ? css.held : ""}`} role="status">
-      {error ? <span class={css.error}>{error}</span> : <b>{wasHeld ? manage.saveFirst : manage.changes(changes)}</b>}
+      {error ? <span class={css.error}>{error}</span> : <b>{wasHeld ? text.form.saveFirst : text.form.changes(changes)}</b>}
       <Button kind="quiet" onClick={onUndo}>
-        {manage.undo}
+        {text.form.undo}
       </Button>
       <Button kind="primary" id="save" disabled={busy} onClick={save}>
         {text.common.save}

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
@@ -5,7 +6,6 @@ import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { roleSummaries, selfAssignableRoles } from "../state/member-role";
-import { roleTexts } from "../text/roles";
 import { command, read } from "../wire/connection";
 import type { RoleSummary } from "../wire/types";
 import * as page from "./page.module.css";
@@ -47,9 +47,9 @@ export function SelfRoles({ communityId }: { communityId: string }) {
 /** The dialog in which members choose their roles. */
 export default function SelfRolesDialog({ communityId, onClose }: { communityId: string; onClose: () => void }) {
   return (
-    <Dialog title={roleTexts.choose} onClose={onClose}>
+    <Dialog title={text.role.choose} onClose={onClose}>
       <SelfRoles communityId={communityId} />
-      <p class={page.note}>{roleTexts.chooseNote}</p>
+      <p class={page.note}>{text.role.chooseNote}</p>
     </Dialog>
   );
 }

@@ -44,7 +44,7 @@ export default function CommunitySettings() {
   if (currentRoute.userId)
     return (
       <Frame {...group} here="members">
-        <h1>{text.manage.memberPage}</h1>
+        <h1>{text.moderation.memberPage}</h1>
         <MemberPage key={currentRoute.userId} communityId={currentRoute.communityId} userId={currentRoute.userId} />
       </Frame>
     );

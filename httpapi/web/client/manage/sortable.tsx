@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { GripVertical } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
 import { onKeys } from "../state/key";
-import { manage } from "../text/managing";
 import { followDrags, type Slot } from "./drag";
 import * as css from "./sortable.module.css";
 
@@ -57,7 +57,7 @@ export function Sortable<T extends { id: string; name: string }>({ label, items,
               <IconButton
                 icon={GripVertical}
                 class={css.handle}
-                label={manage.move(item.name)}
+                label={text.common.move(item.name)}
                 data-handle
                 onKeyDown={onKeys({ ArrowUp: moveTo(item, i - 1), ArrowDown: moveTo(item, i + 1) })}
               />,
@@ -66,7 +66,7 @@ export function Sortable<T extends { id: string; name: string }>({ label, items,
         ))}
       </ul>
       <p class="hidden" aria-live="polite">
-        {movedIndex >= 0 && manage.place(movedIndex + 1, items.length)}
+        {movedIndex >= 0 && text.common.position(movedIndex + 1, items.length)}
       </p>
     </>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Play, SmilePlus, Square } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
@@ -11,7 +12,6 @@ import { Row, Rows } from "../parts/rows";
 import { maxSoundSeconds } from "../state/sound";
 import { language } from "../text";
 import { explain } from "../text/failure";
-import { soundTexts } from "../text/sounds";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Sound } from "../wire/types";
@@ -36,7 +36,7 @@ interface NewProps {
 
 const step = 0.1; // seconds
 const formatSeconds = (seconds: number) =>
-  soundTexts.seconds(seconds.toLocaleString(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
+  text.sound.seconds(seconds.toLocaleString(language, { minimumFractionDigits: 1, maximumFractionDigits: 1 }));
 
 /** The dialog in which the user names, trims and previews a file before it is uploaded. */
 export function NewSound({ communityId, filename, audio, hasNext, onNext, onCancel }: NewProps) {
@@ -52,18 +52,18 @@ export function NewSound({ communityId, filename, audio, hasNext, onNext, onCanc
     onNext();
   };
   return (
-    <Dialog title={soundTexts.add} sticky onClose={onCancel}>
+    <Dialog title={text.sound.add} sticky onClose={onCancel}>
       <SoundForm
         initial={{ name: soundNameOf(filename), emoji: null }}
-        button={soundTexts.add}
+        button={text.sound.add}
         save={save}
         onCancel={onCancel}
       >
-        {total > maxSoundSeconds && <p class={page.lead}>{soundTexts.tooLong}</p>}
+        {total > maxSoundSeconds && <p class={page.lead}>{text.sound.tooLong}</p>}
         <Rows>
-          <Row title={soundTexts.start}>
+          <Row title={text.sound.start}>
             <Range
-              label={soundTexts.start}
+              label={text.sound.start}
               min={0}
               max={total - step}
               step={step}
@@ -72,9 +72,9 @@ export function NewSound({ communityId, filename, audio, hasNext, onNext, onCanc
               onInput={setStart}
             />
           </Row>
-          <Row title={soundTexts.length}>
+          <Row title={text.sound.length}>
             <Range
-              label={soundTexts.length}
+              label={text.sound.length}
               min={step}
               max={Math.min(total, maxSoundSeconds)}
               step={step}
@@ -86,9 +86,9 @@ export function NewSound({ communityId, filename, audio, hasNext, onNext, onCanc
         </Rows>
         <p class={css.buttons}>
           <Button icon={preview.isPlaying ? Square : Play} onClick={preview.toggle}>
-            {preview.isPlaying ? soundTexts.stop : soundTexts.preview}
+            {preview.isPlaying ? text.sound.stop : text.sound.preview}
           </Button>
-          {hasNext && <Button onClick={onNext}>{soundTexts.skip}</Button>}
+          {hasNext && <Button onClick={onNext}>{text.sound.skip}</Button>}
         </p>
       </SoundForm>
     </Dialog>
@@ -99,8 +99,8 @@ export function EditSound({ sound, onClose }: { sound: Sound; onClose: () => voi
   const save = (label: Label) =>
     command("sound.update", { communityId: sound.communityId, soundId: sound.id, ...label }).then(onClose);
   return (
-    <Dialog title={soundTexts.edit(sound.name)} onClose={onClose}>
-      <SoundForm initial={sound} button={soundTexts.save} save={save} onCancel={onClose} />
+    <Dialog title={text.sound.edit(sound.name)} onClose={onClose}>
+      <SoundForm initial={sound} button={text.sound.save} save={save} onCancel={onClose} />
     </Dialog>
   );
 }
@@ -125,7 +125,7 @@ function SoundForm({ initial, button, save, onCancel, children }: FormProps) {
         <>
           <TextField
             name="name"
-            label={soundTexts.name}
+            label={text.sound.name}
             defaultValue={initial.name}
             error={errors.name}
             required
@@ -135,7 +135,7 @@ function SoundForm({ initial, button, save, onCancel, children }: FormProps) {
           <p class={css.buttons}>
             {emoji && <span class={css.emoji}>{emoji}</span>}
             <Button icon={emoji ? undefined : SmilePlus} onClick={(event) => toggleEmoji(event.currentTarget)}>
-              {emoji ? soundTexts.removeEmoji : soundTexts.addEmoji}
+              {emoji ? text.sound.removeEmoji : text.sound.addEmoji}
             </Button>
           </p>
           {children}

@@ -1,12 +1,12 @@
+import { text } from "../text";
 import { useEffect, useState } from "preact/hooks";
 import { toast, toastFailure } from "../parts/toast";
 import { playAudio } from "../state/sound";
-import { soundTexts } from "../text/sounds";
 import { Failure } from "../wire/failure";
 
 export function toastNotPlayed(reason: Error) {
   if (reason instanceof Failure) toastFailure(reason);
-  else toast(reason.name === "EncodingError" ? soundTexts.notDecoded : soundTexts.notPlayed, "error");
+  else toast(reason.name === "EncodingError" ? text.sound.notDecoded : text.sound.notPlayed, "error");
 }
 
 let latest: AbortController | undefined;

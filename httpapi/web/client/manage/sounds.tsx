@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Pencil, Play, Square, Trash2 } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
@@ -8,7 +9,6 @@ import { nameHere } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
 import { audioOf, soundsIn } from "../state/sound";
 import { isDeleted, userOf } from "../state/user";
-import { soundTexts } from "../text/sounds";
 import { command } from "../wire/connection";
 import type { Sound } from "../wire/types";
 import { openDialog } from "./open";
@@ -29,12 +29,12 @@ export function SoundSettings({ communityId }: { communityId: string }) {
   const mayAdd = mayInCommunity("CREATE_SOUNDBOARD_SOUND", communityId);
   return (
     <>
-      <p class={page.lead}>{soundTexts.lead}</p>
+      <p class={page.lead}>{text.sound.lead}</p>
       {mayAdd && <Uploads communityId={communityId} />}
       <section class={page.section}>
         <LoadError of={list} />
-        {count === 0 && <p class={page.none}>{soundTexts.none}</p>}
-        {!!count && <h2>{soundTexts.count(count, maxSounds)}</h2>}
+        {count === 0 && <p class={page.none}>{text.sound.none}</p>}
+        {!!count && <h2>{text.sound.count(count, maxSounds)}</h2>}
         <Rows>
           {list.value?.map((sound) => (
             <SoundRow key={sound.id} sound={sound} onEdit={mayAdd ? () => setEdited(sound) : undefined} />
@@ -56,7 +56,7 @@ function Uploads({ communityId }: { communityId: string }) {
     if (!file) return setDecoded(undefined);
     void readAudio(file).then((audio) => {
       if (typeof audio !== "string") return setDecoded({ file, audio });
-      setProblems((all) => [...all, soundTexts.problems[audio](file.name)]);
+      setProblems((all) => [...all, text.sound.problems[audio](file.name)]);
       next();
     });
   }, [file]);
@@ -67,7 +67,7 @@ function Uploads({ communityId }: { communityId: string }) {
   return (
     <section class={page.section}>
       {/* Without `accept`, because iOS disables many audio files for "audio/*". */}
-      <FileDrop choose={soundTexts.choose} orDrop={soundTexts.orDrop} hint={soundTexts.hint} multiple onFiles={add} />
+      <FileDrop choose={text.sound.choose} orDrop={text.sound.orDrop} hint={text.sound.hint} multiple onFiles={add} />
       {problems.map((problem) => (
         <p key={problem} class={css.problem} role="alert">
           {problem}
@@ -84,7 +84,7 @@ function Uploads({ communityId }: { communityId: string }) {
             onCancel={() => setFiles([])}
           />
         ) : (
-          <p role="status">{soundTexts.reading(file.name)}</p>
+          <p role="status">{text.sound.reading(file.name)}</p>
         ))}
     </section>
   );
@@ -96,9 +96,9 @@ function SoundRow({ sound, onEdit }: { sound: Sound; onEdit?: () => void }) {
   const creator = createdBy && !isDeleted(createdBy) && nameHere(userOf(createdBy));
   const confirmDelete = () =>
     openDialog(() => import("./confirm"), {
-      title: soundTexts.deleteTitle(name),
-      note: soundTexts.deleteNote,
-      button: soundTexts.deleteButton,
+      title: text.sound.deleteTitle(name),
+      note: text.sound.deleteNote,
+      button: text.sound.deleteButton,
       action: () => command("sound.delete", { communityId, soundId }),
     });
   return (
@@ -106,17 +106,17 @@ function SoundRow({ sound, onEdit }: { sound: Sound; onEdit?: () => void }) {
       start={
         <IconButton
           icon={isPlaying ? Square : Play}
-          label={soundTexts.previewOf(name)}
+          label={text.sound.previewOf(name)}
           pressed={isPlaying}
           onClick={toggle}
         />
       }
       title={emoji ? `${emoji} ${name}` : name}
-      hint={creator && soundTexts.addedBy(creator)}
+      hint={creator && text.sound.addedBy(creator)}
     >
-      {onEdit && <IconButton icon={Pencil} label={soundTexts.edit(name)} onClick={onEdit} />}
+      {onEdit && <IconButton icon={Pencil} label={text.sound.edit(name)} onClick={onEdit} />}
       {mayInCommunity("DELETE_SOUNDBOARD_SOUND", communityId) && (
-        <IconButton icon={Trash2} label={soundTexts.delete(name)} onClick={confirmDelete} />
+        <IconButton icon={Trash2} label={text.sound.delete(name)} onClick={confirmDelete} />
       )}
     </Row>
   );

@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { toastFailure } from "../parts/toast";
-import { layout } from "../text/layout";
 import type { Category, Channel } from "../wire/types";
 import * as css from "./page.module.css";
 
@@ -19,12 +19,12 @@ export default function SyncOffer({ channel, category, move, onClose }: Props) {
     move(syncPermissions).catch(toastFailure);
   };
   return (
-    <Dialog title={layout.syncTitle} onClose={onClose}>
-      <p class={css.lead}>{layout.syncNote(channel.name, category.name)}</p>
+    <Dialog title={text.channel.syncTitle} onClose={onClose}>
+      <p class={css.lead}>{text.channel.syncNote(channel.name, category.name)}</p>
       <DialogActions>
-        <Button onClick={choose(false)}>{layout.keepPermissions}</Button>
+        <Button onClick={choose(false)}>{text.channel.keepPermissions}</Button>
         <Button kind="primary" onClick={choose(true)}>
-          {layout.syncPermissions}
+          {text.channel.syncPermissions}
         </Button>
       </DialogActions>
     </Dialog>

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { Timer } from "lucide";
 import { Icon } from "../parts/icon";
 import { communityOf } from "../state/community";
 import { timeoutIn } from "../state/timeout";
 import { moment } from "../text/format";
-import { manage } from "../text/managing";
 import * as css from "./notice.module.css";
 
 /** Informs the user that he can't write here, until when and why. It replaces the text box. */
@@ -14,7 +14,7 @@ export function TimeoutNotice({ communityId }: { communityId: string }) {
     <div class={css.timeout} role="status">
       <Icon of={Timer} />
       <p>
-        <b>{manage.timedOutTitle(communityOf(communityId)?.name ?? "", moment(timeout.until))}</b> {manage.timedOutNote}{" "}
+        <b>{text.moderation.timedOutTitle(communityOf(communityId)?.name ?? "", moment(timeout.until))}</b> {text.moderation.timedOutNote}{" "}
         {timeout.reason && <q>{timeout.reason}</q>}
       </p>
     </div>

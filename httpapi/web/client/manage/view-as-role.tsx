@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Eye } from "lucide";
 import { useState } from "preact/hooks";
 import { focusTextBoxNow } from "../composer/focus";
@@ -11,7 +12,6 @@ import * as bar from "../settings/bar.module.css";
 import { viewedRole } from "../state/community-permission";
 import { roleName, roleSummaries } from "../state/member-role";
 import { go, pathOf, route } from "../state/route";
-import { overrideText } from "../text/overrides";
 import type { RoleSummary } from "../wire/types";
 import * as css from "./page.module.css";
 
@@ -34,19 +34,19 @@ export default function ChooseViewedRole({ communityId, onClose }: { communityId
     if (role) viewAsRole(communityId, role);
   };
   return (
-    <Dialog title={overrideText.viewAsRole} onClose={onClose}>
+    <Dialog title={text.override.viewAsRole} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <LoadError of={source} />
         <SelectField
-          label={overrideText.role}
-          hint={overrideText.viewLead}
+          label={text.override.role}
+          hint={text.override.viewLead}
           value={role?.id ?? ""}
           options={roles.map((option) => ({ value: option.id, name: roleName(option) }))}
           onChange={choose}
         />
         <DialogActions>
           <Button kind="primary" type="submit" disabled={!role}>
-            {overrideText.viewAsRole}
+            {text.override.viewAsRole}
           </Button>
         </DialogActions>
       </form>
@@ -67,9 +67,9 @@ function exitView() {
 export const ViewedRoleBar = ({ role }: { role: RoleSummary }) => (
   <div class={bar.bar}>
     <Icon of={Eye} />
-    <p role="status">{overrideText.viewingAs(roleName(role))}</p>
+    <p role="status">{text.override.viewingAs(roleName(role))}</p>
     <Button size="small" kind="primary" onClick={exitView}>
-      {overrideText.exitView}
+      {text.override.exitView}
     </Button>
   </div>
 );

@@ -14,7 +14,6 @@ import { useRead } from "../parts/use-load";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
-import { webhookText } from "../text/webhooks";
 import { command } from "../wire/connection";
 import type { Webhook, WebhookDelivery } from "../wire/types";
 import { openDialog } from "./open";
@@ -33,19 +32,19 @@ const idsOf = ({ channelId, id }: Webhook) => ({ channelId, webhookId: id });
 export function WebhookSettings({ webhook, onChange, onBack }: Props & { onBack: () => void }) {
   const confirmDelete = () =>
     openDialog(() => import("./confirm"), {
-      title: webhookText.deleteTitle(webhook.name),
-      note: webhookText.deleteNote,
-      button: webhookText.delete,
+      title: text.webhook.deleteTitle(webhook.name),
+      note: text.webhook.deleteNote,
+      button: text.webhook.delete,
       action: () => command("webhook.delete", idsOf(webhook)).then(() => setTimeout(onBack)), // after the dialog has closed
     });
   return (
     <div class={css.form}>
       <FormActions>
         <Button icon={ArrowLeft} onClick={onBack}>
-          {webhookText.back}
+          {text.webhook.back}
         </Button>
         <Button icon={Trash2} kind="quiet" onClick={confirmDelete}>
-          {webhookText.delete}
+          {text.webhook.delete}
         </Button>
       </FormActions>
       <Url webhook={webhook} onChange={onChange} />
@@ -59,9 +58,9 @@ function Url({ webhook, onChange }: Props) {
   const [format, setFormat] = useState<UrlFormat>(webhook.hasSecret ? "GITHUB" : "DISCORD");
   const confirmReset = () =>
     openDialog(() => import("./confirm"), {
-      title: webhookText.resetTitle,
-      note: webhookText.resetNote,
-      button: webhookText.reset,
+      title: text.webhook.resetTitle,
+      note: text.webhook.resetNote,
+      button: text.webhook.reset,
       action: () => command("webhook.renew", idsOf(webhook)).then(onChange),
     });
   return (
@@ -69,21 +68,21 @@ function Url({ webhook, onChange }: Props) {
       {webhook.url && (
         <>
           <SelectField
-            label={webhookText.format}
+            label={text.webhook.format}
             value={format}
-            options={urlFormats.map((value) => ({ value, name: webhookText.formats[value] }))}
+            options={urlFormats.map((value) => ({ value, name: text.webhook.formats[value] }))}
             onChange={setFormat}
           />
           <CopyField
-            label={webhookText.url}
-            hint={webhookText.urlHint}
+            label={text.webhook.url}
+            hint={text.webhook.urlHint}
             value={webhookUrl(webhook.url, format, location.origin)}
           />
         </>
       )}
-      {!webhook.url && <p class={css.lead}>{webhookText.urlHidden}</p>}
+      {!webhook.url && <p class={css.lead}>{text.webhook.urlHidden}</p>}
       <FormActions>
-        <Button onClick={confirmReset}>{webhookText.reset}</Button>
+        <Button onClick={confirmReset}>{text.webhook.reset}</Button>
       </FormActions>
     </>
   );
@@ -98,7 +97,7 @@ function Settings({ webhook, onChange }: Props) {
     const avatarId = await uploadPicture(avatar, channelId, "MESSAGE_AVATAR");
     setAvatar(avatarId);
     await update({ name, secret: secret || undefined, ...(avatarId !== webhook.avatarId && { avatarId }) });
-    toast(webhookText.saved);
+    toast(text.webhook.saved);
   };
   return (
     <Form submit={save}>
@@ -106,7 +105,7 @@ function Settings({ webhook, onChange }: Props) {
         <>
           <TextField
             name="name"
-            label={webhookText.name}
+            label={text.webhook.name}
             defaultValue={webhook.name}
             error={errors.name}
             required
@@ -116,8 +115,8 @@ function Settings({ webhook, onChange }: Props) {
           <div class={css.beside}>
             {preview && <img src={preview} alt="" />}
             <PictureField
-              label={webhookText.avatar}
-              hint={webhookText.avatarHint}
+              label={text.webhook.avatar}
+              hint={text.webhook.avatarHint}
               picture={avatar}
               onChange={setAvatar}
             />
@@ -125,8 +124,8 @@ function Settings({ webhook, onChange }: Props) {
           {!webhook.hasSecret && (
             <TextField
               name="secret"
-              label={webhookText.secret}
-              hint={webhookText.secretHint}
+              label={text.webhook.secret}
+              hint={text.webhook.secretHint}
               error={errors.secret}
               maxLength={256}
               autocomplete="off"
@@ -141,14 +140,14 @@ function Settings({ webhook, onChange }: Props) {
           </FormActions>
           <Rows>
             {webhook.hasSecret && (
-              <Row title={webhookText.secret} hint={webhookText.hasSecret}>
+              <Row title={text.webhook.secret} hint={text.webhook.hasSecret}>
                 <Button size="small" onClick={() => update({ secret: null }).catch(toastFailure)}>
-                  {webhookText.removeSecret}
+                  {text.webhook.removeSecret}
                 </Button>
               </Row>
             )}
             <SwitchRow
-              label={webhookText.mentionsEveryone}
+              label={text.webhook.mentionsEveryone}
               checked={webhook.mentionsEveryone}
               disabled={!webhook.mentionsEveryone && !may("MENTION_EVERYONE", { id: channelId, communityId })}
               onChange={(mentionsEveryone) => update({ mentionsEveryone }).catch(toastFailure)}
@@ -163,27 +162,27 @@ function Settings({ webhook, onChange }: Props) {
 function Deliveries({ webhook }: { webhook: Webhook }) {
   const deliveries = useRead("settings", "webhook.deliveries", idsOf(webhook));
   const test = () =>
-    command("webhook.test", { ...idsOf(webhook), text: webhookText.testMessage })
-      .then(() => toast(webhookText.tested), toastFailure)
+    command("webhook.test", { ...idsOf(webhook), text: text.webhook.testMessage })
+      .then(() => toast(text.webhook.tested), toastFailure)
       .then(() => deliveries.retry());
   return (
     <section class={css.section}>
       <div>
         <h3>
-          <b>{webhookText.deliveries}</b>
+          <b>{text.webhook.deliveries}</b>
         </h3>
-        <p class={css.note}>{webhookText.deliveriesHint}</p>
+        <p class={css.note}>{text.webhook.deliveriesHint}</p>
       </div>
       <FormActions>
         <Button icon={Send} onClick={test}>
-          {webhookText.test}
+          {text.webhook.test}
         </Button>
         <Button icon={RefreshCw} kind="quiet" onClick={() => deliveries.retry()}>
-          {webhookText.refresh}
+          {text.webhook.refresh}
         </Button>
       </FormActions>
       <LoadError of={deliveries} />
-      {deliveries.value?.length === 0 && <p class={css.none}>{webhookText.noDeliveries}</p>}
+      {deliveries.value?.length === 0 && <p class={css.none}>{text.webhook.noDeliveries}</p>}
       <Rows>
         {deliveries.value?.map((delivery, i) => (
           <DeliveryRow key={`${delivery.at}${i}`} delivery={delivery} />
@@ -196,10 +195,10 @@ function Deliveries({ webhook }: { webhook: Webhook }) {
 function DeliveryRow({ delivery: { at, format, status, detail, messageId } }: { delivery: WebhookDelivery }) {
   const hasFailed = status >= 400;
   const [icon, result] = hasFailed
-    ? [CircleAlert, webhookText.failed(status)]
+    ? [CircleAlert, text.webhook.failed(status)]
     : messageId
-      ? [Check, webhookText.delivered]
-      : [Minus, webhookText.skipped];
+      ? [Check, text.webhook.delivered]
+      : [Minus, text.webhook.skipped];
   const color = hasFailed ? css.error : css.note;
   return (
     <Row
@@ -209,7 +208,7 @@ function DeliveryRow({ delivery: { at, format, status, detail, messageId } }: { 
         </span>
       }
       title={<span class={hasFailed ? css.error : undefined}>{result}</span>}
-      hint={[moment(at), webhookText.formats[format], detail].filter(Boolean).join(" · ")}
+      hint={[moment(at), text.webhook.formats[format], detail].filter(Boolean).join(" · ")}
     />
   );
 }

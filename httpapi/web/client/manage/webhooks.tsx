@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
 import { Pencil, Plus } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -11,7 +12,6 @@ import { useLoad } from "../parts/use-load";
 import { nameHere } from "../state/nickname";
 import { isDeleted, userOf } from "../state/user";
 import { date } from "../text/format";
-import { webhookText } from "../text/webhooks";
 import { command, on, read } from "../wire/connection";
 import type { Channel, Webhook } from "../wire/types";
 import * as css from "./page.module.css";
@@ -46,9 +46,9 @@ export function Webhooks({ channel }: { channel: Channel }) {
         <WebhookSettings webhook={open} onChange={setOpen} onBack={() => setOpen(undefined)} />
       ) : (
         <div class={css.form}>
-          <p class={css.lead}>{webhookText.lead}</p>
+          <p class={css.lead}>{text.webhook.lead}</p>
           <LoadError of={list} />
-          {list.value?.length === 0 && <p class={css.none}>{webhookText.none}</p>}
+          {list.value?.length === 0 && <p class={css.none}>{text.webhook.none}</p>}
           <Rows>
             {list.value?.map((webhook) => (
               <WebhookRow key={webhook.id} webhook={webhook} onOpen={() => setOpen(webhook)} />
@@ -59,7 +59,7 @@ export function Webhooks({ channel }: { channel: Channel }) {
               <>
                 <TextField
                   name="name"
-                  label={webhookText.name}
+                  label={text.webhook.name}
                   error={errors.name}
                   required
                   maxLength={80}
@@ -67,7 +67,7 @@ export function Webhooks({ channel }: { channel: Channel }) {
                 />
                 <FormActions>
                   <Button icon={Plus} kind="primary" type="submit" disabled={busy}>
-                    {webhookText.create}
+                    {text.webhook.create}
                   </Button>
                 </FormActions>
               </>
@@ -86,9 +86,9 @@ function WebhookRow({ webhook, onOpen }: { webhook: Webhook; onOpen: () => void 
     <Row
       start={<Avatar user={{ id: `null${name}`, avatarUrl: avatarId }} size="list" />} // the bird of its messages
       title={name}
-      hint={webhookText.created(date(createdAt), creator)}
+      hint={text.webhook.created(date(createdAt), creator)}
     >
-      <IconButton icon={Pencil} label={webhookText.edit(name)} onClick={onOpen} />
+      <IconButton icon={Pencil} label={text.webhook.edit(name)} onClick={onOpen} />
     </Row>
   );
 }

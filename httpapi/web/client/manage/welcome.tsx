@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useEffect, useMemo } from "preact/hooks";
 import { Markdown } from "../markdown/markdown";
 import { Button } from "../parts/button";
@@ -8,7 +9,6 @@ import { communityOf } from "../state/community";
 import { holdIn } from "../state/community-permission";
 import { hasJustJoined, isPendingIn, joiningOf, setPending } from "../state/joining";
 import { roleSummaries, selfAssignableRoles } from "../state/member-role";
-import { joining } from "../text/joining";
 import { command } from "../wire/connection";
 import * as css from "./notice.module.css";
 import { openDialog } from "./open";
@@ -32,14 +32,14 @@ export default function Welcome({ communityId, onClose }: Props & { onClose: () 
     if (selfAssignableRoles(communityId).length === 0) onClose();
   };
   return (
-    <Dialog title={joining.welcome(communityOf(communityId)?.name ?? "")} onClose={onClose}>
+    <Dialog title={text.joining.welcome(communityOf(communityId)?.name ?? "")} onClose={onClose}>
       <Form submit={isPending ? accept : async () => onClose()}>
         {({ busy }) => (
           <>
-            {isPending && <p class={page.lead}>{joining.acceptLead}</p>}
+            {isPending && <p class={page.lead}>{text.joining.acceptLead}</p>}
             <LoadError of={source} />
             {rules && (
-              <section class={page.quote} aria-label={joining.rules}>
+              <section class={page.quote} aria-label={text.joining.rules}>
                 <Markdown spans={spans} />
               </section>
             )}
@@ -47,11 +47,11 @@ export default function Welcome({ communityId, onClose }: Props & { onClose: () 
             <DialogActions>
               {isPending && (
                 <Button kind="quiet" onClick={onClose}>
-                  {joining.later}
+                  {text.joining.later}
                 </Button>
               )}
               <Button kind="primary" type="submit" disabled={busy || (isPending && !source.value)}>
-                {isPending ? joining.accept : joining.done}
+                {isPending ? text.joining.accept : text.joining.done}
               </Button>
             </DialogActions>
           </>
@@ -84,9 +84,9 @@ export function Greeting({ communityId }: Props) {
 /** Says why a pending member can't write. It replaces the text box. */
 export const PendingNotice = ({ communityId }: Props) => (
   <div class={css.pending}>
-    <p role="status">{joining.pendingNote}</p>
+    <p role="status">{text.joining.pendingNote}</p>
     <Button kind="primary" onClick={() => openWelcome(communityId)}>
-      {joining.readRules}
+      {text.joining.readRules}
     </Button>
   </div>
 );

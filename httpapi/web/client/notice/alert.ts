@@ -5,7 +5,6 @@ import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
-import { notifying } from "../text/notifying";
 import type { NewNotification } from "../wire/types";
 import { pathOfNotification } from "./place";
 import { isQuiet, preference, timeOfDay } from "./preference";
@@ -15,7 +14,7 @@ import { playSound } from "./sound";
 export async function alertUser(notice: NewNotification) {
   if (!(await soundAlert(notice.notificationId, notice.communityId ?? notice.directMessageGroupId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
-  const title = `${author} ${notifying.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
+  const title = `${author} ${text.notice.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
   const body = excerpt(notice.message?.spans ?? [], notice.communityId);
   // A push notification for the same event has the same tag, and replaces this one.
   await showOnDesktop(title, body, notice.notificationId, pathOfNotification(notice));

@@ -13,7 +13,6 @@ import { unreadNotifications } from "../state/notification";
 import { go } from "../state/route";
 import { text } from "../text";
 import { day, startOfDay } from "../text/format";
-import { notifying } from "../text/notifying";
 import type { ShownNotification } from "../wire/types";
 import * as css from "./inbox.module.css";
 import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications } from "./list";
@@ -43,18 +42,18 @@ export default function Inbox() {
         </h1>
         {unreadNotifications.value > 0 && (
           <Button kind="quiet" size="small" icon={CheckCheck} onClick={() => markAllRead().catch(toastFailure)}>
-            {notifying.allRead}
+            {text.notice.allRead}
           </Button>
         )}
-        <IconButton icon={Settings} label={notifying.settings} onClick={() => go("/settings/notifications")} />
+        <IconButton icon={Settings} label={text.notice.settings} onClick={() => go("/settings/notifications")} />
       </header>
       <div class={css.columns}>
         <div class={css.scroller}>
           <div class={css.inside}>
             <Choice
-              label={notifying.kind}
+              label={text.notice.kind}
               value={filter}
-              options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: notifying.kinds[value] }))}
+              options={(Object.keys(filters) as Filter[]).map((value) => ({ value, name: text.notice.kinds[value] }))}
               onChange={setChosenFilter}
             />
             <List of={notifications.value?.filter(filters[filter])} />
@@ -80,8 +79,8 @@ function List({ of: notifications }: { of: ShownNotification[] | undefined }) {
     return (
       <div class={css.empty}>
         <Nest />
-        <h2>{notifying.emptyTitle}</h2>
-        <p>{notifying.emptyText}</p>
+        <h2>{text.notice.emptyTitle}</h2>
+        <p>{text.notice.emptyText}</p>
       </div>
     );
   return (

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { AtSign, Check, type IconNode, MessageSquare, MessagesSquare, Reply, X } from "lucide";
 import { lineOf } from "../grammar/line";
 import { parse } from "../grammar/parse";
@@ -11,7 +12,6 @@ import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
 import { userOf } from "../state/user";
 import { clock, moment } from "../text/format";
-import { notifying } from "../text/notifying";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";
 import { dismiss, markNoticeRead } from "./list";
@@ -47,7 +47,7 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
       <a href={pathOfNotification(notice)} onClick={open}>
         <span class={css.what}>
           <span>
-            <b>{nameIn(notice.communityId, author)}</b> {notifying.did(notice.type)}
+            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(notice.type)}
           </span>
           {channelName && <small>{channelName}</small>}
         </span>
@@ -61,9 +61,9 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
         {clock(notice.createdAt)}
       </time>
       {notice.read ? (
-        <IconButton icon={X} label={notifying.dismiss} onClick={() => dismiss(notice.id).catch(toastFailure)} />
+        <IconButton icon={X} label={text.notice.dismiss} onClick={() => dismiss(notice.id).catch(toastFailure)} />
       ) : (
-        <IconButton icon={Check} label={notifying.markRead} onClick={markRead} />
+        <IconButton icon={Check} label={text.notice.markRead} onClick={markRead} />
       )}
     </li>
   );

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { Moon } from "lucide";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
-import { notifying } from "../text/notifying";
 import { changePreference, defaultQuietHours, isQuiet, preference } from "./preference";
 import * as css from "./quiet-hours.module.css";
 
@@ -21,22 +21,22 @@ export function QuietHours() {
     dndEndTime: settings.dndEndTime ?? defaultQuietHours.dndEndTime,
   };
   return (
-    <aside class={css.side} aria-label={notifying.quietHours}>
+    <aside class={css.side} aria-label={text.notice.quietHours}>
       <div class={css.top}>
         <Icon of={Moon} />
         <span>
-          <b>{notifying.quietHours}</b>
-          <small>{notifying.hours(hours.dndStartTime, hours.dndEndTime)}</small>
+          <b>{text.notice.quietHours}</b>
+          <small>{text.notice.hours(hours.dndStartTime, hours.dndEndTime)}</small>
         </span>
         <Switch
-          label={notifying.quietHours}
+          label={text.notice.quietHours}
           checked={settings.doNotDisturb}
           onChange={(on) => changePreference({ doNotDisturb: on, ...hours }).catch(toastFailure)}
         />
       </div>
       <div class={css.more}>
         <DayChart {...hours} on={settings.doNotDisturb} />
-        <p>{notifying.quietNote}</p>
+        <p>{text.notice.quietNote}</p>
       </div>
     </aside>
   );

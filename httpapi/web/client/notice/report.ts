@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { pathOfQueue } from "../manage/report-link";
 import { communityOf } from "../state/community";
-import { reportTexts } from "../text/reports";
 import type { ReportsChanged } from "../wire/types";
 import { showOnDesktop, soundAlert } from "./alert";
 
@@ -15,6 +15,6 @@ export async function alertReviewer({ communityId, opened }: ReportsChanged) {
   paused.add(tag);
   setTimeout(() => paused.delete(tag), pause);
   if (!(await soundAlert(`${tag}-${Math.floor(Date.now() / pause)}`, communityId))) return;
-  const title = communityOf(communityId ?? "")?.name ?? reportTexts.serverQueue;
-  await showOnDesktop(title, reportTexts.kinds[opened], tag, pathOfQueue(communityId));
+  const title = communityOf(communityId ?? "")?.name ?? text.report.serverQueue;
+  await showOnDesktop(title, text.report.kinds[opened], tag, pathOfQueue(communityId));
 }

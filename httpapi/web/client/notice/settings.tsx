@@ -9,7 +9,6 @@ import { toast, toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
-import { notifying } from "../text/notifying";
 import { command } from "../wire/connection";
 import type { UpdateNotificationSettings } from "../wire/types";
 import { askPermission, disablePush, enablePush, notificationsAllowed, pushState, updatePushState } from "./device";
@@ -28,11 +27,11 @@ export function NotificationSettings() {
   if (!settings) return <LoadError of={preference} />;
   return (
     <>
-      <Heading>{notifying.whatFor}</Heading>
+      <Heading>{text.notice.whatFor}</Heading>
       <Rows>
-        <Row title={notifying.channels} hint={notifying.channelsHint}>
+        <Row title={text.notice.channels} hint={text.notice.channelsHint}>
           <Select
-            label={notifying.channels}
+            label={text.notice.channels}
             value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
             options={(["all", "mentions", "none"] as const).map((value) => ({
               value,
@@ -42,33 +41,33 @@ export function NotificationSettings() {
           />
         </Row>
         <SwitchRow
-          label={notifying.directMessages}
+          label={text.notice.directMessages}
           checked={settings.dmNotifications}
           onChange={(dmNotifications) => change({ dmNotifications })}
         />
       </Rows>
-      <Heading>{notifying.how}</Heading>
+      <Heading>{text.notice.how}</Heading>
       <Rows>
         <PushSwitch />
         <SwitchRow
-          label={notifying.desktop}
-          hint={isSecureContext ? notifying.desktopHint : notifying.deviceHint.insecure}
+          label={text.notice.desktop}
+          hint={isSecureContext ? text.notice.desktopHint : text.notice.deviceHint.insecure}
           checked={settings.desktopEnabled && notificationsAllowed.value}
           disabled={pushState.value === "blocked" || !desktopNotifications}
           onChange={async (on) => change({ desktopEnabled: on && (await askPermission()) })}
         />
         <SwitchRow
-          label={notifying.sound}
+          label={text.notice.sound}
           checked={settings.playSound}
           onChange={(playSound) => change({ playSound })}
         />
         {settings.playSound && <SoundChoice type={settings.soundType as "default"} />}
       </Rows>
-      <Heading>{notifying.quietHours}</Heading>
+      <Heading>{text.notice.quietHours}</Heading>
       <Rows>
         <SwitchRow
-          label={notifying.quietDaily}
-          hint={notifying.quietNote}
+          label={text.notice.quietDaily}
+          hint={text.notice.quietNote}
           checked={settings.doNotDisturb}
           onChange={(doNotDisturb) =>
             change({
@@ -79,14 +78,14 @@ export function NotificationSettings() {
           }
         />
         {settings.doNotDisturb && (
-          <Row title={notifying.hours(settings.dndStartTime ?? "", settings.dndEndTime ?? "")}>
+          <Row title={text.notice.hours(settings.dndStartTime ?? "", settings.dndEndTime ?? "")}>
             <TimeInput
-              label={notifying.from}
+              label={text.notice.from}
               value={settings.dndStartTime}
               onChange={(dndStartTime) => change({ dndStartTime })}
             />
             <TimeInput
-              label={notifying.to}
+              label={text.notice.to}
               value={settings.dndEndTime}
               onChange={(dndEndTime) => change({ dndEndTime })}
             />
@@ -105,19 +104,19 @@ function PushSwitch() {
   return (
     <>
       <SwitchRow
-        label={notifying.device}
-        hint={notifying.deviceHint[state]}
+        label={text.notice.device}
+        hint={text.notice.deviceHint[state]}
         checked={on}
         disabled={state !== "on" && state !== "off"}
         onChange={(isOn) => (isOn ? enablePush() : disablePush()).catch(toastFailure)}
       />
       {on && (
-        <Row title={notifying.test}>
+        <Row title={text.notice.test}>
           <Button
             size="small"
-            onClick={() => command("push.test", {}).then(() => toast(notifying.tested), toastFailure)}
+            onClick={() => command("push.test", {}).then(() => toast(text.notice.tested), toastFailure)}
           >
-            {notifying.test}
+            {text.notice.test}
           </Button>
         </Row>
       )}
@@ -127,20 +126,20 @@ function PushSwitch() {
 
 function SoundChoice({ type }: { type: "default" | "mention" | "dm" }) {
   return (
-    <Row title={notifying.melody}>
+    <Row title={text.notice.melody}>
       <Select
-        label={notifying.sound}
+        label={text.notice.sound}
         value={type}
         options={(["default", "mention", "dm"] as const).map((value) => ({
           value,
-          name: notifying.sounds[value] ?? value,
+          name: text.notice.sounds[value] ?? value,
         }))}
         onChange={(soundType) => {
           playSound(soundType);
           change({ soundType });
         }}
       />
-      <IconButton icon={Play} label={notifying.listen} onClick={() => playSound(type)} />
+      <IconButton icon={Play} label={text.notice.listen} onClick={() => playSound(type)} />
     </Row>
   );
 }

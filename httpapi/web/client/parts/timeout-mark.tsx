@@ -32,7 +32,7 @@ function Mark({ until, withText }: { until: string; withText?: boolean }) {
     return () => clearTimeout(timer);
   });
   if (left <= 0) return null;
-  const label = text.manage.timedOutUntil(moment(until));
+  const label = text.moderation.timedOutUntil(moment(until));
   return (
     <span class={css.mark} role="img" aria-label={label} title={label}>
       <Icon of={Timer} />

@@ -7,7 +7,6 @@ import { befriend, relationTo } from "../state/friend";
 import { me } from "../state/me";
 import { keepUsers, nameOf, type User } from "../state/user";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
 import { explain } from "../text/failure";
 import { read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -24,7 +23,7 @@ export function AddFriend() {
   const sendRequest = async (user: User) => {
     await befriend(user.id);
     setName("");
-    toast(relationTo(user.id) === "friends" ? contacts.areFriends : contacts.requestSent(nameOf(user)));
+    toast(relationTo(user.id) === "friends" ? text.people.areFriends : text.people.requestSent(nameOf(user)));
   };
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
@@ -37,28 +36,28 @@ export function AddFriend() {
       else await sendRequest(user);
     } catch (reason) {
       const { status } = reason as Failure;
-      if (status === 404) setError(contacts.noSuchName(username));
-      else setError(status === 403 ? contacts.noRequests(username) : explain(reason));
+      if (status === 404) setError(text.people.noSuchName(username));
+      else setError(status === 403 ? text.people.noRequests(username) : explain(reason));
     }
   };
   return (
     <form class={css.form} onSubmit={submit}>
       <TextField
         name="friend"
-        label={contacts.addByName}
-        hint={contacts.youAre(me.value?.username ?? "")}
+        label={text.people.addByName}
+        hint={text.people.youAre(me.value?.username ?? "")}
         error={error}
         value={name}
         required
         autocomplete="off"
-        placeholder={contacts.findPeople}
+        placeholder={text.people.findPeople}
         onInput={(event) => {
           setName((event.currentTarget as HTMLInputElement).value);
           setError("");
         }}
       />
       <Button type="submit" kind="primary" disabled={!name.trim()}>
-        {contacts.sendRequest}
+        {text.people.sendRequest}
       </Button>
       {name.trim() && <Suggestions part={name} onChoose={(user) => sendRequest(user).catch(toastFailure)} />}
     </form>
@@ -67,9 +66,9 @@ export function AddFriend() {
 
 /** Why the user can't send a friend request to a person; undefined if he can. */
 function refusalOf(user: User): string | undefined {
-  if (user.id === me.value?.id) return contacts.thatIsYou;
+  if (user.id === me.value?.id) return text.people.thatIsYou;
   if (isBlocked(user.id)) return text.people.youBlocked(nameOf(user));
-  const known = { friends: contacts.areFriends, sent: contacts.requestSent(nameOf(user)) };
+  const known = { friends: text.people.areFriends, sent: text.people.requestSent(nameOf(user)) };
   return known[relationTo(user.id) as keyof typeof known];
 }
 
@@ -80,11 +79,11 @@ function Suggestions({ part, onChoose }: { part: string; onChoose: (user: User) 
   );
   if (!people?.length) return null;
   return (
-    <ul class={css.found} aria-label={contacts.foundPeople}>
+    <ul class={css.found} aria-label={text.people.foundPeople}>
       {people.slice(0, maxSuggestions).map((user) => (
         <PersonRow key={user.id} user={user} note={`@${user.username}`}>
           <Button size="small" onClick={() => onChoose(user)}>
-            {contacts.ask}
+            {text.people.ask}
           </Button>
         </PersonRow>
       ))}

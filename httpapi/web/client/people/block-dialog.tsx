@@ -4,17 +4,16 @@ import { toastFailure } from "../parts/toast";
 import { block } from "../state/block";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
 
 /** Explains what blocking does, and asks the user to confirm it. */
 export default function BlockDialog({ user, onClose }: { user: User; onClose: () => void }) {
   return (
-    <Dialog title={contacts.blockTitle(nameOf(user))} onClose={onClose}>
-      <p>{contacts.blockText}</p>
+    <Dialog title={text.people.blockTitle(nameOf(user))} onClose={onClose}>
+      <p>{text.people.blockText}</p>
       <DialogActions>
         <Button onClick={onClose}>{text.common.cancel}</Button>
         <Button kind="danger" onClick={() => block(user.id).then(onClose, toastFailure)}>
-          {contacts.blockNow}
+          {text.people.blockNow}
         </Button>
       </DialogActions>
     </Dialog>

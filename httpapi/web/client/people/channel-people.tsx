@@ -4,7 +4,6 @@ import { paged } from "../parts/use-pages";
 import { channelMemberPages, channelMembers } from "../state/channel-member";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import type { Channel } from "../wire/types";
 import * as css from "./member-list.module.css";
@@ -16,12 +15,12 @@ export function ChannelPeople({ channel: { id, communityId } }: { channel: Chann
   const list = channelMembers(id);
   const { rows: members, more } = paged(list, channelMemberPages(id));
   return (
-    <SidePanel label={contacts.members}>
+    <SidePanel label={text.people.members}>
       <LoadError of={list} />
       {members ? (
         <ul class={css.all}>
           <li class={css.title}>
-            <span>{contacts.members}</span>
+            <span>{text.people.members}</span>
             {number(members.length)}
             {more && "+"}
           </li>

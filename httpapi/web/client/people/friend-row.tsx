@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { MessageCircle } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -7,7 +8,6 @@ import { befriend, unfriend } from "../state/friend";
 import { writeTo } from "../state/group";
 import { isOnline } from "../state/presence";
 import { nameOf, type User } from "../state/user";
-import { contacts } from "../text/contacts";
 import { ago } from "../text/format";
 import { PersonRow } from "./person";
 import { ProfileMenu } from "./profile-menu";
@@ -18,12 +18,12 @@ interface Props {
 
 /** A friend, with a button that writes to him and a menu. */
 export function FriendRow({ user }: Props) {
-  const lastSeen = !isOnline(user.id) && user.lastSeen ? contacts.seen(ago(user.lastSeen)) : "";
+  const lastSeen = !isOnline(user.id) && user.lastSeen ? text.people.seen(ago(user.lastSeen)) : "";
   return (
     <PersonRow user={user} note={user.status || lastSeen}>
       <IconButton
         icon={MessageCircle}
-        label={`${contacts.write}: ${nameOf(user)}`}
+        label={`${text.people.write}: ${nameOf(user)}`}
         onClick={() => writeTo([user.id]).catch(toastFailure)}
       />
       <ProfileMenu user={user} />
@@ -35,10 +35,10 @@ export function FriendRow({ user }: Props) {
 export const ReceivedRow = ({ user }: Props) => (
   <PersonRow user={user}>
     <ActionButton kind="quiet" action={() => unfriend(user.id)}>
-      {contacts.decline}
+      {text.people.decline}
     </ActionButton>
     <ActionButton kind="primary" action={() => befriend(user.id)}>
-      {contacts.accept}
+      {text.people.accept}
     </ActionButton>
   </PersonRow>
 );
@@ -47,7 +47,7 @@ export const ReceivedRow = ({ user }: Props) => (
 export const SentRow = ({ user }: Props) => (
   <PersonRow user={user}>
     <ActionButton kind="quiet" action={() => unfriend(user.id)}>
-      {contacts.takeBack}
+      {text.people.takeBack}
     </ActionButton>
   </PersonRow>
 );
@@ -56,7 +56,7 @@ export const SentRow = ({ user }: Props) => (
 export const BlockedRow = ({ user }: Props) => (
   <PersonRow user={user}>
     <ActionButton kind="quiet" action={() => unblock(user.id)}>
-      {contacts.unblock}
+      {text.people.unblock}
     </ActionButton>
   </PersonRow>
 );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Users } from "lucide";
 import { Nest } from "../parts/bird";
 import { Icon } from "../parts/icon";
@@ -5,7 +6,6 @@ import { LoadError } from "../parts/load-error";
 import { blocked } from "../state/block";
 import { peopleWithRelation, relations } from "../state/friend";
 import { presenceOf } from "../state/presence";
-import { contacts } from "../text/contacts";
 import { AddFriend } from "./add-friend";
 import { BlockedRow, FriendRow, ReceivedRow, SentRow } from "./friend-row";
 import * as css from "./friends.module.css";
@@ -20,22 +20,22 @@ export default function Friends() {
     <>
       <header class={css.head}>
         <Icon of={Users} />
-        <h1>{contacts.friends}</h1>
+        <h1>{text.people.friends}</h1>
       </header>
       <div class={css.page}>
         <div class={css.inside}>
           <AddFriend />
           <LoadError of={relations} />
-          <PeopleSection title={contacts.wantToBeFriends} ids={received} row={ReceivedRow} waiting />
-          <PeopleSection title={contacts.asked} ids={sent} row={SentRow} />
-          <PeopleSection title={contacts.hereNow} ids={friends?.filter((id) => presenceOf(id))} row={FriendRow} />
+          <PeopleSection title={text.people.wantToBeFriends} ids={received} row={ReceivedRow} waiting />
+          <PeopleSection title={text.people.asked} ids={sent} row={SentRow} />
+          <PeopleSection title={text.people.hereNow} ids={friends?.filter((id) => presenceOf(id))} row={FriendRow} />
           <PeopleSection
-            title={contacts.notHere}
+            title={text.people.notHere}
             ids={friends?.filter((id) => presenceOf(id) === false)}
             row={FriendRow}
           />
           {friends?.length === 0 && received.length + sent.length === 0 && <NoFriends />}
-          <PeopleSection title={contacts.blocked} ids={[...(blocked.value ?? [])]} row={BlockedRow} />
+          <PeopleSection title={text.people.blocked} ids={[...(blocked.value ?? [])]} row={BlockedRow} />
         </div>
       </div>
     </>
@@ -45,7 +45,7 @@ export default function Friends() {
 const NoFriends = () => (
   <div class={css.empty}>
     <Nest />
-    <h2>{contacts.noFriends}</h2>
-    <p>{contacts.noFriendsText}</p>
+    <h2>{text.people.noFriends}</h2>
+    <p>{text.people.noFriendsText}</p>
   </div>
 );

@@ -7,8 +7,6 @@ import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
 import { groupOf } from "../state/group";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
-import { manage } from "../text/managing";
 import { command } from "../wire/connection";
 
 /** The dialog that changes the name and the picture of a direct message group. */
@@ -22,21 +20,21 @@ export default function GroupEdit({ groupId, onClose }: { groupId: string; onClo
     onClose();
   };
   return (
-    <Dialog title={manage.editGroup} onClose={onClose}>
+    <Dialog title={text.people.editGroup} onClose={onClose}>
       <Form submit={save}>
         {({ errors, busy }) => (
           <>
             <TextField
               name="name"
-              label={contacts.groupName}
-              hint={contacts.groupNameHint}
+              label={text.people.groupName}
+              hint={text.people.groupNameHint}
               error={errors.name}
               defaultValue={currentGroup?.name ?? ""}
               maxLength={100}
               autocomplete="off"
             />
             {shown && <img class={css.avatar} src={shown} alt="" />}
-            <PictureField label={manage.avatar} hint={manage.avatarHint} picture={picture} onChange={setPicture} />
+            <PictureField label={text.community.avatar} hint={text.community.avatarHint} picture={picture} onChange={setPicture} />
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="primary" disabled={busy}>

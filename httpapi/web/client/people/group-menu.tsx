@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { X } from "lucide";
 import { MarkReadItem, MuteItem } from "../manage/mark-items";
 import type { MenuProps } from "../manage/open";
@@ -5,7 +6,6 @@ import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
 import { closeGroup, nameOfGroup } from "../state/group";
 import { markConversationRead } from "../state/unread";
-import { notifying } from "../text/notifying";
 
 /** The menu of a DM or group DM. */
 export default function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: string }) {
@@ -15,7 +15,7 @@ export default function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: s
       <MarkReadItem conversations={[group]} mark={() => markConversationRead(group)} />
       <MuteItem target={group} anchor={menu.anchor} />
       <MenuItem icon={X} onClick={() => closeGroup(groupId).catch(toastFailure)}>
-        {notifying.closeGroup}
+        {text.notice.closeGroup}
       </MenuItem>
     </Menu>
   );

@@ -9,8 +9,6 @@ import { useLoadEffect } from "../parts/use-load";
 import { groupOf, leaveGroup, nameOfGroup, othersIn } from "../state/group";
 import { loadUser, nameOf, userOf } from "../state/user";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
-import { manage } from "../text/managing";
 import type { DirectGroup } from "../wire/types";
 import * as css from "./group-people.module.css";
 import { AddPeople } from "./new-message";
@@ -23,7 +21,7 @@ export function GroupPeople({ groupId }: { groupId: string }) {
   if (!directGroup) return null;
   const [other] = othersIn(directGroup);
   return (
-    <SidePanel label={contacts.people}>
+    <SidePanel label={text.people.people}>
       {directGroup.isGroup || !other ? <MemberList group={directGroup} /> : <PersonProfile userId={other} />}
     </SidePanel>
   );
@@ -57,7 +55,7 @@ function MemberList({ group }: { group: DirectGroup }) {
   return (
     <div class={css.several}>
       <h3>
-        {contacts.people}
+        {text.people.people}
         <span>{group.members.length}</span>
       </h3>
       <ul>
@@ -70,16 +68,16 @@ function MemberList({ group }: { group: DirectGroup }) {
       <footer>
         {group.isGroup && (
           <Button icon={Pencil} wide onClick={() => openDialog(() => import("./group-edit"), { groupId: group.id })}>
-            {manage.editGroup}
+            {text.people.editGroup}
           </Button>
         )}
         {!group.otherUserDeleted && (
           <Button icon={UserPlus} wide onClick={() => setOpen("add")}>
-            {contacts.addPeople}
+            {text.people.addPeople}
           </Button>
         )}
         <Button kind="quiet" icon={LogOut} wide onClick={() => setOpen("leave")}>
-          {manage.leaveGroup}
+          {text.people.leaveGroup}
         </Button>
       </footer>
       {open === "add" && <AddPeople groupId={group.id} onClose={close} />}
@@ -90,12 +88,12 @@ function MemberList({ group }: { group: DirectGroup }) {
 
 /** Asks the user before he leaves a group. */
 const LeaveDialog = ({ groupId, onClose }: { groupId: string; onClose: () => void }) => (
-  <Dialog title={manage.leaveTitle(nameOfGroup(groupId))} onClose={onClose}>
-    <p>{manage.leaveGroupNote}</p>
+  <Dialog title={text.community.leaveTitle(nameOfGroup(groupId))} onClose={onClose}>
+    <p>{text.people.leaveGroupNote}</p>
     <DialogActions>
       <Button onClick={onClose}>{text.common.cancel}</Button>
       <Button kind="danger" onClick={() => leaveGroup(groupId).catch(toastFailure)}>
-        {manage.leaveNow}
+        {text.people.leaveNow}
       </Button>
     </DialogActions>
   </Dialog>

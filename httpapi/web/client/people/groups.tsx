@@ -15,7 +15,6 @@ import { badgeOfGroup } from "../state/marks";
 import { muteOf } from "../state/mute";
 import { go, pathOf, route } from "../state/route";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
 import { brief } from "../text/format";
 import type { DirectGroup } from "../wire/types";
 import { openGroupMenu } from "./context-menu";
@@ -33,8 +32,8 @@ export function Groups({ openId }: { openId?: string }) {
   return (
     <>
       <header class={css.head}>
-        <h2>{contacts.messages}</h2>
-        <IconButton icon={SquarePen} label={contacts.newMessage} onClick={() => setWriting(true)} />
+        <h2>{text.people.messages}</h2>
+        <IconButton icon={SquarePen} label={text.people.newMessage} onClick={() => setWriting(true)} />
       </header>
       <Filter value={query} onChange={setQuery} />
       <div class={css.list}>
@@ -60,8 +59,8 @@ function Filter({ value, onChange }: { value: string; onChange: (value: string) 
       <input
         type="search"
         value={value}
-        placeholder={contacts.findConversation}
-        aria-label={contacts.findConversation}
+        placeholder={text.people.findConversation}
+        aria-label={text.people.findConversation}
         autocomplete="off"
         onInput={(event) => onChange(event.currentTarget.value)}
         onKeyDown={handleKey}
@@ -86,8 +85,8 @@ function FriendsLink() {
       aria-current={currentRoute.at === "page" && currentRoute.page === "friends" ? "page" : undefined}
     >
       <Icon of={Users} />
-      <span>{contacts.friends}</span>
-      <Badge count={requests} label={contacts.requests(requests)} />
+      <span>{text.people.friends}</span>
+      <Badge count={requests} label={text.people.requests(requests)} />
     </a>
   );
 }
@@ -115,9 +114,9 @@ function Conversations({ openId, query, onNew }: { openId?: string; query: strin
   if (found.length === 0)
     return (
       <div class={css.empty}>
-        <p>{query ? contacts.nothingFound(query) : contacts.noConversationsText}</p>
+        <p>{query ? text.people.nothingFound(query) : text.people.noConversationsText}</p>
         <Button size="small" onClick={onNew}>
-          {query ? contacts.writeToSomebody : contacts.newMessage}
+          {query ? text.people.writeToSomebody : text.people.newMessage}
         </Button>
       </div>
     );
@@ -125,8 +124,8 @@ function Conversations({ openId, query, onNew }: { openId?: string; query: strin
   const rest = found.filter((group) => !isUnread(group));
   return (
     <>
-      <Section title={contacts.waiting} groups={first} openId={openId} />
-      <Section title={first.length > 0 ? contacts.earlier : undefined} groups={rest} openId={openId} />
+      <Section title={text.people.waiting} groups={first} openId={openId} />
+      <Section title={first.length > 0 ? text.people.earlier : undefined} groups={rest} openId={openId} />
     </>
   );
 }
@@ -188,7 +187,7 @@ const Row = memo(({ group, isOpen }: { group: DirectGroup; isOpen: boolean }) =>
           <Preview group={group} />
         </ExcerptBoundary>
       </small>
-      <Badge count={messages} label={contacts.unread(messages)} class={css.count} />
+      <Badge count={messages} label={text.people.unread(messages)} class={css.count} />
     </a>
   );
 });

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Search } from "lucide";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { roleName } from "../manage/role-name";
@@ -7,7 +8,6 @@ import { VirtualList } from "../parts/virtual-list";
 import { Roster } from "../state/member";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
-import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import type { RosterGroup } from "../wire/types";
 import { FoundMembers } from "./found-members";
@@ -19,14 +19,14 @@ import { SidePanel } from "./panel";
 export function MemberList({ communityId }: { communityId: string }) {
   const [part, setPart] = useState("");
   return (
-    <SidePanel label={contacts.members}>
+    <SidePanel label={text.people.members}>
       <label class={css.search}>
         <Icon of={Search} />
         <input
           type="search"
           value={part}
-          placeholder={contacts.findMember}
-          aria-label={contacts.findMember}
+          placeholder={text.people.findMember}
+          aria-label={text.people.findMember}
           autocomplete="off"
           onInput={(event) => setPart(event.currentTarget.value)}
         />
@@ -51,7 +51,7 @@ function All({ communityId }: { communityId: string }) {
       <LoadError of={roster} />
       <VirtualList
         count={rows}
-        label={contacts.members}
+        label={text.people.members}
         onRange={(from, to) => roster.show(Math.max(0, memberAt(from)), memberAt(to))}
       >
         {(row) => {
@@ -83,7 +83,7 @@ function Title({ group: { online, name, roleKind, count } }: { group: RosterGrou
   const role = !name || isMemberRole({ kind: roleKind }) ? undefined : roleName({ name, kind: roleKind });
   return (
     <li class={css.title}>
-      <span>{online ? (role ?? contacts.hereNow) : contacts.notHere}</span>
+      <span>{online ? (role ?? text.people.hereNow) : text.people.notHere}</span>
       {number(count)}
     </li>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { MessageCircle, UserPlus, UserRound } from "lucide";
 import type { MenuProps } from "../manage/open";
 import { Menu, MenuItem } from "../parts/menu";
@@ -10,7 +11,6 @@ import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
 import { showProfile } from "../state/profile";
 import { userOf } from "../state/user";
-import { contacts } from "../text/contacts";
 import { askToBeFriends } from "./profile-actions";
 import { ProfileItems } from "./profile-menu";
 
@@ -32,16 +32,16 @@ export default function MemberMenu({ userId, communityId, ...menu }: Props) {
   return (
     <Menu label={nameIn(communityId, user)} titled {...menu}>
       <MenuItem icon={UserRound} onClick={viewProfile}>
-        {contacts.viewProfile}
+        {text.people.viewProfile}
       </MenuItem>
       {isReachable && (
         <MenuItem icon={MessageCircle} onClick={() => writeTo([userId]).catch(toastFailure)}>
-          {contacts.write}
+          {text.people.write}
         </MenuItem>
       )}
       {isReachable && !user.bot && (relation === "none" || relation === "received") && (
         <MenuItem icon={UserPlus} onClick={() => askToBeFriends(userId)}>
-          {relation === "none" ? contacts.addFriend : contacts.acceptFriend}
+          {relation === "none" ? text.people.addFriend : text.people.acceptFriend}
         </MenuItem>
       )}
       <ProfileItems user={user} community={communityId} />

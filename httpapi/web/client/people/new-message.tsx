@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { toastFailure } from "../parts/toast";
 import { addToGroup, groupOf, writeTo } from "../state/group";
-import { contacts } from "../text/contacts";
 import * as css from "./new-message.module.css";
 import { PeoplePicker } from "./picker";
 
@@ -27,12 +27,12 @@ export function NewMessage({ name, onClose }: Props) {
     await writeTo(chosen, title?.trim() || undefined).then(onClose, toastFailure);
   };
   return (
-    <Dialog title={contacts.newMessage} onClose={onClose}>
+    <Dialog title={text.people.newMessage} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} name={name} />
-        {isGroup && <TextField name="title" label={contacts.groupName} hint={contacts.groupNameHint} maxLength={100} />}
+        {isGroup && <TextField name="title" label={text.people.groupName} hint={text.people.groupNameHint} maxLength={100} />}
         <Submit chosen={chosen.length} limit={maxMembers - 1}>
-          {isGroup ? contacts.beginGroup : contacts.write}
+          {isGroup ? text.people.beginGroup : text.people.write}
         </Submit>
       </form>
     </Dialog>
@@ -48,11 +48,11 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
     await addToGroup(groupId, chosen).then(onClose, toastFailure);
   };
   return (
-    <Dialog title={contacts.addPeople} onClose={onClose}>
+    <Dialog title={text.people.addPeople} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} without={members} />
         <Submit chosen={chosen.length} limit={maxMembers - members.length}>
-          {contacts.add}
+          {text.people.add}
         </Submit>
       </form>
     </Dialog>
@@ -62,7 +62,7 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
 /** The submit button, and an error message if too many people are chosen. */
 const Submit = ({ chosen, limit, children }: { chosen: number; limit: number; children: string }) => (
   <DialogActions>
-    {chosen > limit && <p role="alert">{contacts.tooMany(maxMembers)}</p>}
+    {chosen > limit && <p role="alert">{text.people.tooMany(maxMembers)}</p>}
     <Button type="submit" kind="primary" disabled={chosen === 0 || chosen > limit}>
       {children}
     </Button>

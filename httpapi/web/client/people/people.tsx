@@ -1,7 +1,7 @@
+import { text } from "../text";
 import type { ComponentType } from "preact";
 import { Badge } from "../parts/badge";
 import { nameOf, type User, userOf } from "../state/user";
-import { contacts } from "../text/contacts";
 import { number } from "../text/format";
 import * as css from "./friends.module.css";
 
@@ -25,7 +25,7 @@ export function PeopleSection({ title, ids = [], row: Row, waiting }: Props) {
       <h2 class={css.title}>
         {title}
         {waiting ? (
-          <Badge count={ids.length} label={contacts.requests(ids.length)} />
+          <Badge count={ids.length} label={text.people.requests(ids.length)} />
         ) : (
           <span>{number(ids.length)}</span>
         )}

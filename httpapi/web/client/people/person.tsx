@@ -1,3 +1,4 @@
+import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -8,7 +9,6 @@ import { nameIn } from "../state/nickname";
 import { isOnline } from "../state/presence";
 import { showProfile } from "../state/profile";
 import { nameOf, type User } from "../state/user";
-import { contacts } from "../text/contacts";
 import { memberMenu } from "./context-menu";
 import * as css from "./person.module.css";
 
@@ -31,7 +31,7 @@ export const Person = ({ user, communityId }: PersonProps) => (
         {nameIn(communityId, user)}
       </b>
       {user.placeholder ? (
-        <small>{contacts.placeholder}</small>
+        <small>{text.people.placeholder}</small>
       ) : (
         user.status && <small dir="auto">{user.status}</small>
       )}

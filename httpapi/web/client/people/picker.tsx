@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Check, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -8,7 +9,6 @@ import { isBlocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
 import { onKeys } from "../state/key";
 import { nameOf, userOf } from "../state/user";
-import { contacts } from "../text/contacts";
 import { useFoundPeople } from "./found";
 import * as css from "./picker.module.css";
 
@@ -50,13 +50,13 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
   return (
     <div class={css.picker}>
       <label class={css.field}>
-        <span>{contacts.to}</span>
+        <span>{text.people.to}</span>
         {chosen.map((id) => (
           <button
             key={id}
             type="button"
             class={css.chosen}
-            aria-label={contacts.remove(nameOf(userOf(id)))}
+            aria-label={text.people.remove(nameOf(userOf(id)))}
             onClick={() => toggle(id)}
           >
             {nameOf(userOf(id))}
@@ -68,11 +68,11 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
           autofocus
           value={part}
           role="combobox"
-          aria-label={contacts.findPeople}
+          aria-label={text.people.findPeople}
           aria-expanded="true"
           aria-controls={list}
           aria-activedescendant={people?.length ? `${list}-${active}` : undefined}
-          placeholder={chosen.length === 0 ? contacts.findPeople : ""}
+          placeholder={chosen.length === 0 ? text.people.findPeople : ""}
           autocomplete="off"
           spellcheck={false}
           onInput={(event) => {
@@ -83,8 +83,8 @@ export function PeoplePicker({ chosen, onChange, without = [], name = "" }: Prop
         />
       </label>
       <LoadError of={search} />
-      {people?.length === 0 && <p class={css.none}>{contacts.nobodyFound(part)}</p>}
-      <div id={list} class={css.found} role="listbox" aria-label={contacts.foundPeople} aria-multiselectable="true">
+      {people?.length === 0 && <p class={css.none}>{text.people.nobodyFound(part)}</p>}
+      <div id={list} class={css.found} role="listbox" aria-label={text.people.foundPeople} aria-multiselectable="true">
         {people?.map((user, i) => (
           <button
             key={user.id}

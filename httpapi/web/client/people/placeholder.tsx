@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
@@ -5,7 +6,6 @@ import { toastFailure } from "../parts/toast";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
 import { moment } from "../text/format";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { ClaimLink } from "../wire/types";
 import * as css from "./placeholder.module.css";
@@ -27,15 +27,15 @@ export function Placeholder({ user, community }: Props) {
     ).then(setLink, toastFailure);
   return (
     <div class={css.placeholder}>
-      <p>{texts.account.placeholderAbout(nameOf(user))}</p>
+      <p>{text.account.placeholderAbout(nameOf(user))}</p>
       {link ? (
         <CopyField
-          label={texts.account.claimLink(nameOf(user))}
-          hint={texts.account.claimUntil(moment(link.expiresAt))}
+          label={text.account.claimLink(nameOf(user))}
+          hint={text.account.claimUntil(moment(link.expiresAt))}
           value={new URL(link.url, location.origin).href}
         />
       ) : (
-        mayInvite && <Button onClick={make}>{texts.account.makeClaimLink}</Button>
+        mayInvite && <Button onClick={make}>{text.account.makeClaimLink}</Button>
       )}
     </div>
   );

@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Clock, MessageCircle, UserCheck, UserPlus } from "lucide";
 import { CallButton } from "../call/start";
 import { Button } from "../parts/button";
@@ -9,7 +10,6 @@ import { conversationWith, writeTo } from "../state/group";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf, userOf } from "../state/user";
-import { contacts } from "../text/contacts";
 import * as css from "./profile-actions.module.css";
 
 /** The buttons of a profile card. `user` is the id of the person. */
@@ -17,13 +17,13 @@ export function ProfileActions({ user }: { user: string }) {
   if (user === me.value?.id)
     return (
       <div class={css.actions}>
-        <Button onClick={() => go("/settings/profile")}>{contacts.thisIsYou}</Button>
+        <Button onClick={() => go("/settings/profile")}>{text.people.thisIsYou}</Button>
       </div>
     );
   if (isBlocked(user))
     return (
       <div class={css.actions}>
-        <Button onClick={() => unblock(user).catch(toastFailure)}>{contacts.unblock}</Button>
+        <Button onClick={() => unblock(user).catch(toastFailure)}>{text.people.unblock}</Button>
       </div>
     );
   const conversation = conversationWith(user);
@@ -31,7 +31,7 @@ export function ProfileActions({ user }: { user: string }) {
   return (
     <div class={css.actions}>
       <Button kind="primary" icon={MessageCircle} onClick={() => writeTo([user]).catch(toastFailure)}>
-        {contacts.write}
+        {text.people.write}
       </Button>
       {conversation && isPerson && <CallButton groupId={conversation.id} />}
       {isPerson && <FriendButton user={user} />}
@@ -42,7 +42,7 @@ export function ProfileActions({ user }: { user: string }) {
 /** Sends a friend request, or accepts the one that the other user has sent. */
 export const askToBeFriends = (user: string) =>
   befriend(user).then(() => {
-    if (relationTo(user) === "sent") toast(contacts.requestSent(nameOf(userOf(user))));
+    if (relationTo(user) === "sent") toast(text.people.requestSent(nameOf(userOf(user))));
   }, toastFailure);
 
 /** The button that sends, accepts or withdraws a friend request. For friends it is only an icon. */
@@ -50,26 +50,26 @@ function FriendButton({ user }: { user: string }) {
   const ask = () => askToBeFriends(user);
   switch (relationTo(user)) {
     case "none":
-      return <IconOnlyButton icon={UserPlus} label={contacts.addFriend} onClick={ask} />;
+      return <IconOnlyButton icon={UserPlus} label={text.people.addFriend} onClick={ask} />;
     case "received":
       return (
         <Button icon={UserPlus} onClick={ask}>
-          {contacts.acceptFriend}
+          {text.people.acceptFriend}
         </Button>
       );
     case "sent":
       return (
         <IconOnlyButton
           icon={Clock}
-          label={contacts.cancelRequest}
+          label={text.people.cancelRequest}
           onClick={() => unfriend(user).catch(toastFailure)}
         />
       );
     case "friends":
       return (
-        <span class={css.friends} title={contacts.areFriends}>
+        <span class={css.friends} title={text.people.areFriends}>
           <Icon of={UserCheck} />
-          <span class="hidden">{contacts.areFriends}</span>
+          <span class="hidden">{text.people.areFriends}</span>
         </span>
       );
   }

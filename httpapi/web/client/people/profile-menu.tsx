@@ -1,3 +1,4 @@
+import { text } from "../text";
 import { Ban, Ellipsis, Flag, UserMinus } from "lucide";
 import { useState } from "preact/hooks";
 import { CommandItems } from "../command/menu-items";
@@ -11,7 +12,6 @@ import { relationTo, unfriend } from "../state/friend";
 import { me } from "../state/me";
 import { route } from "../state/route";
 import type { User } from "../state/user";
-import { contacts } from "../text/contacts";
 
 interface Props {
   user: User;
@@ -26,13 +26,13 @@ export function ProfileMenu(props: Props) {
     <span>
       <IconButton
         icon={Ellipsis}
-        label={contacts.more}
+        label={text.people.more}
         aria-haspopup="menu"
         aria-expanded={!!anchor}
         onClick={(event) => setAnchor(event.currentTarget)}
       />
       {anchor && (
-        <Menu anchor={anchor} label={contacts.more} onClose={close}>
+        <Menu anchor={anchor} label={text.people.more} onClose={close}>
           <ProfileItems {...props} onDone={close} />
         </Menu>
       )}
@@ -45,17 +45,17 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
   <>
     {relationTo(user.id) === "friends" && (
       <MenuItem icon={UserMinus} onClick={() => unfriend(user.id).then(onDone, toastFailure)}>
-        {contacts.removeFriend}
+        {text.people.removeFriend}
       </MenuItem>
     )}
     {isBlocked(user.id) && (
       <MenuItem icon={Ban} onClick={() => unblock(user.id).then(onDone, toastFailure)}>
-        {contacts.unblock}
+        {text.people.unblock}
       </MenuItem>
     )}
     {!isBlocked(user.id) && user.id !== me.value?.id && (
       <MenuItem icon={Ban} danger onClick={() => openDialog(() => import("./block-dialog"), { user })}>
-        {contacts.block}
+        {text.people.block}
       </MenuItem>
     )}
     {user.id !== me.value?.id && (
@@ -65,7 +65,7 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
           openDialog(() => import("../manage/report-dialog"), { about: { userId: user.id }, communityId: community })
         }
       >
-        {contacts.report}
+        {text.people.report}
       </MenuItem>
     )}
     {community && <ModerationItems communityId={community} userId={user.id} />}

@@ -12,7 +12,6 @@ import { nameIn, nicknameIn } from "../state/nickname";
 import { isMemberRole } from "../state/role";
 import { loadUser, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
-import { contacts } from "../text/contacts";
 import { day } from "../text/format";
 import { CardFrame } from "./card-frame";
 import * as css from "./profile.module.css";
@@ -88,7 +87,7 @@ function InCommunity({ user, community }: { user: User; community: string }) {
   return (
     <>
       {roles.length > 0 && (
-        <ul class={css.roles} aria-label={contacts.roles}>
+        <ul class={css.roles} aria-label={text.people.roles}>
           {roles.map((role) => (
             <li key={role.id} style={{ "--id-fill": role.color ?? "var(--fg-3)" }}>
               {roleName(role)}
@@ -97,7 +96,7 @@ function InCommunity({ user, community }: { user: User; community: string }) {
         </ul>
       )}
       <dl>
-        <dt>{contacts.hereSince}</dt>
+        <dt>{text.people.hereSince}</dt>
         <dd>{day(member.joinedAt)}</dd>
       </dl>
     </>

@@ -1,6 +1,6 @@
+import { text } from "../text";
 import { TextField } from "../parts/field";
 import type { Values } from "../parts/form";
-import { factors } from "../text/factors";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
 
@@ -8,8 +8,8 @@ import type { Failure } from "../wire/failure";
 export const CodeField = ({ isBackup, error }: { isBackup?: boolean; error?: string }) => (
   <TextField
     name="code"
-    label={isBackup ? factors.backupCode : factors.code}
-    hint={isBackup ? factors.backupCodeHint : factors.codeHint}
+    label={isBackup ? text.factor.backupCode : text.factor.code}
+    hint={isBackup ? text.factor.backupCodeHint : text.factor.codeHint}
     error={error}
     inputMode={isBackup ? "text" : "numeric"}
     autocomplete="one-time-code"
@@ -20,6 +20,6 @@ export const CodeField = ({ isBackup, error }: { isBackup?: boolean; error?: str
 
 export function explainCode(failure: Failure): Values {
   if (failure.errorCode === "TOO_MANY_CODES" && failure.retryAfterMs)
-    return { code: factors.tooManyCodes(Math.ceil(failure.retryAfterMs / 60_000)) };
+    return { code: text.factor.tooManyCodes(Math.ceil(failure.retryAfterMs / 60_000)) };
   return failure.errorCode === "CODE_INCORRECT" ? { code: explain(failure) } : {};
 }

@@ -31,7 +31,7 @@ export const pagesFor = (communityId: string) =>
         permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
         (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
     )
-    .map((page) => ({ page, name: text.manage.pages[page] }));
+    .map((page) => ({ page, name: text.community.pages[page] }));
 
 /** The first settings page that the user may see, if any. */
 export const firstPage = (communityId: string) => pagesFor(communityId)[0]?.page;

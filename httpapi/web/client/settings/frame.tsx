@@ -8,7 +8,6 @@ import { onPageKeys, textFields } from "../state/key";
 import { logout } from "../state/me";
 import { go, route } from "../state/route";
 import { text } from "../text";
-import { texts } from "../text/settings";
 import { communityGroup } from "./community-sections";
 import * as css from "./frame.module.css";
 import { originCommunity, originPath } from "./origin";
@@ -39,10 +38,10 @@ export function Frame({ here, wide, children, ...group }: Props) {
   const name = group.sections.find(({ page }) => page === here)?.name;
   return (
     <div class={css.frame}>
-      <nav class={`${css.nav} ${isListOpen ? css.listed : ""}`} aria-label={texts.account.settings}>
+      <nav class={`${css.nav} ${isListOpen ? css.listed : ""}`} aria-label={text.account.settings}>
         <header>
           <IconButton icon={ArrowLeft} label={text.common.back} onClick={leave} />
-          <b>{texts.account.settings}</b>
+          <b>{text.account.settings}</b>
           <kbd>Esc</kbd>
           <button
             type="button"
@@ -60,7 +59,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
           ))}
           <button type="button" class={css.link} onClick={logout}>
             <Icon of={LogOut} />
-            <span>{texts.account.logOut}</span>
+            <span>{text.account.logOut}</span>
           </button>
         </div>
       </nav>

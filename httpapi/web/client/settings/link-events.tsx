@@ -9,14 +9,13 @@ import type { Loadable } from "../state/resource";
 import { go } from "../state/route";
 import { text } from "../text";
 import { moment } from "../text/format";
-import { texts } from "../text/settings";
 import type { LinkEvent } from "../wire/types";
 import * as css from "./bar.module.css";
 import { Heading } from "./heading";
 
 const describe = ({ type, creatorUsername, fromCommandLine }: LinkEvent) =>
-  texts.account.linkEvent[type](
-    fromCommandLine ? texts.account.operator : creatorUsername ? `@${creatorUsername}` : text.chat.deletedUser,
+  text.account.linkEvent[type](
+    fromCommandLine ? text.account.operator : creatorUsername ? `@${creatorUsername}` : text.chat.deletedUser,
   );
 
 /** Tells the user that a link for the account was created or used. */
@@ -30,19 +29,19 @@ export function LinkNewsBar() {
     <div class={css.bar}>
       <Icon of={ShieldAlert} />
       <p role="status">
-        {newest ? describe(newest) : texts.account.linkNews} {others > 0 && texts.account.moreLinkEvents(others)}
+        {newest ? describe(newest) : text.account.linkNews} {others > 0 && text.account.moreLinkEvents(others)}
       </p>
       <Button size="small" onClick={() => go("/settings/security")}>
-        {texts.account.reviewLinks}
+        {text.account.reviewLinks}
       </Button>
-      <IconButton icon={X} label={texts.account.dismissLinkNews} onClick={dismissLinkNews} />
+      <IconButton icon={X} label={text.account.dismissLinkNews} onClick={dismissLinkNews} />
     </div>
   );
 }
 
 /** The history of the links for the user's own account. */
 export const OwnLinkEvents = () => (
-  <LinkEvents events={useRead("linkEvents", "account.linkEvents", {})} note={texts.account.linkEventsNote} />
+  <LinkEvents events={useRead("linkEvents", "account.linkEvents", {})} note={text.account.linkEventsNote} />
 );
 
 /** The same for any account. Only owners can read it. */
@@ -55,7 +54,7 @@ function LinkEvents({ events, note }: { events: Loadable<LinkEvent[]>; note?: st
   if (!answer?.length && !events.failure) return null;
   return (
     <>
-      <Heading note={note}>{texts.account.linkEvents}</Heading>
+      <Heading note={note}>{text.account.linkEvents}</Heading>
       <LoadError of={events} />
       {answer && (
         <Rows>

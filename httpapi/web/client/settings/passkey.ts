@@ -1,7 +1,7 @@
+import { text } from "../text";
 import { canceled } from "../parts/prompt";
 import { toast } from "../parts/toast";
 import { credentials, type PasskeyCredential } from "../state/secure";
-import { factors } from "../text/factors";
 import { rest } from "../wire/rest";
 import type { PasskeyChallenge } from "../wire/types";
 
@@ -72,10 +72,10 @@ async function askDevice(domain: string | undefined, ask: () => Promise<Credenti
     toast(message, "error");
     return canceled();
   };
-  if (domain !== location.hostname) throw giveUp(factors.wrongAddress(domain ?? ""));
+  if (domain !== location.hostname) throw giveUp(text.factor.wrongAddress(domain ?? ""));
   try {
     return (await ask()) as PasskeyCredential;
   } catch (error) {
-    throw giveUp((error as Error).name === "InvalidStateError" ? factors.passkeyExists : factors.passkeyFailed);
+    throw giveUp((error as Error).name === "InvalidStateError" ? text.factor.passkeyExists : text.factor.passkeyFailed);
   }
 }

@@ -1,9 +1,9 @@
+import { text } from "../text";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { type PromptProps, prompt } from "../parts/prompt";
 import { me } from "../state/me";
-import { factors } from "../text/factors";
 import { explain } from "../text/failure";
 import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -32,9 +32,9 @@ function Reauthenticate({ account, onDone, onClose }: PromptProps<void> & { acco
   };
   const hasPasskey = account.passkeys.some(({ domain }) => domain === account.passkeyDomain);
   return (
-    <Dialog title={factors.confirmTitle} onClose={onClose}>
-      <p>{factors.confirmLead}</p>
-      {hasPasskey && <PasskeyButton label={factors.usePasskey} action={withPasskey} />}
+    <Dialog title={text.factor.confirmTitle} onClose={onClose}>
+      <p>{text.factor.confirmLead}</p>
+      {hasPasskey && <PasskeyButton label={text.factor.usePasskey} action={withPasskey} />}
       <ConfirmWithProvider onConfirmed={onDone} isOnlyWay={!hasPasskey && !account.hasPassword} />
       {account.hasPassword && <WithPassword onDone={onDone} onClose={onClose} />}
     </Dialog>
@@ -51,10 +51,10 @@ const WithPassword = ({ onDone, onClose }: PromptProps<void>) => (
   >
     {({ errors, busy }) => (
       <>
-        <PasswordField name="password" label={factors.password} error={errors.password} />
+        <PasswordField name="password" label={text.factor.password} error={errors.password} />
         {/* Tells password managers which account is meant. It comes second, because the dialog focuses its first input. */}
         <input hidden name="username" autocomplete="username" value={me.value?.username} readOnly />
-        <SubmitActions label={factors.confirm} disabled={busy} onCancel={onClose} />
+        <SubmitActions label={text.factor.confirm} disabled={busy} onCancel={onClose} />
       </>
     )}
   </Form>

@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { useLoad } from "../parts/use-load";
 import { reauthenticationChannel, startAttempt } from "../state/sso";
-import { ssoText } from "../text/sso";
 import { rest } from "../wire/rest";
 import type { SSOIdentity } from "../wire/types";
 import * as css from "./sso.module.css";
@@ -17,7 +17,7 @@ export const ProviderButton = (props: { name: string; isPrimary?: boolean; start
   <Form submit={props.start}>
     {({ busy }) => (
       <Button type="submit" kind={props.isPrimary ? "primary" : "plain"} size="large" wide disabled={busy}>
-        <span class={css.label}>{ssoText.continueWith(props.name)}</span>
+        <span class={css.label}>{text.sso.continueWith(props.name)}</span>
       </Button>
     )}
   </Form>
@@ -50,9 +50,9 @@ export function ConfirmWithProvider({ onConfirmed, isOnlyWay }: { onConfirmed: (
           providerId && <ProviderButton key={providerId} name={providerName} start={() => start(providerId)} />,
       )}
       {isOnlyWay && identities.value?.every(({ providerId }) => !providerId) && (
-        <p role="alert">{ssoText.noWayToConfirm}</p>
+        <p role="alert">{text.sso.noWayToConfirm}</p>
       )}
-      {isBlocked && <p role="alert">{ssoText.popupBlocked}</p>}
+      {isBlocked && <p role="alert">{text.sso.popupBlocked}</p>}
     </>
   );
 }

@@ -1,16 +1,16 @@
+import { text } from "../text";
 import { LoadError } from "../parts/load-error";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
-import { texts } from "../text/settings";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
 
-type DefaultRole = keyof typeof texts.instance.roles;
+type DefaultRole = keyof typeof text.instance.roles;
 
 /** The name and hint of a role. Only the default roles, which every server has, are translated. */
 export const serverRoleText = ({ name, kind }: Role) =>
-  texts.instance.roles[kind as DefaultRole] ?? { name, hint: undefined };
+  text.instance.roles[kind as DefaultRole] ?? { name, hint: undefined };
 
 interface Props {
   /** The id of the user. */

@@ -9,8 +9,7 @@ import { createCommunity } from "../state/community";
 import { inviteIn } from "../state/invite-link";
 import { mayOnServer } from "../state/permission";
 import { go, pathOf } from "../state/route";
-import { language, text } from "../text";
-import { layout } from "../text/layout";
+import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 
@@ -37,7 +36,7 @@ function JoinForm({ open }: FormProps) {
   const [problem, setProblem] = useState<string>();
   const submit = async ({ link = "" }: Values) => {
     const invite = inviteIn(link);
-    setProblem(invite ? undefined : layout.notAnInvite);
+    setProblem(invite ? undefined : text.community.notAnInvite);
     if (!invite) return;
     const code = encodeURIComponent(invite.code);
     // A server can have several addresses, so it is asked even if the link has another host.
@@ -45,7 +44,7 @@ function JoinForm({ open }: FormProps) {
       () => open(`/join/${code}`),
       (failure: Failure) => {
         if (failure.status !== 404) throw failure;
-        setProblem(invite.host && invite.host !== location.host ? layout.foreignInvite : layout.unknownInvite);
+        setProblem(invite.host && invite.host !== location.host ? text.community.foreignInvite : text.community.unknownInvite);
       },
     );
   };
@@ -55,7 +54,7 @@ function JoinForm({ open }: FormProps) {
         <>
           <TextField
             name="link"
-            label={layout.inviteLink}
+            label={text.community.inviteLink}
             placeholder={`${location.origin}/join/…`}
             error={errors.link ?? problem}
             required
@@ -66,7 +65,7 @@ function JoinForm({ open }: FormProps) {
           />
           <DialogActions>
             <Button kind="primary" type="submit" disabled={busy}>
-              {layout.joinCommunity}
+              {text.community.joinCommunity}
             </Button>
           </DialogActions>
         </>
@@ -88,7 +87,7 @@ function CreateForm({ open }: FormProps) {
     const { id } = await createCommunity({
       name,
       template: template === "NONE" ? undefined : template,
-      language: language === "de" ? "de" : "en",
+      language: text.language.ofServer,
     });
     open(pathOf.community(id));
   };
@@ -98,14 +97,14 @@ function CreateForm({ open }: FormProps) {
         <>
           <TextField name="name" label={text.chat.communityName} error={errors.name} required maxLength={100} />
           <Cards
-            label={layout.template}
+            label={text.community.template}
             value={template}
             onChange={setTemplate}
-            options={templates.map((option) => ({ ...option, ...layout.templates[option.value] }))}
+            options={templates.map((option) => ({ ...option, ...text.community.templates[option.value] }))}
           />
           <DialogActions>
             <Button type="submit" disabled={busy}>
-              {layout.found}
+              {text.community.found}
             </Button>
           </DialogActions>
         </>

@@ -9,8 +9,6 @@ import { channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
 import { markConversationRead, peekUnread } from "../state/unread";
 import { text } from "../text";
-import { layout } from "../text/layout";
-import { notifying } from "../text/notifying";
 import type { Category } from "../wire/types";
 
 /** The menu of a category in the sidebar. */
@@ -25,23 +23,23 @@ export default function CategoryMenu({ category, ...menu }: MenuProps & { catego
   return (
     <Menu label={category.name} titled {...menu}>
       <MenuItem icon={CheckCheck} onClick={() => markRead().catch(toastFailure)}>
-        {notifying.markAsRead}
+        {text.notice.markAsRead}
       </MenuItem>
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId, category.id)}>
-          {text.manage.newChannel}
+          {text.channel.newChannel}
         </MenuItem>
       )}
       {(mayChange || mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId)) && (
         <MenuItem icon={Settings} onClick={() => openCategorySettings(category)}>
-          {layout.categorySettings}
+          {text.channel.categorySettings}
         </MenuItem>
       )}
       {mayChange && (
         <>
           <MoveItems item={category} />
           <MenuItem icon={Trash2} danger onClick={() => confirmCategoryDeletion(category)}>
-            {layout.deleteCategory}
+            {text.channel.deleteCategory}
           </MenuItem>
         </>
       )}

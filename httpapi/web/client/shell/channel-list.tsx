@@ -74,7 +74,7 @@ export function ChannelList({ communityId, channels, openChannel }: Props) {
             />
           ),
       )}
-      {archived.length > 0 && <Section key={communityId} isArchive name={text.manage.archived} rows={rows(archived)} />}
+      {archived.length > 0 && <Section key={communityId} isArchive name={text.channel.archived} rows={rows(archived)} />}
     </>
   );
 }
@@ -106,7 +106,7 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
         {category && mayInCommunity("CREATE_CHANNEL", category.communityId) && (
           <IconButton
             icon={Plus}
-            label={text.manage.newChannelIn(name)}
+            label={text.channel.newChannelIn(name)}
             onClick={() => openNewChannel(category.communityId, category.id)}
           />
         )}
@@ -134,7 +134,7 @@ function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen:
       <span class={css.menu}>
         <IconButton
           icon={Ellipsis}
-          label={text.manage.channelMenu(channel.name)}
+          label={text.channel.channelMenu(channel.name)}
           aria-haspopup="menu"
           onClick={(event) => showMenu(event.currentTarget)}
         />

@@ -8,7 +8,6 @@ import { Menu, MenuItem } from "../parts/menu";
 import { pathOf } from "../state/route";
 import { markConversationRead } from "../state/unread";
 import { text } from "../text";
-import { notifying } from "../text/notifying";
 import type { Channel } from "../wire/types";
 
 /** The menu of a channel in the sidebar. */
@@ -18,7 +17,7 @@ export default function ChannelMenu({ channel, ...menu }: MenuProps & { channel:
     <Menu label={channel.name} titled {...menu}>
       <MarkReadItem conversations={[channel]} mark={() => markConversationRead({ kind: "channel", id: channel.id })} />
       <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel.id)}>
-        {notifying.settings}
+        {text.notice.settings}
       </MenuItem>
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}

@@ -37,7 +37,7 @@ export function Channels({ communityId, openChannel }: Props) {
       </header>
       <button type="button" class={css.jump} onClick={() => openSwitcher()}>
         <Icon of={Search} />
-        <span>{text.finding.jump}</span>
+        <span>{text.find.jump}</span>
         <span class={css.keys}>
           {keyNamesOf("Ctrl+K").map((key) => (
             <kbd key={key}>{key}</kbd>

@@ -1,10 +1,10 @@
+import { text } from "../text";
 import { Flag } from "lucide";
 import { pathOfQueue } from "../manage/report-link";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
 import { communityHere } from "../state/community";
 import { recountReports, reportCounts } from "../state/report";
-import { reportTexts } from "../text/reports";
 import { on } from "../wire/connection";
 import * as css from "./rail.module.css";
 
@@ -17,7 +17,7 @@ export function ReportsLink() {
   const queues = reportCounts.value ?? [];
   const queue = queues.find(({ communityId }) => communityId === communityHere.value) ?? queues[0];
   const count = queues.reduce((sum, { open }) => sum + open, 0);
-  const label = reportTexts.openCount(count);
+  const label = text.report.openCount(count);
   return (
     <a class={css.entry} href={pathOfQueue(queue?.communityId ?? null)} title={label} aria-label={label}>
       <span class={css.home}>

@@ -1,5 +1,5 @@
+import { text } from "../text";
 import { signal } from "@preact/signals";
-import { callText } from "../text/calling";
 import { mediaDevices } from "./secure";
 
 /** How many voice messages are being recorded. They are meant for other people, so a call must not hear them. */
@@ -24,5 +24,5 @@ const isDenied = (reason: unknown) => (reason as Error).name === "NotAllowedErro
 
 /** Explains why a device didn't start. */
 export function explainDevice(reason: unknown, otherwise: string) {
-  return isDenied(reason) ? callText.notAllowed : otherwise;
+  return isDenied(reason) ? text.call.notAllowed : otherwise;
 }

@@ -54,7 +54,7 @@ export const hasRole = (communityId: string | undefined, roleId: string | null |
 
 /** The name of a role. The default roles, which every community has, are translated. */
 export const roleName = ({ name, kind }: { name: string; kind?: string }) =>
-  (kind && text.manage.defaultRoles[kind as keyof typeof text.manage.defaultRoles]) || name;
+  (kind && text.role.defaultRoles[kind as keyof typeof text.role.defaultRoles]) || name;
 
 /**
  * The style of a member's name: the color of their highest role that has one. In a community with such roles the other

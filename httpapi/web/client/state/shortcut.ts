@@ -34,7 +34,7 @@ const macKeyNames: Record<string, string> = { Ctrl: "⌘", Alt: "⌥", Shift: "�
 
 /** The names of the keys in a combination, as they are printed on the user's keyboard. */
 export const keyNamesOf = (keys: string): string[] =>
-  keys.split("+").map((key) => (isMac && macKeyNames[key]) || keyNames[key] || text.finding.key[key] || key);
+  keys.split("+").map((key) => (isMac && macKeyNames[key]) || keyNames[key] || text.find.key[key] || key);
 
 addEventListener("keydown", (event) => {
   if (event.defaultPrevented || (event.target as Element).closest?.("select")) return;

@@ -10,7 +10,6 @@ import { plainText } from "../state/draft";
 import { type DraftSpan, plainSpan, withText } from "../state/draft-span";
 import type { Upload } from "../state/upload";
 import { loadTexts, text } from "../text";
-import { commands } from "../text/commands";
 import type { BotCommand, CommandOption, Component, Message } from "../wire/types";
 
 const option = (name: string, type: CommandOption["type"], more?: Partial<CommandOption>): CommandOption => ({
@@ -128,20 +127,20 @@ test("typed and pasted options become values, or a mistake at the option", async
   const id = "0a1b2c3d-0000-4000-8000-0a1b2c3d4e5f";
   const cases: [Draft, string][] = [
     ["/ping", ""],
-    ["/ping now", `undefined: ${commands.strayText}`],
-    ["/help", `undefined: ${commands.chooseCommand}`],
+    ["/ping now", `undefined: ${text.command.strayText}`],
+    ["/help", `undefined: ${text.command.chooseCommand}`],
     ["/roll 6", "sides=6"],
     ["/roll secret: TRUE\nSides:+20 bonus:-.5 color:dark red ", "secret=true,sides=20,bonus=-0.5,color=r"],
     ["/roll sides:6 color:b bonus:", "sides=6,color=b"],
-    ["/roll", `sides: ${commands.required}`],
-    ["/roll sides: secret:true", `sides: ${commands.required}`],
+    ["/roll", `sides: ${text.command.required}`],
+    ["/roll sides: secret:true", `sides: ${text.command.required}`],
     ["/roll sides:1", `sides: ${text.form.atLeast("2")}`],
     ["/roll sides:101", `sides: ${text.form.atMost("100")}`],
     ["/roll sides:2.5", `sides: ${text.form.wholeNumber}`],
     ["/roll sides:6 sides:7", `sides: ${text.form.wholeNumber}`],
     ["/roll sides:6 bonus:0x10", `bonus: ${text.form.number}`],
     ["/roll sides:6 bonus:1e99", `bonus: ${text.form.atMost(`${Number.MAX_SAFE_INTEGER}`)}`],
-    ["/roll sides:6 secret:maybe", `secret: ${commands.chooseFromList}`],
+    ["/roll sides:6 secret:maybe", `secret: ${text.command.chooseFromList}`],
     ["/say see https://example.org at 10:30", "text=see https://example.org at 10:30"],
     ["/say text:a \\note: b \\c: d note:🙂🙂🙂", "text=a note: b \\c: d,note=🙂🙂🙂"],
     ["/say text:a", `text: ${text.form.tooShort(2)}`],
@@ -155,8 +154,8 @@ test("typed and pasted options become values, or a mistake at the option", async
     ["/role add member:@Mara", "member=1"],
     ["/role add mara b", "member=1"],
     [`/role add member:${id}`, `member=${id}`],
-    ["/role add member:Ann", `member: ${commands.severalMatches}`],
-    ["/role add member:An", `member: ${commands.noMatch}`],
+    ["/role add member:Ann", `member: ${text.command.severalMatches}`],
+    ["/role add member:An", `member: ${text.command.noMatch}`],
   ];
   for (const [draft, want] of cases) assert.equal(await sent(draft), want, JSON.stringify(draft));
 });
@@ -174,9 +173,9 @@ test("options take the files that they name, and then the others in order", asyn
   ];
   assert.equal(await sent("/compare", files), "old=A,new=B");
   assert.equal(await sent("/compare new:a.png", files), "new=A,old=B");
-  assert.equal(await sent("/compare old:c.png", files), `old: ${commands.noFile}`);
-  assert.equal(await sent("/compare"), `old: ${commands.required}`);
-  assert.equal(await sent("/compare", [{ name: "a.png", state: "refused" }]), `old: ${commands.brokenFile}`);
+  assert.equal(await sent("/compare old:c.png", files), `old: ${text.command.noFile}`);
+  assert.equal(await sent("/compare"), `old: ${text.command.required}`);
+  assert.equal(await sent("/compare", [{ name: "a.png", state: "refused" }]), `old: ${text.command.brokenFile}`);
 });
 
 test("the cursor is in a value, at the name of an option, or both", () => {

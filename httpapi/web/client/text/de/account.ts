@@ -1,6 +1,6 @@
-import type { account as english } from "../en/account";
+import type { Texts } from "..";
 
-export const account: typeof english = {
+export const account: Texts["account"] = {
   settings: "Einstellungen",
   you: "Du",
   profile: "Profil",

@@ -1,6 +1,6 @@
-import type { audit as english } from "../en/audit";
+import type { Texts } from "..";
 
-export const audit: typeof english = {
+export const audit: Texts["audit"] = {
   filterBy: (name) => `Nach ${name} filtern`,
   clearFilter: (name) => `Nicht mehr nach ${name} filtern`,
   omitted: (count) => `und ${count} weitere`,

@@ -1,7 +1,7 @@
-import type { autoMod as english } from "../en/automod";
+import type { Texts } from "..";
 import { number } from "../format";
 
-export const autoMod: typeof english = {
+export const autoMod: Texts["autoMod"] = {
   lead: "AutoMod prüft Nachrichten und Namen nach deinen Regeln. Wer den Server besitzt oder diese Community bearbeiten darf, ist immer ausgenommen.",
   none: "Noch keine Regeln. Füge unten eine hinzu und probiere sie zuerst an den letzten Nachrichten aus.",
   add: "Regel hinzufügen",

@@ -22,4 +22,10 @@ export const common: Texts["common"] = {
   dndHint: "Keine Töne, Desktop- oder Push-Benachrichtigungen",
   invisibleHint: "Du erscheinst offline",
   somebody: "Jemand",
+
+  done: "Fertig",
+  off: "Aus",
+  move: (name) => `${name} verschieben`,
+  position: (at, of) => `Platz ${at} von ${of}`,
+  deleteNamed: (name) => `${name} löschen`,
 };

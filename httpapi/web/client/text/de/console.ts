@@ -1,8 +1,8 @@
-import type { console as english } from "../en/console";
+import type { Texts } from "..";
 
 const plural = (one: string, many: string) => (n: number) => (n === 1 ? one : `${n} ${many}`);
 
-export const console: typeof english = {
+export const console: Texts["console"] = {
   title: "Live",
   watch: "Live zusehen",
   allRun: (n) => (n === 1 ? "Der Knoten läuft" : `Alle ${n} Knoten laufen`),

@@ -1,6 +1,6 @@
-import type { emailText as english } from "../en/email";
+import type { Texts } from "..";
 
-export const emailText: typeof english = {
+export const email: Texts["email"] = {
   address: "E-Mail-Adresse",
   note: "Für vergessene Passwörter und Sicherheitshinweise. Nur die Admins des Servers sehen sie.",
   noneConfirmed: "Noch keine bestätigte Adresse",

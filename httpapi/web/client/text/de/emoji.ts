@@ -1,6 +1,6 @@
-import type { emojiTexts as english } from "../en/emoji";
+import type { Texts } from "..";
 
-export const emojiTexts: typeof english = {
+export const emoji: Texts["emoji"] = {
   lead: "Alle Mitglieder können diese Emojis in den Nachrichten und Reaktionen dieser Community verwenden.",
   choose: "Emojis hochladen",
   orDrop: "oder Bilder hierher ziehen",

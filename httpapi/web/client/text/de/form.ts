@@ -19,4 +19,11 @@ export const form: Texts["form"] = {
   section: "Der Ausschnitt, der genommen wird. Verschiebe ihn mit der Maus oder den Pfeiltasten.",
   zoom: "Größe",
   usePicture: "Dieses Bild nehmen",
+
+  choosePicture: (label) => `${label} auswählen`,
+  removePicture: "Entfernen",
+  changes: (n) => (n === 1 ? "1 Änderung" : `${n} Änderungen`),
+  saveFirst: "Speichere oder verwirf erst deine Änderungen.",
+  undo: "Verwerfen",
+  typeName: (name) => `Tippe zur Bestätigung ${name}`,
 };

@@ -1,6 +1,6 @@
-import type { forum as english } from "../en/forum";
+import type { Texts } from "..";
 
-export const forum: typeof english = {
+export const forum: Texts["forum"] = {
   forum: "Forum",
   forumHint: "Beiträge mit Titel und Tags",
   post: "Beitrag",

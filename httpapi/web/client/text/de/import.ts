@@ -1,7 +1,7 @@
-import type { imports as english } from "../en/import";
+import type { Texts } from "..";
 import { number } from "../format";
 
-export const imports: typeof english = {
+export const imports: Texts["imports"] = {
   title: "Importe",
   lead: "Kopiert Communitys, Leute und Nachrichten von einem anderen Chat-Server. Niemand wird benachrichtigt.",
   from: "Woher",

@@ -1,7 +1,7 @@
-import type { instance as english } from "../en/instance";
+import type { Texts } from "..";
 import { number } from "../format";
 
-export const instance: typeof english = {
+export const instance: Texts["instance"] = {
   title: "Dieser Server",
   overview: "Übersicht",
   users: "Leute",

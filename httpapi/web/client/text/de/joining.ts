@@ -1,6 +1,6 @@
-import type { joining as english } from "../en/joining";
+import type { Texts } from "..";
 
-export const joining: typeof english = {
+export const joining: Texts["joining"] = {
   nickname: "Spitzname",
   nicknameOf: (name) => `Spitzname von ${name}`,
   nicknameHint: (community) => `Gilt nur in ${community}. Ist das Feld leer, erscheint der Anzeigename.`,

@@ -1,5 +1,10 @@
 import type { Texts } from "..";
 
+const left = (seconds: number) => {
+  if (seconds < 90) return seconds === 1 ? "1 Sekunde" : `${seconds} Sekunden`;
+  return `${Math.round(seconds / 60)} Minuten`;
+};
+
 export const message: Texts["message"] = {
   suggestions: "Vorschläge",
   people: (n) => (n === 1 ? "1 Person" : `${n} Personen`),
@@ -66,9 +71,4 @@ export const message: Texts["message"] = {
   discardMemo: "Aufnahme verwerfen",
   memoNeedsHttps:
     "Aufnahmen brauchen HTTPS. Öffne diesen Server über eine https://-Adresse oder bitte den Admin, eine einzurichten.",
-};
-
-const left = (seconds: number) => {
-  if (seconds < 90) return seconds === 1 ? "1 Sekunde" : `${seconds} Sekunden`;
-  return `${Math.round(seconds / 60)} Minuten`;
 };

@@ -1,6 +1,6 @@
-import type { privacy as english } from "../en/privacy";
+import type { Texts } from "..";
 
-export const privacy: typeof english = {
+export const privacy: Texts["privacy"] = {
   title: "Privatsphäre",
   directMessages: "Wer dir Direktnachrichten senden darf",
   directMessagesHint:

@@ -1,6 +1,6 @@
-import type { ssoText as english } from "../en/sso";
+import type { Texts } from "..";
 
-export const ssoText: typeof english = {
+export const sso: Texts["sso"] = {
   continueWith: (provider) => `Weiter mit ${provider}`,
   isOwner: "Gehört dir der Server?",
   usePassword: "Mit Passwort anmelden",

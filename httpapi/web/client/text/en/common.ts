@@ -20,4 +20,10 @@ export const common = {
   dndHint: "No sounds, desktop or push notifications",
   invisibleHint: "You appear offline",
   somebody: "Someone",
+
+  done: "Done",
+  off: "Off",
+  move: (name: string) => `Move ${name}`,
+  position: (at: number, of: number) => `Position ${at} of ${of}`,
+  deleteNamed: (name: string) => `Delete ${name}`,
 };

@@ -1,4 +1,4 @@
-export const emailText = {
+export const email = {
   address: "Email address",
   note: "For password resets and security notices. Only server admins can see it.",
   noneConfirmed: "No confirmed address yet",

@@ -1,4 +1,4 @@
-export const emojiTexts = {
+export const emoji = {
   lead: "All members can use these emoji in this community's messages and reactions.",
   choose: "Upload emoji",
   orDrop: "or drop images here",

@@ -18,4 +18,11 @@ export const form = {
   section: "Crop area. Drag or use the arrow keys to move it.",
   zoom: "Zoom",
   usePicture: "Use image",
+
+  choosePicture: (label: string) => `Choose ${label.toLowerCase()}`,
+  removePicture: "Remove",
+  changes: (n: number) => (n === 1 ? "1 unsaved change" : `${n} unsaved changes`),
+  saveFirst: "Save or reset your changes first.",
+  undo: "Reset",
+  typeName: (name: string) => `Type ${name} to confirm`,
 };

@@ -1,89 +1,91 @@
+import { account } from "./account";
 import { audit } from "./audit";
 import { autoMod } from "./automod";
-import { bots } from "./bots";
+import { bot } from "./bot";
 import { call } from "./call";
-import { callModeration } from "./call-moderation";
-import { calling } from "./calling";
+import { channel } from "./channel";
 import { chat } from "./chat";
-import { commands } from "./commands";
+import { command } from "./command";
 import { common } from "./common";
-import { connection } from "./connection";
-import { contacts } from "./contacts";
-import { devices } from "./devices";
-import { emailText } from "./email";
-import { emojiTexts } from "./emoji";
-import { factors } from "./factors";
-import { finding } from "./finding";
+import { community } from "./community";
+import { connectionTest } from "./connection-test";
+import { console } from "./console";
+import { device } from "./device";
+import { email } from "./email";
+import { emoji } from "./emoji";
+import { factor } from "./factor";
+import { find } from "./find";
 import { form } from "./form";
 import { forum } from "./forum";
+import { imports } from "./import";
+import { instance } from "./instance";
+import { invite } from "./invite";
 import { joining } from "./joining";
-import { layout } from "./layout";
+import { language } from "./language";
 import { loading } from "./loading";
-import { manage } from "./manage";
-import { managing } from "./managing";
+import { login } from "./login";
+import { member } from "./member";
 import { message } from "./message";
-import { moderating } from "./moderating";
+import { moderation } from "./moderation";
 import { notice } from "./notice";
-import { notifying } from "./notifying";
-import { overrides } from "./overrides";
+import { override } from "./override";
 import { people } from "./people";
-import { polls } from "./polls";
-import { previews } from "./previews";
-import { raids } from "./raids";
+import { poll } from "./poll";
+import { preview } from "./preview";
+import { privacy } from "./privacy";
+import { raid } from "./raid";
 import { reasons } from "./reasons";
-import { replying } from "./replying";
-import { reportTexts } from "./reports";
-import { roleTexts } from "./roles";
-import { searching } from "./searching";
-import { texts as settings } from "./settings";
-import { soundTexts } from "./sounds";
-import { ssoText } from "./sso";
-import { start } from "./start";
+import { reply } from "./reply";
+import { report } from "./report";
+import { role } from "./role";
+import { sound } from "./sound";
+import { sso } from "./sso";
 import { trouble } from "./trouble";
-import { webhookText } from "./webhooks";
+import { webhook } from "./webhook";
 
 export const texts = {
+  account,
   audit,
   autoMod,
-  bots,
+  bot,
   call,
-  callModeration,
-  calling,
+  channel,
   chat,
-  commands,
+  command,
   common,
-  connection,
-  contacts,
-  devices,
-  emailText,
-  emojiTexts,
-  factors,
-  finding,
+  community,
+  connectionTest,
+  console,
+  device,
+  email,
+  emoji,
+  factor,
+  find,
   form,
   forum,
+  imports,
+  instance,
+  invite,
   joining,
-  layout,
+  language,
   loading,
-  manage,
-  managing,
+  login,
+  member,
   message,
-  moderating,
+  moderation,
   notice,
-  notifying,
-  overrides,
+  override,
   people,
-  polls,
-  previews,
-  raids,
+  poll,
+  preview,
+  privacy,
+  raid,
   reasons,
-  replying,
-  reportTexts,
-  roleTexts,
-  searching,
-  settings,
-  soundTexts,
-  ssoText,
-  start,
+  reply,
+  report,
+  role,
+  sound,
+  sso,
   trouble,
-  webhookText,
+  webhook,
 };

@@ -1,3 +1,8 @@
+const left = (seconds: number) => {
+  if (seconds < 90) return seconds === 1 ? "1 second" : `${seconds} seconds`;
+  return `${Math.round(seconds / 60)} minutes`;
+};
+
 /** Texts for writing messages, and for the content of messages. */
 export const message = {
   suggestions: "Suggestions",
@@ -65,9 +70,4 @@ export const message = {
   finishMemo: "Finish recording",
   discardMemo: "Discard recording",
   memoNeedsHttps: "Recording needs HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
-};
-
-const left = (seconds: number) => {
-  if (seconds < 90) return seconds === 1 ? "1 second" : `${seconds} seconds`;
-  return `${Math.round(seconds / 60)} minutes`;
 };

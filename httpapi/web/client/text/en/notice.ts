@@ -1,10 +1,67 @@
-/** The texts about notifications that the first page needs. The others are in notifying.ts. */
+const levels: Record<string, string> = { all: "All messages", mentions: "Only mentions", none: "Nothing" };
+
+const did: Record<string, string> = {
+  USER_MENTION: "mentioned you",
+  SPECIAL_MENTION: "mentioned everyone",
+  DIRECT_MESSAGE: "messaged you",
+  CHANNEL_MESSAGE: "posted",
+  THREAD_REPLY: "replied in a thread you follow",
+};
+
+/** The inbox, muting and the notification settings. */
 export const notice = {
   inbox: "Inbox",
   unread: (n: number) => (n === 1 ? "1 new notification" : `${n} new notifications`),
   level: "Notifications",
   levelOf: (level: string) => levels[level] ?? level,
   levelDefault: (level: string) => `Default (${(levels[level] ?? level).toLowerCase()})`,
-};
 
-const levels: Record<string, string> = { all: "All messages", mentions: "Only mentions", none: "Nothing" };
+  allRead: "Mark all as read",
+  settings: "Notification settings",
+  kind: "Filter",
+  kinds: { forYou: "For you", threads: "Threads", all: "All" },
+  did: (type: string) => did[type] ?? "posted",
+  markRead: "Mark as read",
+  dismiss: "Dismiss",
+  emptyTitle: "You're all caught up",
+  emptyText: "Mentions, replies and DMs will show up here.",
+  quietHours: "Quiet hours",
+  hours: (from: string, to: string) => `${from} to ${to}, every day`,
+  quietNote: "During quiet hours, notifications go to your inbox silently.",
+  quietDaily: "Pause sounds and push notifications on a schedule",
+  melody: "Notification sound",
+  from: "From",
+  to: "To",
+  whatFor: "Notify me about",
+  channels: "Channels",
+  channelsHint: "To override this for a channel, use the channel's menu.",
+  directMessages: "Direct messages",
+  how: "Delivery",
+  sound: "Sound",
+  sounds: { default: "Bright", mention: "Quick", dm: "Soft" } as Record<string, string>,
+  listen: "Preview",
+  desktop: "Desktop notifications",
+  desktopHint: "When Rookery is open in the background.",
+  device: "Push notifications on this device",
+  deviceHint: {
+    on: "On for this browser. Paused while you're active on any device.",
+    off: "Your browser will ask for permission.",
+    blocked: "Notifications are blocked. Allow them for this site in your browser settings.",
+    insecure: "Needs HTTPS. Open this server at an https:// address, or ask its admin to set one up.",
+    impossible: "This browser doesn't support push notifications. On iPhone, add Rookery to your Home Screen first.",
+    unknown: "",
+  },
+  test: "Send test notification",
+  markAsRead: "Mark as read",
+  mute: "Mute",
+  muteFor: (duration: string) => `For ${duration}`,
+  muteForever: "Until I turn it back on",
+  unmute: "Unmute",
+  unmuteBefore: (time: string) => `Unmute (muted until ${time})`,
+  closeGroup: "Close DM",
+  tested: "Test notification sent",
+  offer: "You were mentioned. Get notified next time?",
+  turnOn: "Turn on notifications",
+  turnedOn: "Notifications turned on",
+  notAllowed: "Notifications are still off. You can turn them on in Settings.",
+};

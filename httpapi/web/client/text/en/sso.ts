@@ -1,4 +1,4 @@
-export const ssoText = {
+export const sso = {
   continueWith: (provider: string) => `Continue with ${provider}`,
   isOwner: "Own this server?",
   usePassword: "Log in with a password",

@@ -1,3 +1,0 @@
-import { text } from ".";
-
-export const callModeration = text.callModeration;

@@ -1,0 +1,81 @@
+import type { Texts } from "..";
+
+export const factor: Texts["factor"] = {
+  title: "Zwei-Faktor-Authentifizierung",
+  on: "Aktiv. Zum Anmelden brauchst du einen Code oder einen Passkey.",
+  off: "Aus. Eine Authenticator-App oder ein Passkey schaltet sie ein und meldet deine anderen Geräte ab.",
+  required: "Dieser Server verlangt von Moderatoren und Admins Zwei-Faktor-Authentifizierung.",
+  setUp: "2FA einrichten",
+  added: (day) => `Hinzugefügt am ${day}`,
+  remove: "Entfernen",
+  removeNote: "Du kannst dich damit nicht mehr anmelden.",
+  removeLastNote: "Das schaltet die Zwei-Faktor-Authentifizierung aus und löscht deine Backup-Codes.",
+
+  app: "Authenticator-App",
+  appHint: "Codes aus einer App auf deinem Handy oder aus einem Passwortmanager.",
+  addApp: "App hinzufügen",
+  replaceApp: "App ersetzen",
+  removeApp: "App entfernen",
+  addAppTitle: "Authenticator-App hinzufügen",
+  removeAppTitle: "Authenticator-App entfernen?",
+  appAdded: "Authenticator-App hinzugefügt",
+  scan: "Scanne den QR-Code mit deiner App oder gib dort den Schlüssel ein.",
+  qr: "QR-Code für deine Authenticator-App",
+  copyKey: "Schlüssel kopieren",
+  code: "Bestätigungscode",
+  codeHint: "Gib den 6-stelligen Code aus deiner Authenticator-App ein.",
+  verify: "Code prüfen",
+  useApp: "Authenticator-App verwenden",
+  tooManyCodes: (minutes) =>
+    `Zu viele falsche Codes. Versuch es in ${minutes === 1 ? "einer Minute" : `${minutes} Minuten`} noch einmal oder verwende einen Backup-Code.`,
+
+  backupCodes: "Backup-Codes",
+  backupCode: "Backup-Code",
+  backupCodeHint: "Gib einen deiner gespeicherten Codes ein. Jeder gilt einmal.",
+  useBackupCode: "Backup-Code verwenden",
+  lostAll: "Keine Backup-Codes? Bitte einen Server-Admin, deine Zwei-Faktor-Authentifizierung zurückzusetzen.",
+  codesLeft: (count) => (count === 1 ? "1 Code übrig" : `${count} Codes übrig`),
+  replaceCodes: "Codes ersetzen",
+  replaceCodesTitle: "Backup-Codes ersetzen?",
+  replaceCodesNote: "Deine bisherigen Codes werden ungültig.",
+  saveCodes: "Speichere deine Backup-Codes",
+  saveCodesLead:
+    "Damit meldest du dich an, wenn du App oder Passkey verlierst. Jeder gilt einmal. Du siehst sie nur jetzt.",
+  download: "Herunterladen",
+  done: "Fertig",
+
+  passkey: "Passkey",
+  passkeys: "Passkeys",
+  passkeysNote: "Melde dich mit Fingerabdruck, Gesicht, PIN oder Sicherheitsschlüssel an.",
+  addPasskey: "Passkey hinzufügen",
+  passkeyName: "Name des Passkeys",
+  passkeyNameHint: "Zum Beispiel das Gerät oder der Passwortmanager, der ihn speichert.",
+  rename: (name) => `${name} umbenennen`,
+  removeNamed: (name) => `${name} entfernen`,
+  lastUsed: (when) => `Zuletzt verwendet: ${when}`,
+  neverUsed: "Noch nie verwendet",
+  otherDomain: (domain) => `Funktioniert nicht mehr, weil er für ${domain} erstellt wurde`,
+  usePasskey: "Passkey verwenden",
+  logInWithPasskey: "Weiter mit Passkey",
+  passkeyExists: "Dieses Gerät hat schon einen Passkey für dein Konto.",
+  passkeyFailed: "Die Passkey-Abfrage wurde abgebrochen oder ist abgelaufen.",
+  unsupported: "Passkeys brauchen HTTPS und einen unterstützten Browser.",
+  wrongAddress: (domain) =>
+    domain === "localhost"
+      ? "Passkeys funktionieren nur unter localhost, bis der Betreiber die öffentliche URL dieses Servers festlegt."
+      : `Passkeys funktionieren nur unter ${domain}.`,
+
+  confirmTitle: "Bestätige deine Identität",
+  confirmLead: "Danach wirst du 10 Minuten lang nicht mehr gefragt.",
+  password: "Dein Passwort",
+  confirm: "Bestätigen",
+
+  require: "2FA für Moderatoren und Admins verlangen",
+  requireHint: "Bis zur Einrichtung können sie und ihre Bots schreiben, aber nichts moderieren oder verwalten.",
+  userOn: "Aktiv. Setze sie zurück, wenn App, Passkeys und Backup-Codes verloren sind.",
+  userOff: "Aus",
+  reset: "2FA zurücksetzen",
+  resetTitle: (name) => `2FA von ${name} zurücksetzen?`,
+  resetNote:
+    "Vergewissere dich, dass die Bitte wirklich von dieser Person kommt. Authenticator-App, Passkeys und Backup-Codes werden entfernt und alle Geräte abgemeldet. Das lässt sich nicht rückgängig machen.",
+};

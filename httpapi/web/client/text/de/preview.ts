@@ -1,0 +1,15 @@
+import type { Texts } from "..";
+
+export const preview: Texts["preview"] = {
+  remove: "Vorschau entfernen",
+  removeTitle: "Vorschau entfernen?",
+  removeText: "Die Vorschau wird für alle entfernt. Der Link bleibt in der Nachricht.",
+  image: (host) => `Bild von ${host}`,
+
+  sendGif: "GIF senden",
+  searchGifs: (provider) => `${provider} durchsuchen`,
+  gifs: "GIFs",
+  gif: "GIF",
+  noGifs: "Keine GIFs gefunden",
+  moreGifs: "Mehr anzeigen",
+};

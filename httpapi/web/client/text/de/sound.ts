@@ -1,0 +1,51 @@
+import type { Texts } from "..";
+
+export const sound: Texts["sound"] = {
+  lead: "Mitglieder können diese Sounds in den Sprachkanälen dieser Community abspielen.",
+  choose: "Sounds hochladen",
+  orDrop: "oder Audiodateien hierher ziehen",
+  hint: "MP3, WAV, M4A, Ogg, FLAC oder ein Video, bis 25 MB. Von jeder Datei kannst du bis zu 30 Sekunden behalten.",
+  problems: {
+    noAudio: (file) =>
+      `${file} lässt sich nicht als Audio lesen. Prüf, ob sich die Datei abspielen lässt, oder wandle sie in MP3 um.`,
+    tooLarge: (file) => `${file} ist größer als 25 MB. Kürze die Datei und versuche es erneut.`,
+  },
+  reading: (file) => `${file} wird gelesen…`,
+  count: (count, limit) => `${count} von ${limit} Sounds`,
+  none: "Noch keine Sounds.",
+  addedBy: (name) => `Hinzugefügt von ${name}`,
+
+  add: "Sound hinzufügen",
+  skip: "Datei überspringen",
+  name: "Name des Sounds",
+  addEmoji: "Emoji hinzufügen",
+  removeEmoji: "Emoji entfernen",
+  start: "Anfang",
+  length: "Länge",
+  seconds: (seconds) => `${seconds}\u00a0s`,
+  tooLong: "Diese Datei ist länger als 30 Sekunden. Wähle einen Ausschnitt.",
+  preview: "Anhören",
+  previewOf: (sound) => `${sound} anhören`,
+  edit: (sound) => `${sound} bearbeiten`,
+  save: "Sound speichern",
+  delete: (sound) => `${sound} löschen`,
+  deleteTitle: (sound) => `${sound} löschen?`,
+  deleteNote: "Der Sound verschwindet für alle vom Soundboard. Das lässt sich nicht rückgängig machen.",
+  deleteButton: "Sound löschen",
+
+  search: "Sounds suchen",
+  noneFound: "Keine Sounds gefunden.",
+  askModerator: "Die Moderation kann welche hinzufügen.",
+  manage: "Sounds verwalten",
+  stop: "Sound stoppen",
+  volume: "Soundboard-Lautstärke",
+  volumeHint: "Ändert nur, was du hörst.",
+  notPlayed: "Der Sound konnte nicht abgespielt werden. Versuche es erneut.",
+  notDecoded: "Dein Browser kann das Dateiformat dieses Sounds nicht abspielen.",
+  obstacles: {
+    forbidden: "Du darfst das Soundboard hier nicht benutzen.",
+    silenced: "Solange du nicht sprechen darfst, kannst du keine Sounds abspielen.",
+    deafened: "Solange dein Ton aus ist, kannst du keine Sounds abspielen.",
+    disconnected: "Du kannst Sounds abspielen, sobald der Anruf verbunden ist.",
+  },
+};

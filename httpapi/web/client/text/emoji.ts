@@ -1,3 +1,0 @@
-import { text } from ".";
-
-export const emojiTexts = text.emojiTexts;

@@ -1,0 +1,67 @@
+/** Channels and categories. */
+export const channel = {
+  newChannel: "Create channel",
+  newChannelIn: (category: string) => `Create channel in ${category}`,
+  archived: "Archived",
+  showTopic: "Show full topic",
+  channelMenu: (name: string) => `Actions for ${name}`,
+  channelPeople: "Channel members",
+  moveUp: "Move up",
+  moveDown: "Move down",
+
+  // Channels.
+  kind: "Channel type",
+  textChannel: "Text",
+  textChannelHint: "Messages and files",
+  voiceChannel: "Voice",
+  voiceChannelHint: "Voice, video and screen sharing",
+  channelName: "Channel name",
+  channelTitle: (name: string) => `Channel ${name}`,
+  create: "Create channel",
+  private: "Private",
+  privateHint:
+    "Only its members can see this channel. Members above you keep access they already have, and the top role can always join.",
+  slowMode: "Slow mode",
+  userLimit: "User limit",
+  userLimitHint: "Moderators can join a full channel.",
+  noUserLimit: "No limit",
+  slowModeHint: "How long members must wait between messages.",
+  slow: (time: string) => `Slow mode: ${time}`,
+  letIn: "Add members",
+  showOut: (name: string) => `Remove ${name}`,
+  settingsOf: (name: string) => `Settings for ${name}`,
+
+  orderLead: "Drag channels and categories to reorder them for everyone, or use the arrow keys on a handle.",
+  moved: (name: string, at: number, of: number, category?: string) =>
+    `Moved ${name} to position ${at} of ${of}${category ? ` in ${category}` : ""}`,
+
+  category: "Category",
+  noCategory: "No category",
+  newCategory: "Create category",
+  newCategoryHint: "Members see a category once it has a channel they can see.",
+  categoryName: "Category name",
+  categorySettings: "Category settings",
+  deleteCategory: "Delete category",
+  deleteCategoryTitle: (name: string) => `Delete ${name}?`,
+  deleteCategoryNote: "Its channels will stay, with their messages and permissions.",
+
+  syncTitle: "Sync permissions?",
+  syncNote: (channel: string, category: string) =>
+    `Syncing replaces the permission overrides of “${channel}” with those of “${category}”, and keeps them the same. This can change who sees the channel.`,
+  syncPermissions: "Sync permissions",
+  keepPermissions: "Keep current permissions",
+
+  topic: "Channel topic",
+  topicHint: "Shown at the top of the channel. Supports formatting and links.",
+
+  archive: "Archive channel",
+  archiveTitle: (name: string) => `Archive ${name}?`,
+  archiveNote:
+    "Members can still read and search it, but no one can post, react or join calls. You can restore it at any time.",
+  restore: "Restore channel",
+  restoreNamed: (name: string) => `Restore ${name}`,
+  channelSettings: "Channel settings",
+  deleteChannel: "Delete channel",
+  deleteChannelTitle: (name: string) => `Delete ${name}?`,
+  deleteChannelNote: "All its messages and files will be deleted for everyone. This can't be undone.",
+};

@@ -1,0 +1,67 @@
+/** A community's menu, its general settings, and creating or joining one. */
+export const community = {
+  /** The label begins with the visible text, so that people with voice control can say this text. */
+  menu: (name: string) => `${name}: menu`,
+  settings: "Community settings",
+  notifications: "Notifications",
+  leave: "Leave community",
+  leaveTitle: (name: string) => `Leave ${name}?`,
+  pages: {
+    overview: "Overview",
+    channels: "Channels",
+    roles: "Roles",
+    members: "Members",
+    joining: "New members",
+    automod: "AutoMod",
+    raids: "Raid protection",
+    groups: "Mention groups",
+    emoji: "Emoji",
+    soundboard: "Soundboard",
+    bots: "Bots",
+    invites: "Invites",
+    reports: "Reports",
+    bans: "Bans and timeouts",
+    log: "Audit log",
+  },
+
+  // Invites.
+  ready: (name: string) => `${name} is ready.`,
+  firstSteps: "You're the only one here so far.",
+
+  // About the community.
+  preview: "Preview",
+  description: "Description",
+  descriptionHint: "What's it about, in a sentence or two?",
+  avatar: "Icon",
+  avatarHint: "A square image looks best. PNG, JPEG, GIF or WebP, up to 25 MB.",
+  banner: "Banner",
+  bannerHint: "A wide image, about 4:1.",
+  keepMessages: "Message retention",
+  keepMessagesHint:
+    "Deletes older messages and their files, except pinned ones. The shortest period (server, community or channel) applies.",
+  serverKeeps: (time: string) => `This server keeps them for ${time}.`,
+  keepFiles: "File retention",
+  withMessages: "Same as messages",
+  keepFilesHint: "Deletes older files but keeps their messages.",
+  keepLog: "Audit log retention",
+  keepLogHint: "Deletes older entries. If the server's period is shorter, it applies.",
+  deleteCommunity: "Delete community",
+  deleteTitle: (name: string) => `Delete ${name}?`,
+  deleteNote: "All channels, messages and files will be deleted for everyone. This can't be undone.",
+
+  template: "Template",
+  templates: {
+    FRIENDS: { name: "Friends", hint: "Chat, plans and calls" },
+    CLUB: { name: "Club", hint: "News, events and a board" },
+    PUBLIC: { name: "Public community", hint: "Rules, help and moderators" },
+    NONE: { name: "Start from scratch", hint: "One channel" },
+  },
+  inviteLink: "Invite link",
+  joinCommunity: "Join community",
+  notAnInvite: "This isn't an invite link. Paste the whole link.",
+  unknownInvite: "This invite isn't valid. Ask for a new one.",
+  foreignInvite: "This invite is for another server. Open the link in your browser.",
+  found: "Create community",
+  leaveNote: "Your messages will stay. You'll need an invite to rejoin.",
+  rules: "Rules",
+};

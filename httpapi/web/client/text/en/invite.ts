@@ -1,0 +1,28 @@
+export const invite = {
+  invite: "Invite people",
+
+  inviteTo: (name: string) => `Invite people to ${name}`,
+  link: "Link",
+  scan: "Scan with a phone",
+  qr: "QR code with the invite link",
+  worksFor: "Max uses",
+  people: (n: number) => (n === 0 ? "No limit" : n === 1 ? "1 use" : `${n} uses`),
+  validFor: "Expires after",
+  days: (n: number) => (n === 0 ? "Never" : n === 1 ? "1 day" : `${n} days`),
+  validUntil: (at: string) => `Expires ${at}`,
+  validAlways: "Never expires",
+  allInvites: "All invites",
+  invitesLead: "Invite links you've created. Deleted links stop working immediately.",
+  allInvitesLead: "Everyone's invite links to this community. Deleted links stop working immediately.",
+  findInvite: "Search by code or creator",
+  noInviteFound: "No invites found.",
+  deleteInviteTitle: (code: string) => `Delete invite ${code}?`,
+  deleteInviteNote: "No one can join this community with it anymore. Members who used it stay.",
+  inviteCreator: (name: string) => `Created by ${name}`,
+  accountsOnly: "This link only works for people who already have an account on this server.",
+  noInvites: "No invites yet.",
+  uses: (n: number, most: number | null) =>
+    most ? `${n} of ${most} used` : n === 0 ? "Not used yet" : n === 1 ? "Used once" : `Used ${n} times`,
+  invalid: "No longer valid",
+  copyInvite: (code: string) => `Copy invite link ${code}`,
+};

@@ -1,0 +1,16 @@
+export const reply = {
+  replyingTo: (name: string) => `Replying to ${name}`,
+  cancel: "Cancel reply",
+  notify: (name: string) => `Notify ${name}`,
+  notifying: "Notify",
+  silent: "Silent",
+  originalDeleted: "Original message was deleted",
+  originalRemoved: "Original message was removed",
+  originalBlocked: "Blocked message",
+  attachment: "Attachment",
+  forwardMessage: "Forward message",
+  forwardTo: "Channel or DM",
+  searchDestinations: "Search channels and DMs",
+  noDestinations: "No channels or DMs found",
+  forwardedTo: (name: string) => `Forwarded to ${name}`,
+};

@@ -1,7 +1,0 @@
-import { account } from "./account";
-import { console } from "./console";
-import { imports } from "./import";
-import { instance } from "./instance";
-import { privacy } from "./privacy";
-
-export const texts = { account, console, imports, instance, privacy };

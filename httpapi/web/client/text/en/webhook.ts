@@ -1,0 +1,43 @@
+export const webhook = {
+  lead: "A webhook is a secret URL that lets other tools post to this channel. It works with tools made for Discord, Slack, GitHub or Mattermost.",
+  none: "No webhooks yet",
+  create: "Create webhook",
+  created: (date: string, name?: string) => (name ? `Created ${date} by ${name}` : `Created ${date}`),
+  edit: (name: string) => `Edit ${name}`,
+  back: "All webhooks",
+
+  name: "Webhook name",
+  avatar: "Avatar",
+  avatarHint: "PNG, JPEG, GIF or WebP, up to 10 MB.",
+  mentionsEveryone: "Allow mentions of @everyone, @here and all roles",
+  secret: "GitHub secret",
+  secretHint: "Optional. With a secret, this webhook accepts only events that GitHub has signed with it.",
+  hasSecret: "This webhook accepts only events that GitHub has signed with its secret.",
+  removeSecret: "Remove secret",
+  saved: "Webhook saved",
+
+  url: "Webhook URL",
+  format: "Format that your tool sends",
+  urlHint: "Copy it now: it won't be shown again. Anyone who has it can post to this channel.",
+  urlHidden: "The URL was shown only once. If you've lost it, or it has leaked, reset it.",
+  reset: "Reset URL",
+  resetTitle: "Reset URL?",
+  resetNote: "The current URL will stop working immediately. You'll need to enter the new one in each tool.",
+
+  test: "Send test message",
+  testMessage: "This is a test message. The webhook works.",
+  tested: "Test message sent",
+
+  deliveries: "Recent deliveries",
+  deliveriesHint: "The last 50 from the past 7 days.",
+  noDeliveries: "No deliveries yet",
+  refresh: "Refresh",
+  formats: { DISCORD: "Discord", SLACK: "Slack", GITHUB: "GitHub", MATTERMOST: "Mattermost", TEST: "Test" },
+  delivered: "Delivered",
+  skipped: "Skipped",
+  failed: (status: number) => `Failed (${status})`,
+
+  delete: "Delete webhook",
+  deleteTitle: (name: string) => `Delete ${name}?`,
+  deleteNote: "Its URL will stop working. Its messages will stay. This can't be undone.",
+};
