@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -43,19 +42,7 @@ func build(clientDir string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	chunksPlugin, err := fewChunks(clientDir) // puts all scripts of the first page into one file
-	if err != nil {
-		return nil, err
-	}
 	browsers, err := readBrowsers(clientDir)
-	if err != nil {
-		return nil, err
-	}
-	first, err := findFirstPage(clientDir)
-	if err != nil {
-		return nil, err
-	}
-	iconsPlugin, err := ownIcons(clientDir, first)
 	if err != nil {
 		return nil, err
 	}
@@ -80,9 +67,9 @@ func build(clientDir string) (map[string][]byte, error) {
 		MinifyWhitespace:  true,
 		MinifyIdentifiers: true,
 		MinifySyntax:      true,
-		LegalComments:     api.LegalCommentsLinked,
+		LegalComments:     api.LegalCommentsNone, // the server has all license texts at /notices.txt
 		Metafile:          true,
-		Plugins:           []api.Plugin{allStyles(clientDir, first), lateStyles(first, browsers), chunksPlugin, iconsPlugin, packagedWorklets()},
+		Plugins:           []api.Plugin{onDemand(clientDir), packagedWorklets()},
 	})
 	if err != nil {
 		return nil, err
@@ -102,7 +89,7 @@ func build(clientDir string) (map[string][]byte, error) {
 	}
 	for name := range files {
 		if strings.HasSuffix(name, ".css") && "/"+name != placeholders["main.css"] {
-			delete(files, name) // not needed: all styles are in main.css (allStyles) or in scripts (lateStyles)
+			delete(files, name) // main.css also has the styles of the code that loads on demand
 		}
 	}
 	// Move the service worker to /worker.js. It must be at the root, because it controls only the pages below its own
@@ -120,41 +107,6 @@ func runEsbuild(options api.BuildOptions) (api.BuildResult, error) {
 		return result, errors.New(strings.Join(api.FormatMessages(messages, api.FormatMessagesOptions{}), ""))
 	}
 	return result, nil
-}
-
-// allStyles returns a plugin that collects all styles, except the late ones, in main.css. It does so by making
-// shell/app.tsx import them. Without the plugin, browsers would not load the styles of dynamically imported modules. A
-// separate style file for each module is no alternative: the order of the rules would depend on which module was
-// imported first.
-func allStyles(clientDir string, first firstPage) api.Plugin {
-	return api.Plugin{Name: "styles", Setup: func(b api.PluginBuild) {
-		b.OnLoad(api.OnLoadOptions{Filter: `/shell/app\.tsx$`}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
-			source, err := os.ReadFile(args.Path)
-			if err != nil {
-				return api.OnLoadResult{}, err
-			}
-			styles, err := filepath.Glob(filepath.Join(clientDir, "*", "*.module.css"))
-			if err != nil {
-				return api.OnLoadResult{}, err
-			}
-			styles = slices.DeleteFunc(styles, first.isLateStyle)
-			slices.SortStableFunc(styles, func(a, b string) int { return cmp.Compare(stylePosition(a), stylePosition(b)) })
-			for _, style := range styles {
-				source = fmt.Appendf(source, "\nimport %q;", style)
-			}
-			contents := string(source)
-			return api.OnLoadResult{Contents: &contents, Loader: api.LoaderTSX}, nil
-		})
-	}}
-}
-
-// stylePosition returns 0 for the styles of shared components (client/parts) and 1 for those of features. Features may
-// override the styles of shared components, so their rules must come later.
-func stylePosition(style string) int {
-	if filepath.Base(filepath.Dir(style)) == "parts" {
-		return 0
-	}
-	return 1
 }
 
 // metaFiles describes the files that esbuild has read or written, by name.

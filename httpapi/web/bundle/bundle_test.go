@@ -59,10 +59,9 @@ func TestBuildRefusesTopLevelAwait(t *testing.T) {
 			"browsers.json": {Data: []byte(`{"chrome": "123", "firefox": "128", "safari": "17.5", "safari_ios": "17.5"}`)},
 			"boot.ts":       {Data: []byte(`import("./main");`)},
 			"main.tsx":      {Data: []byte(`import("./dialog"); import("library");`)},
-			shell:           {Data: []byte(`export function App() {}`)},
 
 			"dialog.ts": {}, "look.ts": {}, "worker.ts": {}, "public/index.html": {},
-			"node_modules/library/index.js": {}, "node_modules/lucide/dist/esm/lucide.mjs": {},
+			"node_modules/library/index.js": {},
 		}
 		client[c.file].Data = []byte(c.source)
 		dir := t.TempDir()

@@ -22,7 +22,13 @@ var layers = []string{
 	"attachment", // pictures, videos, sounds and other files of a message
 	"composer",   // writing a message
 	"settings",   // what all settings pages share: frame, navigation, tables
-	"manage",     // the settings of a community, and moderation
+	"role",       // roles, their permissions, and mention groups
+	"bot",        // the bots and webhooks of a community
+	"channel",    // creating, arranging and configuring channels and categories
+	"expression", // managing custom emoji and sounds
+	"moderation", // sanctions, reports, member details and the audit log
+	"safety",     // AutoMod and raid protection
+	"community",  // a community's menu, invites, new members, and the list of its settings pages
 	"command",    // the commands, components and modals of bots
 	"call",       // calls, replays and clips
 	"people",     // members, profiles, friends and groups

@@ -1,10 +1,11 @@
 import type { ComponentType } from "preact";
+import { VoiceSettings } from "../call/settings";
 import { NotificationSettings } from "../notice/settings";
-import { lazily } from "../parts/lazily";
 import { Frame } from "../settings/frame";
 import { accountGroup } from "../settings/sections";
 import { route } from "../state/route";
 import { Appearance } from "./appearance";
+import { Bots } from "./bots";
 import { Data } from "./data";
 import { Privacy } from "./privacy";
 import { Profile } from "./profile";
@@ -14,15 +15,15 @@ const pages: Record<string, ComponentType> = {
   profile: Profile,
   appearance: Appearance,
   notifications: NotificationSettings,
-  voice: lazily(() => import("../call/settings").then((part) => part.VoiceSettings)),
+  voice: VoiceSettings,
   privacy: Privacy,
   security: Security,
-  bots: lazily(() => import("./bots").then((part) => part.Bots)),
+  bots: Bots,
   data: Data,
 };
 
 /** The pages of the user's own account. */
-export default function Account() {
+export function Account() {
   const currentRoute = route.value;
   const here = currentRoute.at === "settings" && currentRoute.page in pages ? currentRoute.page : "profile";
   const group = accountGroup();

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Avatar } from "../parts/avatar";
 import { Choice } from "../parts/choice";
 import { Range } from "../parts/range";
@@ -8,7 +7,7 @@ import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
 import { recall, remember } from "../state/memory";
-import { languageKey, languages } from "../text";
+import { languageKey, languages, text } from "../text";
 import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);

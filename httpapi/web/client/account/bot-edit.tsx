@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { linkToBot } from "../manage/bot-link";
-import { type Picture, PictureField, usePreview } from "../manage/picture";
+import { linkToBot } from "../bot/bot-link";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextArea, TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { type Picture, PictureField, usePreview } from "../parts/picture";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { uploadPicture } from "../state/picture";
@@ -59,10 +59,20 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
             />
             <div class={css.picture}>
               {preview && <img src={preview} alt="" />}
-              <PictureField label={text.bot.avatar} hint={text.bot.avatarHint} picture={picture} onChange={setPicture} />
+              <PictureField
+                label={text.bot.avatar}
+                hint={text.bot.avatarHint}
+                picture={picture}
+                onChange={setPicture}
+              />
             </div>
             <Rows>
-              <SwitchRow label={text.bot.isPublic} hint={text.bot.isPublicHint} checked={isPublic} onChange={setIsPublic} />
+              <SwitchRow
+                label={text.bot.isPublic}
+                hint={text.bot.isPublicHint}
+                checked={isPublic}
+                onChange={setIsPublic}
+              />
             </Rows>
             <CopyField label={text.bot.link} hint={text.bot.linkHint} value={linkToBot(user.id)} />
             <div class={css.buttons}>

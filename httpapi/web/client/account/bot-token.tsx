@@ -1,13 +1,13 @@
-import { text } from "../text";
 import { Copy } from "lucide";
 import { useState } from "preact/hooks";
-import * as page from "../manage/page.module.css";
 import { Button } from "../parts/button";
 import { copyAndConfirm } from "../parts/clipboard";
 import { CopyField } from "../parts/copy-field";
 import { Dialog, DialogActions } from "../parts/dialog";
+import * as page from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import type { BotWithToken } from "../wire/types";
 import libraries from "./bot-libraries.json";
 import * as css from "./bots.module.css";

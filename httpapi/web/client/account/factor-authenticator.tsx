@@ -1,9 +1,9 @@
-import Qr from "../manage/qr";
 import { Button } from "../parts/button";
 import { copyText } from "../parts/clipboard";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form, type Values } from "../parts/form";
 import { type PromptProps, prompt } from "../parts/prompt";
+import { Qr } from "../parts/qr";
 import { RowButtons } from "../parts/row-buttons";
 import { Row } from "../parts/rows";
 import { toast, toastFailure } from "../parts/toast";

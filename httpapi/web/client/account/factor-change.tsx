@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { prompt } from "../parts/prompt";
 import { toastFailure } from "../parts/toast";
 import { Confirm } from "../settings/confirm";
 import { confirmed } from "../settings/reauthenticate";
+import { text } from "../text";
 import type { Factors } from "../wire/types";
 
 export interface FactorProps {

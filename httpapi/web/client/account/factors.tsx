@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { useEffect } from "preact/hooks";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { needsFactor } from "../state/me";
+import { text } from "../text";
 import { Authenticator } from "./factor-authenticator";
 import { BackupCodesRow } from "./factor-backup";
 import { countFactors } from "./factor-change";

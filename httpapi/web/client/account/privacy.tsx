@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { LoadError } from "../parts/load-error";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { PrivacySettings } from "../wire/types";
 

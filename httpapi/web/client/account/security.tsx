@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, FormActions, type Values } from "../parts/form";
@@ -11,6 +10,7 @@ import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
 import { confirmed } from "../settings/reauthenticate";
 import { logout, me, needsFactor } from "../state/me";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
 import type { Failure } from "../wire/failure";

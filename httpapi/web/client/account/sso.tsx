@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
@@ -10,6 +9,7 @@ import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { useIdentities } from "../settings/sso";
 import { startAttempt } from "../state/sso";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { SSOIdentity } from "../wire/types";
 

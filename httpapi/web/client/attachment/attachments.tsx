@@ -1,17 +1,16 @@
 import { Download } from "lucide";
 import { useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
-import { loadCode } from "../parts/code";
 import { freezeForLessMotion } from "../parts/freeze";
 import { Icon } from "../parts/icon";
-import { toastFailure } from "../parts/toast";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import * as css from "./attachments.module.css";
 import { iconOf, shortTypeOf } from "./file-type";
+import { Player } from "./player";
 import { type ShownFile, sizeStyles } from "./size";
-import { Sound } from "./sound";
 import { Video } from "./video";
+import { viewPictures } from "./viewer";
 
 /** The files of a message: first all pictures together, then the other files. */
 export function Attachments({ files }: { files: ShownFile[] }) {
@@ -27,7 +26,7 @@ export function Attachments({ files }: { files: ShownFile[] }) {
         if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
         if (file.fileType === "AUDIO")
           return (
-            <Sound key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} memo={file.memo} />
+            <Player key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} memo={file.memo} />
           );
         return <FileCard key={file.id} file={file} />;
       })}
@@ -53,7 +52,7 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: stri
           onClick={(event) => {
             if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
             event.preventDefault();
-            loadCode(() => import("./viewer")).then((part) => part.viewPictures(files, i), toastFailure);
+            viewPictures(files, i);
           }}
         >
           <img

@@ -16,7 +16,7 @@ const arrowKeySeconds = 5;
 /** The sound that was started last. Starting another pauses it. */
 let current: HTMLAudioElement | null = null;
 
-export interface Props {
+interface Props {
   source: string;
   /** The content of a sound that is not sent yet. The Content-Security-Policy does not allow to fetch its `source`. */
   file?: Blob;

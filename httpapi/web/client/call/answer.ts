@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { computed, effect, signal } from "@preact/signals";
 import { call, callers, unansweredReason } from "../state/call";
 import { groupOf, othersIn } from "../state/group";
 import { nameOf, userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
+import { text } from "../text";
 import { on } from "../wire/connection";
 import { ringsForMs } from "./tone";
 

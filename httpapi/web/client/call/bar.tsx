@@ -1,6 +1,5 @@
 import type { IconNode } from "lucide";
 import { AudioLines, History, Music, PhoneOff, ScreenShare, ScreenShareOff, Video, VideoOff } from "lucide";
-import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
@@ -23,13 +22,13 @@ import { route } from "../state/route";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import * as css from "./bar.module.css";
-import { formatDuration } from "./duration";
+import { Clock } from "./clock";
 import { allowSound, leave, toggleScreen } from "./join";
+import { hasSoundboard, openSoundboard } from "./soundboard";
 import "./moderated"; // follows moves during each call
 import { MuteButton } from "./keys";
 import { placeName } from "./place";
 import { isRecordable, replay, startOrShowReplay } from "./replay";
-import { hasSoundboard, openSoundboard } from "./soundboard-open";
 import { TalkButton } from "./talk-button";
 
 /** The current call, below the list of channels. */
@@ -124,16 +123,6 @@ export function CallState({ of: call }: { of: Call }) {
   if (name) return <>{text.call.speaks(name)}</>;
   if (callers.value.length > 1) return <>{text.call.people(callers.value.length)}</>;
   return <>{call.where.kind === "group" ? unansweredReason.value || text.call.calling : text.call.alone}</>;
-}
-
-/** The time since the start of a call. */
-export function Clock({ since }: { since: number }) {
-  const [, rerender] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => rerender((n) => n + 1), 1000);
-    return () => clearInterval(timer);
-  }, []);
-  return <time class={css.clock}>{formatDuration((Date.now() - since) / 1000)}</time>;
 }
 
 /** The current call on phones: a bar below the header of the page. */

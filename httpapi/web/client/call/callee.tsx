@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { Avatar } from "../parts/avatar";
 import { nameOf, userOf } from "../state/user";
+import { text } from "../text";
 import type { Callee } from "./answer";
 import * as css from "./callee.module.css";
 

@@ -1,7 +1,6 @@
 import { Lock, MessageSquare, Volume2 } from "lucide";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { toast, toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { marksOfChannel } from "../state/marks";
@@ -15,8 +14,7 @@ import { explainFacts } from "../text/failure";
 import type { Channel } from "../wire/types";
 import * as css from "./channel.module.css";
 import { join } from "./join";
-
-const People = lazily(() => import("./people").then((part) => part.CallPeople));
+import { CallPeople } from "./people";
 
 /** The localStorage entry that exists while the user wants to see calls without their chat. */
 export const hidesChat = "hidesCallChat";
@@ -53,7 +51,9 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
         class={`${css.channel} ${users.length > 0 ? css.live : ""} ${marks ? css.unread : ""}`}
         aria-current={isCurrent ? "page" : undefined}
         aria-disabled={isLocked}
-        title={isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.joinChannel(channel.name)}
+        title={
+          isOwnCall ? text.call.open : isLocked ? text.trouble.noPermissionToJoin : text.call.joinChannel(channel.name)
+        }
         onClick={() => enterChannel(channel)}
       >
         <Icon of={isLocked ? Lock : Volume2} />
@@ -72,7 +72,7 @@ export function VoiceChannel({ channel, isOpen }: { channel: Channel; isOpen: bo
       >
         {mentions ? <Badge count={mentions} /> : <Icon of={MessageSquare} />}
       </a>
-      {users.length > 0 && <People channel={channel} />}
+      {users.length > 0 && <CallPeople channel={channel} />}
     </>
   );
 }

@@ -19,7 +19,7 @@ import { downloadClip } from "./publish";
 import { ShareClip } from "./share-clip";
 
 /** The page with the user's own clips. */
-export default function Clips() {
+export function Clips() {
   const all = clips.value;
   return (
     <>

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { CircleCheck, CircleDashed, CircleMinus, CircleX, Copy } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -8,6 +7,7 @@ import { Icon } from "../parts/icon";
 import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { Heading } from "../settings/heading";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
 import { type Failure, offline } from "../wire/failure";
@@ -64,7 +64,12 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
     <div class={css.panel}>
       <div class={css.actions}>
         {nodeCount > 1 && (
-          <Select label={text.connectionTest.node} options={options} value={`${node}`} onChange={(value) => setNode(Number(value))} />
+          <Select
+            label={text.connectionTest.node}
+            options={options}
+            value={`${node}`}
+            onChange={(value) => setNode(Number(value))}
+          />
         )}
         {/* A disabled button would lose the focus. */}
         <Button aria-disabled={isRunning} onClick={run}>
@@ -74,7 +79,9 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
           <Button
             icon={Copy}
             onClick={() =>
-              copyAndConfirm([`${text.connectionTest.test}: ${tested}`, formatReport(report), navigator.userAgent].join("\n"))
+              copyAndConfirm(
+                [`${text.connectionTest.test}: ${tested}`, formatReport(report), navigator.userAgent].join("\n"),
+              )
             }
           >
             {text.connectionTest.copy}
@@ -98,7 +105,10 @@ export function TestPanel({ forOperator, nodes, autostart }: Props) {
 function testedServer({ isExternal, node, nodeCount, nodeId }: TestResult, nodes: ConsoleNode[] = []) {
   if (isExternal) return text.connectionTest.external.name;
   const name = nodes.find(({ id }) => id === nodeId)?.name;
-  return (nodeCount > 1 ? text.connectionTest.nodeOf(node, nodeCount) : text.connectionTest.builtIn.name) + (name ? ` (${name})` : "");
+  return (
+    (nodeCount > 1 ? text.connectionTest.nodeOf(node, nodeCount) : text.connectionTest.builtIn.name) +
+    (name ? ` (${name})` : "")
+  );
 }
 
 const icons = { works: CircleCheck, failed: CircleX, off: CircleMinus, untested: CircleDashed };

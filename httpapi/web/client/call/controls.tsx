@@ -24,7 +24,7 @@ import { leave, toggleScreen } from "./join";
 import { QualityMenu, qualityIcons } from "./quality";
 import { isRecordable, replay, startOrShowReplay, stopReplay } from "./replay";
 import { VoiceSettingsDialog } from "./settings";
-import { hasSoundboard, openSoundboard } from "./soundboard-open";
+import { hasSoundboard, openSoundboard } from "./soundboard";
 import { TalkButton } from "./talk-button";
 
 /** The large buttons below the videos of a call. */

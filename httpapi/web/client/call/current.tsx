@@ -1,9 +1,17 @@
-import { lazily } from "../parts/lazily";
-import { call } from "../state/call";
+import { effect } from "@preact/signals";
+import { loadCode } from "../parts/code";
+import { onDemand } from "../parts/on-demand";
+import { toastFailure } from "../parts/toast";
+import { call, joinFailure } from "../state/call";
 
-// The code for ringing imports these, so they are loaded ahead with it.
-const Bar = lazily(() => import("./bar").then((part) => part.CallBar));
-const Strip = lazily(() => import("./bar").then((part) => part.CallStrip));
+const load = () => import("./in-call");
 
-export const CallBar = () => (call.value ? <Bar /> : null);
-export const CallStrip = () => (call.value ? <Strip /> : null);
+export const CallBar = onDemand(async () => (await load()).CallBar);
+export const CallStrip = onDemand(async () => (await load()).CallStrip);
+export const Stage = onDemand(async () => (await load()).Stage);
+export const StageBesideChat = onDemand(async () => (await load()).StageBesideChat);
+
+// The code also explains failures, so it must load even if the call fails before anything shows it.
+effect(() => {
+  if (call.value || joinFailure.value) loadCode(load).catch(toastFailure);
+});

@@ -18,7 +18,7 @@ const close = () => {
 };
 
 /** The page that shows the recording of the user's screen, and lets him make a clip of a part of it. */
-export default function Cut() {
+export function Cut() {
   const video = useRef<HTMLVideoElement>(null);
   const { length, failed } = useRecording(video);
   const [part, setPart] = useState<Part>({ start: 0, end: 0 });

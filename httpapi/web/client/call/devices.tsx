@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Row, Rows } from "../parts/rows";
@@ -8,7 +7,9 @@ import { call, cameraOn, ownCaller } from "../state/call";
 import { changePreference, preference } from "../state/call-preference";
 import { capture, explainDevice } from "../state/capture";
 import { mediaDevices } from "../state/secure";
+import { text } from "../text";
 import * as css from "./devices.module.css";
+import { importRoom } from "./join";
 import { isCapturing } from "./pipeline";
 import { canChooseSpeaker } from "./speaker";
 import { playTestSound } from "./tone";
@@ -69,7 +70,7 @@ function Device({ kind, label, devices }: { kind: MediaDeviceKind; label: string
   if (!options.some(({ value }) => value === chosen))
     options.push({ value: chosen, name: ofKind.length > 0 ? text.device.unavailable : text.device.lastUsed });
   const choose = async (id: string) => {
-    if (call.value && kind !== "audioinput") await (await import("./room")).useDevice(kind, id || undefined);
+    if (call.value && kind !== "audioinput") await (await importRoom()).useDevice(kind, id || undefined);
     else changePreference({ [kind]: id || undefined });
   };
   return (

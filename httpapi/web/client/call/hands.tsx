@@ -63,9 +63,7 @@ function handStep({ isInvitedToSpeak, handRaisedAt, isAudience }: VoiceUser) {
 function OwnStanding({ channelId }: { channelId: string }) {
   const own = ownStanding();
   const step = own && handStep(own);
-  const speech = own?.isServerMuted
-    ? text.call.youAreMuted
-    : (step?.note ?? (silenced.value && text.call.silenced));
+  const speech = own?.isServerMuted ? text.call.youAreMuted : (step?.note ?? (silenced.value && text.call.silenced));
   if (!speech && !own?.isServerDeafened) return null;
   return (
     <p class={css.standing}>

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
@@ -11,6 +10,7 @@ import { changePreference, preference, setSuppression, suppression, suppressions
 import { explainDevice } from "../state/capture";
 import { isMac } from "../state/key";
 import { mediaDevices } from "../state/secure";
+import { text } from "../text";
 import { reading } from "./gate";
 import { isTesting, openInput } from "./input";
 import * as css from "./input-settings.module.css";

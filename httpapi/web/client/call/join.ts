@@ -6,7 +6,7 @@ import { go } from "../state/route";
 import { notify, onResync } from "../wire/connection";
 
 // Loaded only for calls, because the library for them is larger than the rest of the client.
-const importRoom = () => loadCode(() => import("./room"));
+export const importRoom = () => loadCode(() => import("./room"));
 
 interface JoinOptions {
   communityId?: string;

@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { computed } from "@preact/signals";
 import { LocalAudioTrack, type Room, Track } from "livekit-client";
 import { toast } from "../parts/toast";
 import { muted, silenced, toggleMuted } from "../state/call";
 import { explainDevice, recordings } from "../state/capture";
+import { text } from "../text";
 import { type Input, isTesting, openInput } from "./input";
 
 const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value && recordings.value === 0);

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { computed, effect, untracked } from "@preact/signals";
 import { toast, toastFailure } from "../parts/toast";
 import { call, muted, silenced } from "../state/call";
@@ -9,6 +8,7 @@ import { may } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { userOf } from "../state/user";
 import { peopleInCall } from "../state/voice";
+import { text } from "../text";
 import { on } from "../wire/connection";
 import { join, leave } from "./join";
 

@@ -1,7 +1,6 @@
 import { PhoneCall } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
 import { Button } from "../parts/button";
-import { lazily } from "../parts/lazily";
 import { call } from "../state/call";
 import { panel, wide } from "../state/panel";
 import { lacks } from "../state/permission";
@@ -10,10 +9,9 @@ import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import type { Channel } from "../wire/types";
 import { enterChannel } from "./channel";
+import { StageBesideChat } from "./current";
 import * as css from "./pane.module.css";
 import { CallPeople } from "./people";
-
-const Stage = lazily(() => import("./stage").then((part) => part.StageBesideChat));
 
 /** The call of a voice channel: beside its chat, or above it in smaller windows. It gives way to a thread or other panel. */
 export function CallPane({ channel }: { channel: Channel }) {
@@ -23,7 +21,7 @@ export function CallPane({ channel }: { channel: Channel }) {
   if (ownCall && wide.value)
     return (
       <div class={css.pane}>
-        <Stage of={ownCall} />
+        <StageBesideChat of={ownCall} />
       </div>
     );
   const count = peopleInCall({ kind: "channel", id: channel.id }).length;

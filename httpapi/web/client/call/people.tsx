@@ -3,7 +3,6 @@ import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { anchorAt, contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { TimeoutMark } from "../parts/timeout-mark";
 import { call, callers, speaking } from "../state/call";
 import { nameIn } from "../state/nickname";
@@ -14,8 +13,7 @@ import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import type { Channel, VoiceUser } from "../wire/types";
 import * as css from "./people.module.css";
-
-const PersonMenu = lazily(() => import("./person").then((part) => part.PersonMenu));
+import { PersonMenu } from "./person";
 
 /** The people in the call of a voice channel: in the sidebar, or as cards on the channel's page. */
 export const CallPeople = ({ channel, cards }: { channel: Channel; cards?: boolean }) => (

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { ArrowRightLeft, Hand, HeadphoneOff, Mic, MicOff, PhoneOff, UserRound, Users, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
@@ -16,6 +15,7 @@ import { showProfile } from "../state/profile";
 import { outranks } from "../state/rank";
 import type { User } from "../state/user";
 import { peopleInCall } from "../state/voice";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import { channelOfCall } from "./moderated";
 import * as css from "./person.module.css";

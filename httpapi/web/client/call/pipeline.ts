@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { computed, effect, signal } from "@preact/signals";
 import { toast } from "../parts/toast";
 import { preference, suppression } from "../state/call-preference";
 import { capture } from "../state/capture";
 import { mediaDevices } from "../state/secure";
+import { text } from "../text";
 import { createGate, mono } from "./gate";
 
 /** Whether a microphone feeds the pipeline. */

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { fileUrl } from "../parts/avatar";
 import { Button } from "../parts/button";
@@ -7,6 +6,7 @@ import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { onKeys } from "../state/key";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import * as css from "./publish.module.css";
 import { destinationOf, useTargets } from "./target";

@@ -1,7 +1,7 @@
-import { text } from "../text";
 import { Gamepad2, Type } from "lucide";
 import { Menu, MenuItem } from "../parts/menu";
 import { changePreference, preference } from "../state/call-preference";
+import { text } from "../text";
 
 export const qualityIcons = { smooth: Gamepad2, sharp: Type };
 

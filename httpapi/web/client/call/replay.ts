@@ -2,6 +2,7 @@ import { effect, signal } from "@preact/signals";
 import { call, ownCaller } from "../state/call";
 import { go } from "../state/route";
 import { command, on } from "../wire/connection";
+import { importRoom } from "./join";
 
 /** The state of the recording of the user's shared screen. "filling": there is nothing to show yet. */
 export type Replay = "off" | "filling" | "ready";
@@ -18,7 +19,7 @@ export function isRecordable() {
 
 /** Starts the recording: from now on the server keeps the last minutes of the shared screen. */
 export async function startReplay() {
-  const { ownScreen } = await import("./room");
+  const { ownScreen } = await importRoom();
   const screen = ownScreen();
   const where = call.value?.where;
   if (!screen || !where) return;

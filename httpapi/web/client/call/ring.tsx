@@ -17,7 +17,7 @@ import { clock } from "../text/format";
 import { command, on } from "../wire/connection";
 import type { CallStarted } from "../wire/types";
 import "./answer"; // follows a call from its start, in case the user joins it
-import { Clock } from "./bar";
+import { Clock } from "./clock";
 import { joinAndOpen } from "./join";
 import * as css from "./ring.module.css";
 import { playRing, ringsForMs } from "./tone";
@@ -34,7 +34,7 @@ const rings = signal<readonly Ring[]>([]);
 const stopSound = new Map<string, () => void>();
 
 /** Shows an incoming call, on any page of the client. */
-export function ring(started: CallStarted) {
+function ring(started: CallStarted) {
   const { dmGroupId } = started;
   if (call.peek()?.where.id === dmGroupId || isBlocked(started.startedBy)) return;
   removeRing(dmGroupId);
@@ -67,6 +67,9 @@ function stopSoundOf(groupId: string) {
   stopSound.delete(groupId);
 }
 
+on("dmVoiceCallStarted", (started) => {
+  if (started.startedBy !== me.peek()?.id) ring(started);
+});
 on("dmVoiceUserLeft", ({ dmGroupId, userId }) => {
   if (rings.value.some((ring) => ring.dmGroupId === dmGroupId && ring.startedBy === userId)) markMissed(dmGroupId);
 });

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { effect } from "@preact/signals";
 import { DisconnectReason, type LocalParticipant, type Participant, Room, RoomEvent, Track } from "livekit-client";
 import { toast } from "../parts/toast";
@@ -15,6 +14,7 @@ import {
   speaking,
 } from "../state/call";
 import type { Conversation } from "../state/conversation";
+import { text } from "../text";
 import { notify, on, read } from "../wire/connection";
 import { Failure } from "../wire/failure";
 import "./answer";

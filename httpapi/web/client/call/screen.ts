@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { computed } from "@preact/signals";
 import {
   AudioPresets,
@@ -11,6 +10,7 @@ import {
 import { toast } from "../parts/toast";
 import { silenced } from "../state/call";
 import { preference } from "../state/call-preference";
+import { text } from "../text";
 
 const { ScreenShare, ScreenShareAudio } = Track.Source;
 

@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { Dialog } from "../parts/dialog";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { Heading } from "../settings/heading";
 import { changePreference, preference } from "../state/call-preference";
+import { text } from "../text";
 import { ConnectionTest } from "./connection-test";
 import { Devices } from "./devices";
 import { InputSettings } from "./input-settings";

@@ -1,7 +1,7 @@
-import { text } from "../text";
 import { Range } from "../parts/range";
 import { Row } from "../parts/rows";
 import { changePreference, preference } from "../state/call-preference";
+import { text } from "../text";
 
 export const SoundboardVolume = () => (
   <Row title={text.sound.volume} hint={text.sound.volumeHint}>

@@ -1,16 +1,17 @@
-import { text } from "../text";
 import { Music, Square } from "lucide";
 import { useEffect, useState } from "preact/hooks";
-import { toastNotPlayed } from "../manage/sound-preview";
+import { toastNotPlayed } from "../expression/sound-preview";
 import { Button } from "../parts/button";
 import { Dialog } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { openDialog } from "../parts/open";
 import { Rows } from "../parts/rows";
-import { call } from "../state/call";
+import { call, lacksInCall } from "../state/call";
 import { mayInCommunity } from "../state/permission";
 import { soundsIn } from "../state/sound";
+import { text } from "../text";
 import type { Sound } from "../wire/types";
 import * as css from "./soundboard.module.css";
 import { obstacle, playing, playSound, prepareSoundboard, stopSound } from "./soundboard-player";
@@ -19,7 +20,7 @@ import { SoundboardVolume } from "./soundboard-volume";
 const mostWithoutSearch = 12;
 
 /** The dialog from which the user plays sounds into their call. A sound goes on when it closes. */
-export default function Soundboard({ communityId, onClose }: { communityId: string; onClose: () => void }) {
+function Soundboard({ communityId, onClose }: { communityId: string; onClose: () => void }) {
   const list = soundsIn(communityId);
   const [query, setQuery] = useState("");
   const sounds = list.value ?? [];
@@ -93,3 +94,8 @@ function SoundButton({ sound }: { sound: Sound }) {
     </button>
   );
 }
+
+/** Sounds belong to a community, so calls in DMs have none. */
+export const hasSoundboard = () => !!call.value?.community && !lacksInCall("READ_SOUNDBOARD_SOUND");
+
+export const openSoundboard = () => openDialog(Soundboard, { communityId: call.value?.community ?? "" });

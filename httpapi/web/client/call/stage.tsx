@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Clapperboard, History, Phone, Volume2 } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -6,12 +5,13 @@ import { Nest } from "../parts/bird";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { useKeptFocus } from "../parts/kept-focus";
-import { Later } from "../parts/later";
+import { onDemand } from "../parts/on-demand";
 import { type Call, type Caller, call, callers, joinFailure, soundBlocked } from "../state/call";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { go, pathOf } from "../state/route";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { callees } from "./answer";
 import { CallState } from "./bar";
 import { CalleeTile } from "./callee";
@@ -26,8 +26,10 @@ import * as css from "./stage.module.css";
 import { CallTile } from "./tile";
 import { watched } from "./watching";
 
+const Cut = onDemand(async () => (await import("./cut")).Cut); // it needs hls.js
+
 /** The page of the current call, with the videos and shared screens. */
-export default function Stage() {
+export function Stage() {
   const current = call.value;
   useLeavePage(current);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -36,7 +38,7 @@ export default function Stage() {
     if (document.activeElement === document.body) heading.current?.focus();
   }, []);
   if (!current) return <NoCall />;
-  if (cutting.value) return <Later key="cut" load={() => import("./cut")} />;
+  if (cutting.value) return <Cut />;
   const group = current.where.kind === "group";
   return (
     <>

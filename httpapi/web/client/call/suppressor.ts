@@ -1,7 +1,3 @@
-/*! The files gtcrn-*.wasm and workletProcessor-*.js are unchanged copies from @sapphi-red/web-noise-suppressor 0.4.1
- * (MIT license, copyright 2022 翠 / green): https://github.com/sapphi-red/web-noise-suppressor. They contain the model
- * GTCRN (MIT license, copyright 2024 Rong Xiaobin): https://github.com/Xiaobin-Rong/gtcrn, and PFFFT by Julien Pommier
- * (FFTPACK license). */
 import { GtcrnWorkletNode, loadGtcrn } from "@sapphi-red/web-noise-suppressor";
 import modelUrl from "@sapphi-red/web-noise-suppressor/gtcrn.wasm";
 import workletUrl from "@sapphi-red/web-noise-suppressor/gtcrnWorklet.js";

@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { Mic } from "lucide";
 import { useEffect } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { muted, silenced } from "../state/call";
 import { preference } from "../state/call-preference";
 import { onKeys } from "../state/key";
+import { text } from "../text";
 import { isTalking, press, release } from "./push-to-talk";
 import * as css from "./talk-button.module.css";
 

@@ -52,7 +52,8 @@ function verdictOf({ probes }: TestResult, forOperator: boolean) {
     : text.connectionTest.problems[failure.problem](failure.host);
 }
 
-const settingsOf = ({ isExternal }: TestResult) => (isExternal ? text.connectionTest.external : text.connectionTest.builtIn);
+const settingsOf = ({ isExternal }: TestResult) =>
+  isExternal ? text.connectionTest.external : text.connectionTest.builtIn;
 
 function signalingFinding(result: TestResult): Finding {
   const finding = { name: text.connectionTest.signaling, address: result.url };
@@ -80,7 +81,10 @@ function pathFinding({ path, endpoints, hasSignaling, failure }: Probe, result: 
   const isAddressReachable = result.probes.some((probe) => probe.path !== "turn" && !probe.failure);
   if (path === "turn") remedies.push(text.connectionTest.remedies.turn(first.host));
   else if (!isAddressReachable) {
-    const check = failure.problem === "mediaBlocked" ? text.connectionTest.remedies.checkAddress : text.connectionTest.remedies.localAddress;
+    const check =
+      failure.problem === "mediaBlocked"
+        ? text.connectionTest.remedies.checkAddress
+        : text.connectionTest.remedies.localAddress;
     remedies.push(check(failure.host, settingsOf(result).address));
   }
   return { name, address, status: "failed", remedy: remedies.join(" ") };

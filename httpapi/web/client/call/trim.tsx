@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { useEffect, useRef } from "preact/hooks";
 import { onKeys } from "../state/key";
+import { text } from "../text";
 import { formatDuration } from "./duration";
 import { drawStills } from "./player";
 import * as css from "./trim.module.css";

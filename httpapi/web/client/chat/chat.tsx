@@ -1,14 +1,15 @@
 import { MessagesSquare, Pin, Search as SearchIcon, Users } from "lucide";
 import { useEffect, useMemo } from "preact/hooks";
+import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
+import { SearchPanel } from "../find/search-panel";
 import { NotificationLevel } from "../notice/level";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { toast } from "../parts/toast";
 import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
@@ -29,19 +30,16 @@ import type { Failure } from "../wire/failure";
 import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
 import { Dock } from "./dock";
+import { Forum } from "./forum";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
+import { Pins } from "./pins";
+import { Thread } from "./thread";
+import { ThreadList } from "./thread-list";
+import { ThreadMention } from "./thread-mention";
 import { Topic } from "./topic";
 import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
-
-const Search = lazily(() => import("../find/search-panel").then((part) => part.SearchPanel));
-export const CallPane = lazily(() => import("../call/pane").then((part) => part.CallPane));
-const Forum = lazily(() => import("./forum").then((part) => part.Forum));
-const Pins = lazily(() => import("./pins").then((part) => part.Pins));
-const ThreadList = lazily(() => import("./thread-list").then((part) => part.ThreadList));
-const ThreadMention = lazily(() => import("./thread-mention").then((part) => part.ThreadMention));
-const Thread = lazily(() => import("./thread").then((part) => part.Thread));
 
 interface Props {
   where: Conversation;
@@ -158,7 +156,7 @@ export function Chat({ where, communityId, messageId }: Props) {
           {openPanel?.show === "members" && showsMembers && (
             <Members communityId={communityId} conversationId={where.id} />
           )}
-          {openPanel?.show === "search" && <Search where={where} communityId={communityId} />}
+          {openPanel?.show === "search" && <SearchPanel where={where} communityId={communityId} />}
           {openPanel?.show === "pins" && communityId && <Pins channelId={where.id} communityId={communityId} />}
           {openPanel?.show === "threads" && communityId && <ThreadList channelId={where.id} />}
           {openPanel?.show === "thread" && <Thread {...openPanel} communityId={communityId} />}

@@ -1,8 +1,10 @@
+import { CommandInput } from "../command/input";
+import { PendingNotice } from "../community/welcome";
 import { Composer } from "../composer/composer";
-import { HoldNotice, PendingNotice, TimeoutNotice } from "../manage/notice";
-import { openDialog } from "../manage/open";
+import { TimeoutNotice } from "../moderation/timeout-notice";
 import { Boundary } from "../parts/boundary";
-import { lazily } from "../parts/lazily";
+import { openDialog } from "../parts/open";
+import { HoldNotice } from "../safety/hold-notice";
 import { isBlocked } from "../state/block";
 import { hasBots } from "../state/bot-answer";
 import { holdIn } from "../state/community-permission";
@@ -15,12 +17,11 @@ import { timeoutIn } from "../state/timeout";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import * as css from "./dock.module.css";
-
-const CommandInput = lazily(() => import("../command/input").then((part) => part.CommandInput));
-const ReadOnlyNote = lazily(() => import("./read-only").then((part) => part.ReadOnlyNote));
-const PrivacyNote = lazily(() => import("./privacy-note").then((part) => part.PrivacyNote));
-const ReplyBar = lazily(() => import("./reply").then((part) => part.ReplyBar));
-const SlowModeNote = lazily(() => import("./slow-mode").then((part) => part.SlowModeNote));
+import { NewPoll } from "./new-poll";
+import { PrivacyNote } from "./privacy-note";
+import { ReadOnlyNote } from "./read-only";
+import { ReplyBar } from "./reply";
+import { SlowModeNote } from "./slow-mode";
 
 interface Props {
   messages: MessageWindow;
@@ -41,7 +42,7 @@ export function Dock({ messages, communityId, name }: Props) {
   if (group && !group.isGroup && othersIn(group).some(isBlocked))
     return <Note>{`${text.people.youBlocked(nameOfGroup(where.id))} ${text.trouble.noWriting}`}</Note>;
   const slowMode = parent ? 0 : slowModeIn(where.id);
-  const createPoll = () => openDialog(() => import("./new-poll"), { where, parentId: parent });
+  const createPoll = () => openDialog(NewPoll, { where, parentId: parent });
   const replyTarget = replyTargetOf(parent ?? where.id);
   return (
     <>

@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { Forward } from "lucide";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { channelOf } from "../state/channel";
 import { pathOf } from "../state/route";
+import { text } from "../text";
 import { date } from "../text/format";
 import type { Attachment, Forwarded, Message, Sticker } from "../wire/types";
 import { Embed } from "./embed";

@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings } from "lucide";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { HoldNotice, PendingNotice, TimeoutNotice } from "../manage/notice";
-import { openDialog } from "../manage/open";
+import { openChannelSettings } from "../channel/channel-menu";
+import { PendingNotice } from "../community/welcome";
+import { TimeoutNotice } from "../moderation/timeout-notice";
 import { Nest } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
@@ -13,6 +13,7 @@ import { Select } from "../parts/select";
 import { onNextFrame } from "../parts/settled";
 import { toastFailure } from "../parts/toast";
 import { useDebounced, useLoad } from "../parts/use-load";
+import { HoldNotice } from "../safety/hold-notice";
 import { isBlocked } from "../state/block";
 import { holdIn } from "../state/community-permission";
 import { isPendingIn } from "../state/joining";
@@ -26,6 +27,7 @@ import { route } from "../state/route";
 import { timeoutIn } from "../state/timeout";
 import { isAttentive, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
+import { text } from "../text";
 import { command, read } from "../wire/connection";
 import type { Channel, Forum as ForumSettings } from "../wire/types";
 import * as css from "./forum.module.css";
@@ -128,7 +130,7 @@ export function Forum({ channel, forum, messages }: Props) {
               <IconButton
                 icon={Settings}
                 label={text.forum.settings}
-                onClick={() => openDialog(() => import("../manage/channel-edit"), { channel, firstTab: "forum" })}
+                onClick={() => openChannelSettings(channel, "forum")}
               />
             )}
           </span>

@@ -20,7 +20,7 @@ import type { Message } from "../wire/types";
 import * as css from "./forward.module.css";
 
 /** The dialog that sends a copy of a message to a channel or DM. */
-export default function Forward({ message, onClose }: { message: Message; onClose: () => void }) {
+export function Forward({ message, onClose }: { message: Message; onClose: () => void }) {
   const [typed, setTyped] = useState("");
   const [chosenKey, setChosenKey] = useState<string>();
   const [isSending, setSending] = useState(false);

@@ -2,7 +2,7 @@ import {
   Copy,
   Eraser,
   Flag,
-  Forward,
+  Forward as ForwardIcon,
   type IconNode,
   Link,
   ListChecks,
@@ -16,10 +16,12 @@ import {
   Trash2,
 } from "lucide";
 import { textBoxFor } from "../composer/focus";
-import { pickEmoji } from "../emoji/pick";
-import { openDialog } from "../manage/open";
+import { pickEmoji } from "../emoji/picker";
 import { sourceText } from "../markdown/excerpt";
+import { RemoveReactions } from "../moderation/remove-reactions";
+import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
+import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
 import { startEdit } from "../state/editing";
@@ -37,6 +39,7 @@ import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import type { Action, Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
+import { Forward } from "./forward";
 
 /** An action that the user can do with a message. */
 export interface MessageAction {
@@ -89,10 +92,10 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         },
       },
     canForward(message) && {
-      icon: Forward,
+      icon: ForwardIcon,
       label: text.chat.forward,
       key: "F",
-      run: () => openDialog(() => import("./forward"), { message }),
+      run: () => openDialog(Forward, { message }),
     },
     own &&
       !message.extra?.forwarded &&
@@ -128,7 +131,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       message.reactions.length > 0 && {
         icon: Eraser,
         label: text.chat.removeReactions,
-        run: () => openDialog(() => import("../manage/remove-reactions"), { messageId: message.id }),
+        run: () => openDialog(RemoveReactions, { messageId: message.id }),
       },
     mayModerate &&
       (!isInThread || message.parentMessageId !== null) && {
@@ -141,7 +144,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       !message.extra?.thread?.emptied && {
         icon: Flag,
         label: text.chat.report,
-        run: () => openDialog(() => import("../manage/report-dialog"), { about: { message }, communityId }),
+        run: () => openDialog(ReportDialog, { about: { message }, communityId }),
       },
     (own || mayDelete) &&
       !(message.extra?.thread?.emptied && message.replyCount > 0) && {

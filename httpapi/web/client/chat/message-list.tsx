@@ -4,7 +4,6 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { MessageBoundary } from "../parts/boundary";
 import { Button } from "../parts/button";
-import { lazily } from "../parts/lazily";
 import { LoadError } from "../parts/load-error";
 import { BlockedMessages } from "../people/blocked";
 import { isFolded } from "../state/block";
@@ -17,18 +16,16 @@ import { endInView, isWatched, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { Announcer } from "./announcer";
+import { RunRow } from "./bot-parts";
 import { Empty, Skeleton } from "./empty-list";
 import { DatedRow, followsOn } from "./message";
 import { useListInput } from "./message-keys";
 import * as css from "./message-list.module.css";
 import { hideToolbar, showToolbar } from "./message-tools";
 import { OutgoingRow } from "./outgoing";
+import { ReplySwipe } from "./reply-swipe";
 import { ScrollAnchor } from "./scroll-anchor";
-
-const SelectionBar = lazily(() => import("./selection").then((part) => part.SelectionBar));
-const ReplySwipe = lazily(() => import("./reply-swipe").then((part) => part.ReplySwipe));
-
-const RunRow = lazily(() => import("./bot-parts").then((part) => part.RunRow));
+import { SelectionBar } from "./selection";
 
 const hasTouchScreen = matchMedia("(any-pointer: coarse)").matches;
 

@@ -1,10 +1,10 @@
 import { signal, useComputed } from "@preact/signals";
 import { Ellipsis } from "lucide";
 import { createPortal } from "preact";
-import { CommandItems } from "../command/menu-items";
+import { CommandItems } from "../command/menu";
 import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { quickEmoji } from "../emoji/recent";
-import { ModerationItems } from "../manage/moderate";
+import { ModerationItems } from "../moderation/moderate";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";

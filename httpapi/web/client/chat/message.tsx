@@ -1,12 +1,12 @@
 import { useComputed } from "@preact/signals";
 import { Pin } from "lucide";
 import { Attachments } from "../attachment/attachments";
+import { CallLine } from "../call/message";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { memo } from "../parts/memo";
 import { TimeoutMark } from "../parts/timeout-mark";
 import { isPrivate } from "../state/bot-answer";
@@ -24,22 +24,16 @@ import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { clock, day, moment } from "../text/format";
 import type { Message } from "../wire/types";
+import { Controls, Thinking, UsedCommand } from "./bot-parts";
 import { DayLine } from "./day-line";
 import { EditMessage } from "./edit-message";
+import { Extra } from "./extra";
 import * as css from "./message.module.css";
+import { PollCard } from "./poll";
 import { Reactions } from "./reactions";
+import { Quote } from "./reply";
+import { SelectBox } from "./selection";
 import { ThreadLink } from "./thread-link";
-
-// Most messages have no cards.
-const Extra = lazily(() => import("./extra").then((part) => part.Extra));
-const PollCard = lazily(() => import("./poll").then((part) => part.PollCard));
-const CallLine = lazily(() => import("../call/message").then((part) => part.CallLine));
-const Quote = lazily(() => import("./reply").then((part) => part.Quote));
-const SelectBox = lazily(() => import("./selection").then((part) => part.SelectBox));
-const botParts = () => import("./bot-parts");
-const UsedCommand = lazily(() => botParts().then((part) => part.UsedCommand));
-const Thinking = lazily(() => botParts().then((part) => part.Thinking));
-const Controls = lazily(() => botParts().then((part) => part.Controls));
 
 interface DatedProps {
   message: Message;

@@ -1,7 +1,7 @@
 import { Plus, SmilePlus, X } from "lucide";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { AnyEmoji } from "../emoji/image";
-import { pickEmoji } from "../emoji/pick";
+import { pickEmoji } from "../emoji/picker";
 import { Button, IconButton } from "../parts/button";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
@@ -46,7 +46,7 @@ interface Props {
 }
 
 /** The dialog that creates a poll. */
-export default function NewPoll({ where, parentId, onClose }: Props) {
+export function NewPoll({ where, parentId, onClose }: Props) {
   const [nonce] = useState(newUuid);
   const [slots, setSlots] = useState(() => Array.from({ length: minAnswers }, newSlot));
   const [hours, setHours] = useState("24");

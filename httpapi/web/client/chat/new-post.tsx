@@ -5,7 +5,7 @@ import { Editor, type EditorControl } from "../composer/editor";
 import { ComposerFiles } from "../composer/files";
 import { FormatButton } from "../composer/format";
 import { emojiLabel } from "../emoji/image";
-import { pickEmoji } from "../emoji/pick";
+import { pickEmoji } from "../emoji/picker";
 import { Markdown } from "../markdown/markdown";
 import { Button, IconButton } from "../parts/button";
 import { TextField } from "../parts/field";

@@ -6,7 +6,6 @@ import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
@@ -17,8 +16,7 @@ import { bytes, clock } from "../text/format";
 import type { FailureFacts } from "../wire/failure";
 import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
-
-const OutgoingQuote = lazily(() => import("./reply").then((part) => part.OutgoingQuote));
+import { OutgoingQuote } from "./reply";
 
 /** Why the server has refused a message. */
 const explainRefusal = (reason: FailureFacts) =>

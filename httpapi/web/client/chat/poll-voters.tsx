@@ -1,11 +1,11 @@
 import { useState } from "preact/hooks";
-import { PersonRow } from "../manage/person";
 import { Button } from "../parts/button";
 import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { usePages } from "../parts/use-pages";
+import { PersonRow } from "../settings/person";
 import { isCustomReaction } from "../state/emoji";
 import { pollOf } from "../state/poll";
 import { text } from "../text";
@@ -19,7 +19,7 @@ interface Props {
 }
 
 /** The dialog that lists who has chosen each answer of a poll. */
-export default function PollVoters({ message, poll, onClose }: Props) {
+export function PollVoters({ message, poll, onClose }: Props) {
   const counts = pollOf(message).value?.results.counts ?? [];
   const [answer, setAnswer] = useState(() => Math.max(0, counts.indexOf(Math.max(...counts))));
   return (

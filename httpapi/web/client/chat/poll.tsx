@@ -1,8 +1,9 @@
 import { Check } from "lucide";
 import { useState } from "preact/hooks";
-import { openDialog } from "../manage/open";
 import { render } from "../markdown/render";
+import { openConfirm } from "../parts/confirm";
 import { Icon } from "../parts/icon";
+import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { channelOf } from "../state/channel";
@@ -19,6 +20,7 @@ import { ago, moment, number, percent } from "../text/format";
 import type { EndedPoll, Message, Poll } from "../wire/types";
 import * as css from "./poll.module.css";
 import { AnswerText } from "./poll-answer";
+import { PollVoters } from "./poll-voters";
 
 /** The poll of a message, or the results that it announces. */
 export function PollCard({ message }: { message: Message }) {
@@ -111,7 +113,7 @@ function Ballot({ message, poll }: { message: Message; poll: Poll }) {
             .join(" · ")}
         </span>
         <span>
-          <button type="button" onClick={() => openDialog(() => import("./poll-voters"), { message, poll })}>
+          <button type="button" onClick={() => openDialog(PollVoters, { message, poll })}>
             {text.poll.viewVotes}
           </button>
           {isOpen && mayEnd(message) && (
@@ -128,7 +130,7 @@ function Ballot({ message, poll }: { message: Message; poll: Poll }) {
 function confirmEnd(message: Message, button: Element) {
   // The dialog returns the focus to the message, because the button disappears.
   button.closest<HTMLElement>("[data-message]")?.focus({ preventScroll: true });
-  return openDialog(() => import("../manage/confirm"), {
+  return openConfirm({
     title: text.poll.endTitle,
     note: text.poll.endNote,
     button: text.poll.end,

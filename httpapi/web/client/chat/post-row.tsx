@@ -1,11 +1,11 @@
 import { Ellipsis, MessageSquare } from "lucide";
-import { openMenu } from "../manage/open";
 import { excerptWithEmoji } from "../markdown/excerpt";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { memo } from "../parts/memo";
+import { openMenu } from "../parts/open";
 import { isBlocked } from "../state/block";
 import { faceOf, ownSpans } from "../state/extra";
 import { nameHere } from "../state/nickname";
@@ -19,6 +19,7 @@ import type { Message, Post } from "../wire/types";
 import { openPost } from "./forum-history";
 import * as css from "./post-row.module.css";
 import { PostLabels } from "./tags";
+import { ThreadMenu } from "./thread-menu";
 
 /** The side of a post's picture, in CSS pixels. */
 const pictureSize = 72;
@@ -36,7 +37,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
     event.preventDefault();
     if (channel) openPost(channel, message.id, match?.id);
   };
-  const showMenu = (anchor: Element) => openMenu(() => import("./thread-menu"), anchor, { first: message });
+  const showMenu = (anchor: Element) => openMenu(ThreadMenu, anchor, { first: message });
   const classes = [css.post, (isNew || unread > 0) && css.unread, isOpen && css.open].filter(Boolean).join(" ");
   return (
     <li class={classes} {...contextMenu(showMenu)}>

@@ -1,20 +1,20 @@
-import { text } from "../text";
 import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
-import { openDialog } from "../manage/open";
+import { viewPictures } from "../attachment/viewer";
 import { Link } from "../markdown/link";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
-import { loadCode } from "../parts/code";
 import { freezeForLessMotion } from "../parts/freeze";
-import { toastFailure } from "../parts/toast";
+import { openDialog } from "../parts/open";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { may } from "../state/permission";
+import { text } from "../text";
 import type { Attachment, Embed, EmbedPicture, Message } from "../wire/types";
 import * as card from "./embed.module.css";
 import * as css from "./preview.module.css";
+import { RemovePreview } from "./remove-preview";
 
 const thumbnailWidth = 72;
 
@@ -32,7 +32,7 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
       label={text.preview.remove}
       onClick={(event) => {
         const row = event.currentTarget.closest<HTMLElement>("[data-message]");
-        openDialog(() => import("./remove-preview"), { id: message.id, link, row });
+        openDialog(RemovePreview, { id: message.id, link, row });
       }}
     />
   );
@@ -103,10 +103,8 @@ export function LargeImage({ image, host, onError }: { image: EmbedPicture; host
   };
   const [width, height] = shownSize(file, 3 / 2);
   const room = { width: `${width}px`, aspectRatio: `${width} / ${height}` };
-  const view = () =>
-    loadCode(() => import("../attachment/viewer")).then((part) => part.viewPictures([file], 0), toastFailure);
   return (
-    <button type="button" class={css.image} style={room} onClick={view}>
+    <button type="button" class={css.image} style={room} onClick={() => viewPictures([file], 0)}>
       <img
         src={previewUrl(file.id, 960)}
         alt={file.filename}

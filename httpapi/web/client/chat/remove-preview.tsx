@@ -14,7 +14,7 @@ interface Props {
 }
 
 /** Asks whether to remove a link preview. */
-export default function RemovePreview({ id, link, row, onClose }: Props) {
+export function RemovePreview({ id, link, row, onClose }: Props) {
   const remove = () => {
     onClose();
     row?.focus({ preventScroll: true });

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Bell, BellOff, Reply, X } from "lucide";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { excerptWithEmoji } from "../markdown/excerpt";
@@ -20,6 +19,7 @@ import { pathOf } from "../state/route";
 import { thread } from "../state/thread";
 import { loadedRows } from "../state/timeline";
 import { authorOf, isDeleted } from "../state/user";
+import { text } from "../text";
 import { on } from "../wire/connection";
 import type { Message, Span } from "../wire/types";
 import * as css from "./reply.module.css";

@@ -1,8 +1,9 @@
 import { useComputed } from "@preact/signals";
 import { Trash2 } from "lucide";
 import { useEffect } from "preact/hooks";
-import { openDialog } from "../manage/open";
+import { RemoveMessages } from "../moderation/remove-messages";
 import { Button } from "../parts/button";
+import { openDialog } from "../parts/open";
 import { onPageKeys, textFields } from "../state/key";
 import { endSelection, listOf, maxSelected, select, selected, selectingIn, toggleSelected } from "../state/selection";
 import { authorOf, nameOf } from "../state/user";
@@ -48,8 +49,7 @@ export function SelectionBar({ list, channelId }: { list: string; channelId: str
   const count = selected.value.size;
   const confirm = () => {
     const messageIds = [...selected.peek()];
-    if (messageIds.length > 0)
-      void openDialog(() => import("../manage/remove-messages"), { channelId, messageIds, onDeleted: endSelection });
+    if (messageIds.length > 0) openDialog(RemoveMessages, { channelId, messageIds, onDeleted: endSelection });
   };
   useEffect(() => {
     const toggleFocused = ({ target }: KeyboardEvent) => {
@@ -69,7 +69,9 @@ export function SelectionBar({ list, channelId }: { list: string; channelId: str
   }, [list]);
   return (
     <div class={css.bar} role="toolbar" aria-label={text.moderation.selection}>
-      <span role="status">{count < maxSelected ? text.moderation.selected(count) : text.moderation.selectionFull(count)}</span>
+      <span role="status">
+        {count < maxSelected ? text.moderation.selected(count) : text.moderation.selectionFull(count)}
+      </span>
       <Button kind="quiet" onClick={endSelection}>
         {text.common.cancel}
       </Button>

@@ -1,10 +1,10 @@
 import { Timer } from "lucide";
 import { useEffect, useState } from "preact/hooks";
-import { formatDuration } from "../manage/duration";
 import { Icon } from "../parts/icon";
 import { me } from "../state/me";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
+import { formatDuration } from "../text/duration";
 import * as css from "./dock.module.css";
 
 /** Says that slow mode is on, and counts down after the user has sent a message. */

@@ -87,7 +87,8 @@ export function TagField({ moderates, ...props }: Props & { moderates: boolean }
   return (
     <fieldset class={css.field}>
       <legend>
-        {text.forum.tags} <small>{(forum.tagRequired ? text.forum.chooseRequiredTags : text.forum.chooseTags)(maxPostTags)}</small>
+        {text.forum.tags}{" "}
+        <small>{(forum.tagRequired ? text.forum.chooseRequiredTags : text.forum.chooseTags)(maxPostTags)}</small>
       </legend>
       <TagButtons tags={tags} isDisabled={isDisabled} {...props} />
     </fieldset>

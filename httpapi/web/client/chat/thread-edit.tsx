@@ -9,7 +9,7 @@ import type { Message } from "../wire/types";
 import { existingTags, TagField } from "./tags";
 
 /** The dialog that names a thread, or changes the title and the tags of a post. */
-export default function EditThread({ first, onClose }: { first: Message; onClose: () => void }) {
+export function EditThread({ first, onClose }: { first: Message; onClose: () => void }) {
   const thread = first.extra?.thread;
   const forum = channelAround(first)?.forum;
   const [changedTags, setTags] = useState<string[]>();
@@ -18,7 +18,10 @@ export default function EditThread({ first, onClose }: { first: Message; onClose
     onClose();
   };
   return (
-    <Dialog title={forum ? text.forum.editPost : thread?.name ? text.forum.renameThread : text.forum.nameThread} onClose={onClose}>
+    <Dialog
+      title={forum ? text.forum.editPost : thread?.name ? text.forum.renameThread : text.forum.nameThread}
+      onClose={onClose}
+    >
       <Form submit={submit}>
         {({ errors, busy }) => (
           <>

@@ -1,7 +1,8 @@
 import { CircleCheck, CircleDashed, Eraser, Flag, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
-import { type MenuProps, openDialog } from "../manage/open";
+import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Menu, MenuItem } from "../parts/menu";
+import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
 import { may } from "../state/permission";
@@ -19,9 +20,11 @@ import {
 import { text } from "../text";
 import type { Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
+import { EditThread } from "./thread-edit";
+import { RemoveThread } from "./thread-remove";
 
 /** The menu of a post or thread. */
-export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
+export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
   const channel = channelAround(first);
   const thread = first.extra?.thread ?? { name: "" };
   if (!channel) return null;
@@ -32,7 +35,7 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
   const isOwnAlone = isPost && isOwn && first.replyCount === 0;
   const link = `${location.origin}${pathOf.channel(channel.communityId, channel.id)}?thread=${first.id}`;
   const reportName = () =>
-    openDialog(() => import("../manage/report-dialog"), {
+    openDialog(ReportDialog, {
       about: { message: first, threadName: true },
       communityId: channel.communityId,
     });
@@ -47,7 +50,7 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
         </MenuItem>
       )}
       {mayChange && (
-        <MenuItem icon={Pencil} onClick={() => openDialog(() => import("./thread-edit"), { first })}>
+        <MenuItem icon={Pencil} onClick={() => openDialog(EditThread, { first })}>
           {isPost ? text.forum.editPost : thread.name ? text.forum.renameThread : text.forum.nameThread}
         </MenuItem>
       )}
@@ -84,9 +87,7 @@ export default function ThreadMenu({ first, ...menu }: MenuProps & { first: Mess
         <MenuItem
           icon={Trash2}
           danger
-          onClick={() =>
-            moderates && !isOwnAlone ? openDialog(() => import("./thread-remove"), { first }) : confirmDelete(first)
-          }
+          onClick={() => (moderates && !isOwnAlone ? openDialog(RemoveThread, { first }) : confirmDelete(first))}
         >
           {isPost ? text.forum.deletePost : text.forum.deleteThread}
         </MenuItem>

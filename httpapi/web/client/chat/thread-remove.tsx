@@ -1,5 +1,5 @@
 import { useState } from "preact/hooks";
-import { ReasonField } from "../manage/reason";
+import { ReasonField } from "../moderation/reason";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { Form } from "../parts/form";
@@ -10,7 +10,7 @@ import { command } from "../wire/connection";
 import type { Message } from "../wire/types";
 
 /** The dialog in which a moderator deletes a post, or the name and the replies of a thread. */
-export default function RemoveThread({ first, onClose }: { first: Message; onClose: () => void }) {
+export function RemoveThread({ first, onClose }: { first: Message; onClose: () => void }) {
   const [reason, setReason] = useState("");
   const isPost = !!channelAround(first)?.forum;
   const title = isPost ? text.forum.deletePost : text.forum.deleteThread;
@@ -25,7 +25,11 @@ export default function RemoveThread({ first, onClose }: { first: Message; onClo
       <Form submit={submit}>
         {({ busy }) => (
           <>
-            <p>{isPost ? text.forum.deleteNote(first.extra?.thread?.name || text.forum.untitled) : text.forum.deleteThreadNote}</p>
+            <p>
+              {isPost
+                ? text.forum.deleteNote(first.extra?.thread?.name || text.forum.untitled)
+                : text.forum.deleteThreadNote}
+            </p>
             <ReasonField label={text.moderation.reason} value={reason} onChange={setReason} />
             <DialogActions>
               <Button kind="quiet" onClick={onClose}>

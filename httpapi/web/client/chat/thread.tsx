@@ -1,11 +1,11 @@
 import { Bell, BellOff, CircleCheck, Ellipsis, Lock, Pencil, X } from "lucide";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
-import { openDialog, openMenu } from "../manage/open";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
+import { openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { channelOf } from "../state/channel";
@@ -25,6 +25,8 @@ import { MessageList } from "./message-list";
 import { usePostReading } from "./post-reading";
 import { PostLabels } from "./tags";
 import * as css from "./thread.module.css";
+import { EditThread } from "./thread-edit";
+import { ThreadMenu } from "./thread-menu";
 
 const close = () => {
   panel.value = undefined;
@@ -136,9 +138,7 @@ function ThreadButton({ first, isPost }: PartProps) {
       label={hasMenu ? (isPost ? text.forum.postOptions : text.forum.threadOptions) : text.forum.nameThread}
       aria-haspopup={hasMenu && "menu"}
       onClick={({ currentTarget }) =>
-        hasMenu
-          ? openMenu(() => import("./thread-menu"), currentTarget, { first })
-          : openDialog(() => import("./thread-edit"), { first })
+        hasMenu ? openMenu(ThreadMenu, currentTarget, { first }) : openDialog(EditThread, { first })
       }
     />
   );

@@ -1,8 +1,10 @@
 import { ChevronDown } from "lucide";
 import { useMemo } from "preact/hooks";
-import { openDialog } from "../manage/open";
 import { Markdown } from "../markdown/markdown";
+import type { Spans } from "../markdown/render";
 import { IconButton } from "../parts/button";
+import { Dialog } from "../parts/dialog";
+import { openDialog } from "../parts/open";
 import { text } from "../text";
 import * as css from "./topic.module.css";
 
@@ -17,8 +19,15 @@ export function Topic({ name, topic }: { name: string; topic: string }) {
       <IconButton
         icon={ChevronDown}
         label={text.channel.showTopic}
-        onClick={() => openDialog(() => import("./topic-dialog"), { name, spans })}
+        onClick={() => openDialog(TopicDialog, { name, spans })}
       />
     </div>
   );
 }
+
+/** The dialog with the whole topic of a channel. */
+const TopicDialog = ({ name, spans, onClose }: { name: string; spans: Spans; onClose: () => void }) => (
+  <Dialog title={`#${name}`} onClose={onClose}>
+    <Markdown spans={spans} />
+  </Dialog>
+);

@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { Check } from "lucide";
 import { Icon } from "../parts/icon";
+import { text } from "../text";
 import type { CommandOption } from "../wire/types";
 import { descriptionOf, labelOf } from "./catalog";
 import * as css from "./input.module.css";

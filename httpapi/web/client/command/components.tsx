@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { CircleAlert, ExternalLink } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -7,6 +6,7 @@ import { Icon } from "../parts/icon";
 import { toast } from "../parts/toast";
 import { conversationFields, conversationOf } from "../state/conversation";
 import { endInView } from "../state/unread";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Component, Message } from "../wire/types";
 import * as css from "./components.module.css";

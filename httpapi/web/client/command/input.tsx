@@ -64,7 +64,7 @@ export function CommandInput(props: CommandInputProps) {
   });
   const attach = (file: File) => {
     const { value } = typing.place;
-    if (addFiles(draftId, [file]) > 0) toast(text.message.tooMany(maxFiles), "error");
+    if (addFiles(draftId, [file]) > 0) toast(words.message.tooMany(maxFiles), "error");
     else if (value) apply(setValue(typing, value, file.name, file.name));
   };
 
@@ -96,7 +96,7 @@ export function CommandInput(props: CommandInputProps) {
     [],
   );
 
-  const emptyNote = text === "/" && !usable.failure && (usable.value ? text.command.noCommands : text.common.loading);
+  const emptyNote = text === "/" && !usable.failure && (usable.value ? words.command.noCommands : words.common.loading);
   const note = offer?.note ?? (offer && !first && emptyNote);
   return (
     <div class={css.input}>
@@ -105,7 +105,7 @@ export function CommandInput(props: CommandInputProps) {
         <div class={css.failure}>
           <LoadError of={usable} />
           <Button size="small" onClick={props.sendAsText}>
-            {text.command.sendAsText}
+            {words.command.sendAsText}
           </Button>
         </div>
       )}
@@ -114,14 +114,14 @@ export function CommandInput(props: CommandInputProps) {
         typed={typed}
         current={typing.place.value?.option}
         mistake={mistake}
-        status={isUploading ? text.command.waitingForUpload : undefined}
+        status={isUploading ? words.command.waitingForUpload : undefined}
         onOption={goTo}
       />
       <input
         ref={fileInput}
         type="file"
         hidden
-        aria-label={text.command.uploadFile}
+        aria-label={words.command.uploadFile}
         onChange={({ currentTarget }) => {
           const file = currentTarget.files?.[0];
           if (file) attach(file);
@@ -191,7 +191,7 @@ function useSubmit(
         // The list lacks the commands that the user may not use, and their options aren't meant for everyone.
         if (!looksLikeCommand(plainText(draft))) return sendAsText();
         onRefused();
-        return showMistake({ message: text.command.unavailable }, typed);
+        return showMistake({ message: words.command.unavailable }, typed);
       }
       const options = await readValues(typed, files, (option, name) => findEntities(where, option, name)).catch(
         (failure): Mistake => ({ message: explain(failure) }),

@@ -1,9 +1,10 @@
-import { text } from "../text";
 import { MenuItem } from "../parts/menu";
+import { hasBots } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
 import { narrow, panel } from "../state/panel";
 import { lacks } from "../state/permission";
+import { text } from "../text";
 import type { BotCommand } from "../wire/types";
 import { labelOf } from "./catalog";
 import * as css from "./menu.module.css";
@@ -11,7 +12,7 @@ import { BotAvatar } from "./offer";
 import { runCommand } from "./run";
 import { botName, commandsIn } from "./usable";
 
-export interface CommandItemsProps {
+interface Props {
   type: "USER" | "MESSAGE";
   /** The user or message. */
   targetId: string;
@@ -22,7 +23,8 @@ export interface CommandItemsProps {
 }
 
 /** The entries for the commands of bots, at the end of the menu of a user or message. */
-export function CommandItems({ type, targetId, where, parentId, onDone }: CommandItemsProps) {
+export function CommandItems({ type, targetId, where, parentId, onDone }: Props) {
+  if (!hasBots(where)) return null; // this saves the request for the commands
   const channel = channelOf(where.id);
   const open = panel.value;
   // A forum shows no messages outside of its posts.

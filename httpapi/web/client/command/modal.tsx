@@ -39,7 +39,7 @@ const startValues = ({ component: c }: ModalField) => (c ? (isText(c) ? [c.value
 const nameOfField = (index: number) => `field${index}`;
 
 /** A form of a bot. It stays open until the bot has answered. */
-export default function BotModal({ where, interactionId, botId, modal, onClose }: Props) {
+export function BotModal({ where, interactionId, botId, modal, onClose }: Props) {
   const definitions = modal.fields ?? [];
   const identity = JSON.stringify([botId, modal]);
   const [entries, setEntries] = useState(unsent?.modal === identity ? unsent.entries : definitions.map(startValues));

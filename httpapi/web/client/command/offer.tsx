@@ -98,16 +98,16 @@ function offerCommands({ all, text, typed: { slash, candidates, nameEnd } }: Typ
     };
   });
   const isEager = !slash && found[0] && (candidates.length > 0 || rankOf(found[0], query) < 2);
-  const note = found.length > maxListed ? text.command.moreCommands : undefined;
-  return { label: text.command.commands, items, isEager, note };
+  const note = found.length > maxListed ? words.command.moreCommands : undefined;
+  return { label: words.command.commands, items, isEager, note };
 }
 
 const offerNames = ({ from, to, options }: NonNullable<CursorPlace["names"]>): Offer => ({
-  label: text.command.options,
+  label: words.command.options,
   items: options.map((option) => ({
     key: option.name,
     name: labelOf(option),
-    detail: option.required ? undefined : text.command.optional,
+    detail: option.required ? undefined : words.command.optional,
     description: descriptionOf(option),
     edit: { from, to, after: `${labelOf(option)}:` },
   })),
@@ -152,15 +152,15 @@ function useAutocomplete(typing: Typing, value: TypedOption | undefined): Offer 
     return undefined;
   }, [question]);
   if (!request || !value) return undefined;
-  const label = text.command.suggestions;
+  const label = words.command.suggestions;
   const latest = autocomplete.latest.value;
   const isCurrent = latest?.question === question;
   const items = choiceItems(typing, value, (latest?.option === option && latest.answer?.choices) || []);
   if (items.length > 0) return { label, items, isEager: isCurrent };
-  if (!isCurrent) return { label, items, note: text.common.loading };
-  if (latest.answer) return { label, items, note: text.command.noSuggestions };
+  if (!isCurrent) return { label, items, note: words.common.loading };
+  if (latest.answer) return { label, items, note: words.command.noSuggestions };
   const bot = botName(typed.slash?.command.botId ?? "");
-  return { label, items, note: latest.failure ? explain(latest.failure) : text.command.noSuggestionsFrom(bot) };
+  return { label, items, note: latest.failure ? explain(latest.failure) : words.command.noSuggestionsFrom(bot) };
 }
 
 /** The mentions and emoji in an option that takes any text. */
@@ -186,7 +186,7 @@ function fileItems(typing: Typing, value: TypedOption): Suggestion[] {
       picture: <Icon of={Paperclip} />,
       edit: setValue(typing, value, name, id),
     })),
-    { key: "upload", name: text.command.uploadFile, picture: <Icon of={Upload} /> },
+    { key: "upload", name: words.command.uploadFile, picture: <Icon of={Upload} /> },
   ];
 }
 
@@ -213,5 +213,5 @@ export function useOffer(typing: Typing): Offer | undefined {
   const name = value.text.replace(/^[@#]/, "").toLowerCase();
   const exact = items.filter((item) => [item.name, item.detail].some((one) => one?.toLowerCase() === name));
   const isComplete = exact.length === 1 && !fromBot && mentions.length === 0;
-  return { label: text.command.suggestions, items, isEager: !isComplete && (fromBot?.isEager ?? true) };
+  return { label: words.command.suggestions, items, isEager: !isComplete && (fromBot?.isEager ?? true) };
 }

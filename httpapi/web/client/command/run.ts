@@ -1,15 +1,16 @@
-import { text } from "../text";
 import { signal } from "@preact/signals";
-import { openDialog } from "../manage/open";
+import { openDialog } from "../parts/open";
 import { type CommandRun, commandRuns } from "../state/bot-answer";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { draftOf, plainText, returnDraft } from "../state/draft";
 import { addFiles } from "../state/upload";
 import { newUuid } from "../state/uuid";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import { interact, type Outcome, type Send } from "./interaction";
+import { BotModal } from "./modal";
 import { botName } from "./usable";
 
 /** Starts an interaction that the bot may answer with a modal. */
@@ -17,7 +18,7 @@ export const start = (where: Conversation, send: Send, report: (outcome: Outcome
   interact(send, (outcome) => {
     report(outcome);
     const { modal, id: interactionId = "", botId = "" } = outcome.answer ?? {};
-    if (modal) void openDialog(() => import("./modal"), { where, interactionId, botId, modal });
+    if (modal) openDialog(BotModal, { where, interactionId, botId, modal });
   });
 
 export const explainOutcome = ({ failure }: Outcome, botId: string | null) =>

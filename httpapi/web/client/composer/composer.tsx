@@ -4,10 +4,9 @@ import type { ComponentType, RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { nameWithTime } from "../attachment/file-type";
 import { emojiLabel } from "../emoji/image";
-import { pickEmoji } from "../emoji/pick";
+import { pickEmoji } from "../emoji/picker";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { toast } from "../parts/toast";
 import type { Conversation } from "../state/conversation";
 import { draftOf, keepDraft, onDraftChanged, plainText } from "../state/draft";
@@ -26,10 +25,9 @@ import { DropZone } from "./drop";
 import { type Assistant, Editor, type EditorControl } from "./editor";
 import { ComposerFiles } from "./files";
 import { FormatButton } from "./format";
+import { GifButton } from "./gif";
 import { MemoButton } from "./memo";
 import { explainOversize } from "./message-limit";
-
-const GifButton = lazily(() => import("./gif").then((part) => part.GifButton));
 
 interface Props {
   where: Conversation;

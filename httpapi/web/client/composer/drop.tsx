@@ -1,8 +1,9 @@
+import { FileText, Image } from "lucide";
 import type { RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { lazily } from "../parts/lazily";
-
-const DropCover = lazily(() => import("./drop-cover").then((part) => part.DropCover));
+import { Icon } from "../parts/icon";
+import { text } from "../text";
+import * as css from "./drop.module.css";
 
 const hasFiles = (event: DragEvent) => event.dataTransfer?.types.includes("Files");
 
@@ -56,5 +57,47 @@ export function DropZone({ form, name, onFiles }: Props) {
 function filesIn(transfer: DataTransfer | null): File[] {
   return [...(transfer?.items ?? [])].flatMap((item) =>
     item.kind === "file" && !item.webkitGetAsEntry()?.isDirectory ? (item.getAsFile() ?? []) : [],
+  );
+}
+
+interface CoverProps {
+  form: RefObject<HTMLElement | null>;
+  /** The name of the conversation. */
+  name: string;
+  /** The number of files. */
+  count: number;
+}
+
+/** Says what happens to the files that the user drags over the conversation of a form. */
+function DropCover({ form, name, count }: CoverProps) {
+  const cover = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const place = form.current?.parentElement?.parentElement?.getBoundingClientRect();
+    if (!cover.current || !place) return;
+    const { style } = cover.current;
+    [style.left, style.top, style.width, style.height] = [place.left, place.top, place.width, place.height].map(
+      (n) => `${n}px`,
+    ) as [string, string, string, string];
+  }, [count]);
+
+  const [hold, toSend] = text.message.dropSend;
+  return (
+    <div ref={cover} class={css.cover} role="status">
+      <div class={css.inside}>
+        <span class={css.cards} aria-hidden="true">
+          <i>
+            <Icon of={Image} />
+          </i>
+          <i>
+            <Icon of={FileText} />
+          </i>
+        </span>
+        <h2>{text.message.dropTitle(name)}</h2>
+        <p>{text.message.dropText(count)}</p>
+        <small>
+          {hold} <kbd>Shift</kbd> {toSend}
+        </small>
+      </div>
+    </div>
   );
 }

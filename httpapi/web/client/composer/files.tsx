@@ -1,6 +1,6 @@
 import { X } from "lucide";
 import { iconOf, isMemo } from "../attachment/file-type";
-import { Sound } from "../attachment/sound";
+import { Player } from "../attachment/player";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
@@ -32,7 +32,7 @@ function Row({ file }: { file: Upload }) {
   if (sound && !hasFailed)
     return (
       <li class={css.memo}>
-        <Sound source={sound} file={fileOf(id)} name={name} size={size} memo={file.memo} />
+        <Player source={sound} file={fileOf(id)} name={name} size={size} memo={file.memo} />
         <IconButton icon={X} label={text.message.removeFile(name)} onClick={() => removeFile(id)} />
       </li>
     );

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { ImagePlay } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -8,6 +7,7 @@ import { LoadError } from "../parts/load-error";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { onKeys } from "../state/key";
+import { text } from "../text";
 import { read } from "../wire/connection";
 import * as css from "./gif.module.css";
 
@@ -25,7 +25,12 @@ export function GifButton({ onPick }: { onPick: (url: string) => void }) {
   };
   return (
     <>
-      <IconButton icon={ImagePlay} label={text.preview.sendGif} aria-haspopup="dialog" onClick={() => setIsOpen(true)} />
+      <IconButton
+        icon={ImagePlay}
+        label={text.preview.sendGif}
+        aria-haspopup="dialog"
+        onClick={() => setIsOpen(true)}
+      />
       {isOpen && (
         <Dialog title={text.preview.sendGif} onClose={() => setIsOpen(false)} wide>
           <GifSearch onPick={pick} />
@@ -63,7 +68,12 @@ function GifSearch({ onPick }: { onPick: (url: string) => void }) {
         {rows?.length === 0 && <p role="status">{text.preview.noGifs}</p>}
         <div class={css.grid}>
           {rows?.map(({ title, url, previewUrl }, i) => (
-            <button key={`${i} ${url}`} type="button" aria-label={title || text.preview.gif} onClick={() => onPick(url)}>
+            <button
+              key={`${i} ${url}`}
+              type="button"
+              aria-label={title || text.preview.gif}
+              onClick={() => onPick(url)}
+            >
               <img src={previewUrl} alt="" loading="lazy" />
             </button>
           ))}

@@ -1,14 +1,13 @@
 import { Check, Mic, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
-import { loadCode } from "../parts/code";
 import { toast, toastFailure } from "../parts/toast";
 import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import { formatSeconds } from "../text/format";
 import { focusTextBoxNow } from "./focus";
 import * as css from "./memo.module.css";
-import type { Recorded } from "./recorder";
+import { type Recorded, record } from "./recorder";
 
 /**
  * A button that records a voice memo. The recording ends when the user leaves the conversation, and stays in the draft.
@@ -25,9 +24,7 @@ export function MemoButton({ onMemo }: { onMemo: (recorded: Recorded) => void })
     if (running.current) return; // it's still starting
     running.current = new AbortController();
     const { signal } = running.current;
-    const recorded = await loadCode(() => import("./recorder"))
-      .then(({ record }) => record(signal, setSeconds))
-      .catch((reason) => void toastFailure(reason));
+    const recorded = await record(signal, setSeconds).catch((reason) => void toastFailure(reason));
     running.current = null;
     setSeconds(undefined);
     if (!recorded) return;

@@ -1,5 +1,5 @@
-import { text } from "../text";
 import { channelName } from "../state/console";
+import { text } from "../text";
 import type { ConsoleChannel } from "../wire/types";
 import * as css from "./side.module.css";
 

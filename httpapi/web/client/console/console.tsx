@@ -23,7 +23,7 @@ import { clock } from "./time";
 const overview = "/instance/overview";
 
 /** Shows what the whole cluster does, as it happens. */
-export default function LiveConsole() {
+export function LiveConsole() {
   useEffect(watch, []);
   const [selected, select] = useState<string>();
   const shown = snapshot.value;
@@ -91,9 +91,7 @@ function toggleFullScreen() {
 function Health({ snapshot: { now, places } }: { snapshot: Snapshot }) {
   const failed = places.find(({ left }) => left === "FAILED");
   const silent = now.nodes.filter(({ state }) => state === "UNKNOWN").length;
-  const trouble = failed
-    ? text.console.failed(failed.name)
-    : silent > 0 && text.console.silent(silent, now.nodeCount);
+  const trouble = failed ? text.console.failed(failed.name) : silent > 0 && text.console.silent(silent, now.nodeCount);
   return (
     <p class={trouble ? css.trouble : css.health}>
       <Icon of={Activity} />

@@ -1,7 +1,7 @@
-import { text } from "../text";
 import { ArrowRight, CircleX, type IconNode, Play, Square } from "lucide";
 import { Icon } from "../parts/icon";
 import { channelName, isFresh } from "../state/console";
+import { text } from "../text";
 import { clock, list } from "../text/format";
 import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./side.module.css";

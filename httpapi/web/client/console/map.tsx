@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { isFresh, type Place, type Snapshot } from "../state/console";
+import { text } from "../text";
 import { scaleOf } from "./dots";
 import { curve, type Layout, layOut, tallHeight, towards } from "./layout";
 import * as css from "./map.module.css";

@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { useMemo } from "preact/hooks";
 import type { Place } from "../state/console";
+import { text } from "../text";
 import { number, percent } from "../text/format";
 import { dotsOf } from "./dots";
 import type { Spot } from "./layout";

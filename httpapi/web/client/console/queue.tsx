@@ -1,5 +1,5 @@
-import { text } from "../text";
 import { quantile, type Snapshot, total } from "../state/console";
+import { text } from "../text";
 import { number } from "../text/format";
 import * as css from "./side.module.css";
 import { atMost, duration } from "./time";

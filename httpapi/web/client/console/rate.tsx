@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { useMemo } from "preact/hooks";
 import { messageRate } from "../state/console";
+import { text } from "../text";
 import { locale } from "../text/format";
 import type { Console, ConsoleEvent } from "../wire/types";
 import * as css from "./rate.module.css";

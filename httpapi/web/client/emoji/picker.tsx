@@ -45,8 +45,11 @@ const groupIcons: Record<number, IconNode> = {
 };
 const columns = 8;
 
-/** Opens the emoji picker beside an element. Returns the chosen emoji, or undefined if the user closes the picker. */
-export function openPicker(anchor: Element, withCustom: boolean): Promise<string | undefined> {
+/**
+ * Lets the user choose an emoji beside an element. Returns undefined if they close the picker. `withCustom` offers the
+ * custom emoji of the open community too, which are returned as reactions name them.
+ */
+export function pickEmoji(anchor: Element, { withCustom = false } = {}): Promise<string | undefined> {
   const previousFocus = document.activeElement as HTMLElement | null;
   // If a modal dialog is open, the picker must be inside it, because the user can't reach anything outside.
   const host = (anchor.closest("dialog") ?? document.body).appendChild(document.createElement("div"));

@@ -15,7 +15,6 @@ import { type Hit, hitsFor, type Section, signs } from "./candidate";
 import { HitRow } from "./hit-row";
 import * as css from "./palette.module.css";
 import { searchFor } from "./query";
-import type { FinderProps } from "./switcher";
 
 const sectionNames: Record<Section, () => string> = {
   goTo: () => text.find.goTo,
@@ -24,7 +23,7 @@ const sectionNames: Record<Section, () => string> = {
 };
 
 /** The quick switcher: the user types a few letters to open a channel, person or community, or to run an action. */
-export default function Palette({ onClose }: FinderProps) {
+export function Palette({ onClose }: { onClose: () => void }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const input = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState("");

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Dialog } from "../parts/dialog";
@@ -8,6 +7,7 @@ import { useDebounced, useLoad } from "../parts/use-load";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import type { User } from "../state/user";
+import { text } from "../text";
 import { findAuthors } from "./author";
 import * as css from "./search.module.css";
 

@@ -2,10 +2,9 @@ import { Dialog } from "../parts/dialog";
 import { actions, keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
 import * as css from "./sheet.module.css";
-import type { FinderProps } from "./switcher";
 
 /** The dialog with all keyboard shortcuts. */
-export default function Sheet({ onClose }: FinderProps) {
+export function Sheet({ onClose }: { onClose: () => void }) {
   const textBoxKeys = [
     { keys: "Enter", name: () => text.find.send },
     { keys: "Shift+Enter", name: () => text.find.newLine },

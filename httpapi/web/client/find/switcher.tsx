@@ -1,54 +1,39 @@
 import { signal } from "@preact/signals";
 import { Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
-import { useEffect, useState } from "preact/hooks";
 import { OverlayBoundary } from "../parts/boundary";
-import { loadCode } from "../parts/code";
-import { toastFailure } from "../parts/toast";
 import { logout } from "../state/me";
 import { panel, togglePanel } from "../state/panel";
 import { go, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
 import { text } from "../text";
+import { Palette } from "./palette";
+import { Sheet } from "./sheet";
 import "./recent";
 import { openNext, openNextUnread } from "./walk";
-
-const loadDialog = { palette: () => import("./palette"), shortcuts: () => import("./sheet") };
 
 /**
  * The dialog that is open. Each opening is a new object, because a dialog reports its end late: by then, the next
  * dialog may be open already.
  */
-const open = signal<{ which: keyof typeof loadDialog } | undefined>(undefined);
-
-export interface FinderProps {
-  onClose: () => void;
-}
+const open = signal<{ Dialog: ComponentType<{ onClose: () => void }>; key: symbol } | undefined>(undefined);
 
 /** Shows the quick switcher or the list of shortcuts, if one of them is open. */
 export function FinderDialogs() {
-  const [loaded, setLoaded] = useState<{ for: typeof open.value; Dialog: ComponentType<FinderProps> }>();
   const opening = open.value;
-  useEffect(() => {
-    if (opening)
-      loadCode<{ default: ComponentType<FinderProps> }>(loadDialog[opening.which]).then(
-        (module) => setLoaded({ for: opening, Dialog: module.default }),
-        toastFailure,
-      );
-  }, [opening]);
-  if (!opening || loaded?.for !== opening) return null;
+  if (!opening) return null;
   const close = () => {
     if (open.peek() === opening) open.value = undefined;
   };
   return (
-    <OverlayBoundary onClose={close}>
-      <loaded.Dialog onClose={close} />
+    <OverlayBoundary key={opening.key} onClose={close}>
+      <opening.Dialog onClose={close} />
     </OverlayBoundary>
   );
 }
 
 export function openSwitcher() {
-  open.value = { which: "palette" };
+  open.value = { Dialog: Palette, key: Symbol() };
 }
 
 const inConversation = () => route.peek().at === "group" || route.peek().at === "community";
@@ -72,7 +57,7 @@ addShortcut(
   "Ctrl+/",
   () => text.find.shortcuts,
   () => {
-    open.value = { which: "shortcuts" };
+    open.value = { Dialog: Sheet, key: Symbol() };
   },
   Keyboard,
 );

@@ -11,7 +11,7 @@ import * as css from "./entry.module.css";
 import { NewImport } from "./new-import";
 
 /** The page on which instance owners import exports of other chat servers. */
-export default function Imports() {
+export function Imports() {
   useEffect(watchImports, []);
   const list = imports.value;
   return (

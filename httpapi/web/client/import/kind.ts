@@ -1,6 +1,5 @@
 import { text } from "../text";
 
-
 /** The name of a kind of records, such as "messages". The server gives it in English. */
 export const kindName = (kind: string) => text.imports.kinds[kind] ?? kind.charAt(0).toUpperCase() + kind.slice(1);
 

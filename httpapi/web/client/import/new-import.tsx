@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Choice } from "../parts/choice";
@@ -16,6 +15,7 @@ import {
   maxExportSize,
   uploadExport,
 } from "../state/import-upload";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes } from "../text/format";
 import * as css from "./new-import.module.css";

@@ -1,5 +1,5 @@
-import { text } from "../text";
 import { TextField } from "../parts/field";
+import { text } from "../text";
 import type { CreateSemaphoreImport } from "../wire/types";
 
 /** What the server needs to read an old Semaphore server. */

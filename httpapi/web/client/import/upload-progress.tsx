@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { secondsLeft } from "../composer/files";
 import { FileButton } from "../parts/file-button";
 import { continueUpload, type ExportUpload, isExportOf, partSize } from "../state/import-upload";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes, moment, percent } from "../text/format";
 import { Failure } from "../wire/failure";

@@ -1,7 +1,7 @@
-import { text } from "../text";
 import { ConnectionTest } from "../call/connection-test";
 import { useRead } from "../parts/use-load";
 import { PageHead } from "../settings/table";
+import { text } from "../text";
 
 /** The page on which operators find out which port or setting calls are missing. */
 export function Calls() {

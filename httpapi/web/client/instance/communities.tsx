@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
@@ -9,6 +8,7 @@ import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
 import { mayOnServer } from "../state/permission";
+import { text } from "../text";
 import { date, number } from "../text/format";
 import { command, read } from "../wire/connection";
 import type { CommunityStats } from "../wire/types";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { EmailField } from "../parts/email-field";
@@ -8,6 +7,7 @@ import { Row, Rows } from "../parts/rows";
 import { useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { PageHead } from "../settings/table";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { EmailStatus, TestEmailResult } from "../wire/types";
 

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Button } from "../parts/button";
 import { LoadError } from "../parts/load-error";
 import { prompt } from "../parts/prompt";
@@ -10,6 +9,7 @@ import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { mayOnServer } from "../state/permission";
+import { text } from "../text";
 import { command } from "../wire/connection";
 
 /** The switch that requires a second factor from users with privileges. */

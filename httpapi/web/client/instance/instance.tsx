@@ -1,26 +1,26 @@
 import type { ComponentType } from "preact";
-import { lazily } from "../parts/lazily";
+import { AuditLog } from "../moderation/audit-log";
+import { ServerReports } from "../moderation/reports";
+import { onDemand } from "../parts/on-demand";
 import { Frame } from "../settings/frame";
 import { instanceGroup } from "../settings/sections";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
 import { text } from "../text";
+import { Calls } from "./calls";
 import { Communities } from "./communities";
 import { Email } from "./email";
 import { General } from "./general";
 import { Invites } from "./invites";
 import { Overview } from "./overview";
+import { SingleSignOn } from "./sso";
 import { Storage } from "./storage";
 import { Users } from "./users";
 
 /** It has the whole window for itself. */
-const LiveConsole = lazily(() => import("../console/console").then((module) => module.default));
+const LiveConsole = onDemand(async () => (await import("../console/console")).LiveConsole);
 
-const SingleSignOn = lazily(() => import("./sso").then((module) => module.default));
-
-const Imports = lazily(() => import("../import/imports").then((module) => module.default));
-
-const AuditLog = lazily(() => import("../manage/audit-log").then((module) => module.AuditLog));
+const Imports = onDemand(async () => (await import("../import/imports")).Imports);
 
 const Log = () => (
   <>
@@ -32,14 +32,14 @@ const Log = () => (
 const pages: Record<string, ComponentType> = {
   overview: Overview,
   users: Users,
-  reports: lazily(() => import("../manage/reports").then((part) => part.ServerReports)),
+  reports: ServerReports,
   communities: Communities,
   invites: Invites,
   log: Log,
   sso: SingleSignOn,
   storage: Storage,
   email: Email,
-  calls: lazily(() => import("./calls").then((part) => part.Calls)),
+  calls: Calls,
   import: Imports,
   settings: General,
 };
@@ -48,7 +48,7 @@ const pages: Record<string, ComponentType> = {
 const narrowPages = ["reports", "log", "sso", "email", "calls", "import", "settings"];
 
 /** The pages for administrators of the server. The user sees the pages for which he has the rights. */
-export default function Instance() {
+export function Instance() {
   const at = route.value;
   const group = instanceGroup();
   const wanted = at.at === "instance" ? at.page : "";

@@ -1,11 +1,11 @@
-import { text } from "../text";
 import { UserPlus } from "lucide";
 import { useState } from "preact/hooks";
-import { openInvite } from "../manage/menu";
+import { openInvite } from "../community/invite";
 import { Button } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import { communities } from "../state/community";
 import { mayOnServer } from "../state/permission";
+import { text } from "../text";
 
 /**
  * The button that invites people to the server. If the user has several communities, he first chooses one for the

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Activity } from "lucide";
 import type { ComponentChildren } from "preact";
 import { Button } from "../parts/button";
@@ -11,6 +10,7 @@ import * as table from "../settings/table.module.css";
 import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { go } from "../state/route";
+import { text } from "../text";
 import { bytes, number, percent } from "../text/format";
 import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Pencil, Plus, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -12,6 +11,7 @@ import { Confirm } from "../settings/confirm";
 import { Heading } from "../settings/heading";
 import { confirmed } from "../settings/reauthenticate";
 import { PageHead } from "../settings/table";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import { rest } from "../wire/rest";
@@ -20,7 +20,7 @@ import * as css from "./sso.module.css";
 import { ProviderDialog } from "./sso-provider";
 
 /** The page on which owners manage identity providers. */
-export default function SingleSignOn() {
+export function SingleSignOn() {
   // Sent by REST, because the redirect URI can depend on the address of the request.
   const source = useLoad("settings", "", () => rest<SSOSettings>("GET", "/api/instance/sso"));
   const [editing, setEditing] = useState<{ provider?: SSOProvider }>();
@@ -54,7 +54,11 @@ export default function SingleSignOn() {
         {settings?.providers.map((provider) => (
           <Row key={provider.id} title={provider.name} hint={<Status provider={provider} {...tests[provider.slug]} />}>
             <RowButtons>
-              <Button size="small" aria-label={text.sso.testProvider(provider.name)} onClick={() => test(provider.slug)}>
+              <Button
+                size="small"
+                aria-label={text.sso.testProvider(provider.name)}
+                onClick={() => test(provider.slug)}
+              >
                 {text.sso.test}
               </Button>
               <IconButton icon={Pencil} label={text.sso.edit(provider.name)} onClick={() => setEditing({ provider })} />

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { ChevronRight } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -12,6 +11,7 @@ import * as css from "../settings/table.module.css";
 import { isServerOwner } from "../state/permission";
 import { isOnline } from "../state/presence";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import { ago, bytes } from "../text/format";
 import { read } from "../wire/connection";
 import type { AdminUser, ListAccounts } from "../wire/types";

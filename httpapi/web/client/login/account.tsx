@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -6,6 +5,7 @@ import { PasswordField } from "../parts/password";
 import { hasJustJoined } from "../state/joining";
 import { instance } from "../state/me";
 import { go, route } from "../state/route";
+import { text } from "../text";
 import { explain, explainRule } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import { register } from "./entry";
@@ -55,7 +55,13 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
       autocomplete="nickname"
       maxLength={32}
     />
-    <PasswordField name="password" label={text.login.password} hint={text.login.passwordHint} error={errors.password} isNew />
+    <PasswordField
+      name="password"
+      label={text.login.password}
+      hint={text.login.passwordHint}
+      error={errors.password}
+      isNew
+    />
   </>
 );
 

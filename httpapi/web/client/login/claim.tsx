@@ -1,4 +1,3 @@
-import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -7,6 +6,7 @@ import { Form } from "../parts/form";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { list } from "../text/format";
 import type { Failure } from "../wire/failure";
@@ -29,7 +29,11 @@ export function ClaimByNewcomer() {
           <>
             <LoginForm />
             {allowsRegistration && (
-              <Alternative question={text.login.toRegister} answer={text.login.register} onClick={() => setKnown(false)} />
+              <Alternative
+                question={text.login.toRegister}
+                answer={text.login.register}
+                onClick={() => setKnown(false)}
+              />
             )}
           </>
         ) : (
@@ -44,7 +48,7 @@ export function ClaimByNewcomer() {
 }
 
 /** The same for somebody who is. */
-export default function ClaimByUser() {
+export function ClaimByUser() {
   const claim = async () => {
     await rest("POST", "/api/placeholder/claim", { token: tokenOf() });
     go("/", { replace: true });
@@ -60,7 +64,11 @@ export default function ClaimByUser() {
               </Button>
             )}
           </Form>
-          <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
+          <Alternative
+            question={text.login.loggedInAs(nameOf(me.value))}
+            answer={text.login.notNow}
+            onClick={() => go("/")}
+          />
         </>
       )}
     </ClaimCard>

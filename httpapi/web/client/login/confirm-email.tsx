@@ -1,16 +1,16 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { phase } from "../state/me";
 import { go } from "../state/route";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import { Card } from "./card";
 import * as css from "./card.module.css";
 import { LoginForm } from "./login";
 
 /** The page of a link that confirms an email address. Only the account's own session can use the link. */
-export default function ConfirmEmail() {
+export function ConfirmEmail() {
   const [isDone, setDone] = useState(false);
   const token = new URLSearchParams(location.search).get("token");
   const submit = async () => {

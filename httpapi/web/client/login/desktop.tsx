@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { confirmed } from "../settings/reauthenticate";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import type { DesktopCode } from "../wire/types";
 import { Alternative, Card } from "./card";
@@ -12,7 +12,7 @@ import * as css from "./card.module.css";
 import { callbackUrl, readDesktopRequest } from "./desktop-request";
 
 /** The page on which a user who is logged in lets Semaphore Chat's desktop app log in too. */
-export default function DesktopLogin() {
+export function DesktopLogin() {
   const request = readDesktopRequest(location.href);
   const { desktop } = text.sso;
   const allow = async () => {
@@ -36,7 +36,11 @@ export default function DesktopLogin() {
           )}
         </Form>
       )}
-      <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
+      <Alternative
+        question={text.login.loggedInAs(nameOf(me.value))}
+        answer={text.login.notNow}
+        onClick={() => go("/")}
+      />
     </Card>
   );
 }

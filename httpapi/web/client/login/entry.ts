@@ -1,5 +1,5 @@
-import { text } from "../text";
 import { toast } from "../parts/toast";
+import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { OnboardingStatus, SetupInstance } from "../wire/types";
@@ -31,7 +31,9 @@ export const register = (username: string, password: string, code: string | unde
 /** The server turns usernames into lower case, so a username with capitals is worth keeping as the display name. */
 async function setDisplayName(displayName: string, username: string) {
   if (displayName === username.toLowerCase()) return;
-  await rest("PATCH", "/api/users/profile", { displayName }).catch(() => toast(text.login.displayNameNotSaved, "error"));
+  await rest("PATCH", "/api/users/profile", { displayName }).catch(() =>
+    toast(text.login.displayNameNotSaved, "error"),
+  );
 }
 
 /** Sets up a new instance, with the user as its owner. */

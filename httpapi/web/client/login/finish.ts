@@ -2,16 +2,17 @@ import { enter } from "../state/me";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { Tokens } from "../wire/types";
+import { askForSecondFactor } from "./second-step";
 
 /**
  * Logs in with the request of a first step, and asks for a second factor if the server wants one. `prepare` runs as the
  * user, before the client loads any data.
  */
 export async function logInBy(firstStep: () => Promise<Tokens>, prepare?: () => Promise<unknown>) {
-  const tokens = await firstStep().catch(async (reason: Failure) => {
+  const tokens = await firstStep().catch((reason: Failure) => {
     const step = reason.details?.secondStep;
     if (!step) throw reason;
-    return (await import("./second-step")).askForSecondFactor(step);
+    return askForSecondFactor(step);
   });
   await enter(tokens, prepare);
 }

@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { EmailField } from "../parts/email-field";
 import { Form, type Values } from "../parts/form";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -6,6 +5,7 @@ import { Tile } from "../parts/tile";
 import { instance } from "../state/me";
 import { go } from "../state/route";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
@@ -7,6 +6,7 @@ import { hasJustJoined } from "../state/joining";
 import { me } from "../state/me";
 import { go, pathOf, route } from "../state/route";
 import { nameOf } from "../state/user";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import { NewAccount } from "./account";
 import { Alternative } from "./card";
@@ -53,7 +53,7 @@ const isInList = (communityId = "") =>
   });
 
 /** The page of an invite for users who are logged in. */
-export default function Accept() {
+export function Accept() {
   const currentRoute = route.value;
   if (currentRoute.at !== "join") return null;
   const { code } = currentRoute;
@@ -75,7 +75,11 @@ export default function Accept() {
               </Button>
             )}
           </Form>
-          <Alternative question={text.login.loggedInAs(nameOf(me.value))} answer={text.login.notNow} onClick={() => go("/")} />
+          <Alternative
+            question={text.login.loggedInAs(nameOf(me.value))}
+            answer={text.login.notNow}
+            onClick={() => go("/")}
+          />
         </>
       )}
     </InviteCard>

@@ -1,20 +1,18 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
-import { lazily } from "../parts/lazily";
 import { PasswordField } from "../parts/password";
 import { instance, loginEnded } from "../state/me";
+import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { NewAccount } from "./account";
 import { Alternative, Card } from "./card";
 import * as css from "./card.module.css";
 import { logInWithPassword } from "./finish";
+import { ForgotPassword } from "./forgot-password";
 import { PasskeyLogin } from "./passkey";
 import { LocalLogin, ProviderLogin } from "./sso";
-
-const ForgotPassword = lazily(() => import("./forgot-password").then((part) => part.ForgotPassword));
 
 /** The login page. Where everybody may join, it also lets visitors create an account. */
 export function Login() {

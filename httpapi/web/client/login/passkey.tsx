@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import type { Tokens } from "../wire/types";
 import { logInBy } from "./finish";

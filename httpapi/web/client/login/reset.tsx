@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { signal } from "@preact/signals";
 import { Button } from "../parts/button";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { refusedFieldsOf } from "../parts/validity";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
@@ -14,7 +14,7 @@ import * as css from "./card.module.css";
 const isDone = signal(false);
 
 /** The page of a link that resets a forgotten password. */
-export default function Reset() {
+export function Reset() {
   const done = isDone.value;
   const token = new URLSearchParams(location.search).get("token"); // the server removes it if it is used or expired
   const submit = async ({ newPassword = "" }: Values) => {

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form } from "../parts/form";
@@ -6,6 +5,7 @@ import { type PromptProps, prompt } from "../parts/prompt";
 import { CodeField, explainCode } from "../settings/code-field";
 import { answerLoginChallenge } from "../settings/passkey";
 import { PasskeyButton } from "../settings/passkey-button";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import type { ProveSecondFactor, SecondStep, Tokens } from "../wire/types";
 import { Alternative } from "./card";
@@ -23,7 +23,9 @@ function SecondStepDialog({ ticket, hasAuthenticator, hasPasskey, onDone, onClos
   return (
     // The key empties and focuses the field when the user chooses another kind of code.
     <Dialog key={isBackup} title={text.factor.title} onClose={onClose}>
-      {hasPasskey && <PasskeyButton label={text.factor.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />}
+      {hasPasskey && (
+        <PasskeyButton label={text.factor.usePasskey} action={withPasskey} autofocus={!hasAuthenticator} />
+      )}
       <Form submit={prove} explainFields={explainCode}>
         {({ errors, busy }) => (
           <>

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { CornerDownLeft, Hash, Plus, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Mark, Nest } from "../parts/bird";
@@ -10,6 +9,7 @@ import { Tile } from "../parts/tile";
 import { refusedFieldsOf } from "../parts/validity";
 import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
+import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { AccountFields, explainAccount } from "./account";
 import { setUp } from "./entry";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { signal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { Button } from "../parts/button";
@@ -6,6 +5,7 @@ import { toast } from "../parts/toast";
 import { hasJustJoined } from "../state/joining";
 import { go, parse } from "../state/route";
 import { type Attempt, reauthenticationChannel, takeAttempt } from "../state/sso";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { accessTokenReady } from "../wire/access";
 import { Failure } from "../wire/failure";
@@ -19,7 +19,7 @@ import { logInBy } from "./finish";
 const progress = signal<{ attempt?: Attempt; failure?: unknown; isConfirmed?: boolean }>();
 
 /** The page to which identity providers send the browser. */
-export default function Callback() {
+export function Callback() {
   useEffect(() => {
     if (progress.peek()) return;
     const callbackUrl = location.href;

@@ -1,9 +1,9 @@
-import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { ProviderButton } from "../settings/sso";
 import { instance } from "../state/me";
 import { startAttempt } from "../state/sso";
+import { text } from "../text";
 import { Alternative } from "./card";
 
 /** A button for each identity provider. `inviteCode` is for visitors who turn out to have no account. */

@@ -1,21 +1,23 @@
-import { Later } from "../parts/later";
 import { phase } from "../state/me";
 import { route } from "../state/route";
-import { ClaimByNewcomer } from "./claim";
-import { Join } from "./join";
+import { ClaimByNewcomer, ClaimByUser } from "./claim";
+import { ConfirmEmail } from "./confirm-email";
+import { DesktopLogin } from "./desktop";
+import { Accept, Join } from "./join";
 import { Login } from "./login";
-import Reset from "./reset";
+import { Reset } from "./reset";
 import { Setup } from "./setup";
-import Callback from "./sso-callback";
+import { Callback } from "./sso-callback";
 
-/** The pages for people who are not logged in. */
+/** The pages for people who are not logged in, and those to which links from outside lead. */
 export function Start() {
   const at = route.value;
+  const isLoggedIn = phase.value === "in";
   if (phase.value === "setup") return <Setup />;
   if (at.at === "sso") return <Callback />;
-  if (at.at === "join") return <Join code={at.code} />;
+  if (at.at === "join") return isLoggedIn ? <Accept /> : <Join code={at.code} />;
   if (at.at === "reset") return <Reset />;
-  if (at.at === "confirm-email") return <Later key="email" load={() => import("./confirm-email")} />;
-  if (at.at === "claim") return <ClaimByNewcomer />;
-  return <Login />;
+  if (at.at === "confirm-email") return <ConfirmEmail />;
+  if (at.at === "claim") return isLoggedIn ? <ClaimByUser /> : <ClaimByNewcomer />;
+  return isLoggedIn ? <DesktopLogin /> : <Login />;
 }

@@ -29,7 +29,7 @@ const filters: Record<Filter, (notice: ShownNotification) => boolean> = {
 };
 
 /** The inbox: all notifications of the user, by day. */
-export default function Inbox() {
+export function Inbox() {
   const [chosenFilter, setChosenFilter] = useState<Filter>();
   const filter = chosenFilter ?? firstFilter();
   useEffect(followInbox, []);

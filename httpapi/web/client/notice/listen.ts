@@ -3,22 +3,23 @@ import { isBeingRead } from "../state/notification";
 import { go } from "../state/route";
 import { desktopNotifications, serviceWorker } from "../state/secure";
 import { on, onResync } from "../wire/connection";
+import { alertUser } from "./alert";
+import { renewPush, unregister } from "./device";
+import { alertReviewer } from "./report";
 
-/** Alerts the user of new notifications, and keeps push notifications working. The code for both loads on demand. */
+/** Alerts the user of new notifications, and keeps push notifications working. */
 export function listenForNotifications() {
   on("newNotification", (notice) => {
-    if (!notice.read && !isBeingRead(notice)) void import("./alert").then(({ alertUser }) => alertUser(notice));
+    if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
   });
-  on("reportsChanged", (change) => void import("./report").then((module) => module.alertReviewer(change)));
+  on("reportsChanged", (change) => void alertReviewer(change));
   onResync(() => {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.
-    if (desktopNotifications?.permission === "granted")
-      void import("./device").then((module) => module.renewPush()).catch(() => undefined);
+    if (desktopNotifications?.permission === "granted") renewPush().catch(() => undefined);
   });
   // While nobody is logged in, the browser must not show push notifications.
   phase.subscribe((state) => {
-    if (state === "out" && desktopNotifications?.permission === "granted")
-      void import("./device").then((module) => module.unregister());
+    if (state === "out" && desktopNotifications?.permission === "granted") void unregister();
   });
   // The service worker receives clicks on notifications. It informs the page which path to open.
   serviceWorker?.addEventListener("message", ({ data }) => {

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { AtSign, Check, type IconNode, MessageSquare, MessagesSquare, Reply, X } from "lucide";
 import { lineOf } from "../grammar/line";
 import { parse } from "../grammar/parse";
@@ -11,6 +10,7 @@ import { channelOf } from "../state/channel";
 import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { clock, moment } from "../text/format";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";

@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { Moon } from "lucide";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { Switch } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
+import { text } from "../text";
 import { changePreference, defaultQuietHours, isQuiet, preference } from "./preference";
 import * as css from "./quiet-hours.module.css";
 

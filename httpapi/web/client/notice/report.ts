@@ -1,6 +1,6 @@
-import { text } from "../text";
-import { pathOfQueue } from "../manage/report-link";
+import { pathOfQueue } from "../moderation/report-link";
 import { communityOf } from "../state/community";
+import { text } from "../text";
 import type { ReportsChanged } from "../wire/types";
 import { showOnDesktop, soundAlert } from "./alert";
 

@@ -95,8 +95,6 @@ export function NotificationSettings() {
     </>
   );
 }
-export default NotificationSettings;
-
 /** The switch for push notifications in this browser, and a button that sends a test. */
 function PushSwitch() {
   const state = pushState.value;

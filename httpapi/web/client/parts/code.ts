@@ -3,8 +3,6 @@ import { pendingWork } from "../wire/pending-work";
 
 /** A page that is younger than this has the newest code, in ms. */
 const newPageMs = 10_000;
-/** The client tries again after this time without a connection, in ms. */
-const retryMs = 2000;
 
 /**
  * Loads code that is not part of the first page. After an upgrade the server has a newer version without this code. Then
@@ -26,17 +24,5 @@ async function loadOrReload<T>(load: () => Promise<T>): Promise<T> {
       throw new Failure("new_version", 0, "The server has a newer version of the client.");
     location.reload();
     return new Promise(() => undefined);
-  }
-}
-
-/** Loads code like loadCode, but waits for a connection. It calls `onWait` when it begins to wait. */
-export async function loadCodeLater<T>(load: () => Promise<T>, onWait?: () => void): Promise<T> {
-  try {
-    return await loadCode(load);
-  } catch (reason) {
-    if ((reason as Failure).code !== "offline") throw reason;
-    onWait?.();
-    await new Promise((again) => setTimeout(again, retryMs));
-    return loadCodeLater(load);
   }
 }

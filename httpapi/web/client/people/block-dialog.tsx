@@ -6,7 +6,7 @@ import { nameOf, type User } from "../state/user";
 import { text } from "../text";
 
 /** Explains what blocking does, and asks the user to confirm it. */
-export default function BlockDialog({ user, onClose }: { user: User; onClose: () => void }) {
+export function BlockDialog({ user, onClose }: { user: User; onClose: () => void }) {
   return (
     <Dialog title={text.people.blockTitle(nameOf(user))} onClose={onClose}>
       <p>{text.people.blockText}</p>

@@ -1,8 +1,6 @@
 import { OverlayBoundary } from "../parts/boundary";
-import { lazily } from "../parts/lazily";
 import { closeProfile, openCard } from "../state/profile";
-
-const Profile = lazily(() => import("./profile").then((m) => m.Profile));
+import { Profile } from "./profile";
 
 /** Shows the profile card that is open, if any. */
 export function ProfileCard() {

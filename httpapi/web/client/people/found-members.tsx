@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { LoadError } from "../parts/load-error";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { VirtualList } from "../parts/virtual-list";
 import { memberPages } from "../state/member-search";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import * as css from "./member-list.module.css";
 import { Loading, MemberRow } from "./member-row";
 

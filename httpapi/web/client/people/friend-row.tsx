@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { MessageCircle } from "lucide";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
@@ -8,6 +7,7 @@ import { befriend, unfriend } from "../state/friend";
 import { writeTo } from "../state/group";
 import { isOnline } from "../state/presence";
 import { nameOf, type User } from "../state/user";
+import { text } from "../text";
 import { ago } from "../text/format";
 import { PersonRow } from "./person";
 import { ProfileMenu } from "./profile-menu";

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Users } from "lucide";
 import { Nest } from "../parts/bird";
 import { Icon } from "../parts/icon";
@@ -6,13 +5,14 @@ import { LoadError } from "../parts/load-error";
 import { blocked } from "../state/block";
 import { peopleWithRelation, relations } from "../state/friend";
 import { presenceOf } from "../state/presence";
+import { text } from "../text";
 import { AddFriend } from "./add-friend";
 import { BlockedRow, FriendRow, ReceivedRow, SentRow } from "./friend-row";
 import * as css from "./friends.module.css";
 import { PeopleSection } from "./people";
 
 /** The page with friends, friend requests and blocked people. */
-export default function Friends() {
+export function Friends() {
   const friends = peopleWithRelation("friends");
   const received = peopleWithRelation("received") ?? [];
   const sent = peopleWithRelation("sent") ?? [];

@@ -1,16 +1,16 @@
 import { useState } from "preact/hooks";
-import * as css from "../manage/overview.module.css";
-import { type Picture, PictureField, uploadPicture, usePreview } from "../manage/picture";
+import * as css from "../community/overview.module.css";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { groupOf } from "../state/group";
 import { text } from "../text";
 import { command } from "../wire/connection";
 
 /** The dialog that changes the name and the picture of a direct message group. */
-export default function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {
+export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {
   const currentGroup = groupOf(groupId);
   const [picture, setPicture] = useState<Picture>(currentGroup?.avatar ?? null);
   const shown = usePreview(picture);
@@ -34,7 +34,12 @@ export default function GroupEdit({ groupId, onClose }: { groupId: string; onClo
               autocomplete="off"
             />
             {shown && <img class={css.avatar} src={shown} alt="" />}
-            <PictureField label={text.community.avatar} hint={text.community.avatarHint} picture={picture} onChange={setPicture} />
+            <PictureField
+              label={text.community.avatar}
+              hint={text.community.avatarHint}
+              picture={picture}
+              onChange={setPicture}
+            />
             <DialogActions>
               <Button onClick={onClose}>{text.common.cancel}</Button>
               <Button type="submit" kind="primary" disabled={busy}>

@@ -1,14 +1,14 @@
-import { text } from "../text";
 import { X } from "lucide";
-import { MarkReadItem, MuteItem } from "../manage/mark-items";
-import type { MenuProps } from "../manage/open";
+import { MarkReadItem, MuteItem } from "../channel/mark-items";
 import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { closeGroup, nameOfGroup } from "../state/group";
 import { markConversationRead } from "../state/unread";
+import { text } from "../text";
 
 /** The menu of a DM or group DM. */
-export default function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: string }) {
+export function GroupMenu({ groupId, ...menu }: MenuProps & { groupId: string }) {
   const group = { kind: "group", id: groupId } as const;
   return (
     <Menu label={nameOfGroup(groupId)} titled {...menu}>

@@ -1,15 +1,16 @@
 import { LogOut, Pencil, UserPlus } from "lucide";
 import { useState } from "preact/hooks";
-import { openDialog } from "../manage/open";
 import { Avatar } from "../parts/avatar";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
+import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoadEffect } from "../parts/use-load";
 import { groupOf, leaveGroup, nameOfGroup, othersIn } from "../state/group";
 import { loadUser, nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import type { DirectGroup } from "../wire/types";
+import { GroupEdit } from "./group-edit";
 import * as css from "./group-people.module.css";
 import { AddPeople } from "./new-message";
 import { SidePanel } from "./panel";
@@ -67,7 +68,7 @@ function MemberList({ group }: { group: DirectGroup }) {
       </ul>
       <footer>
         {group.isGroup && (
-          <Button icon={Pencil} wide onClick={() => openDialog(() => import("./group-edit"), { groupId: group.id })}>
+          <Button icon={Pencil} wide onClick={() => openDialog(GroupEdit, { groupId: group.id })}>
             {text.people.editGroup}
           </Button>
         )}

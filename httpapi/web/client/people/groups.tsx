@@ -6,7 +6,6 @@ import { ExcerptBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
 import { memo } from "../parts/memo";
 import { openRequestCount } from "../state/friend-request";
 import { botIn, groupOf, groups, isClosed, nameOfGroup } from "../state/group";
@@ -20,10 +19,9 @@ import type { DirectGroup } from "../wire/types";
 import { openGroupMenu } from "./context-menu";
 import * as css from "./groups.module.css";
 import { isNamed } from "./named";
+import { NewMessage } from "./new-message";
 import { GroupPicture } from "./picture";
 import { Preview } from "./preview";
-
-const NewMessage = lazily(() => import("./new-message").then((m) => m.NewMessage));
 
 /** The sidebar with the user's direct messages. */
 export function Groups({ openId }: { openId?: string }) {

@@ -1,13 +1,13 @@
-import { text } from "../text";
 import { Search } from "lucide";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { roleName } from "../manage/role-name";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { VirtualList } from "../parts/virtual-list";
+import { roleName } from "../role/role-name";
 import { Roster } from "../state/member";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { number } from "../text/format";
 import type { RosterGroup } from "../wire/types";
 import { FoundMembers } from "./found-members";

@@ -1,7 +1,6 @@
-import { text } from "../text";
 import { MessageCircle, UserPlus, UserRound } from "lucide";
-import type { MenuProps } from "../manage/open";
 import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { isBlocked } from "../state/block";
 import { relationTo } from "../state/friend";
@@ -11,6 +10,7 @@ import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
 import { showProfile } from "../state/profile";
 import { userOf } from "../state/user";
+import { text } from "../text";
 import { askToBeFriends } from "./profile-actions";
 import { ProfileItems } from "./profile-menu";
 
@@ -20,7 +20,7 @@ interface Props extends MenuProps {
 }
 
 /** The context menu of a user, wherever the name stands. */
-export default function MemberMenu({ userId, communityId, ...menu }: Props) {
+export function MemberMenu({ userId, communityId, ...menu }: Props) {
   const user = userOf(userId);
   if (!user) return null;
   const isReachable = userId !== me.value?.id && !user.placeholder && !isBlocked(userId);

@@ -1,9 +1,7 @@
-import { lazily } from "../parts/lazily";
 import { channelOf } from "../state/channel";
-
-const ChannelPeople = lazily(() => import("./channel-people").then((m) => m.ChannelPeople));
-const GroupPeople = lazily(() => import("./group-people").then((m) => m.GroupPeople));
-const MemberList = lazily(() => import("./member-list").then((m) => m.MemberList));
+import { ChannelPeople } from "./channel-people";
+import { GroupPeople } from "./group-people";
+import { MemberList } from "./member-list";
 
 interface Props {
   /** The community of the conversation. Undefined for direct messages. */

@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { toastFailure } from "../parts/toast";
 import { addToGroup, groupOf, writeTo } from "../state/group";
+import { text } from "../text";
 import * as css from "./new-message.module.css";
 import { PeoplePicker } from "./picker";
 
@@ -30,7 +30,9 @@ export function NewMessage({ name, onClose }: Props) {
     <Dialog title={text.people.newMessage} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} name={name} />
-        {isGroup && <TextField name="title" label={text.people.groupName} hint={text.people.groupNameHint} maxLength={100} />}
+        {isGroup && (
+          <TextField name="title" label={text.people.groupName} hint={text.people.groupNameHint} maxLength={100} />
+        )}
         <Submit chosen={chosen.length} limit={maxMembers - 1}>
           {isGroup ? text.people.beginGroup : text.people.write}
         </Submit>

@@ -1,7 +1,7 @@
-import { text } from "../text";
 import type { ComponentType } from "preact";
 import { Badge } from "../parts/badge";
 import { nameOf, type User, userOf } from "../state/user";
+import { text } from "../text";
 import { number } from "../text/format";
 import * as css from "./friends.module.css";
 

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import type { ComponentChildren } from "preact";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
@@ -9,6 +8,7 @@ import { nameIn } from "../state/nickname";
 import { isOnline } from "../state/presence";
 import { showProfile } from "../state/profile";
 import { nameOf, type User } from "../state/user";
+import { text } from "../text";
 import { memberMenu } from "./context-menu";
 import * as css from "./person.module.css";
 

@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Check, X } from "lucide";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
@@ -9,6 +8,7 @@ import { isBlocked } from "../state/block";
 import { peopleWithRelation } from "../state/friend";
 import { onKeys } from "../state/key";
 import { nameOf, userOf } from "../state/user";
+import { text } from "../text";
 import { useFoundPeople } from "./found";
 import * as css from "./picker.module.css";
 

@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
 import { toastFailure } from "../parts/toast";
 import { mayInCommunity, mayOnServer } from "../state/permission";
 import { nameOf, type User } from "../state/user";
+import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
 import type { ClaimLink } from "../wire/types";

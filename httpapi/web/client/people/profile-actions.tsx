@@ -1,4 +1,3 @@
-import { text } from "../text";
 import { Clock, MessageCircle, UserCheck, UserPlus } from "lucide";
 import { CallButton } from "../call/start";
 import { Button } from "../parts/button";
@@ -10,6 +9,7 @@ import { conversationWith, writeTo } from "../state/group";
 import { me } from "../state/me";
 import { go } from "../state/route";
 import { nameOf, userOf } from "../state/user";
+import { text } from "../text";
 import * as css from "./profile-actions.module.css";
 
 /** The buttons of a profile card. `user` is the id of the person. */

@@ -1,17 +1,19 @@
-import { text } from "../text";
 import { Ban, Ellipsis, Flag, UserMinus } from "lucide";
 import { useState } from "preact/hooks";
-import { CommandItems } from "../command/menu-items";
-import { ModerationItems } from "../manage/moderate";
-import { openDialog } from "../manage/open";
+import { CommandItems } from "../command/menu";
+import { ModerationItems } from "../moderation/moderate";
+import { ReportDialog } from "../moderation/report-dialog";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
+import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { isBlocked, unblock } from "../state/block";
 import { relationTo, unfriend } from "../state/friend";
 import { me } from "../state/me";
 import { route } from "../state/route";
 import type { User } from "../state/user";
+import { text } from "../text";
+import { BlockDialog } from "./block-dialog";
 
 interface Props {
   user: User;
@@ -54,16 +56,14 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
       </MenuItem>
     )}
     {!isBlocked(user.id) && user.id !== me.value?.id && (
-      <MenuItem icon={Ban} danger onClick={() => openDialog(() => import("./block-dialog"), { user })}>
+      <MenuItem icon={Ban} danger onClick={() => openDialog(BlockDialog, { user })}>
         {text.people.block}
       </MenuItem>
     )}
     {user.id !== me.value?.id && (
       <MenuItem
         icon={Flag}
-        onClick={() =>
-          openDialog(() => import("../manage/report-dialog"), { about: { userId: user.id }, communityId: community })
-        }
+        onClick={() => openDialog(ReportDialog, { about: { userId: user.id }, communityId: community })}
       >
         {text.people.report}
       </MenuItem>

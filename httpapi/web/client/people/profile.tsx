@@ -1,10 +1,9 @@
-import { roleName } from "../manage/role-name";
 import { Avatar, fileUrl } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { BotTag } from "../parts/bot-tag";
-import { lazily } from "../parts/lazily";
 import { TimeoutMark } from "../parts/timeout-mark";
 import { useLoadEffect, useRead } from "../parts/use-load";
+import { roleName } from "../role/role-name";
 import { isBlocked } from "../state/block";
 import { me } from "../state/me";
 import { rolesOf } from "../state/member-role";
@@ -14,11 +13,10 @@ import { loadUser, nameOf, type User, userOf } from "../state/user";
 import { text } from "../text";
 import { day } from "../text/format";
 import { CardFrame } from "./card-frame";
+import { Placeholder } from "./placeholder";
 import * as css from "./profile.module.css";
 import { ProfileActions } from "./profile-actions";
 import { ProfileMenu } from "./profile-menu";
-
-const Placeholder = lazily(() => import("./placeholder").then((part) => part.Placeholder));
 
 interface Props {
   /** The id of the person. */

@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { TextField } from "../parts/field";
 import type { Values } from "../parts/form";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import type { Failure } from "../wire/failure";
 

@@ -1,6 +1,6 @@
-import { text } from "../text";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
+import { text } from "../text";
 
 /** The switch that deletes all messages together with an account. */
 export const EraseMessages = ({ value, onChange }: { value: boolean; onChange: (value: boolean) => void }) => (

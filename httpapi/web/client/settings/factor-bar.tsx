@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { ShieldAlert } from "lucide";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { go } from "../state/route";
+import { text } from "../text";
 import * as css from "./bar.module.css";
 
 /** Tells a moderator or admin that their privileges need a second factor. */

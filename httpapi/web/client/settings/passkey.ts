@@ -1,7 +1,7 @@
-import { text } from "../text";
 import { canceled } from "../parts/prompt";
 import { toast } from "../parts/toast";
 import { credentials, type PasskeyCredential } from "../state/secure";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import type { PasskeyChallenge } from "../wire/types";
 

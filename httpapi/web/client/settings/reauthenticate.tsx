@@ -1,9 +1,9 @@
-import { text } from "../text";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { Form, type Values } from "../parts/form";
 import { PasswordField } from "../parts/password";
 import { type PromptProps, prompt } from "../parts/prompt";
 import { me } from "../state/me";
+import { text } from "../text";
 import { explain } from "../text/failure";
 import { command, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";

@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { useLoad } from "../parts/use-load";
 import { reauthenticationChannel, startAttempt } from "../state/sso";
+import { text } from "../text";
 import { rest } from "../wire/rest";
 import type { SSOIdentity } from "../wire/types";
 import * as css from "./sso.module.css";

@@ -1,8 +1,8 @@
-import { text } from "../text";
 import { LoadError } from "../parts/load-error";
 import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Role } from "../wire/types";
 

@@ -1,7 +1,7 @@
 import { Globe, Hash, Smile, Users } from "lucide";
 import { useState } from "preact/hooks";
-import { Cards } from "../manage/cards";
 import { Button } from "../parts/button";
+import { Cards } from "../parts/cards";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -14,7 +14,7 @@ import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 
 /** The dialog that joins a community by an invite, or creates one if the user may. */
-export default function AddCommunity({ onClose }: { onClose: () => void }) {
+export function AddCommunity({ onClose }: { onClose: () => void }) {
   const open = (path: string) => {
     onClose();
     go(path);
@@ -44,7 +44,9 @@ function JoinForm({ open }: FormProps) {
       () => open(`/join/${code}`),
       (failure: Failure) => {
         if (failure.status !== 404) throw failure;
-        setProblem(invite.host && invite.host !== location.host ? text.community.foreignInvite : text.community.unknownInvite);
+        setProblem(
+          invite.host && invite.host !== location.host ? text.community.foreignInvite : text.community.unknownInvite,
+        );
       },
     );
   };

@@ -1,17 +1,21 @@
 import { Menu } from "lucide";
-import { useEffect } from "preact/hooks";
-import { CallStrip } from "../call/current";
+import { CallStrip, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
+import { CommunityNotice, NewMemberGreeting } from "../community/notice";
+import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
-import { CommunityNotice, NewMemberGreeting } from "../manage/notice";
-import { offersNotifications } from "../notice/offer";
+import { Inbox } from "../notice/inbox";
+import { OfferBar, offersNotifications } from "../notice/offer";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
-import { Later } from "../parts/later";
-import { lazily } from "../parts/lazily";
 import { LoadErrorBar } from "../parts/load-error";
+import { onDemand } from "../parts/on-demand";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
+import { Friends } from "../people/friends";
+import { FactorBar } from "../settings/factor-bar";
+import { LinkNewsBar } from "../settings/link-events";
+import { call } from "../state/call";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { needsFactor, phase } from "../state/me";
@@ -20,20 +24,20 @@ import { drawer, narrow } from "../state/panel";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { text } from "../text";
 import * as css from "./app.module.css";
+import { Drawer } from "./drawer";
 import { Home } from "./home";
-import { loadAhead } from "./load-ahead";
 import { Rail } from "./rail";
 import { Sidebar } from "./sidebar";
 import { useTitle } from "./title";
 import { ConnectionBar, Starting, Unreachable } from "./trouble";
 
-const Drawer = lazily(() => import("./drawer").then((part) => part.Drawer));
-const FoundBar = lazily(() => import("../find/found-bar").then((part) => part.FoundBar));
-const OfferBar = lazily(() => import("../notice/offer-bar").then((part) => part.OfferBar));
-const LinkNewsBar = lazily(() => import("../settings/link-events").then((part) => part.LinkNewsBar));
-const FactorBar = lazily(() => import("../settings/factor-bar").then((part) => part.FactorBar));
+const Account = onDemand(async () => (await import("../account/account")).Account);
+const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
+const CommunitySettings = onDemand(async () => (await import("../community/settings")).CommunitySettings);
+const Clips = onDemand(async () => (await import("../call/clips")).Clips);
 
-const loadStart = () => import("../login/start").then(({ Start }) => ({ default: Start }));
+const loadStart = async () => (await import("../login/start")).Start;
+const Start = onDemand(loadStart);
 // A new visitor will see these pages, so they load while the client asks the server who is logged in.
 if (!lastCommunity()) loadStart().catch(() => undefined);
 
@@ -60,32 +64,26 @@ function Page() {
     case "unreachable":
       return <Unreachable />;
     default:
-      return <Later key="start" load={loadStart} />;
+      return <Start />;
   }
 }
 
 function LoggedIn() {
-  useEffect(loadAhead, []);
   const currentRoute = route.value;
   switch (currentRoute.at) {
     case "settings":
-      return <Later key="settings" load={() => import("../account/account")} />;
+      return <Account />;
     case "instance":
-      return <Later key="instance" load={() => import("../instance/instance")} />;
+      return <Instance />;
     case "manage":
-      return <Later key="manage" load={() => import("../manage/settings")} />;
+      return <CommunitySettings />;
     case "reset":
-      return <Later key="reset" load={() => import("../login/reset")} />;
     case "confirm-email":
-      return <Later key="email" load={() => import("../login/confirm-email")} />;
     case "claim":
-      return <Later key="claim" load={() => import("../login/claim")} />;
     case "join":
-      return <Later key="join" load={() => import("../login/join")} />;
     case "sso":
-      return <Later key="sso" load={() => import("../login/sso-callback")} />;
     case "desktop-login":
-      return <Later key="desktop" load={() => import("../login/desktop")} />;
+      return <Start key={currentRoute.at} />;
   }
   return (
     <div class={css.app}>
@@ -97,7 +95,7 @@ function LoggedIn() {
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
           {needsFactor.value && <FactorBar />}
           {offersNotifications.value && <OfferBar />}
-          <CallStrip />
+          {call.value && <CallStrip />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
           <CommunityNotice />
           <NewMemberGreeting />
@@ -142,12 +140,7 @@ function MenuButton() {
   );
 }
 
-const pages = {
-  inbox: () => import("../notice/inbox"),
-  friends: () => import("../people/friends"),
-  clips: () => import("../call/clips"),
-  call: () => import("../call/stage"),
-};
+const pages = { inbox: Inbox, friends: Friends, clips: Clips, call: Stage };
 
 /** The main part of the page: the open conversation, or another page. */
 function Main() {
@@ -162,6 +155,6 @@ function Main() {
     );
   if (currentRoute.at === "group")
     return <Chat where={{ kind: "group", id: currentRoute.groupId }} messageId={currentRoute.messageId} />;
-  if (currentRoute.at === "page") return <Later key={currentRoute.page} load={pages[currentRoute.page]} />;
-  return <Home />;
+  const Content = currentRoute.at === "page" ? pages[currentRoute.page] : Home;
+  return <Content />;
 }

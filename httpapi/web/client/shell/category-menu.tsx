@@ -1,9 +1,9 @@
 import { CheckCheck, Plus, Settings, Trash2 } from "lucide";
-import { confirmCategoryDeletion, openCategorySettings } from "../manage/category-dialogs";
-import { openNewChannel } from "../manage/menu";
-import { MoveItems } from "../manage/move-items";
-import type { MenuProps } from "../manage/open";
+import { confirmCategoryDeletion, openCategorySettings } from "../channel/category-dialogs";
+import { MoveItems } from "../channel/move-items";
+import { openNewChannel } from "../channel/new-channel";
 import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
 import { mayInCommunity } from "../state/permission";
@@ -12,7 +12,7 @@ import { text } from "../text";
 import type { Category } from "../wire/types";
 
 /** The menu of a category in the sidebar. */
-export default function CategoryMenu({ category, ...menu }: MenuProps & { category: Category }) {
+export function CategoryMenu({ category, ...menu }: MenuProps & { category: Category }) {
   const { communityId } = category;
   const channels = (channelsIn(communityId).value ?? []).filter(({ categoryId }) => categoryId === category.id);
   const mayChange = mayInCommunity("UPDATE_CHANNEL", communityId);

@@ -2,13 +2,13 @@ import { ChevronDown, Ellipsis, Plus } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { VoiceChannel } from "../call/channel";
-import { openNewChannel } from "../manage/menu";
-import { openMenu } from "../manage/open";
+import { openNewChannel } from "../channel/new-channel";
 import { Badge } from "../parts/badge";
 import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
+import { openMenu } from "../parts/open";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { categoriesIn, groupChannels } from "../state/category";
 import { isMuted } from "../state/level";
@@ -20,6 +20,8 @@ import { pathOf } from "../state/route";
 import { peopleInCall } from "../state/voice";
 import { text } from "../text";
 import type { Category, Channel } from "../wire/types";
+import { CategoryMenu } from "./category-menu";
+import { ChannelMenu } from "./channel-menu";
 import * as css from "./channels.module.css";
 
 // The attributes data-category, data-heading and data-channel are for manage/channel-drag.ts.
@@ -74,7 +76,9 @@ export function ChannelList({ communityId, channels, openChannel }: Props) {
             />
           ),
       )}
-      {archived.length > 0 && <Section key={communityId} isArchive name={text.channel.archived} rows={rows(archived)} />}
+      {archived.length > 0 && (
+        <Section key={communityId} isArchive name={text.channel.archived} rows={rows(archived)} />
+      )}
     </>
   );
 }
@@ -95,7 +99,7 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
     if (id) remember(key, isExpanded ? "1" : undefined);
     setExpanded(!isExpanded);
   };
-  const menu = category && contextMenu((anchor) => openMenu(() => import("./category-menu"), anchor, { category }));
+  const menu = category && contextMenu((anchor) => openMenu(CategoryMenu, anchor, { category }));
   return (
     <section class={css.section} data-category={isArchive ? undefined : (category?.id ?? "")}>
       <h3 data-heading {...menu}>
@@ -123,7 +127,7 @@ function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen:
   const isActive =
     isUnread || mentions > 0 || (isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0);
   if (!isExpanded && !isOpen && !isActive) return null;
-  const showMenu = (anchor: Element) => openMenu(() => import("./channel-menu"), anchor, { channel });
+  const showMenu = (anchor: Element) => openMenu(ChannelMenu, anchor, { channel });
   return (
     <li class={css.item} data-channel={channel.id} {...contextMenu(showMenu)}>
       {!isVoice || channel.archivedAt ? (

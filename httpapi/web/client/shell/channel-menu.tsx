@@ -1,17 +1,17 @@
 import { Bell, Link } from "lucide";
-import { ManageChannelItems } from "../manage/channel-menu";
-import { MarkReadItem } from "../manage/mark-items";
-import type { MenuProps } from "../manage/open";
+import { ManageChannelItems } from "../channel/channel-menu";
+import { MarkReadItem } from "../channel/mark-items";
 import { openLevelMenu } from "../notice/level";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
 import { pathOf } from "../state/route";
 import { markConversationRead } from "../state/unread";
 import { text } from "../text";
 import type { Channel } from "../wire/types";
 
 /** The menu of a channel in the sidebar. */
-export default function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel }) {
+export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel }) {
   const link = location.origin + pathOf.channel(channel.communityId, channel.id);
   return (
     <Menu label={channel.name} titled {...menu}>

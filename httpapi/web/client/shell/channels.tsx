@@ -1,13 +1,12 @@
 import { Inbox, Search } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
+import { followChannelDrags } from "../channel/channel-drag";
+import { CommunityTitle, openCommunityMenu } from "../community/community-title";
 import { openSwitcher } from "../find/switcher";
-import { CommunityTitle, openCommunityMenu } from "../manage/community-title";
 import { Badge } from "../parts/badge";
-import { loadCodeLater } from "../parts/code";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
-import { toastFailure } from "../parts/toast";
 import { channelsIn } from "../state/channel";
 import { unreadNotifications } from "../state/notification";
 import { isShown, mayInCommunity } from "../state/permission";
@@ -59,12 +58,7 @@ function useDragging(communityId: string) {
   const list = useRef<HTMLDivElement>(null);
   const mayArrange = mayInCommunity("UPDATE_CHANNEL", communityId);
   useEffect(() => {
-    if (!mayArrange) return;
-    const following = loadCodeLater(() => import("../manage/channel-drag")).then(
-      ({ followChannelDrags }) => list.current && followChannelDrags(list.current, communityId),
-      toastFailure,
-    );
-    return () => void following.then((stop) => stop?.());
+    return mayArrange && list.current ? followChannelDrags(list.current, communityId) : undefined;
   }, [communityId, mayArrange]);
   return list;
 }

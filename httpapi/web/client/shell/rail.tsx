@@ -1,11 +1,10 @@
 import { Plus } from "lucide";
-import { openCommunityMenu } from "../manage/community-title";
-import { openDialog } from "../manage/open";
+import { openCommunityMenu } from "../community/community-title";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { lazily } from "../parts/lazily";
+import { openDialog } from "../parts/open";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { Tile } from "../parts/tile";
 import { communities, communityHere } from "../state/community";
@@ -15,9 +14,9 @@ import { reportCounts } from "../state/report";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import type { Community } from "../wire/types";
+import { AddCommunity } from "./add-community";
 import * as css from "./rail.module.css";
-
-const ReportsLink = lazily(() => import("./reports-link").then((part) => part.ReportsLink));
+import { ReportsLink } from "./reports-link";
 
 /** The narrow list of communities at the left edge. */
 export function Rail() {
@@ -34,7 +33,7 @@ export function Rail() {
         class={css.add}
         aria-label={text.chat.addCommunity}
         title={text.chat.addCommunity}
-        onClick={() => openDialog(() => import("./add-community"), {})}
+        onClick={() => openDialog(AddCommunity, {})}
       >
         <Icon of={Plus} />
       </button>

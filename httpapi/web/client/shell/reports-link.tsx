@@ -1,10 +1,10 @@
-import { text } from "../text";
 import { Flag } from "lucide";
-import { pathOfQueue } from "../manage/report-link";
+import { pathOfQueue } from "../moderation/report-link";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
 import { communityHere } from "../state/community";
 import { recountReports, reportCounts } from "../state/report";
+import { text } from "../text";
 import { on } from "../wire/connection";
 import * as css from "./rail.module.css";
 

@@ -1,10 +1,11 @@
 import { Settings } from "lucide";
 import { CallBar } from "../call/current";
 import { VoiceButtons } from "../call/keys";
-import { openMenu } from "../manage/open";
 import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
-import { lazily } from "../parts/lazily";
+import { openMenu } from "../parts/open";
+import { Groups } from "../people/groups";
+import { call } from "../state/call";
 import { communityHere } from "../state/community";
 import { me } from "../state/me";
 import { go, route } from "../state/route";
@@ -12,8 +13,7 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { Channels } from "./channels";
 import * as css from "./sidebar.module.css";
-
-export const Groups = lazily(() => import("../people/groups").then((part) => part.Groups));
+import { StatusMenu } from "./status-menu";
 
 /** The list of channels or direct messages, the current call, and the user himself. */
 export function Sidebar() {
@@ -29,7 +29,7 @@ export function Sidebar() {
       ) : (
         <Groups openId={currentRoute.at === "group" ? currentRoute.groupId : undefined} />
       )}
-      <CallBar />
+      {call.value && <CallBar />}
       <OwnProfile />
     </nav>
   );
@@ -45,7 +45,7 @@ function OwnProfile() {
         class={css.who}
         title={text.common.setStatus}
         aria-haspopup="menu"
-        onClick={(event) => openMenu(() => import("./status-menu"), event.currentTarget, {})}
+        onClick={(event) => openMenu(StatusMenu, event.currentTarget, {})}
       >
         <Avatar user={user} size="small" presence />
         <span class={css.names}>

@@ -1,6 +1,6 @@
 import { Circle, CircleCheck, CircleMinus, Moon } from "lucide";
-import type { MenuProps } from "../manage/open";
 import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { ownAvailability, setAvailability } from "../state/presence";
 import { text } from "../text";
@@ -14,7 +14,7 @@ const choices = [
 ] as const;
 
 /** Chooses how the user appears to others. */
-export default function StatusMenu({ anchor, onClose }: MenuProps) {
+export function StatusMenu({ anchor, onClose }: MenuProps) {
   return (
     <Menu anchor={anchor} label={text.common.setStatus} titled onClose={onClose}>
       {choices.map(({ value, icon, hint }) => (

@@ -1,5 +1,5 @@
-import { text } from "../text";
 import { signal } from "@preact/signals";
+import { text } from "../text";
 import { mediaDevices } from "./secure";
 
 /** How many voice messages are being recorded. They are meant for other people, so a call must not hear them. */

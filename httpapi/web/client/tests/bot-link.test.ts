@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { parseBotLink } from "../manage/bot-link";
+import { parseBotLink } from "../bot/bot-link";
 
 const id = "0193a0c4-7b1e-7c3d-9a55-0123456789ab";
 const snowflake = "1234567890123456789";

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
-import { freeName, nameFromFile } from "../manage/emoji-name";
-import { inspect } from "../manage/emoji-picture";
+import { freeName, nameFromFile } from "../expression/emoji-name";
+import { inspect } from "../expression/emoji-picture";
 import { draftFrom, plainSpan, withText } from "../state/draft-span";
 import { maxSpans, withEmoji } from "../state/typed-emoji";
 import type { Span, SpanInput } from "../wire/types";

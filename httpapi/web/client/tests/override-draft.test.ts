@@ -8,7 +8,7 @@ import {
   withEveryone,
   withoutEmpty,
   withState,
-} from "../manage/override-draft";
+} from "../channel/override-draft";
 
 const everyone: Override = { ...emptyOverride("EVERYONE"), deny: ["CREATE_MESSAGE", "READ_SOUNDBOARD_SOUND"] };
 const crew: Override = { ...emptyOverride("ROLE", "crew"), allow: ["CREATE_MESSAGE", "ATTACH_FILES"] };

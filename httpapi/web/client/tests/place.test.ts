@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import "./browser";
-import { isAt, type Movable, nextPlace, type Place } from "../manage/place";
+import { isAt, type Movable, nextPlace, type Place } from "../channel/place";
 import { groupChannels } from "../state/category";
 import type { Category, Channel } from "../wire/types";
 

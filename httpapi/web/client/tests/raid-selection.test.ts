@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { inBatches, suspectsOf } from "../manage/raid-selection";
+import { inBatches, suspectsOf } from "../safety/raid-selection";
 import type { Newcomer } from "../wire/types";
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();

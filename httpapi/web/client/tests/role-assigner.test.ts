@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { assignersOf } from "../manage/role-assigner";
+import { assignersOf } from "../role/role-assigner";
 import type { Action } from "../wire/types";
 
 const role = (position: number, ...actions: Action[]) => ({ position, actions, selfAssignable: false });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { soundNameOf } from "../manage/sound-name";
+import { soundNameOf } from "../expression/sound-name";
 
 test("a sound is named after its file", () => {
   for (const [file, name] of [

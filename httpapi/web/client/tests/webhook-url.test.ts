@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { urlFormats, webhookUrl } from "../manage/webhook-url";
+import { urlFormats, webhookUrl } from "../bot/webhook-url";
 
 test("a webhook has a URL for each format, at the server's public address or else at the page's", () => {
   const paths = ["/api/webhooks/w/t", "/api/webhooks/w/t/slack", "/api/webhooks/w/t/github", "/hooks/t"];

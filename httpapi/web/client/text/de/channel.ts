@@ -31,7 +31,8 @@ export const channel: Texts["channel"] = {
   showOut: (name) => `${name} entfernen`,
   settingsOf: (name) => `Einstellungen von ${name}`,
 
-  orderLead: "Zieh Kanäle und Kategorien in die Reihenfolge, die alle sehen, oder nimm die Pfeiltasten auf einem Griff.",
+  orderLead:
+    "Zieh Kanäle und Kategorien in die Reihenfolge, die alle sehen, oder nimm die Pfeiltasten auf einem Griff.",
   moved: (name, at, of, category) =>
     `${name} steht jetzt auf Platz ${at} von ${of}${category ? ` in ${category}` : ""}`,
 

@@ -30,7 +30,6 @@ export const trouble: Texts["trouble"] = {
     "Dieser Kanal ist privat. Du siehst ihn, weil du Kanäle verwaltest. Bitte eines seiner Mitglieder, dich hinzuzufügen.",
   noPermissionToRead: "Deine Rollen oder die Rechte des Kanals erlauben es nicht, Nachrichten zu lesen.",
   goElsewhere: "Zu einem anderen Kanal",
-  loadsLater: "Der Server antwortet nicht. Das öffnet sich, sobald er wieder da ist.",
   goBack: "Zurück",
   forbidden: "Das darfst du nicht.",
   tooLong: "Das ist zu lang.",

@@ -27,7 +27,6 @@ export const trouble = {
     "This channel is private. It's in your list because you manage channels. Ask one of its members to add you.",
   noPermissionToRead: "Your roles or this channel's permissions don't allow reading messages.",
   goElsewhere: "Go to another channel",
-  loadsLater: "Can't reach the server. This will open once you're reconnected.",
   goBack: "Go back",
   forbidden: "You don't have permission to do that.",
   tooLong: "This is too long.",

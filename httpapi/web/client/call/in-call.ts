@@ -1,0 +1,5 @@
+// What the client shows only during a call, or after one has failed. current.tsx loads it on demand.
+import "./failure";
+
+export { CallBar, CallStrip } from "./bar";
+export { Stage, StageBesideChat } from "./stage";

@@ -1,0 +1,20 @@
+import { openConfirm } from "../parts/confirm";
+import { openDialogOnDemand } from "../parts/open";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { Category } from "../wire/types";
+
+const loadSettings = async () => (await import("./category-edit")).EditCategory;
+
+export const openNewCategory = (communityId: string) => openDialogOnDemand(loadSettings, { communityId });
+
+export const openCategorySettings = (category: Category) =>
+  openDialogOnDemand(loadSettings, { communityId: category.communityId, category });
+
+export const confirmCategoryDeletion = ({ id, communityId, name }: Category) =>
+  openConfirm({
+    title: text.channel.deleteCategoryTitle(name),
+    note: text.channel.deleteCategoryNote,
+    button: text.channel.deleteCategory,
+    action: () => command("category.delete", { communityId, id }),
+  });

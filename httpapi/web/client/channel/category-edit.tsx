@@ -1,0 +1,56 @@
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { mayInCommunity } from "../state/permission";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { Category } from "../wire/types";
+import { DialogWithPermissions } from "./permission-tabs";
+
+interface Props {
+  communityId: string;
+  /** Undefined for a new category. */
+  category?: Category;
+  onClose: () => void;
+}
+
+/** The dialog that creates a category or changes its settings. */
+export function EditCategory({ communityId, category, onClose }: Props) {
+  const submit = async ({ name = "" }: Values) => {
+    if (category) await command("category.rename", { communityId, id: category.id, name });
+    else await command("category.create", { communityId, name });
+    onClose();
+  };
+  const form = (
+    <Form submit={submit}>
+      {({ errors, busy }) => (
+        <>
+          <TextField
+            name="name"
+            label={text.channel.categoryName}
+            hint={category ? undefined : text.channel.newCategoryHint}
+            defaultValue={category?.name}
+            error={errors.name}
+            required
+            maxLength={100}
+            autocomplete="off"
+          />
+          <SubmitActions
+            label={category ? text.common.save : text.channel.newCategory}
+            disabled={busy}
+            onCancel={onClose}
+          />
+        </>
+      )}
+    </Form>
+  );
+  return category ? (
+    <DialogWithPermissions title={text.channel.categorySettings} of={category} onClose={onClose}>
+      {mayInCommunity("UPDATE_CHANNEL", communityId) && form}
+    </DialogWithPermissions>
+  ) : (
+    <Dialog title={text.channel.newCategory} onClose={onClose}>
+      {form}
+    </Dialog>
+  );
+}

@@ -1,0 +1,66 @@
+import { Archive, ArchiveRestore, Settings, Trash2, Users } from "lucide";
+import { openConfirm } from "../parts/confirm";
+import { MenuItem } from "../parts/menu";
+import { openDialogOnDemand } from "../parts/open";
+import { toastFailure } from "../parts/toast";
+import { may, mayInCommunity } from "../state/permission";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { Channel } from "../wire/types";
+import { MoveItems } from "./move-items";
+
+export const openChannelSettings = (channel: Channel, firstTab?: string) =>
+  openDialogOnDemand(async () => (await import("./channel-edit")).EditChannel, { channel, firstTab });
+
+export const confirmChannelDeletion = ({ id, name }: Channel) =>
+  openConfirm({
+    title: text.channel.deleteChannelTitle(name),
+    note: text.channel.deleteChannelNote,
+    button: text.channel.deleteChannel,
+    action: () => command("channel.delete", { id }),
+  });
+
+/** Archives a channel after a confirmation, or restores it. */
+export function setArchived({ id, name }: Channel, archived: boolean) {
+  const action = () => command("channel.update", { id, archived });
+  if (!archived) return action().catch(toastFailure);
+  const texts = {
+    title: text.channel.archiveTitle(name),
+    note: text.channel.archiveNote,
+    button: text.channel.archive,
+  };
+  return openConfirm({ ...texts, action });
+}
+
+/** The entries of a channel's menu that manage the channel, as far as the user may. */
+export function ManageChannelItems({ channel }: { channel: Channel }) {
+  const mayChange = may("UPDATE_CHANNEL", channel);
+  const hasSettings =
+    mayChange ||
+    mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId) ||
+    (channel.type === "TEXT" && may("MANAGE_WEBHOOKS", channel));
+  const maySeePeople = channel.isPrivate && may("READ_MEMBER", channel);
+  return (
+    <>
+      {(hasSettings || maySeePeople) && (
+        <MenuItem icon={hasSettings ? Settings : Users} onClick={() => openChannelSettings(channel)}>
+          {hasSettings ? text.channel.channelSettings : text.channel.channelPeople}
+        </MenuItem>
+      )}
+      {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}
+      {mayChange && (
+        <MenuItem
+          icon={channel.archivedAt ? ArchiveRestore : Archive}
+          onClick={() => setArchived(channel, !channel.archivedAt)}
+        >
+          {channel.archivedAt ? text.channel.restore : text.channel.archive}
+        </MenuItem>
+      )}
+      {may("DELETE_CHANNEL", channel) && (
+        <MenuItem icon={Trash2} danger onClick={() => confirmChannelDeletion(channel)}>
+          {text.channel.deleteChannel}
+        </MenuItem>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,38 @@
+import { Bell, BellOff, CheckCheck } from "lucide";
+import { MenuItem } from "../parts/menu";
+import { openMenu } from "../parts/open";
+import { toastFailure } from "../parts/toast";
+import { type MuteTarget, muteOf, unmute } from "../state/mute";
+import { unreadOf } from "../state/unread";
+import { text } from "../text";
+import { clock } from "../text/format";
+import { MuteMenu } from "./mute-menu";
+
+interface MarkReadProps {
+  conversations: readonly { id: string }[];
+  mark: () => Promise<void>;
+}
+
+/** The menu entry that marks conversations as read, if any of them is unread. */
+export function MarkReadItem({ conversations, mark }: MarkReadProps) {
+  if (!conversations.some(({ id }) => unreadOf(id).messages + unreadOf(id).mentions > 0)) return null;
+  return (
+    <MenuItem icon={CheckCheck} onClick={() => mark().catch(toastFailure)}>
+      {text.notice.markAsRead}
+    </MenuItem>
+  );
+}
+
+/** The menu entry that mutes a community or DM, or ends the mute. */
+export function MuteItem({ target, anchor }: { target: MuteTarget; anchor: Element }) {
+  const current = muteOf(target.id);
+  return current ? (
+    <MenuItem icon={Bell} onClick={() => unmute(target).catch(toastFailure)}>
+      {current.until ? text.notice.unmuteBefore(clock(current.until)) : text.notice.unmute}
+    </MenuItem>
+  ) : (
+    <MenuItem icon={BellOff} opensMenu onClick={() => openMenu(MuteMenu, anchor, { target })}>
+      {text.notice.mute}
+    </MenuItem>
+  );
+}

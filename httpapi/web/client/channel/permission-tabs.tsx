@@ -1,0 +1,62 @@
+import type { ComponentChildren } from "preact";
+import { useState } from "preact/hooks";
+import { Webhooks } from "../bot/webhooks";
+import { Choice } from "../parts/choice";
+import { Dialog } from "../parts/dialog";
+import { may, mayInCommunity } from "../state/permission";
+import { text } from "../text";
+import type { Category, Channel } from "../wire/types";
+import { CheckMember } from "./check-member";
+import { ForumSettings } from "./forum-settings";
+import { Overrides } from "./overrides";
+
+interface Props {
+  title: string;
+  of: Channel | Category;
+  firstTab?: string;
+  onClose: () => void;
+  /** The first tab; nothing if the user may only change permissions. */
+  children: ComponentChildren;
+}
+
+type Tab = "overview" | "forum" | "permissions" | "checkMember" | "webhooks";
+
+/** The settings dialog of a channel or category. Users who manage permissions get tabs for them. */
+export function DialogWithPermissions({ title, of, firstTab, onClose, children }: Props) {
+  const channel = "type" in of ? of : undefined;
+  const hasTabs = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", of.communityId);
+  const forum = channel && may("UPDATE_CHANNEL", channel) && channel.forum;
+  const tabs = [
+    children && "overview",
+    forum && "forum",
+    hasTabs && "permissions",
+    hasTabs && channel && "checkMember",
+    channel?.type === "TEXT" && may("MANAGE_WEBHOOKS", channel) && "webhooks",
+  ].filter(Boolean) as Tab[];
+  const [chosen, choose] = useState(firstTab);
+  const [opened] = useState(() => new Set<Tab>());
+  const tab = tabs.find((name) => name === chosen) ?? tabs[0] ?? "overview";
+  opened.add(tab);
+  // Tabs with a form stay mounted, so that a look at another tab drops no changes.
+  return (
+    <Dialog title={title} wide={hasTabs} onClose={onClose}>
+      {tabs.length > 1 && (
+        <Choice
+          label={text.override.tabs}
+          options={tabs.map((value) => ({ value, name: text.override[value] }))}
+          value={tab}
+          onChange={choose}
+        />
+      )}
+      <div hidden={tab !== "overview"}>{children}</div>
+      {forum && (
+        <div hidden={tab !== "forum"}>
+          <ForumSettings id={of.id} forum={forum} onSaved={onClose} />
+        </div>
+      )}
+      <div hidden={tab !== "permissions"}>{opened.has("permissions") && <Overrides of={of} onClose={onClose} />}</div>
+      {tab === "checkMember" && channel && <CheckMember channel={channel} />}
+      <div hidden={tab !== "webhooks"}>{opened.has("webhooks") && channel && <Webhooks channel={channel} />}</div>
+    </Dialog>
+  );
+}

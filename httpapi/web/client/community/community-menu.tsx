@@ -1,0 +1,89 @@
+import { Bell, BookOpen, Eye, FolderPlus, LogOut, Pencil, Plus, Settings, Tags, UserPlus } from "lucide";
+import { openNewCategory } from "../channel/category-dialogs";
+import { MarkReadItem, MuteItem } from "../channel/mark-items";
+import { openNewChannel } from "../channel/new-channel";
+import { ChangeNickname } from "../moderation/nickname";
+import { openConfirm } from "../parts/confirm";
+import { Menu, MenuItem } from "../parts/menu";
+import { type MenuProps, openDialog } from "../parts/open";
+import { SelfRolesDialog } from "../role/self-roles";
+import { ChooseViewedRole } from "../role/view-as-role";
+import { firstPage } from "../settings/community-pages";
+import { channelsIn } from "../state/channel";
+import { communityOf } from "../state/community";
+import { joiningOf } from "../state/joining";
+import { me } from "../state/me";
+import { selfAssignableRoles } from "../state/member-role";
+import { mayInCommunity, mayInvite } from "../state/permission";
+import { go, pathOf } from "../state/route";
+import { markCommunityRead } from "../state/unread";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import { openInvite } from "./invite";
+import { Welcome } from "./welcome";
+
+/** The menu of a community. The community need not be the open one. */
+export function CommunityMenu({ communityId, ...menu }: MenuProps & { communityId: string }) {
+  const name = communityOf(communityId)?.name ?? "";
+  const firstSettingsPage = firstPage(communityId);
+  return (
+    <Menu label={name} titled {...menu}>
+      <MarkReadItem conversations={channelsIn(communityId).value ?? []} mark={() => markCommunityRead(communityId)} />
+      {mayInvite(communityId) && (
+        <MenuItem icon={UserPlus} onClick={() => openInvite(communityId)}>
+          {text.invite.invite}
+        </MenuItem>
+      )}
+      {mayInCommunity("CREATE_CHANNEL", communityId) && (
+        <MenuItem icon={Plus} onClick={() => openNewChannel(communityId)}>
+          {text.channel.newChannel}
+        </MenuItem>
+      )}
+      {mayInCommunity("UPDATE_CHANNEL", communityId) && (
+        <MenuItem icon={FolderPlus} onClick={() => openNewCategory(communityId)}>
+          {text.channel.newCategory}
+        </MenuItem>
+      )}
+      {firstSettingsPage && (
+        <MenuItem icon={Settings} onClick={() => go(pathOf.manage(communityId, firstSettingsPage))}>
+          {text.community.settings}
+        </MenuItem>
+      )}
+      {selfAssignableRoles(communityId).length > 0 && (
+        <MenuItem icon={Tags} onClick={() => openDialog(SelfRolesDialog, { communityId })}>
+          {text.role.choose}
+        </MenuItem>
+      )}
+      {mayInCommunity("CHANGE_NICKNAME", communityId) && (
+        <MenuItem icon={Pencil} onClick={() => openDialog(ChangeNickname, { communityId, userId: me.value?.id ?? "" })}>
+          {text.member.changeNickname}
+        </MenuItem>
+      )}
+      {joiningOf(communityId).value?.rules && (
+        <MenuItem icon={BookOpen} onClick={() => openDialog(Welcome, { communityId })}>
+          {text.community.rules}
+        </MenuItem>
+      )}
+      {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
+        <MenuItem icon={Eye} onClick={() => openDialog(ChooseViewedRole, { communityId })}>
+          {text.override.viewAsRole}
+        </MenuItem>
+      )}
+      <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
+      <MenuItem icon={Bell} onClick={() => go("/settings/notifications")}>
+        {text.community.notifications}
+      </MenuItem>
+      <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
+        {text.community.leave}
+      </MenuItem>
+    </Menu>
+  );
+}
+
+const confirmLeaving = (communityId: string, name: string) =>
+  openConfirm({
+    title: text.community.leaveTitle(name),
+    note: text.community.leaveNote,
+    button: text.community.leave,
+    action: () => command("member.leave", { communityId }),
+  });

@@ -1,0 +1,48 @@
+import { Button } from "../parts/button";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { typedAs } from "../state/emoji";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { CustomEmoji } from "../wire/types";
+
+/** The dialog that renames a custom emoji. */
+export function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: () => void }) {
+  const submit = async ({ name = "" }: Values) => {
+    await command("emoji.rename", { communityId: emoji.communityId, emojiId: emoji.id, name: name.toLowerCase() });
+    onClose();
+  };
+  return (
+    <Dialog title={text.emoji.rename(typedAs(emoji))} onClose={onClose}>
+      <Form submit={submit}>
+        {({ errors, busy }) => (
+          <>
+            <TextField
+              name="name"
+              label={text.emoji.name}
+              hint={text.emoji.nameHint}
+              defaultValue={emoji.name}
+              error={errors.name}
+              required
+              pattern="\w{2,32}"
+              title={text.emoji.nameHint}
+              maxLength={32}
+              autocomplete="off"
+              autocapitalize="off"
+              spellcheck={false}
+            />
+            <DialogActions>
+              <Button kind="quiet" onClick={onClose}>
+                {text.common.cancel}
+              </Button>
+              <Button kind="primary" type="submit" disabled={busy}>
+                {text.emoji.renameButton}
+              </Button>
+            </DialogActions>
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,144 @@
+import { Button } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { openDialog } from "../parts/open";
+import { toast, toastFailure } from "../parts/toast";
+import { isServerOwner, may, mayInCommunity, maySanction } from "../state/permission";
+import { outranks } from "../state/rank";
+import { go, pathOf } from "../state/route";
+import { removeThreadName } from "../state/thread-name";
+import { nameOf, userOf } from "../state/user";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { Action, Report } from "../wire/types";
+import { reportModerated } from "./moderated";
+import * as css from "./reports.module.css";
+import type { Sanction } from "./sanction";
+import { SanctionDialog } from "./sanction";
+
+export interface EntryProps {
+  report: Report;
+  /** Whose queue shows the entry; undefined for the server's. */
+  communityId?: string;
+}
+
+const maxPerRequest = 100;
+
+export async function closeReports(
+  communityId: string | undefined,
+  reports: Report[],
+  status: "resolved" | "dismissed",
+) {
+  try {
+    for (let from = 0; from < reports.length; from += maxPerRequest) {
+      const reportIds = reports.slice(from, from + maxPerRequest).map(({ id }) => id);
+      if (communityId) await command("report.close", { communityId, reportIds, status });
+      else await command("report.closeOnServer", { reportIds, status });
+    }
+  } finally {
+    reportModerated({ communityId });
+  }
+}
+
+/** The buttons of an entry. It stays open after a sanction, because there may be a second one. */
+export function ReportActions({ report, communityId }: EntryProps) {
+  const close = (status: "resolved" | "dismissed") => closeReports(communityId, [report], status).catch(toastFailure);
+  return (
+    <div class={css.actions}>
+      {communityId ? <InCommunity report={report} communityId={communityId} /> : <OnServer report={report} />}
+      {report.status === "open" && (
+        <span class={css.closing}>
+          <Button size="small" kind="quiet" onClick={() => close("dismissed")}>
+            {text.report.dismiss}
+          </Button>
+          <Button size="small" kind="primary" onClick={() => close("resolved")}>
+            {text.report.resolve}
+          </Button>
+        </span>
+      )}
+    </div>
+  );
+}
+
+function InCommunity({ report, communityId }: Required<EntryProps>) {
+  const { userId, channelId, messageId, raid, ofThreadName } = report;
+  const hasName = report.kind === "message" && report.evidence.some((copy) => copy.text);
+  const mayDelete = channelId && may("DELETE_ANY_MESSAGE", { id: channelId, communityId });
+  const sanctionButton = (kind: Sanction, permission: Action) =>
+    userId &&
+    maySanction(permission, userOf(userId) ?? { id: userId }, communityId) &&
+    outranks(communityId, userId) && (
+      <Button size="small" onClick={() => openDialog(SanctionDialog, { communityId, userId, kind })}>
+        {text.moderation[kind]}
+      </Button>
+    );
+  const remove = (id: string) =>
+    confirmDeletion(() =>
+      command("message.remove", { messageId: id, keepReplies: true }).finally(() => reportModerated({ communityId })),
+    );
+  return (
+    <>
+      {raid && mayInCommunity("KICK_USER", communityId) && (
+        <Button size="small" onClick={() => go(pathOf.manage(communityId, "raids"))}>
+          {text.report.reviewRaid}
+        </Button>
+      )}
+      {channelId && messageId && (
+        <Button size="small" onClick={() => go(pathOf.channel(communityId, channelId, messageId))}>
+          {text.report.jump}
+        </Button>
+      )}
+      {messageId && mayDelete && hasName && (
+        <RemoveName action={() => removeThreadName(messageId).finally(() => reportModerated({ communityId }))} />
+      )}
+      {messageId && mayDelete && !ofThreadName && (
+        <Button size="small" onClick={() => remove(messageId)}>
+          {text.report.deleteMessage}
+        </Button>
+      )}
+      {sanctionButton("timeout", "TIMEOUT_USER")}
+      {sanctionButton("ban", "BAN_USER")}
+    </>
+  );
+}
+
+function OnServer({ report: { id, userId, messageId, status, ofThreadName } }: EntryProps) {
+  const user = userOf(userId ?? "");
+  const remove = () => command("report.deleteMessage", { reportId: id });
+  return (
+    <>
+      {messageId && status === "open" && ofThreadName && <RemoveName action={remove} />}
+      {messageId && status === "open" && !ofThreadName && (
+        <Button size="small" onClick={() => confirmDeletion(remove)}>
+          {text.report.deleteMessage}
+        </Button>
+      )}
+      {user?.id && !isServerOwner(user) && (
+        <Button size="small" onClick={() => confirmBan(user.id, nameOf(user))}>
+          {text.report.banFromServer}
+        </Button>
+      )}
+    </>
+  );
+}
+
+const RemoveName = ({ action }: { action: () => Promise<unknown> }) => (
+  <Button size="small" onClick={() => action().then(() => toast(text.report.nameRemoved), toastFailure)}>
+    {text.report.removeName}
+  </Button>
+);
+
+const confirmDeletion = (action: () => Promise<unknown>) =>
+  openConfirm({
+    title: text.report.deleteTitle,
+    note: text.report.deleteNote,
+    button: text.report.deleteMessage,
+    action,
+  });
+
+const confirmBan = (id: string, name: string) =>
+  openConfirm({
+    title: text.report.banTitle(name),
+    note: text.report.banNote,
+    button: text.report.banFromServer,
+    action: () => command("user.ban", { id, banned: true }).then(() => toast(text.report.banned)),
+  });

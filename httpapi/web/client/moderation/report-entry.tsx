@@ -1,0 +1,109 @@
+import { Bot, Flag, Siren, UserRound } from "lucide";
+import { Attachments } from "../attachment/attachments";
+import { Markdown } from "../markdown/markdown";
+import { Icon } from "../parts/icon";
+import { TimeoutMark } from "../parts/timeout-mark";
+import { MemberLink } from "../settings/member-link";
+import { channelsIn } from "../state/channel";
+import { communityOf } from "../state/community";
+import { text } from "../text";
+import { formatDuration } from "../text/duration";
+import { ago, moment } from "../text/format";
+import type { AutoModAlert, Evidence } from "../wire/types";
+import { type EntryProps, ReportActions } from "./report-actions";
+import * as css from "./reports.module.css";
+
+const icons = { message: Flag, user: UserRound, automod: Bot, raid: Siren };
+
+/** A report or alert with its evidence, and what a moderator can do about it. */
+export function ReportEntry(props: EntryProps) {
+  const { report, communityId } = props;
+  const { kind, userId, autoMod, raid, closedBy } = report;
+  const title = report.ofThreadName ? text.report.reportedName : text.report.kinds[kind];
+  return (
+    <article class={css.entry} aria-label={title}>
+      <header>
+        <Icon of={icons[kind]} />
+        <b>{title}</b>
+        {userId && <MemberLink communityId={communityId} userId={userId} />}
+        {userId && <TimeoutMark communityId={communityId} userId={userId} withText />}
+        <small>{placeOf(props)}</small>
+        <time dateTime={report.updatedAt} title={moment(report.updatedAt)}>
+          {ago(report.updatedAt)}
+        </time>
+      </header>
+      {report.evidence.map((evidence, index) => (
+        <Copy key={index} of={evidence} />
+      ))}
+      {kind === "message" && !report.messageId && (
+        <small>{report.ofThreadName ? text.report.nameGone : text.report.messageDeleted}</small>
+      )}
+      {autoMod && <p>{describeHits(autoMod, report.count)}</p>}
+      {autoMod && report.evidence.length === 0 && <small>{text.report.onlyCounted}</small>}
+      {raid && <p>{text.report.raidAccounts(raid.accounts)}</p>}
+      {report.complaints.length > 0 && <Complaints {...props} />}
+      {report.status !== "open" && (
+        <small>
+          {text.report.statuses[report.status]}
+          {closedBy && " · "}
+          {closedBy && <MemberLink communityId={communityId} userId={closedBy} />}
+        </small>
+      )}
+      <ReportActions {...props} />
+    </article>
+  );
+}
+
+function placeOf({ report, communityId }: EntryProps) {
+  if (report.autoMod && !report.channelId) return text.report.memberName;
+  if (communityId) {
+    const channel = channelsIn(communityId).value?.find(({ id }) => id === report.channelId);
+    return channel && `#${channel.name}`;
+  }
+  if (report.communityId) return communityOf(report.communityId)?.name ?? text.report.inCommunity;
+  return report.kind === "message" && report.messageId && text.report.directMessage;
+}
+
+const describeHits = ({ ruleName, matched, blocked, timeoutSeconds }: AutoModAlert, count: number) =>
+  [
+    text.report.rule(ruleName),
+    matched && text.report.matched(matched),
+    blocked ? text.report.blocked : text.report.notBlocked,
+    timeoutSeconds > 0 && text.report.timedOutFor(formatDuration(timeoutSeconds)),
+    count > 1 && text.report.hits(count),
+  ]
+    .filter(Boolean)
+    .join(" · ");
+
+const Copy = ({ of: { at, name, text, spans, files } }: { of: Evidence }) => (
+  <blockquote class={css.copy}>
+    <small>
+      {name && <bdi>{name} · </bdi>}
+      {moment(at)}
+    </small>
+    {text && <PlainText>{text}</PlainText>}
+    {spans && <Markdown spans={spans} />}
+    {files && <Attachments files={files} />}
+  </blockquote>
+);
+
+/** What a user has typed, with its line breaks and without Markdown. */
+export const PlainText = ({ children }: { children: string }) => (
+  <p class={css.plain} dir="auto">
+    {children}
+  </p>
+);
+
+const Complaints = ({ report: { complaints, count }, communityId }: EntryProps) => (
+  <ul class={css.complaints}>
+    {complaints.map(({ reporterId, category, comment }, index) => (
+      <li key={index}>
+        <b>{text.report.categories[category]}</b>
+        {` · ${reporterId ? text.report.reportedBy : text.report.anonymous} `}
+        {reporterId && <MemberLink communityId={communityId} userId={reporterId} />}
+        {comment && <PlainText>{comment}</PlainText>}
+      </li>
+    ))}
+    {count > complaints.length && <li>{text.report.moreComplaints(count - complaints.length)}</li>}
+  </ul>
+);

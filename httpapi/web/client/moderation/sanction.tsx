@@ -1,0 +1,293 @@
+import type { IconNode } from "lucide";
+import {
+  Ban,
+  Bell,
+  DoorOpen,
+  LogOut,
+  MessageSquare,
+  MessageSquareOff,
+  MicOff,
+  ScrollText,
+  Ticket,
+  Timer,
+} from "lucide";
+import { useState } from "preact/hooks";
+import { Amount } from "../parts/amount";
+import { Avatar } from "../parts/avatar";
+import { Button } from "../parts/button";
+import { Cards } from "../parts/cards";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { Icon } from "../parts/icon";
+import { LoadError } from "../parts/load-error";
+import { reveal } from "../parts/reveal";
+import { toast } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
+import { roleName } from "../role/role-name";
+import { nameHere } from "../state/nickname";
+import { mayInCommunity } from "../state/permission";
+import { isRefusal, type Loadable } from "../state/resource";
+import { isMemberRole } from "../state/role";
+import { userOf } from "../state/user";
+import { text } from "../text";
+import { formatDuration } from "../text/duration";
+import { explain } from "../text/failure";
+import { list, moment } from "../text/format";
+import { command, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
+import type { Action } from "../wire/types";
+import { reportModerated, useReloadWhenModerated } from "./moderated";
+import { ReasonField } from "./reason";
+import * as css from "./sanction.module.css";
+
+/** What a moderator can do with a member who breaks the rules. */
+export type Sanction = "timeout" | "kick" | "ban";
+
+const icons = { timeout: Timer, kick: DoorOpen, ban: Ban };
+const permissionFor: Record<Sanction, Action> = { timeout: "TIMEOUT_USER", kick: "KICK_USER", ban: "BAN_USER" };
+
+const hour = 3600;
+const day = 24 * hour;
+/** The options for the length of a timeout, in seconds. */
+const timeouts = [600, hour, day, 7 * day];
+/** The options for the length of a ban, in seconds; 0: without end. */
+const bans = [day, 7 * day, 30 * day, 0];
+/** The options for how far back a ban deletes messages, in seconds. */
+const histories = [0, hour, day, 7 * day];
+
+interface Props {
+  communityId: string;
+  userId: string;
+  kind: Sanction;
+  onClose: () => void;
+}
+
+/** The dialog in which a moderator times out, kicks or bans a member. It explains the effects of each. */
+export function SanctionDialog({ communityId, userId, kind: initialKind, onClose }: Props) {
+  const name = nameHere(userOf(userId));
+  const summary = useMemberSummary(communityId, userId);
+  const isMember = summary.failure?.status !== 404;
+  // Users who have left can only be banned.
+  const kinds = (Object.keys(icons) as Sanction[]).filter(
+    (option) => mayInCommunity(permissionFor[option], communityId) && (isMember || option === "ban"),
+  );
+  const [chosenKind, setKind] = useState(initialKind);
+  const kind = kinds.includes(chosenKind) ? chosenKind : (kinds[0] ?? chosenKind);
+  const [reason, setReason] = useState("");
+  const [timeoutSeconds, setTimeoutSeconds] = useState(hour);
+  const [banSeconds, setBanSeconds] = useState(0);
+  const [historySeconds, setHistorySeconds] = useState(0);
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  const seconds = kind === "timeout" ? timeoutSeconds : banSeconds;
+  const source = useCurrentSanctions(communityId, userId);
+  const current = kind === "kick" ? undefined : source.value?.[kind];
+  const shortens = kind !== "kick" && !!current && outlasts(current, seconds);
+  const isRefused = shortens && kind === "ban" && !mayInCommunity("UNBAN_USER", communityId);
+  const submit = async (event: SubmitEvent) => {
+    event.preventDefault();
+    setBusy(true);
+    try {
+      // A quick moderator must not get ahead of the warning.
+      const latest = kind !== "kick" && (await source.settled())?.[kind];
+      if (latest && !shortens && outlasts(latest, seconds)) return setBusy(false);
+      await impose(kind, { communityId, userId, reason: reason.trim() || undefined }, seconds, historySeconds);
+      reportModerated({ communityId });
+      toast(text.moderation.sanctions[kind].done(name));
+      onClose();
+    } catch (failure) {
+      // The dialog offers only what the moderator may do. So "forbidden" means that the member has a higher rank.
+      setError((failure as Failure).errorCode === "OUTRANKED" ? text.moderation.outranked(name) : explain(failure));
+      setBusy(false);
+    }
+  };
+  return (
+    <Dialog title={name} onClose={onClose} wide>
+      <form onSubmit={submit}>
+        <div class={css.columns}>
+          <div class={css.form}>
+            <MemberSummary userId={userId} summary={summary} />
+            <LoadError of={source} />
+            <Cards
+              label={text.moderation.whatToDo}
+              value={kind}
+              onChange={setKind}
+              options={kinds.map((value) => ({
+                value,
+                name: text.moderation[value],
+                hint: text.moderation.sanctions[value].hint,
+                icon: icons[value],
+              }))}
+            />
+            <ReasonField
+              label={isMember ? text.moderation.reasonFor(name) : text.moderation.reason}
+              value={reason}
+              onChange={setReason}
+            />
+            {kind === "timeout" && (
+              <Amount
+                label={text.moderation.howLong}
+                options={timeouts}
+                name={formatDuration}
+                value={timeoutSeconds}
+                onChange={setTimeoutSeconds}
+              />
+            )}
+            {kind === "ban" && (
+              <Amount
+                label={text.moderation.howLong}
+                options={bans}
+                name={(s) => (s ? formatDuration(s) : text.moderation.permanent)}
+                value={banSeconds}
+                onChange={setBanSeconds}
+              />
+            )}
+            {kind === "ban" && (
+              <Amount
+                label={text.moderation.deleteHistory}
+                options={histories}
+                name={(s) => (s ? formatDuration(s) : text.moderation.keepMessages)}
+                value={historySeconds}
+                onChange={setHistorySeconds}
+              />
+            )}
+          </div>
+          <Effects kind={kind} name={name} seconds={seconds} historySeconds={historySeconds} isMember={isMember} />
+        </div>
+        {error && (
+          <p class={css.error} role="alert" ref={reveal}>
+            {error}
+          </p>
+        )}
+        <div class={css.actions}>
+          {current && (
+            <p class={shortens ? css.error : css.current} role="status">
+              {text.moderation[kind === "ban" ? "alreadyBanned" : "alreadyTimedOut"](
+                name,
+                current.expiresAt ? moment(current.expiresAt) : "",
+              )}{" "}
+              {shortens && (isRefused ? text.moderation.mayNotShorten : text.moderation.shortens[kind])}{" "}
+              {current.reason && text.moderation.keptReason(current.reason)}
+            </p>
+          )}
+          <DialogActions>
+            <Button kind="quiet" onClick={onClose}>
+              {text.common.cancel}
+            </Button>
+            <Button
+              kind={kind === "timeout" ? "primary" : "danger"}
+              icon={icons[kind]}
+              type="submit"
+              disabled={busy || isRefused}
+            >
+              <span class={css.button}>
+                {shortens
+                  ? text.moderation.shorten[kind]
+                  : text.moderation.sanctions[kind].button(name, formatDuration(seconds))}
+              </span>
+            </Button>
+          </DialogActions>
+        </div>
+      </form>
+    </Dialog>
+  );
+}
+
+/** The timeout and the ban that a new one would change, as far as the moderator may see them. */
+function useCurrentSanctions(communityId: string, userId: string) {
+  const source = useLoad("bans", `${communityId} ${userId}`, async () => {
+    const who = { communityId, userId };
+    const unlessRefused = (failure: Failure) => (isRefusal(failure) ? undefined : Promise.reject(failure));
+    const [timeout, ban] = await Promise.all([
+      read("moderation.timeoutStatus", who).catch(unlessRefused),
+      read("moderation.getBan", who).catch(unlessRefused),
+    ]);
+    return { timeout: timeout?.isTimedOut ? timeout : undefined, ban };
+  });
+  useReloadWhenModerated(communityId, source);
+  return source;
+}
+
+/** Whether a sanction ends later than one that begins now. 0 seconds are forever. */
+const outlasts = ({ expiresAt }: { expiresAt?: string | null }, seconds: number) =>
+  seconds > 0 && (!expiresAt || Date.parse(expiresAt) > Date.now() + 1000 * seconds);
+
+/** Sends the request. `seconds` is the length of a timeout or ban. */
+function impose(
+  kind: Sanction,
+  target: { communityId: string; userId: string; reason?: string },
+  seconds: number,
+  deleteMessageSeconds: number,
+) {
+  switch (kind) {
+    case "timeout":
+      return command("moderation.timeout", { ...target, durationSeconds: seconds });
+    case "kick":
+      return command("moderation.kick", target);
+    case "ban": {
+      const expiresAt = seconds ? new Date(Date.now() + 1000 * seconds).toISOString() : undefined;
+      return command("moderation.ban", { ...target, expiresAt, deleteMessageSeconds });
+    }
+  }
+}
+
+/** The member's roles, and since when he is a member. */
+const useMemberSummary = (communityId: string, userId: string) =>
+  useLoad("members", `${communityId} ${userId}`, async () => {
+    const who = { communityId, userId };
+    const [{ joinedAt }, { roles }] = await Promise.all([read("member.get", who), read("role.ofMember", who)]);
+    const special = roles.filter((role) => !isMemberRole(role)).map(roleName);
+    return `${list(special) || text.member.member} · ${text.member.since(moment(joinedAt))}`;
+  });
+
+function MemberSummary({ userId, summary }: { userId: string; summary: Loadable<string> }) {
+  const { value, failure } = summary;
+  if (failure && !isRefusal(failure)) return <LoadError of={summary} />;
+  const line = failure ? text.member.noMember : value;
+  return (
+    <p class={css.about}>
+      <Avatar user={userOf(userId) ?? { id: userId, avatarUrl: null }} size="small" />
+      <small>{line}</small>
+    </p>
+  );
+}
+
+const effectIcons: Record<Sanction, IconNode[]> = {
+  timeout: [MessageSquareOff, MicOff, Bell, ScrollText],
+  kick: [LogOut, MessageSquare, Ticket, ScrollText],
+  ban: [LogOut, MessageSquare, Ban, ScrollText],
+};
+
+interface EffectsProps {
+  kind: Sanction;
+  name: string;
+  seconds: number;
+  historySeconds: number;
+  isMember: boolean;
+}
+
+/** The effects of a sanction on the member. */
+function Effects({ kind, name, seconds, historySeconds, isMember }: EffectsProps) {
+  const until = seconds ? moment(new Date(Date.now() + 1000 * seconds).toISOString()) : "";
+  const effects = text.moderation.sanctions[kind]
+    .effects(name, until)
+    .map((lines, i) => ({ lines, icon: effectIcons[kind][i] ?? Bell }));
+  if (kind === "ban" && historySeconds)
+    effects[1] = { lines: text.moderation.messagesDeleted(formatDuration(historySeconds)), icon: MessageSquareOff };
+  if (!isMember) effects.shift(); // the first one is the removal
+  return (
+    <aside class={`${css.effects} ${kind === "timeout" ? "" : css.severe}`}>
+      <h3>{text.moderation.whatHappens}</h3>
+      <ul>
+        {effects.map(({ lines: [what, more], icon }) => (
+          <li key={what}>
+            <Icon of={icon} />
+            <span>
+              <b>{what}</b>
+              <small>{more}</small>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </aside>
+  );
+}

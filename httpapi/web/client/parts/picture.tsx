@@ -1,0 +1,67 @@
+import { ImageUp } from "lucide";
+import { useEffect, useState } from "preact/hooks";
+import { text } from "../text";
+import { rest } from "../wire/rest";
+import type { File as StoredFile } from "../wire/types";
+import { Button } from "./button";
+import { FileButton } from "./file-button";
+import * as css from "./picture.module.css";
+
+/** The id of a stored picture, a new picture from the user's device, or null for none. */
+export type Picture = string | File | null;
+
+/** The URL of a picture, also of one that is not uploaded yet. */
+export function usePreview(picture: Picture): string | undefined {
+  const [localUrl, setLocalUrl] = useState<string>();
+  useEffect(() => {
+    if (!(picture instanceof File)) return setLocalUrl(undefined);
+    const url = URL.createObjectURL(picture);
+    setLocalUrl(url);
+    return () => URL.revokeObjectURL(url);
+  }, [picture]);
+  if (picture instanceof File) return localUrl;
+  return picture ? `/api/file/${picture}` : undefined;
+}
+
+/** Uploads a picture for a community, a group or a channel's webhook if it is new, and returns its id. */
+export async function uploadPicture(
+  picture: Picture,
+  owner: string,
+  resourceType: "COMMUNITY_AVATAR" | "COMMUNITY_BANNER" | "GROUP_AVATAR" | "MESSAGE_AVATAR",
+): Promise<string | null> {
+  if (!(picture instanceof File)) return picture;
+  const form = new FormData();
+  form.append("file", picture); // the server expects the file before the other fields
+  form.append("resourceType", resourceType);
+  form.append("resourceId", owner);
+  return (await rest<StoredFile>("POST", "/api/file-upload", form)).id;
+}
+
+interface Props {
+  label: string;
+  hint: string;
+  picture: Picture;
+  onChange: (picture: Picture) => void;
+}
+
+/** The buttons that choose and remove a picture. */
+export const PictureField = ({ label, hint, picture, onChange }: Props) => (
+  <div class={css.field}>
+    <b>{label}</b>
+    <div>
+      <FileButton
+        icon={ImageUp}
+        accept="image/png,image/jpeg,image/gif,image/webp"
+        onFiles={([file]) => file && onChange(file)}
+      >
+        {text.form.choosePicture(label)}
+      </FileButton>
+      {picture && (
+        <Button kind="quiet" onClick={() => onChange(null)}>
+          {text.form.removePicture}
+        </Button>
+      )}
+    </div>
+    <small>{hint}</small>
+  </div>
+);

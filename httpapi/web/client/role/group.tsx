@@ -1,0 +1,114 @@
+import { X } from "lucide";
+import { useState } from "preact/hooks";
+import { Button, IconButton } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { Dialog, DialogActions } from "../parts/dialog";
+import { TextField } from "../parts/field";
+import { LoadError } from "../parts/load-error";
+import * as css from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
+import { toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
+import { PersonPicker, PersonRow } from "../settings/person";
+import { nameHere } from "../state/nickname";
+import { mayInCommunity } from "../state/permission";
+import { keepUsers } from "../state/user";
+import { text } from "../text";
+import { command, read } from "../wire/connection";
+import { explainGroupName } from "./group-name";
+
+interface Props {
+  id: string;
+  communityId: string;
+  /** Called after a change, because the server sends no event about groups. */
+  onChange: () => void;
+  onClose: () => void;
+}
+
+/** The dialog for a group of members who can be mentioned together: its name and members. */
+export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
+  const [error, setError] = useState("");
+  const loaded = useLoad("mentionGroups", groupId, async () => {
+    const found = await read("alias.get", { groupId });
+    keepUsers(found.members);
+    return found;
+  });
+  const group = loaded.value;
+  if (!group)
+    return loaded.failure ? (
+      <Dialog title={text.community.pages.groups} onClose={onClose}>
+        <LoadError of={loaded} />
+      </Dialog>
+    ) : null;
+  const reloadAfter = (change: Promise<unknown>) => change.then(() => loaded.reload()).then(onChange, toastFailure);
+  const rename = async (event: SubmitEvent) => {
+    event.preventDefault();
+    const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
+    try {
+      await command("alias.rename", { groupId, name });
+      onChange();
+      onClose();
+    } catch (reason) {
+      setError(explainGroupName(reason));
+    }
+  };
+  const confirmDeletion = () => {
+    onClose();
+    openConfirm({
+      title: text.community.deleteTitle(`@${group.name}`),
+      note: text.member.deleteGroupNote,
+      button: text.member.deleteGroup,
+      action: () => command("alias.delete", { groupId }).then(onChange),
+    });
+  };
+  return (
+    <Dialog title={`@${group.name}`} onClose={onClose}>
+      <LoadError of={loaded} />
+      {mayInCommunity("CREATE_ALIAS_GROUP_MEMBER", communityId) && (
+        <PersonPicker
+          label={text.member.addToGroup}
+          communityId={communityId}
+          without={new Set(group.members.map(({ id }) => id))}
+          onPick={(userId) => reloadAfter(command("alias.addMember", { groupId, userId }))}
+        />
+      )}
+      <Rows>
+        {group.members.map((member) => (
+          <PersonRow key={member.id} userId={member.id}>
+            {mayInCommunity("DELETE_ALIAS_GROUP_MEMBER", communityId) && (
+              <IconButton
+                icon={X}
+                label={text.channel.showOut(nameHere(member))}
+                onClick={() => reloadAfter(command("alias.removeMember", { groupId, userId: member.id }))}
+              />
+            )}
+          </PersonRow>
+        ))}
+      </Rows>
+      <form class={css.form} onSubmit={rename}>
+        {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
+          <TextField
+            name="name"
+            label={text.member.groupName}
+            value={group.name}
+            error={error}
+            required
+            maxLength={50}
+          />
+        )}
+        <DialogActions>
+          {mayInCommunity("DELETE_ALIAS_GROUP", communityId) && (
+            <Button kind="quiet" onClick={confirmDeletion}>
+              {text.member.deleteGroup}
+            </Button>
+          )}
+          {mayInCommunity("UPDATE_ALIAS_GROUP", communityId) && (
+            <Button kind="primary" type="submit">
+              {text.common.save}
+            </Button>
+          )}
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}

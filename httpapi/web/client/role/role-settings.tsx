@@ -1,0 +1,96 @@
+import * as page from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { readableColor } from "../state/role-color";
+import { text } from "../text";
+import type { Role } from "../wire/types";
+import * as css from "./role-color.module.css";
+
+export type Settings = Pick<Role, "color" | "hoist" | "mentionable" | "selfAssignable">;
+
+interface Props {
+  name: string;
+  role: Pick<Role, "isDefault" | "kind" | "botId"> | undefined;
+  settings: Settings;
+  disabled: boolean;
+  /** Why the role can't become self-assignable. */
+  notSelfAssignable: string | undefined;
+  onChange: (change: Partial<Settings>) => void;
+}
+
+/** In the order of `roleTexts.colors`. */
+const palette = ["#e5484d", "#f07b1d", "#e2a400", "#30a46c", "#12a594", "#3e7bfa", "#8e4ec6", "#d6409f"];
+
+/** The color and the switches of a role. */
+export function RoleSettings({ name, role, settings, disabled, notSelfAssignable, onChange }: Props) {
+  const row = (key: Exclude<keyof Settings, "color">, reason?: string) => (
+    <SwitchRow
+      label={text.role[key]}
+      hint={reason ?? text.role[`${key}Hint`]}
+      checked={settings[key]}
+      disabled={disabled || !!reason}
+      onChange={(on) => onChange({ [key]: on })}
+    />
+  );
+  return (
+    <>
+      <ColorField name={name} color={settings.color} disabled={disabled} onChange={(color) => onChange({ color })} />
+      {role?.kind !== "MEMBER" && (
+        <Rows>
+          {row("hoist")}
+          {row("mentionable")}
+          {!role?.isDefault &&
+            !role?.botId &&
+            row("selfAssignable", settings.selfAssignable ? undefined : notSelfAssignable)}
+        </Rows>
+      )}
+    </>
+  );
+}
+
+interface ColorProps {
+  name: string;
+  color: string | null;
+  disabled: boolean;
+  onChange: (color: string | null) => void;
+}
+
+function ColorField({ name, color, disabled, onChange }: ColorProps) {
+  const swatch = (value: string | null, label: string | undefined) => (
+    <input
+      key={value}
+      type="radio"
+      name="color"
+      class={value ? undefined : css.none}
+      style={value ? { background: value } : undefined}
+      aria-label={label}
+      title={label}
+      checked={color === value}
+      onChange={() => onChange(value)}
+    />
+  );
+  const isCustom = !!color && !palette.includes(color);
+  return (
+    <fieldset class={css.field} disabled={disabled}>
+      <legend>{text.role.color}</legend>
+      <div class={css.swatches}>
+        {swatch(null, text.role.noColor)}
+        {palette.map((value, i) => swatch(value, text.role.colors[i]))}
+        <input
+          type="color"
+          class={`${css.custom} ${isCustom ? css.chosen : ""}`}
+          aria-label={text.role.customColor}
+          title={text.role.customColor}
+          value={color ?? "#808080"}
+          onInput={(event) => onChange(event.currentTarget.value)}
+        />
+        {color && (
+          <span class={css.preview} style={{ color: readableColor(color) }}>
+            {name}
+          </span>
+        )}
+      </div>
+      <p class={page.note}>{text.role.colorHint}</p>
+    </fieldset>
+  );
+}

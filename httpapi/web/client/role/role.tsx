@@ -1,0 +1,148 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { TextField } from "../parts/field";
+import * as page from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
+import { SaveBar } from "../settings/save-bar";
+import { mayGrant, mayInCommunity } from "../state/permission";
+import { isAboveRole, mayManageRole } from "../state/rank";
+import { createRole, holderCounts, isMemberRole } from "../state/role";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { Action, Role } from "../wire/types";
+import { PermissionRow } from "./permission";
+import { type PermissionEntry, permissions } from "./permissions";
+import { roleName } from "./role-name";
+import { RoleSettings, type Settings } from "./role-settings";
+import * as css from "./roles.module.css";
+
+interface Props {
+  communityId: string;
+  /** The role to edit; undefined: a new role. */
+  role: Role | undefined;
+  /** Called with the id of the new role. */
+  onCreate: (id: string) => void;
+}
+
+const newSettings: Settings = { color: null, hoist: false, mentionable: false, selfAssignable: false };
+
+/** The form for the name, the settings and the permissions of a role. */
+export function RoleEditor({ communityId, role, onCreate }: Props) {
+  const savedActions = new Set(role?.actions);
+  const savedName = role?.name ?? "";
+  const saved: Settings = role ?? newSettings;
+  const [name, setName] = useState(savedName);
+  const [actions, setActions] = useState<ReadonlySet<Action>>(savedActions);
+  const [edited, setEdited] = useState<Partial<Settings>>({});
+  const settings = { ...saved, ...edited };
+  const all = permissions().flatMap(({ entries }) => entries);
+  const isChanged = (of: Action[]) => of.some((action) => actions.has(action) !== savedActions.has(action));
+  const changedPermissions = all.filter((entry) => isChanged(entry.actions)).length;
+  const changedSettings = Object.entries(edited).filter(([key, value]) => saved[key as keyof Settings] !== value);
+  const changes = changedPermissions + changedSettings.length + (name !== savedName ? 1 : 0);
+  const whyLocked = role && whyNotEditable(communityId, role);
+  // The server refuses new permissions for a role that allows something which the user may not do himself.
+  const exceedsUser = !!role && !mayGrant(role, communityId);
+  const isOn = (entry: PermissionEntry) => entry.actions.some((action) => actions.has(action));
+  const moderating = all.filter((entry) => !entry.everyday && isOn(entry)).map((entry) => entry.name);
+  const whyNot = (entry: PermissionEntry) => {
+    if (whyLocked) return undefined;
+    if (!mayGrant(entry, communityId)) return text.role.notHeld;
+    return settings.selfAssignable && !entry.everyday && !isOn(entry) ? text.role.notSelfAssignable : undefined;
+  };
+  const undo = () => {
+    setName(savedName);
+    setActions(savedActions);
+    setEdited({});
+  };
+  const save = async () => {
+    const change = { communityId, name: name.trim(), ...edited };
+    // A role without a position comes from a node that doesn't know all actions, so the list lacks some.
+    const whole = { ...change, actions: [...actions], exactActions: role?.position !== 0 };
+    if (role) await command("role.update", { roleId: role.id, ...(changedPermissions > 0 ? whole : change) });
+    else onCreate((await createRole({ ...newSettings, ...whole })).id);
+  };
+  return (
+    <div class={page.form}>
+      {role?.isDefault ? (
+        <p class={page.lead}>
+          <b>{roleName(role)}</b>. {isMemberRole(role) ? text.role.forAll : text.role.defaultRole}
+        </p>
+      ) : (
+        <TextField
+          name="role"
+          label={text.role.roleName}
+          value={name}
+          required
+          disabled={!!whyLocked}
+          maxLength={50}
+          autocomplete="off"
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+      )}
+      {(whyLocked || exceedsUser) && <p class={page.note}>{whyLocked || text.role.roleAbove}</p>}
+      <RoleSettings
+        name={role?.isDefault ? roleName(role) : name}
+        role={role}
+        settings={settings}
+        disabled={!!whyLocked}
+        notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(moderating.join(", ")) : undefined}
+        onChange={(change) => setEdited({ ...edited, ...change })}
+      />
+      {permissions().map((group) => (
+        <section key={group.name} class={css.group}>
+          <h2>{group.name}</h2>
+          <Rows>
+            {group.entries.map((entry) => (
+              <PermissionRow
+                key={entry.key}
+                entry={entry}
+                actions={actions}
+                changed={isChanged(entry.actions)}
+                disabled={!!whyLocked || exceedsUser}
+                reason={whyNot(entry)}
+                onChange={(on) => setActions(withActions(actions, entry.actions, on))}
+              />
+            ))}
+          </Rows>
+        </section>
+      ))}
+      {role &&
+        !role.isDefault &&
+        !role.botId &&
+        mayInCommunity("DELETE_ROLE", communityId) &&
+        isAboveRole(communityId, role) && (
+          <div>
+            <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
+          </div>
+        )}
+      <SaveBar changes={name.trim() ? changes : 0} onUndo={undo} onSave={save} />
+    </div>
+  );
+}
+
+function whyNotEditable(communityId: string, role: Role): string | undefined {
+  if (!mayInCommunity("UPDATE_ROLE", communityId)) return text.role.mayNotEdit;
+  return mayManageRole(communityId, role) ? undefined : text.role.notBelow;
+}
+
+function withActions(actions: ReadonlySet<Action>, changed: Action[], on: boolean): ReadonlySet<Action> {
+  const next = new Set(actions);
+  for (const action of changed) {
+    if (on) next.add(action);
+    else next.delete(action);
+  }
+  return next;
+}
+
+async function confirmDeletion(communityId: string, role: Role) {
+  const count = (await holderCounts(communityId).reload())?.get(role.id);
+  return openConfirm({
+    title: text.role.deleteRoleTitle(role.name),
+    note: count === undefined ? text.role.deleteRoleUncounted : text.role.deleteRoleNote(count),
+    button: text.role.deleteRole,
+    // Deleting a role without members doesn't need the permissions that it gives.
+    action: () => command(count === 0 ? "role.delete" : "role.forceDelete", { communityId, roleId: role.id }),
+  });
+}

@@ -1,0 +1,55 @@
+import { Dialog } from "../parts/dialog";
+import { LoadError } from "../parts/load-error";
+import * as page from "../parts/page.module.css";
+import { Row, Rows } from "../parts/rows";
+import { Switch } from "../parts/switch";
+import { toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
+import { roleSummaries, selfAssignableRoles } from "../state/member-role";
+import { text } from "../text";
+import { command, read } from "../wire/connection";
+import type { RoleSummary } from "../wire/types";
+import { RoleDot } from "./role-dot";
+
+/** A switch for each role that the user can choose. A change is saved at once. */
+export function SelfRoles({ communityId }: { communityId: string }) {
+  const own = useLoad("roles", communityId, async () =>
+    (await read("role.mine", { communityId })).roles.map(({ id }) => id),
+  );
+  const ownIds = own.value;
+  const roles = selfAssignableRoles(communityId);
+  const show = ({ id }: RoleSummary, has: boolean) =>
+    own.change((ids) => (has ? [...ids, id] : ids.filter((other) => other !== id)));
+  const choose = (role: RoleSummary, has: boolean) => {
+    show(role, has);
+    command(has ? "role.take" : "role.drop", { communityId, roleId: role.id }).catch((reason) => {
+      show(role, !has);
+      toastFailure(reason);
+    });
+  };
+  if (!ownIds || roles.length === 0) return <LoadError of={own.failure ? own : roleSummaries(communityId)} />;
+  return (
+    <Rows>
+      {roles.map((role) => (
+        <Row key={role.id} title={role.name} for={role.id} start={<RoleDot color={role.color} />}>
+          <Switch
+            id={role.id}
+            label={role.name}
+            checked={ownIds.includes(role.id)}
+            onChange={(has) => choose(role, has)}
+          />
+        </Row>
+      ))}
+    </Rows>
+  );
+}
+
+/** The dialog in which members choose their roles. */
+export function SelfRolesDialog({ communityId, onClose }: { communityId: string; onClose: () => void }) {
+  return (
+    <Dialog title={text.role.choose} onClose={onClose}>
+      <SelfRoles communityId={communityId} />
+      <p class={page.note}>{text.role.chooseNote}</p>
+    </Dialog>
+  );
+}

@@ -1,0 +1,80 @@
+import { useState } from "preact/hooks";
+import * as css from "../parts/page.module.css";
+import { Row, Rows } from "../parts/rows";
+import { Select } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
+import { SaveBar } from "../settings/save-bar";
+import { text } from "../text";
+import { formatDuration } from "../text/duration";
+import { command } from "../wire/connection";
+import type { RaidSettings } from "../wire/types";
+import type { ProtectionProps } from "./raids";
+
+const [minute, hour, day] = [60, 3600, 86_400];
+
+export const lockdownDurations = [10 * minute, hour, 6 * hour, day, 7 * day];
+
+/** The settings for detecting raids, and the verification level. */
+export function RaidSettingsForm({ communityId, protection: { settings }, onChange }: ProtectionProps) {
+  const [draft, setDraft] = useState<Partial<RaidSettings>>({});
+  const changed = (Object.keys(draft) as (keyof RaidSettings)[]).filter((key) => draft[key] !== settings[key]);
+  const current = { ...settings, ...draft };
+  const save = async () => {
+    onChange(await command("raid.updateSettings", { communityId, ...draft }));
+    setDraft({});
+  };
+  const edit = (key: keyof RaidSettings) => (value: number | boolean) =>
+    setDraft((before) => ({ ...before, [key]: value }));
+  const field = (key: Exclude<keyof RaidSettings, "pauseInvites" | "holdNewcomers">) => ({
+    label: text.raid[key],
+    value: current[key],
+    onChange: edit(key),
+  });
+  return (
+    <>
+      <section class={css.section}>
+        <h2>{text.raid.detection}</h2>
+        <p class={css.note}>{text.raid.detectionNote}</p>
+        <Rows>
+          <NumberRow {...field("joinThreshold")} choices={[0, 5, 10, 20, 50, 100, 250]} format={text.raid.accounts} />
+          <NumberRow {...field("messageThreshold")} choices={[0, 3, 5, 10, 20, 50]} format={text.raid.accounts} />
+          <NumberRow {...field("windowSeconds")} choices={[10, minute, 5 * minute, 15 * minute, hour]} />
+          <SwitchRow label={text.raid.autoPause} checked={current.pauseInvites} onChange={edit("pauseInvites")} />
+          <SwitchRow label={text.raid.autoHold} checked={current.holdNewcomers} onChange={edit("holdNewcomers")} />
+          <NumberRow {...field("lockdownSeconds")} choices={lockdownDurations} />
+        </Rows>
+      </section>
+      <section class={css.section}>
+        <h2>{text.raid.verification}</h2>
+        <p class={css.note}>{text.raid.verificationNote}</p>
+        <Rows>
+          <NumberRow {...field("minAccountSeconds")} choices={[0, 5 * minute, hour, day, 7 * day, 30 * day]} />
+          <NumberRow {...field("minMemberSeconds")} choices={[0, minute, 10 * minute, hour, day]} />
+        </Rows>
+      </section>
+      <SaveBar changes={changed.length} onUndo={() => setDraft({})} onSave={save} />
+    </>
+  );
+}
+
+interface NumberProps {
+  label: string;
+  /** 0 is "Off". A value that was set through the API is added. */
+  choices: number[];
+  value: number;
+  onChange: (value: number) => void;
+  format?: (value: number) => string;
+}
+
+export const NumberRow = ({ label, choices, value, onChange, format = formatDuration }: NumberProps) => (
+  <Row title={label}>
+    <Select
+      label={label}
+      options={[...new Set([...choices, value])]
+        .sort((a, b) => a - b)
+        .map((choice) => ({ value: `${choice}`, name: choice ? format(choice) : text.raid.off }))}
+      value={`${value}`}
+      onChange={(choice) => onChange(Number(choice))}
+    />
+  </Row>
+);

@@ -1,0 +1,75 @@
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { onPageKeys } from "../state/key";
+import { text } from "../text";
+import { explain } from "../text/failure";
+import * as css from "./save-bar.module.css";
+
+interface Props {
+  /** The number of unsaved changes. The bar is hidden while it is 0. */
+  changes: number;
+  onUndo: () => void;
+  onSave: () => Promise<unknown>;
+}
+
+/** A bar at the bottom of a page that saves or undoes changes. The user can't leave the page before. */
+export function SaveBar({ changes, onUndo, onSave }: Props) {
+  const [error, setError] = useState("");
+  const [busy, setBusy] = useState(false);
+  /** Whether the user has tried to leave the page. */
+  const [wasHeld, setWasHeld] = useState(false);
+  const hasChanges = changes > 0;
+  const save = async () => {
+    if (busy) return;
+    setBusy(true);
+    setError("");
+    await onSave().catch((reason) => setError(explain(reason)));
+    setBusy(false);
+  };
+  useEffect(() => {
+    setError("");
+    setWasHeld(false);
+  }, [hasChanges]);
+  // A layout effect, so that a click right after a change does not drop it.
+  useLayoutEffect(() => {
+    if (!hasChanges || busy) return;
+    const holdBack = (event: Event) => {
+      event.preventDefault();
+      event.stopPropagation();
+      setWasHeld(true);
+    };
+    const save = () => document.getElementById("save")?.click();
+    const releaseKeys = onPageKeys({ Escape: holdBack, "Ctrl+S": save }, { capture: true });
+    // All links in <nav> lead to another page or another role, which would drop the changes.
+    const handleClick = (event: MouseEvent) => (event.target as Element).closest("nav") && holdBack(event);
+    // In a dialog, the browser handles Escape.
+    const handleCancel = (event: Event) => (event.target as Element).querySelector("#save") && holdBack(event);
+    // The browser asks the user before it closes or reloads the page.
+    const handleUnload = (event: BeforeUnloadEvent) => event.preventDefault();
+    addEventListener("click", handleClick, { capture: true });
+    addEventListener("cancel", handleCancel, { capture: true });
+    addEventListener("beforeunload", handleUnload);
+    return () => {
+      releaseKeys();
+      removeEventListener("click", handleClick, { capture: true });
+      removeEventListener("cancel", handleCancel, { capture: true });
+      removeEventListener("beforeunload", handleUnload);
+    };
+  }, [hasChanges, busy]);
+  if (!hasChanges) return null;
+  return (
+    <div class={`${css.bar} ${wasHeld ? css.held : ""}`} role="status">
+      {error ? (
+        <span class={css.error}>{error}</span>
+      ) : (
+        <b>{wasHeld ? text.form.saveFirst : text.form.changes(changes)}</b>
+      )}
+      <Button kind="quiet" onClick={onUndo}>
+        {text.form.undo}
+      </Button>
+      <Button kind="primary" id="save" disabled={busy} onClick={save}>
+        {text.common.save}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,36 @@
+// The styles of features may override those of shared parts, so these must come first. The others follow in the order
+// in which they are imported.
+import "./theme.css";
+import "./base.css";
+import "./parts/avatar.module.css";
+import "./parts/badge.module.css";
+import "./parts/bird.module.css";
+import "./parts/bot-tag.module.css";
+import "./parts/button.module.css";
+import "./parts/cards.module.css";
+import "./parts/centered.module.css";
+import "./parts/choice.module.css";
+import "./parts/copy-field.module.css";
+import "./parts/crop.module.css";
+import "./parts/dialog.module.css";
+import "./parts/drag.module.css";
+import "./parts/field.module.css";
+import "./parts/file-drop.module.css";
+import "./parts/form.module.css";
+import "./parts/icon.module.css";
+import "./parts/load-error.module.css";
+import "./parts/local-link-warning.module.css";
+import "./parts/menu.module.css";
+import "./parts/page.module.css";
+import "./parts/picture.module.css";
+import "./parts/qr.module.css";
+import "./parts/range.module.css";
+import "./parts/row-buttons.module.css";
+import "./parts/rows.module.css";
+import "./parts/select.module.css";
+import "./parts/sortable.module.css";
+import "./parts/switch.module.css";
+import "./parts/tile.module.css";
+import "./parts/timeout-mark.module.css";
+import "./parts/toast.module.css";
+import "./parts/virtual-list.module.css";

@@ -1,0 +1,14 @@
+import { language } from ".";
+
+const units = [
+  ["week", 604_800],
+  ["day", 86_400],
+  ["hour", 3600],
+  ["minute", 60],
+] as const;
+
+/** Formats seconds in the largest unit that needs no fraction: "10 minutes", "1 hour", "30 days". */
+export function formatDuration(seconds: number): string {
+  const [unit, size] = units.find(([, size]) => seconds >= size && seconds % size === 0) ?? ["second", 1];
+  return new Intl.NumberFormat(language, { style: "unit", unit, unitDisplay: "long" }).format(seconds / size);
+}
