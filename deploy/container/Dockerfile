@@ -6,7 +6,8 @@ WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download
 COPY . .
-RUN CGO_ENABLED=0 GOARCH=$TARGETARCH go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o /rookery ./cmd/rookery
+RUN CGO_ENABLED=0 GOARCH=$TARGETARCH GOFLAGS=$(grep ^- deploy/package/goflags) \
+    go build -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o /rookery ./cmd/rookery
 
 FROM docker.io/library/debian:trixie-slim
 # Extra packages, such as ffmpeg for video thumbnails. ffmpeg is larger than everything else combined.

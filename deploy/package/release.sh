@@ -5,6 +5,8 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 version=$1
+GOFLAGS=$(grep ^- deploy/package/goflags)
+export GOFLAGS
 
 rm -rf dist
 mkdir dist
@@ -13,7 +15,7 @@ trap 'rm -rf "$(dirname "$binary")"' EXIT
 for platform in linux/amd64 linux/arm64 darwin/arm64; do
 	echo "building rookery $version for $platform"
 	CGO_ENABLED=0 GOOS=${platform%/*} GOARCH=${platform#*/} \
-		go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$version" -o "$binary" ./cmd/rookery
+		go build -buildvcs=false -ldflags "-s -w -X main.version=$version" -o "$binary" ./cmd/rookery
 	deploy/package/pack.sh "$binary" "$version" "$platform" dist
 done
 (cd dist && sha256sum -- * >SHA256SUMS)

@@ -1,0 +1,43 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+
+	"google.golang.org/grpc/resolver"
+)
+
+// TestUnusedLibrariesStayOut: a release links no service mesh client, which Google's storage client brings by default, and
+// none of the large libraries that only tests and tools need.
+func TestUnusedLibrariesStayOut(t *testing.T) {
+	t.Parallel()
+	file, err := os.ReadFile("../../deploy/package/goflags")
+	if err != nil {
+		t.Fatal(err)
+	}
+	list := exec.Command("go", "list", "-deps", ".")
+	list.Env = append(os.Environ(), "GOFLAGS="+strings.Join(regexp.MustCompile(`(?m)^-.*`).FindAllString(string(file), -1), " "))
+	out, err := list.CombinedOutput()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	for _, library := range []string{
+		"google.golang.org/grpc/xds", "github.com/envoyproxy/", "github.com/cncf/xds", "github.com/spiffe/",
+		"github.com/chromedp/", "github.com/evanw/esbuild", "pgregory.net/rapid",
+	} {
+		if strings.Contains(string(out), "\n"+library) {
+			t.Errorf("the server links %s", library)
+		}
+	}
+}
+
+// TestDirectPathHasItsResolver: with any build tags, Google's storage client only chooses a route that it can resolve.
+func TestDirectPathHasItsResolver(t *testing.T) {
+	t.Parallel()
+	if resolver.Get("google-c2p") == nil && os.Getenv("GOOGLE_CLOUD_DISABLE_DIRECT_PATH") != "true" {
+		t.Error("gs:// URLs with grpc=true would fail on Google Cloud's machines")
+	}
+}
