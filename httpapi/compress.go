@@ -18,7 +18,7 @@ var gzipWriters = sync.Pool{New: func() any {
 	return w
 }}
 
-// writeCompressed writes a JSON body with gzip. It does not change the header ETag. So the caller may only set a weak
+// writeCompressed writes a body with gzip. It does not change the header ETag. So the caller may only set a weak
 // one (W/"..."), which the compressed and the uncompressed response can share.
 func writeCompressed(w http.ResponseWriter, status int, body []byte) {
 	buf := buffers.Get().(*bytes.Buffer)

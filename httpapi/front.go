@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/license"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
@@ -75,6 +76,12 @@ func (s *Server) renderFront(x *exchange, templateName string) ([]byte, error) {
 		"Version": s.cfg.Version, "Origin": s.origin(x.r), "CSS": template.CSS(frontCSS), // #nosec G203 -- embedded, not input
 	})
 	return page.Bytes(), err
+}
+
+// serveNotices serves the licenses of what the server and its web client contain.
+func serveNotices(x *exchange) error {
+	writeBody(x.w, x.r, http.StatusOK, textType, license.Notices)
+	return nil
 }
 
 // isServerPath reports whether a path is reserved for the server itself, such as /api/users. The web client has no

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/httpapi/license"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
@@ -84,6 +85,21 @@ func TestFront(t *testing.T) {
 		}
 		if cacheControl := w.Header().Get("Cache-Control"); c.server == other && w.Code == 200 && cacheControl != "no-cache" {
 			t.Errorf("%s of another client has the Cache-Control %q, want no-cache", c.path, cacheControl)
+		}
+	}
+}
+
+// TestNotices: anybody can read the licenses, with and without a web client.
+func TestNotices(t *testing.T) {
+	t.Parallel()
+	for _, cfg := range []Config{{}, {Web: web.BuiltIn()}} {
+		r := httptest.NewRequest(http.MethodGet, "/notices.txt", http.NoBody)
+		r.Header.Set("Accept", "text/html")
+		w := httptest.NewRecorder()
+		New(cfg).ServeHTTP(w, r)
+		contentType := w.Header().Get("Content-Type")
+		if w.Code != http.StatusOK || contentType != "text/plain; charset=utf-8" || w.Body.String() != string(license.Notices) {
+			t.Errorf("got %d, %s, %.100s", w.Code, contentType, w.Body)
 		}
 	}
 }

@@ -54,8 +54,13 @@ func encodeReply(buf *bytes.Buffer, reply any) ([]byte, error) {
 	return bytes.TrimSuffix(buf.Bytes(), []byte("\n")), err // the encoder appends a line break
 }
 
-// writeJSON writes a JSON body. If the client of a GET already has the same body, writeJSON responds with 304 instead.
+// writeJSON writes a JSON body, as writeBody does.
 func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) {
+	writeBody(w, r, status, jsonType, body)
+}
+
+// writeBody writes a body, compressed if possible. If the client of a GET already has the same body, it responds with 304.
+func writeBody(w http.ResponseWriter, r *http.Request, status int, contentType []string, body []byte) {
 	h := w.Header()
 	mayCompress := len(body) >= minBytesToCompress && r.Method != http.MethodHead // smaller bodies are not worth it
 	if mayCompress {
@@ -69,7 +74,7 @@ func writeJSON(w http.ResponseWriter, r *http.Request, status int, body []byte) 
 			return
 		}
 	}
-	h["Content-Type"] = jsonType
+	h["Content-Type"] = contentType
 	if mayCompress && acceptsGzip(r) {
 		writeCompressed(w, status, body)
 		return

@@ -137,6 +137,7 @@ func (s *Server) addRoutes() {
 	addPage("/", noLimits, s.serveFront)
 	addPage("/reset", defaultLimits, s.serveResetPage)
 	addPage("/confirm-email", defaultLimits, s.serveConfirmEmailPage)
+	addPage("/notices.txt", defaultLimits, serveNotices)
 	addPage("/healthz", noLimits, s.serveAlive)
 	addPage("/readyz", noLimits, s.serveReady)
 	addPage("/api", defaultLimits, s.serveHello)

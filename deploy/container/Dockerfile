@@ -22,6 +22,7 @@ RUN mkdir /etc/postgresql-common \
  && useradd --system --uid 10001 --home-dir /data --shell /usr/sbin/nologin rookery \
  && install --directory --owner=rookery --mode=0750 /data
 COPY --from=build /rookery /usr/bin/rookery
+COPY --from=build /src/httpapi/license/notices.txt /usr/share/doc/rookery/
 USER 10001
 ENV ROOKERY_DATA=/data ROOKERY_LISTEN=0.0.0.0:3000
 VOLUME /data

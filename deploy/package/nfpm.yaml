@@ -33,6 +33,9 @@ contents:
   - src: LICENSE
     dst: /usr/share/doc/rookery/copyright
     file_info: {mode: 0644}
+  - src: httpapi/license/notices.txt
+    dst: /usr/share/doc/rookery/notices.txt
+    file_info: {mode: 0644}
 scripts:
   postinstall: deploy/package/postinst
   preremove: deploy/package/prerm

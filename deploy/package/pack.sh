@@ -14,6 +14,7 @@ trap 'rm -rf "$staging"' EXIT
 name=rookery-$version-$system-$architecture
 mkdir "$staging/$name"
 cp "$binary" "$staging/$name/rookery"
+cp httpapi/license/notices.txt "$staging/$name"
 # The manual, with the files that it links to.
 git ls-files -z LICENSE README.md deploy/{compose.yaml,docs,examples,helm,monitoring,nginx,systemd} \
 	persistence/migrations/README.md | xargs -0 cp --parents --target-directory "$staging/$name"

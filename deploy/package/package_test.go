@@ -30,6 +30,8 @@ func TestPackage(t *testing.T) {
 	folder := t.TempDir()
 	binary := serverBinary(t, folder)
 	pack(t, binary, "v1.0.0", folder)
+	// Debian's container images drop /usr/share/doc when they install a package, so this looks into the package itself.
+	run(t, "sh", "-c", "dpkg-deb --fsys-tarfile "+folder+"/*.deb | tar -xO ./usr/share/doc/rookery/notices.txt | cmp - "+noticesFile)
 	if os.Getenv("ROOKERY_TEST_SOAK") != "" { // the build takes a minute
 		binary = buildNext(t, folder)
 	}

@@ -9,8 +9,10 @@ import (
 	"testing"
 )
 
-// TestTarballManual: the tarball has every page of the manual, and every file that a page links to, except sources.
-func TestTarballManual(t *testing.T) {
+const noticesFile = "../../httpapi/license/notices.txt"
+
+// TestTarball: the tarball has the licenses, every page of the manual, and every file that a page links to, except sources.
+func TestTarball(t *testing.T) {
 	t.Parallel()
 	if runtime.GOOS != "linux" {
 		t.Skip("pack.sh needs the GNU tools")
@@ -18,6 +20,7 @@ func TestTarballManual(t *testing.T) {
 	folder := t.TempDir()
 	run(t, "./pack.sh", "/bin/true", "v1.0.0", "darwin/arm64", folder) // this platform has no package, which takes long
 	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
+	run(t, "cmp", noticesFile, filepath.Join(folder, "notices.txt"))
 	link := regexp.MustCompile(`\]\(([^):#]+)[)#]`) // without a colon, so not a URL
 	for page := range strings.FieldsSeq(run(t, "git", "-C", "../..", "ls-files", "README.md", "deploy/docs/*.md")) {
 		text, err := os.ReadFile(filepath.Join(folder, page))
