@@ -10,8 +10,12 @@ const (
 	AutoModNewAccounts = "NEW_ACCOUNTS" // any message; AccountAgeHours says whose
 )
 
-// MaxAutoModRules is the largest number of rules in a community.
-const MaxAutoModRules = 20
+// Limits of AutoMod.
+const (
+	MaxAutoModRules       = 20  // in a community
+	MaxAutoModRuleName    = 100 // characters
+	MaxAutoModExplanation = 300 // characters
+)
 
 // AutoModSettings say what a rule catches and what happens then. Fields that the kind doesn't use are dropped.
 type AutoModSettings struct {

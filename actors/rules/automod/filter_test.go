@@ -202,7 +202,7 @@ func TestValidate(t *testing.T) {
 		"limit min":             {{Kind: protocol.AutoModMentions}},
 		"accountAgeHours min":   {{Kind: protocol.AutoModNewAccounts}},
 		"timeoutSeconds min":    {{Kind: protocol.AutoModLinks, TimeoutSeconds: -1}},
-		"explanation maxLength": {{Kind: protocol.AutoModLinks, Explanation: strings.Repeat("x", maxExplanation+1)}},
+		"explanation maxLength": {{Kind: protocol.AutoModLinks, Explanation: strings.Repeat("x", protocol.MaxAutoModExplanation+1)}},
 	} {
 		for i, rule := range list {
 			rule.Name, rule.Block = "rule", true

@@ -15,18 +15,16 @@ import (
 
 // Limits of a rule. Lengths are in code points.
 const (
-	maxName        = 100
-	maxExplanation = 300
-	maxEntries     = 2000 // of each list of words or sites
-	maxWord        = 60
-	maxSite        = 260
-	maxPatterns    = 20 // at most the bits of wordMatcher.alwaysRun
-	maxPattern     = 260
-	maxLimit       = 50 // mentions or channels
-	maxExempt      = 500
-	maxAccountAge  = 365 * 24 // hours
-	minTimeout     = 60       // seconds
-	maxTimeout     = 28 * 24 * 60 * 60
+	maxEntries    = 2000 // of each list of words or sites
+	maxWord       = 60
+	maxSite       = 260
+	maxPatterns   = 20 // at most the bits of wordMatcher.alwaysRun
+	maxPattern    = 260
+	maxLimit      = 50 // mentions or channels
+	maxExempt     = 500
+	maxAccountAge = 365 * 24 // hours
+	minTimeout    = 60       // seconds
+	maxTimeout    = 28 * 24 * 60 * 60
 )
 
 // Validate is CheckSettings followed by CheckEntries.
@@ -55,8 +53,8 @@ func CheckSettings(sent protocol.AutoModSettings) (protocol.AutoModSettings, err
 	r.ExemptRoleIDs, r.ExemptChannelIDs = rules.Distinct(r.ExemptRoleIDs), rules.Distinct(r.ExemptChannelIDs)
 	err := cmp.Or(
 		require("name", r.Name != "", "name should not be empty"),
-		checkLength("name", r.Name, maxName),
-		checkLength("explanation", r.Explanation, maxExplanation),
+		checkLength("name", r.Name, protocol.MaxAutoModRuleName),
+		checkLength("explanation", r.Explanation, protocol.MaxAutoModExplanation),
 		setTrigger(&r, &sent),
 		require("block", r.Block || r.Alert || r.TimeoutSeconds != 0, "a rule must block, alert or time out"),
 		checkRange("timeoutSeconds", cmp.Or(r.TimeoutSeconds, minTimeout), minTimeout, maxTimeout),
