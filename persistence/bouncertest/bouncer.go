@@ -99,7 +99,7 @@ func (b *Bouncer) Start() {
 	b.cmd = exec.CommandContext(context.Background(), program, "--quiet", b.config)
 	if err := b.cmd.Start(); err != nil {
 		b.cmd = nil
-		b.t.Fatalf("pgbouncer can't be started (make pgbouncer installs it): %v", err)
+		b.t.Fatalf("pgbouncer can't be started (make test-tools installs it): %v", err)
 	}
 	if err := freeport.AwaitListener(b.addr); err != nil {
 		b.t.Fatalf("pgbouncer does not listen: %v", err)

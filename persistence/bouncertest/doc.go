@@ -1,5 +1,5 @@
 // Package bouncertest starts real PgBouncers for tests. PgBouncer is a connection pooler between clients and Postgres.
-// The program must be installed, which `make pgbouncer` does. Package pgtest starts the Postgres.
+// The program must be installed, which `make test-tools` does. Package pgtest starts the Postgres.
 //
 // # Concurrency
 //

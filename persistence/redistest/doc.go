@@ -1,4 +1,4 @@
-// Package redistest starts real Redis servers for tests. They need the program redis-server, which `make redis`
+// Package redistest starts real Redis servers for tests. They need the program redis-server, which `make test-tools`
 // installs.
 //
 // A server stores nothing on disk, so it is empty after a restart.

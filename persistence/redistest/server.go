@@ -59,7 +59,7 @@ func (s *Server) Start() {
 	s.cmd = exec.CommandContext(context.Background(), "redis-server", args...)
 	if err := s.cmd.Start(); err != nil {
 		s.cmd = nil
-		s.t.Fatalf("redis-server can't be started (make redis installs it): %v", err)
+		s.t.Fatalf("redis-server can't be started (make test-tools installs it): %v", err)
 	}
 	c := s.Client()
 	deadline := time.Now().Add(timeout)

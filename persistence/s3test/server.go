@@ -23,7 +23,7 @@ func Start(t *testing.T) (url, dir string) {
 		program = filepath.Join(moduleRoot(t), "bin", "versitygw")
 	}
 	if _, err := os.Stat(program); err != nil {
-		t.Skip("no S3 server: `make versitygw` builds one")
+		t.Skip("no S3 server: `make test-tools` builds one")
 	}
 	data := t.TempDir()
 	dir = filepath.Join(data, "rookery") // each directory in data is a bucket

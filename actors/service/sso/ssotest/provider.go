@@ -41,7 +41,7 @@ func Start(t testing.TB) *Provider {
 			return &Provider{Issuer: strings.TrimSpace(issuer)}
 		}
 	}
-	t.Fatal("the identity provider didn't start (make oidc-provider installs it)")
+	t.Fatal("the identity provider didn't start (make test-tools installs it)")
 	return nil
 }
 
