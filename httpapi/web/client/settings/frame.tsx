@@ -1,4 +1,4 @@
-import { ArrowLeft, ChevronDown, LogOut } from "lucide";
+import { ArrowLeft, ChevronDown, LogOut, Scale } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { Boundary } from "../parts/boundary";
@@ -57,6 +57,10 @@ export function Frame({ here, wide, children, ...group }: Props) {
           {groups.map((linkGroup) => (
             <Links key={linkGroup.base} group={linkGroup} here={linkGroup.base === group.base ? here : undefined} />
           ))}
+          <a class={css.link} href="/notices.txt" target="_blank" rel="noopener">
+            <Icon of={Scale} />
+            <span>{text.account.licenses}</span>
+          </a>
           <button type="button" class={css.link} onClick={logout}>
             <Icon of={LogOut} />
             <span>{text.account.logOut}</span>

@@ -55,6 +55,7 @@ export const account: Texts["account"] = {
   devicesNote: "Melde ab, was du nicht kennst, und ändere dann dein Passwort.",
   thisDevice: "Dieses Gerät",
   deviceName: (name) => name.replace(" on ", " auf "),
+  licenses: "Open-Source-Lizenzen",
   logOut: "Abmelden",
   logOutOthers: "Alle anderen abmelden",
 

@@ -54,6 +54,7 @@ export const account = {
   thisDevice: "This device",
   /** The server returns the names of devices in English: "Firefox on Linux". */
   deviceName: (name: string) => name,
+  licenses: "Open source licenses",
   logOut: "Log out",
   logOutOthers: "Log out all other devices",
 
