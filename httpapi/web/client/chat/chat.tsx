@@ -3,13 +3,13 @@ import { useEffect, useMemo } from "preact/hooks";
 import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
-import { SearchPanel } from "../find/search-panel";
 import { NotificationLevel } from "../notice/level";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
+import { onDemand } from "../parts/on-demand";
 import { toast } from "../parts/toast";
 import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
@@ -30,7 +30,6 @@ import type { Failure } from "../wire/failure";
 import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
 import { Dock } from "./dock";
-import { Forum } from "./forum";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
 import { Pins } from "./pins";
@@ -40,6 +39,9 @@ import { ThreadMention } from "./thread-mention";
 import { Topic } from "./topic";
 import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
+
+const Forum = onDemand(async () => (await import("./forum")).Forum);
+const SearchPanel = onDemand(async () => (await import("../find/search-panel")).SearchPanel);
 
 interface Props {
   where: Conversation;
