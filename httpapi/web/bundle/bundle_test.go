@@ -3,26 +3,37 @@ package main
 import (
 	"bytes"
 	"io/fs"
+	"maps"
 	"os"
 	"strings"
+	"sync"
 	"testing"
 	"testing/fstest"
 )
 
+var builtClient = sync.OnceValues(func() (map[string][]byte, error) { return build("../client") })
+
+func TestGeneratedSourcesMatchTheProtocol(t *testing.T) {
+	t.Parallel()
+	for name, want := range generatedSources() {
+		got, err := os.ReadFile("../" + name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if string(got) != want {
+			t.Errorf("%s is not what the protocol has: run make web", name)
+		}
+	}
+}
+
 // TestBuiltFilesMatchTheirSources checks that the committed files are those that `make web` writes.
 func TestBuiltFilesMatchTheirSources(t *testing.T) {
 	t.Parallel()
-	types, err := os.ReadFile("../" + typesFile)
+	want, err := builtClient()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if string(types) != clientTypes() {
-		t.Fatalf("%s is not what the protocol has: run make web", typesFile)
-	}
-	want, err := build("../client")
-	if err != nil {
-		t.Fatal(err)
-	}
+	want = maps.Clone(want) // other tests share it
 	dist := os.DirFS("../dist")
 	err = fs.WalkDir(dist, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {

@@ -1,5 +1,5 @@
-// Command bundle builds the web client with esbuild. It writes the types of the protocol to client/wire/types.ts, and
-// the files that browsers load to dist/. `make web` runs it.
+// Command bundle builds the web client with esbuild. It writes the types and limits of the protocol to types.ts and
+// limits.ts in client/wire, and the files that browsers load to dist/. `make web` runs it.
 //
 // Its output is committed, so that `go install` can build a server with the client. The test of this
 // package builds the client again and compares the result.
@@ -13,7 +13,8 @@
 //     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
 //   - The texts of a language are one file, which client/boot.ts loads before the other scripts run. So no module needs
 //     a top-level await, which Safari gets wrong and the build refuses.
-//   - The scripts that the first page needs are a few files, and all styles are one file, because many small
-//     files are larger in total and load more slowly.
-//   - Styles and icons that the first page does not import are "late": they load with the scripts that use them.
+//   - Only screens and heavy libraries load on demand. A usable chat may take 200 KB of compressed scripts, including
+//     its texts, and 35 KB of styles, in 10 requests. A test holds this budget for each language.
+//   - All styles are one file, so their order does not depend on what the user has opened. client/styles.ts puts those
+//     of the shared parts first.
 package main

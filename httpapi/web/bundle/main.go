@@ -22,9 +22,7 @@ func main() {
 	case *outDir != "":
 		err = buildInto(*outDir, clientDir, build)
 	default: // update the committed files
-		// The client imports these types, so they must be written before it is built.
-		err = os.WriteFile(filepath.Join(*webDir, typesFile), []byte(clientTypes()), 0o644) //nolint:gosec // a source file
-		if err == nil {
+		if err = writeGeneratedSources(*webDir); err == nil {
 			err = buildInto(filepath.Join(*webDir, "dist"), clientDir, build)
 		}
 	}
@@ -32,6 +30,20 @@ func main() {
 		fmt.Fprintln(os.Stderr, "bundle:", err)
 		os.Exit(1)
 	}
+}
+
+// generatedSources returns the files of the client that are derived from package protocol, by path.
+func generatedSources() map[string]string {
+	return map[string]string{typesFile: clientTypes(), limitsFile: clientLimits()}
+}
+
+func writeGeneratedSources(webDir string) error {
+	for name, content := range generatedSources() {
+		if err := os.WriteFile(filepath.Join(webDir, name), []byte(content), 0o644); err != nil { //nolint:gosec // a source file
+			return err
+		}
+	}
+	return nil
 }
 
 // buildInto builds the sources in clientDir with builder, and replaces the contents of outDir with the resulting files.

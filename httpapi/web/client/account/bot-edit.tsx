@@ -12,6 +12,7 @@ import { uploadPicture } from "../state/picture";
 import { nameOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxBotDescription, maxBotName } from "../wire/limits";
 import type { Bot } from "../wire/types";
 import * as css from "./bots.module.css";
 
@@ -46,7 +47,7 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
               error={errors.name}
               defaultValue={nameOf(user)}
               required
-              maxLength={32}
+              maxLength={maxBotName}
               autocomplete="off"
             />
             <TextArea
@@ -55,7 +56,7 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
               error={errors.description}
               defaultValue={user.bio ?? ""}
               rows={2}
-              maxLength={500}
+              maxLength={maxBotDescription}
             />
             <div class={css.picture}>
               {preview && <img src={preview} alt="" />}

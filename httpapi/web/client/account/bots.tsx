@@ -17,6 +17,7 @@ import { nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
+import { maxBotName } from "../wire/limits";
 import type { Bot, BotWithToken } from "../wire/types";
 import { BotEdit } from "./bot-edit";
 import { BotToken } from "./bot-token";
@@ -117,7 +118,14 @@ const CreateBot = ({ onCreate, onClose }: { onCreate: (issued: BotWithToken) => 
     <Form submit={({ name = "" }: Values) => command("bot.create", { name }).then(onCreate)}>
       {({ errors, busy }) => (
         <>
-          <TextField name="name" label={text.bot.name} error={errors.name} required maxLength={32} autocomplete="off" />
+          <TextField
+            name="name"
+            label={text.bot.name}
+            error={errors.name}
+            required
+            maxLength={maxBotName}
+            autocomplete="off"
+          />
           <SubmitActions label={text.bot.create} disabled={busy} onCancel={onClose} />
         </>
       )}

@@ -12,6 +12,7 @@ import { confirmed } from "../settings/reauthenticate";
 import { text } from "../text";
 import { ago, date } from "../text/format";
 import { command } from "../wire/connection";
+import { maxPasskeyName } from "../wire/limits";
 import type { Passkey } from "../wire/types";
 import { showBackupCodes } from "./factor-backup";
 import { askToRemove, type FactorProps } from "./factor-change";
@@ -77,7 +78,7 @@ function askForName<T>(title: string, button: string, current: string, save: (na
               error={errors.name}
               defaultValue={current}
               autocomplete="off"
-              maxLength={64}
+              maxLength={maxPasskeyName}
             />
             <SubmitActions label={button} disabled={busy} onCancel={onClose} />
           </>

@@ -11,6 +11,7 @@ import { toast, toastFailure } from "../parts/toast";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
+import { maxBio, maxDisplayName, maxStatus } from "../wire/limits";
 import type { PublicUser } from "../wire/types";
 import * as css from "./profile.module.css";
 
@@ -44,7 +45,7 @@ export function Profile() {
               defaultValue={typed.displayName ?? user.displayName ?? ""}
               placeholder={user.username}
               autocomplete="nickname"
-              maxLength={32}
+              maxLength={maxDisplayName}
               onInput={handleInput}
             />
             <TextField
@@ -54,7 +55,7 @@ export function Profile() {
               defaultValue={typed.status ?? user.status ?? ""}
               placeholder={text.account.statusExample}
               autocomplete="off"
-              maxLength={128}
+              maxLength={maxStatus}
               onInput={handleInput}
             />
             <TextArea
@@ -63,7 +64,7 @@ export function Profile() {
               error={errors.bio}
               defaultValue={typed.bio ?? user.bio ?? ""}
               rows={4}
-              maxLength={500}
+              maxLength={maxBio}
               onInput={handleInput}
             />
             <FormActions>

@@ -1,7 +1,6 @@
+import { maxWaveformLevels } from "../wire/limits";
 import type { Memo } from "../wire/types";
 
-/** The server accepts a waveform with this many levels. */
-const maxLevels = 256;
 /** The client doesn't decode larger files, in bytes. */
 const maxSize = 4_000_000;
 /** A low sample rate in Hz saves memory, and is enough for the volume. */
@@ -20,7 +19,7 @@ export function peaksOf(samples: ArrayLike<number>, count: number): number[] {
 
 /** Describes a sound by its samples, or by their peaks. The loudest part gets the full height, unless all is silent. */
 export function describeSound(samples: ArrayLike<number>, seconds: number): Memo {
-  const peaks = peaksOf(samples, Math.min(samples.length, maxLevels));
+  const peaks = peaksOf(samples, Math.min(samples.length, maxWaveformLevels));
   const loudest = Math.max(...peaks, 0.01);
   const levels = peaks.map((peak) => Math.round((255 * peak) / loudest));
   return { durationMs: Math.round(1000 * seconds), waveform: btoa(String.fromCharCode(...levels)) };

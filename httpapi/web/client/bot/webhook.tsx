@@ -18,6 +18,7 @@ import { may } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
+import { maxWebhookName, maxWebhookSecret } from "../wire/limits";
 import type { Webhook, WebhookDelivery } from "../wire/types";
 import { type UrlFormat, urlFormats, webhookUrl } from "./webhook-url";
 
@@ -109,7 +110,7 @@ function Settings({ webhook, onChange }: Props) {
             defaultValue={webhook.name}
             error={errors.name}
             required
-            maxLength={80}
+            maxLength={maxWebhookName}
             autocomplete="off"
           />
           <div class={css.beside}>
@@ -127,7 +128,7 @@ function Settings({ webhook, onChange }: Props) {
               label={text.webhook.secret}
               hint={text.webhook.secretHint}
               error={errors.secret}
-              maxLength={256}
+              maxLength={maxWebhookSecret}
               autocomplete="off"
               autocapitalize="off"
               spellcheck={false}

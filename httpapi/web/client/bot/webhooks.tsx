@@ -14,6 +14,7 @@ import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
 import { date } from "../text/format";
 import { command, on, read } from "../wire/connection";
+import { maxWebhookName } from "../wire/limits";
 import type { Channel, Webhook } from "../wire/types";
 import { WebhookSettings } from "./webhook";
 
@@ -62,7 +63,7 @@ export function Webhooks({ channel }: { channel: Channel }) {
                   label={text.webhook.name}
                   error={errors.name}
                   required
-                  maxLength={80}
+                  maxLength={maxWebhookName}
                   autocomplete="off"
                 />
                 <FormActions>

@@ -8,6 +8,7 @@ import { call } from "../state/call";
 import { onKeys } from "../state/key";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxCaption } from "../wire/limits";
 import * as css from "./publish.module.css";
 import { destinationOf, useTargets } from "./target";
 import type { Part } from "./trim";
@@ -65,7 +66,7 @@ export function Publish({ part, onDone }: { part: Part; onDone: () => void }) {
         name="words"
         placeholder={text.call.optional}
         value={caption}
-        maxLength={2000}
+        maxLength={maxCaption}
         onInput={(event) => setCaption((event.currentTarget as HTMLTextAreaElement).value)}
       />
       <p>{text.call.onlyScreen}</p>

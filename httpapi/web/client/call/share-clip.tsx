@@ -6,6 +6,7 @@ import { SelectField } from "../parts/select";
 import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxCaption } from "../wire/limits";
 import type { Clip } from "../wire/types";
 import { destinationOf, useTargets } from "./target";
 
@@ -28,7 +29,7 @@ export function ShareClip({ clip, onClose }: { clip: Clip; onClose: () => void }
         name="words"
         placeholder={text.call.optional}
         value={caption}
-        maxLength={2000}
+        maxLength={maxCaption}
         onInput={(event) => setCaption(event.currentTarget.value)}
       />
       <DialogActions>

@@ -4,6 +4,7 @@ import { Form, type Values } from "../parts/form";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxCategoryName } from "../wire/limits";
 import type { Category } from "../wire/types";
 import { DialogWithPermissions } from "./permission-tabs";
 
@@ -32,7 +33,7 @@ export function EditCategory({ communityId, category, onClose }: Props) {
             defaultValue={category?.name}
             error={errors.name}
             required
-            maxLength={100}
+            maxLength={maxCategoryName}
             autocomplete="off"
           />
           <SubmitActions

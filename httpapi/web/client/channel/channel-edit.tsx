@@ -9,6 +9,7 @@ import { may } from "../state/permission";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
+import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
 import { CategoryField, PrivateSwitch, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
@@ -62,7 +63,7 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
             error={error}
             value={name}
             required
-            maxLength={100}
+            maxLength={maxChannelName}
             autocomplete="off"
             onInput={(event) => setName(event.currentTarget.value)}
           />

@@ -5,6 +5,7 @@ import { SwitchRow } from "../parts/switch";
 import { categoriesIn } from "../state/category";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
+import { maxTopic, maxUserLimit } from "../wire/limits";
 
 /** The options for slow mode, in seconds. The server allows up to 6 hours. */
 const delays = [0, 5, 10, 30, 60, 300, 900, 3600, 21600];
@@ -22,8 +23,6 @@ export function SlowMode({ value, onChange }: { value: number; onChange: (second
     />
   );
 }
-
-const maxUserLimit = 99;
 
 /** The field for how many members fit into a voice channel. 0 means any number. */
 export const UserLimit = ({ value, onChange }: { value: number; onChange: (limit: number) => void }) => (
@@ -50,7 +49,7 @@ export const TopicField = ({ value, onChange }: TextProps) => (
     label={text.channel.topic}
     hint={text.channel.topicHint}
     rows={2}
-    maxLength={1024}
+    maxLength={maxTopic}
     value={value}
     onInput={(event) => onChange(event.currentTarget.value)}
   />

@@ -10,12 +10,9 @@ import { SwitchRow } from "../parts/switch";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxForumTags, maxGuidelines, maxTagName } from "../wire/limits";
 import type { Forum, ForumTag } from "../wire/types";
 import * as css from "./forum-settings.module.css";
-
-const maxGuidelines = 4096;
-const maxTags = 20;
-const maxTagName = 20;
 
 /** The form with the guidelines, the tags and the order of a forum. */
 export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum; onSaved: () => void }) {
@@ -84,7 +81,7 @@ function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (
   return (
     <fieldset ref={root} class={css.tags}>
       <legend>{text.forum.tags}</legend>
-      <small>{text.forum.tagsHint(maxTags)}</small>
+      <small>{text.forum.tagsHint(maxForumTags)}</small>
       <ul>
         {tags.map((tag, i) => (
           <li key={tag.id}>
@@ -114,7 +111,7 @@ function TagEditor(props: { tags: ForumTag[]; hasDuplicate: boolean; onChange: (
       {hasDuplicate && <p role="alert">{text.forum.duplicateTag}</p>}
       <Button
         icon={Plus}
-        disabled={tags.length >= maxTags}
+        disabled={tags.length >= maxForumTags}
         onClick={() => onChange([...tags, { id: newUuid(), name: "", moderated: false }])}
       >
         {text.forum.addTag}

@@ -11,6 +11,7 @@ import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
+import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
 import { CategoryField, PrivateSwitch, SlowMode, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
@@ -78,7 +79,7 @@ function NewChannel({ communityId, categoryId: firstCategory = "", onClose }: Pr
           error={error}
           autofocus
           required
-          maxLength={100}
+          maxLength={maxChannelName}
           autocomplete="off"
         />
         <CategoryField communityId={communityId} value={categoryId} onChange={setCategoryId} />

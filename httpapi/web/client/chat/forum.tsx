@@ -29,6 +29,7 @@ import { isAttentive, markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
+import { maxPostQuery } from "../wire/limits";
 import type { Channel, Forum as ForumSettings } from "../wire/types";
 import * as css from "./forum.module.css";
 import { enterForm, isAtForm, leaveEntry, openPost } from "./forum-history";
@@ -109,7 +110,7 @@ export function Forum({ channel, forum, messages }: Props) {
               type="search"
               aria-label={text.forum.search}
               placeholder={text.forum.search}
-              maxLength={512}
+              maxLength={maxPostQuery}
               value={typed}
               onInput={(event) => setTyped(event.currentTarget.value)}
               onKeyDown={onKeys({ ArrowDown: move(1) })}

@@ -61,7 +61,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
   // In direct messages every member may write, and nobody may moderate.
   const allowed = (permission: Action) => !channel || may(permission, channel);
   const mayModerate = channel && may("DELETE_ANY_MESSAGE", channel);
-  // Users who may delete any message have another entry in the menu, which asks for a reason (manage/moderate.tsx).
+  // Users who may delete any message have another entry in the menu, which asks for a reason (moderation/moderate.tsx).
   const mayDelete = channel && may("DELETE_MESSAGE", channel) && !mayModerate;
   const isInThread = messages.parent !== undefined;
   const isLockedOut = isInThread && thread.value?.parent.extra?.thread?.locked && !allowed("MANAGE_THREADS");

@@ -16,11 +16,9 @@ import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { locale } from "../text/format";
 import { command } from "../wire/connection";
+import { maxPollAnswer, maxPollAnswers, maxPollQuestion } from "../wire/limits";
 import * as css from "./new-poll.module.css";
 
-const maxQuestion = 300;
-const maxAnswer = 55;
-const maxAnswers = 10;
 /** The form asks for this many answers. Further ones may stay empty. */
 const minAnswers = 2;
 const durationsInHours = [1, 4, 8, 24, 72, 168, 336, 768];
@@ -73,7 +71,7 @@ export function NewPoll({ where, parentId, onClose }: Props) {
               label={text.poll.question}
               error={errors.question}
               required
-              maxLength={maxQuestion}
+              maxLength={maxPollQuestion}
               autocomplete="off"
             />
             <AnswerFields slots={slots} errors={errors} onChange={setSlots} />
@@ -121,7 +119,7 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
             label={text.poll.answer(i + 1)}
             error={errors[slot.name]}
             required={i < minAnswers}
-            maxLength={maxAnswer}
+            maxLength={maxPollAnswer}
             autocomplete="off"
           />
           <button
@@ -142,7 +140,7 @@ function AnswerFields({ slots, errors, onChange }: FieldsProps) {
           )}
         </div>
       ))}
-      {slots.length < maxAnswers && (
+      {slots.length < maxPollAnswers && (
         <Button kind="quiet" icon={Plus} onClick={() => onChange((all) => [...all, newSlot()])}>
           {text.poll.addAnswer}
         </Button>

@@ -16,12 +16,12 @@ import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
 import { resolveMentions } from "../state/mention-lookup";
 import { lacks, may } from "../state/permission";
-import { maxThreadName } from "../state/thread-name";
-import { addFiles, forgetFile, maxFiles, uploadsOf } from "../state/upload";
+import { addFiles, forgetFile, uploadsOf } from "../state/upload";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
+import { maxAttachments, maxThreadName } from "../wire/limits";
 import type { Channel, Forum } from "../wire/types";
 import * as css from "./new-post.module.css";
 import { existingTags, TagField } from "./tags";
@@ -86,7 +86,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
   };
   const attach = (chosen: Iterable<File>) => {
     if (!mayAttach) toast(text.trouble.noPermissionToAttach, "error");
-    else if (addFiles(channel.id, [...chosen]) > 0) toast(text.message.tooMany(maxFiles), "error");
+    else if (addFiles(channel.id, [...chosen]) > 0) toast(text.message.tooMany(maxAttachments), "error");
   };
   const insertEmoji = async (anchor: Element) => {
     const emoji = await pickEmoji(anchor, { withCustom: true });

@@ -9,12 +9,13 @@ import { openMenu } from "../parts/open";
 import { isBlocked } from "../state/block";
 import { faceOf, ownSpans } from "../state/extra";
 import { nameHere } from "../state/nickname";
-import { activeAt, maxUnread } from "../state/post-list";
+import { activeAt } from "../state/post-list";
 import { pathOf } from "../state/route";
 import { channelAround } from "../state/thread-name";
 import { authorOf, userOf } from "../state/user";
 import { text } from "../text";
 import { ago, moment } from "../text/format";
+import { maxPostUnread } from "../wire/limits";
 import type { Message, Post } from "../wire/types";
 import { openPost } from "./forum-history";
 import * as css from "./post-row.module.css";
@@ -64,7 +65,9 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
             <Icon of={MessageSquare} />
             {text.chat.replyCount(message.replyCount)}
           </span>
-          {unread > 0 && !isNew && <b class={css.newReplies}>{text.forum.newReplies(unread, unread >= maxUnread)}</b>}
+          {unread > 0 && !isNew && (
+            <b class={css.newReplies}>{text.forum.newReplies(unread, unread >= maxPostUnread)}</b>
+          )}
           <time dateTime={activeAt(message)} title={moment(activeAt(message))}>
             {lastName ? text.forum.repliedBy(lastName, ago(activeAt(message))) : ago(activeAt(message))}
           </time>

@@ -5,10 +5,11 @@ import { RemoveMessages } from "../moderation/remove-messages";
 import { Button } from "../parts/button";
 import { openDialog } from "../parts/open";
 import { onPageKeys, textFields } from "../state/key";
-import { endSelection, listOf, maxSelected, select, selected, selectingIn, toggleSelected } from "../state/selection";
+import { endSelection, listOf, select, selected, selectingIn, toggleSelected } from "../state/selection";
 import { authorOf, nameOf } from "../state/user";
 import { text } from "../text";
 import { clock } from "../text/format";
+import { maxSelected } from "../wire/limits";
 import type { Message } from "../wire/types";
 import * as css from "./selection.module.css";
 

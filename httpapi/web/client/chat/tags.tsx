@@ -1,8 +1,9 @@
 import { Check, CircleCheck, Lock, Pin } from "lucide";
 import { hues } from "../parts/bird";
 import { Icon } from "../parts/icon";
-import { channelAround, maxPostTags } from "../state/thread-name";
+import { channelAround } from "../state/thread-name";
 import { text } from "../text";
+import { maxPostTags } from "../wire/limits";
 import type { Forum, ForumTag, Message } from "../wire/types";
 import * as css from "./tags.module.css";
 

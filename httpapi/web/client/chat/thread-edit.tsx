@@ -3,8 +3,9 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
-import { changeThread, channelAround, maxThreadName, moderatesThread } from "../state/thread-name";
+import { changeThread, channelAround, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
+import { maxThreadName } from "../wire/limits";
 import type { Message } from "../wire/types";
 import { existingTags, TagField } from "./tags";
 

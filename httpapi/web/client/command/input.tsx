@@ -6,9 +6,10 @@ import { toast } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { plainText } from "../state/draft";
 import { onKeys } from "../state/key";
-import { addFiles, fileOf, forgetFile, maxFiles, uploadsOf } from "../state/upload";
+import { addFiles, fileOf, forgetFile, uploadsOf } from "../state/upload";
 import { text as words } from "../text";
 import { explain, explainRule } from "../text/failure";
+import { maxAttachments } from "../wire/limits";
 import type { CommandOption } from "../wire/types";
 import { CommandBar, marksOf } from "./bar";
 import { labelOf, slashCommandsOf } from "./catalog";
@@ -64,7 +65,7 @@ export function CommandInput(props: CommandInputProps) {
   });
   const attach = (file: File) => {
     const { value } = typing.place;
-    if (addFiles(draftId, [file]) > 0) toast(words.message.tooMany(maxFiles), "error");
+    if (addFiles(draftId, [file]) > 0) toast(words.message.tooMany(maxAttachments), "error");
     else if (value) apply(setValue(typing, value, file.name, file.name));
   };
 

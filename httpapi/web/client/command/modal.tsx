@@ -9,6 +9,7 @@ import { type Conversation, conversationFields } from "../state/conversation";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { Failure } from "../wire/failure";
+import { maxInputText } from "../wire/limits";
 import type { Component, Modal, ModalField } from "../wire/types";
 import { interact } from "./interaction";
 import * as css from "./modal.module.css";
@@ -30,9 +31,6 @@ type Entries = readonly (readonly string[])[];
 
 /** What the user has last entered without success. It returns if a bot shows the same modal again. */
 let unsent: { modal: string; entries: Entries } | undefined;
-
-/** MaxInputText in package protocol. */
-const maxText = 4000;
 
 const isText = ({ type }: Component) => type === "TEXT_INPUT";
 const startValues = ({ component: c }: ModalField) => (c ? (isText(c) ? [c.value ?? ""] : defaultsOf(c)) : []);
@@ -132,7 +130,7 @@ function Entry({ where, field, name, values, error, onChange }: EntryProps) {
       </Field>
     );
   }
-  const { placeholder, minLength, maxLength = maxText, optional, style } = component;
+  const { placeholder, minLength, maxLength = maxInputText, optional, style } = component;
   const input = { label, hint, error, name, placeholder, minLength, maxLength, required: !optional, value: values[0] };
   const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => onChange([currentTarget.value]);
   if (style !== "PARAGRAPH") return <TextField {...input} autocomplete="off" onInput={onInput} />;

@@ -1,6 +1,7 @@
 import type { DraftSpan } from "../state/draft-span";
 import type { Upload } from "../state/upload";
 import { text } from "../text";
+import { maxOptionText } from "../wire/limits";
 import type { Choice, CommandOption, OptionValue } from "../wire/types";
 import { isCalled } from "./catalog";
 import type { Entity } from "./entity";
@@ -14,9 +15,6 @@ export interface Mistake {
 }
 
 type Checked = string | Mistake;
-
-/** MaxOptionText in package protocol. */
-const maxText = 6000;
 
 const entityTypes = ["USER", "ROLE", "CHANNEL", "MENTIONABLE"];
 export const takesEntity = ({ type }: CommandOption) => entityTypes.includes(type);
@@ -51,7 +49,7 @@ export function plainValue(typed: TypedOption, siblings: readonly CommandOption[
       .map(sourceOf)
       .join("")
       .replace(/(?<!\S)\\([^\s:]+):/g, unescaped);
-  const { minLength = 0, maxLength = maxText } = option;
+  const { minLength = 0, maxLength = maxOptionText } = option;
   const { length } = [...value];
   if (length < minLength) return { message: text.form.tooShort(minLength) };
   return length > maxLength ? { message: text.form.tooLong(maxLength) } : value;

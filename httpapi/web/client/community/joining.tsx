@@ -9,6 +9,7 @@ import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxCommunityRules } from "../wire/limits";
 
 type Settings = Record<"rules" | "joinChannelId", string>;
 
@@ -45,7 +46,7 @@ export function Joining({ communityId }: { communityId: string }) {
         label={text.joining.rules}
         hint={text.joining.rulesHint}
         rows={10}
-        maxLength={4000}
+        maxLength={maxCommunityRules}
         value={current.rules}
         onInput={(event) => setDraft({ ...draft, rules: event.currentTarget.value })}
       />

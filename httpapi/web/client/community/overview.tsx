@@ -12,6 +12,7 @@ import { communityOf } from "../state/community";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxCommunityDescription, maxCommunityName } from "../wire/limits";
 import type { Community } from "../wire/types";
 import * as css from "./overview.module.css";
 
@@ -66,7 +67,7 @@ function About({ community }: { community: Community }) {
         label={text.chat.communityName}
         value={current.name}
         required
-        maxLength={100}
+        maxLength={maxCommunityName}
         autocomplete="off"
         onInput={(event) => set({ name: event.currentTarget.value })}
       />
@@ -75,7 +76,7 @@ function About({ community }: { community: Community }) {
         label={text.community.description}
         hint={text.community.descriptionHint}
         rows={3}
-        maxLength={500}
+        maxLength={maxCommunityDescription}
         value={current.description}
         onInput={(event) => set({ description: event.currentTarget.value })}
       />

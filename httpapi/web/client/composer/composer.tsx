@@ -17,8 +17,9 @@ import { onKeys } from "../state/key";
 import { instance } from "../state/me";
 import { sendMessage } from "../state/outbox";
 import { showTyping, stopTyping } from "../state/typing";
-import { addFiles, maxFiles, uploadsOf } from "../state/upload";
+import { addFiles, uploadsOf } from "../state/upload";
 import { text } from "../text";
+import { maxAttachments } from "../wire/limits";
 import type { Memo, SpanInput } from "../wire/types";
 import * as css from "./composer.module.css";
 import { DropZone } from "./drop";
@@ -93,7 +94,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
   };
   const attach = (chosen: Iterable<File>, memo?: Memo) => {
     if (!mayAttach) toast(text.trouble.noPermissionToAttach, "error");
-    else if (addFiles(draftId, [...chosen], memo) > 0) toast(text.message.tooMany(maxFiles), "error");
+    else if (addFiles(draftId, [...chosen], memo) > 0) toast(text.message.tooMany(maxAttachments), "error");
   };
   const insertEmoji = async (anchor: Element) => {
     const emoji = await pickEmoji(anchor, { withCustom: true });

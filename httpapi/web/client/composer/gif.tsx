@@ -9,10 +9,10 @@ import { usePages } from "../parts/use-pages";
 import { onKeys } from "../state/key";
 import { text } from "../text";
 import { read } from "../wire/connection";
+import { maxGIFQuery } from "../wire/limits";
 import * as css from "./gif.module.css";
 
 const pageSize = 24;
-const maxQuery = 100;
 /** The server limits searches, because the provider does. */
 const typingPause = 400;
 
@@ -57,7 +57,7 @@ function GifSearch({ onPick }: { onPick: (url: string) => void }) {
         name="gif"
         label={text.preview.searchGifs(text.preview.gifs)}
         placeholder={provider && text.preview.searchGifs(provider)} // KLIPY asks for this attribution
-        maxLength={maxQuery}
+        maxLength={maxGIFQuery}
         autocomplete="off"
         value={typed}
         onInput={(event) => setTyped(event.currentTarget.value)}

@@ -1,6 +1,7 @@
-// The server's limits: the resource type CUSTOM_EMOJI, and MaxEmojiSide in package protocol.
+import { maxEmojiSide } from "../wire/limits";
+
+/** The limit of the resource type FileEmoji in package protocol. */
 const maxBytes = 256 * 1024;
-const maxSide = 1024;
 /** Still pictures are shrunk to this many pixels. */
 const stillSide = 128;
 /** Larger files are not even read. */
@@ -32,7 +33,8 @@ export async function emojiPicture(file: Blob): Promise<Blob | PictureProblem> {
   try {
     const { type, isAnimated } = inspect(new Uint8Array(await file.arrayBuffer()));
     const side = Math.max(bitmap.width, bitmap.height);
-    if (type && file.size <= maxBytes && side <= (isAnimated ? maxSide : stillSide)) return new Blob([file], { type });
+    if (type && file.size <= maxBytes && side <= (isAnimated ? maxEmojiSide : stillSide))
+      return new Blob([file], { type });
     return isAnimated ? "animationTooLarge" : await shrunk(bitmap, Math.min(1, stillSide / side));
   } finally {
     bitmap.close();

@@ -5,6 +5,7 @@ import { Form, type Values } from "../parts/form";
 import { typedAs } from "../state/emoji";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxEmojiName } from "../wire/limits";
 import type { CustomEmoji } from "../wire/types";
 
 /** The dialog that renames a custom emoji. */
@@ -27,7 +28,7 @@ export function RenameEmoji({ emoji, onClose }: { emoji: CustomEmoji; onClose: (
               required
               pattern="\w{2,32}"
               title={text.emoji.nameHint}
-              maxLength={32}
+              maxLength={maxEmojiName}
               autocomplete="off"
               autocapitalize="off"
               spellcheck={false}

@@ -3,14 +3,12 @@ import { customEmojiIn, keepEmoji } from "../state/emoji";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState } from "../wire/connection";
+import { maxEmoji } from "../wire/limits";
 import { rest } from "../wire/rest";
 import type { CustomEmoji } from "../wire/types";
 import { createWithFile } from "./community-file";
 import { freeName, nameFromFile } from "./emoji-name";
 import { emojiPicture } from "./emoji-picture";
-
-/** MaxEmoji in package protocol. */
-export const maxEmoji = 2000;
 
 /** A file that the user has chosen as an emoji. */
 export interface EmojiUpload {

@@ -17,10 +17,11 @@ import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
 import { number } from "../text/format";
 import { command } from "../wire/connection";
+import { maxEmoji } from "../wire/limits";
 import type { CustomEmoji } from "../wire/types";
 import * as own from "./emoji.module.css";
 import { RenameEmoji } from "./emoji-rename";
-import { emojiUploads, maxEmoji, uploadAgain, uploadEmoji } from "./emoji-upload";
+import { emojiUploads, uploadAgain, uploadEmoji } from "./emoji-upload";
 
 const rowsPerStep = 50;
 

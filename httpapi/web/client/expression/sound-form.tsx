@@ -9,15 +9,15 @@ import { Form, type Values } from "../parts/form";
 import * as page from "../parts/page.module.css";
 import { Range } from "../parts/range";
 import { Row, Rows } from "../parts/rows";
-import { maxSoundSeconds } from "../state/sound";
 import { language, text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { maxSoundName, maxSoundSeconds } from "../wire/limits";
 import type { Sound } from "../wire/types";
 import { createWithFile } from "./community-file";
 import { encodeSound } from "./sound-file";
-import { maxSoundName, soundNameOf } from "./sound-name";
+import { soundNameOf } from "./sound-name";
 import { useSoundPreview } from "./sound-preview";
 import * as css from "./sounds.module.css";
 

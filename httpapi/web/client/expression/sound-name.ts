@@ -1,7 +1,5 @@
+import { maxSoundName } from "../wire/limits";
 import { withoutCopySuffix } from "./emoji-name";
-
-/** MaxSoundName in package protocol. */
-export const maxSoundName = 50;
 
 /** Suggests a name for the sound in a file: "sad_trombone (1).mp3" becomes "sad trombone". */
 export function soundNameOf(filename: string): string {

@@ -12,14 +12,12 @@ import { audioOf, soundsIn } from "../state/sound";
 import { isDeleted, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxSounds } from "../wire/limits";
 import type { Sound } from "../wire/types";
 import { readAudio } from "./sound-file";
 import { EditSound, NewSound } from "./sound-form";
 import { useSoundPreview } from "./sound-preview";
 import * as css from "./sounds.module.css";
-
-/** MaxSounds in package protocol. */
-const maxSounds = 500;
 
 /** The page on which the sounds of the soundboard are uploaded, edited and deleted. */
 export function SoundSettings({ communityId }: { communityId: string }) {

@@ -11,6 +11,7 @@ import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
+import { maxSearchQuery } from "../wire/limits";
 import { pendingWork } from "../wire/pending-work";
 import { FilterChips } from "./filter-chips";
 import { fold } from "./match";
@@ -85,7 +86,7 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
             aria-label={text.find.searchHere}
             enterkeyhint="search"
             autocomplete="off"
-            maxLength={500}
+            maxLength={maxSearchQuery}
             onInput={(event) => {
               typed.value = event.currentTarget.value;
             }}

@@ -6,18 +6,18 @@ import { TextField } from "../parts/field";
 import { FileDrop } from "../parts/file-drop";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
-import { imports, maxUnfinished } from "../state/import";
+import { imports } from "../state/import";
 import {
   continueUpload,
   importDatabase,
   interruptedImportOf,
   looksLikeExport,
-  maxExportSize,
   uploadExport,
 } from "../state/import-upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes } from "../text/format";
+import { maxExportSize, maxImportName, maxImports } from "../wire/limits";
 import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
 import { commands, type Platform, platformNames } from "./platform";
@@ -82,7 +82,7 @@ export function NewImport() {
           label={text.imports.communityName}
           hint={text.imports.communityNameHint}
           value={name}
-          maxLength={100}
+          maxLength={maxImportName}
           onInput={(event) => setName(event.currentTarget.value)}
         />
       )}
@@ -92,7 +92,7 @@ export function NewImport() {
           label={text.imports.serverName}
           hint={text.imports.serverNameHint}
           value={name}
-          maxLength={100}
+          maxLength={maxImportName}
           onInput={(event) => setName(event.currentTarget.value)}
         />
       )}
@@ -138,7 +138,7 @@ export function NewImport() {
 /** Why a file can't be imported. The upload of a large file should not end with this. */
 async function problemOf(file: File, platform: Platform): Promise<string | undefined> {
   const unfinished = imports.peek()?.filter(({ state }) => state !== "DONE") ?? [];
-  if (unfinished.length >= maxUnfinished) return text.imports.tooMany(unfinished.length);
+  if (unfinished.length >= maxImports) return text.imports.tooMany(unfinished.length);
   if (!(await looksLikeExport(file, platform))) return text.imports.noExport;
   if (file.size > maxExportSize) return text.imports.tooLarge(bytes(maxExportSize));
   return undefined;

@@ -1,5 +1,6 @@
 import { TextField } from "../parts/field";
 import { text } from "../text";
+import { maxImportSecret } from "../wire/limits";
 import type { CreateSemaphoreImport } from "../wire/types";
 
 /** What the server needs to read an old Semaphore server. */
@@ -8,7 +9,7 @@ export type OldServer = Required<Pick<CreateSemaphoreImport, "databaseUrl" | "re
 export const noServer: OldServer = { databaseUrl: "", refreshSecret: "" };
 
 // The URL contains a password, so the browser must neither store nor check these fields.
-const secret = { maxLength: 2000, autocomplete: "off", autocapitalize: "none", spellcheck: false };
+const secret = { maxLength: maxImportSecret, autocomplete: "off", autocapitalize: "none", spellcheck: false };
 
 interface Props {
   value: OldServer;

@@ -15,6 +15,7 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
 import { command } from "../wire/connection";
+import { maxInstanceDescription, maxInstanceName } from "../wire/limits";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 
@@ -75,7 +76,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             defaultValue={settings.name}
             disabled={isReadOnly}
             required
-            maxLength={100}
+            maxLength={maxInstanceName}
           />
           <TextArea
             name="description"
@@ -84,7 +85,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             defaultValue={settings.description ?? ""}
             disabled={isReadOnly}
             rows={3}
-            maxLength={500}
+            maxLength={maxInstanceDescription}
           />
           <SelectField
             label={text.instance.mode}

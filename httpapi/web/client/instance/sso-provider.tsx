@@ -10,6 +10,7 @@ import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { maxProviderName } from "../wire/limits";
 import type { SSOProvider, SSOSettings } from "../wire/types";
 import * as css from "./sso.module.css";
 import { RoleMappings, verbatim } from "./sso-roles";
@@ -74,7 +75,7 @@ export function ProviderDialog({ provider, settings, onSaved, onClose }: Props) 
           });
           return (
             <>
-              <TextField {...field("name")} hint={text.sso.nameHint} required maxLength={50} />
+              <TextField {...field("name")} hint={text.sso.nameHint} required maxLength={maxProviderName} />
               <CopyField
                 label={text.sso.redirectUri}
                 hint={text.sso.redirectUriHint}

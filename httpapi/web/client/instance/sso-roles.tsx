@@ -10,13 +10,12 @@ import { serverRoleText } from "../settings/user-roles";
 import { roleName } from "../state/member-role";
 import { text } from "../text";
 import { read } from "../wire/connection";
+import { maxClaimLength, maxRoleMappings } from "../wire/limits";
 import type { RoleMapping } from "../wire/types";
 import * as css from "./sso.module.css";
 
 /** The attributes of a field whose text must match the provider's exactly. */
 export const verbatim = { autocomplete: "off", autocapitalize: "none", spellcheck: false };
-
-const maxMappings = 100;
 
 /** The roles of a community, or of the server for "", as options. */
 async function loadRoles(communityId: string) {
@@ -68,7 +67,7 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
                   value={mapping[field]}
                   onInput={({ currentTarget }) => change({ [field]: currentTarget.value })}
                   required
-                  maxLength={500}
+                  maxLength={maxClaimLength}
                 />
               ))}
               <SelectField
@@ -97,7 +96,7 @@ export function RoleMappings({ mappings, errors, onChange }: Props) {
         );
       })}
       <p class={css.buttons}>
-        <Button icon={Plus} disabled={mappings.length >= maxMappings} onClick={add}>
+        <Button icon={Plus} disabled={mappings.length >= maxRoleMappings} onClick={add}>
           {text.sso.addMapping}
         </Button>
         {communities.more && mappings.length > 0 && (

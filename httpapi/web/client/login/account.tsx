@@ -8,6 +8,7 @@ import { go, route } from "../state/route";
 import { text } from "../text";
 import { explain, explainRule } from "../text/failure";
 import type { Failure } from "../wire/failure";
+import { maxDisplayName, maxUsername } from "../wire/limits";
 import { register } from "./entry";
 import { ProviderLogin } from "./sso";
 
@@ -44,7 +45,7 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
       spellcheck={false}
       required
       minLength={3}
-      maxLength={32}
+      maxLength={maxUsername}
       pattern="[A-Za-z0-9_\-]+"
       title={text.login.nameShape}
     />
@@ -53,7 +54,7 @@ export const AccountFields = ({ errors }: { errors: Values }) => (
       label={text.login.displayName}
       hint={text.login.displayNameHint}
       autocomplete="nickname"
-      maxLength={32}
+      maxLength={maxDisplayName}
     />
     <PasswordField
       name="password"

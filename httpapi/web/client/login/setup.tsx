@@ -11,6 +11,7 @@ import { go } from "../state/route";
 import { setupToken, setupTokenIn } from "../state/setup-token";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
+import { maxCommunityName } from "../wire/limits";
 import { AccountFields, explainAccount } from "./account";
 import { setUp } from "./entry";
 import * as css from "./setup.module.css";
@@ -74,7 +75,7 @@ export function Setup() {
                   error={errors.community}
                   onInput={(event) => setCommunity(event.currentTarget.value.trim())}
                   required
-                  maxLength={100}
+                  maxLength={maxCommunityName}
                   autocomplete="off"
                 />
               </fieldset>

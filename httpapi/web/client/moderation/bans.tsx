@@ -15,6 +15,7 @@ import { keepUsers, nameOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command, read } from "../wire/connection";
+import { maxBanQuery } from "../wire/limits";
 import type { Ban, MemberMute, Timeout } from "../wire/types";
 import { BanByName } from "./ban-by-name";
 import { useReloadWhenModerated } from "./moderated";
@@ -74,7 +75,7 @@ export function Bans({ communityId }: { communityId: string }) {
           type="search"
           label={text.moderation.search}
           value={query}
-          maxLength={100}
+          maxLength={maxBanQuery}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
         />

@@ -12,6 +12,7 @@ import { authorOf } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
 import { command } from "../wire/connection";
+import { maxMemberNote } from "../wire/limits";
 import type { MemberRecord } from "../wire/types";
 import { PlainText } from "./report-entry";
 import * as css from "./reports.module.css";
@@ -60,7 +61,7 @@ export function MemberNotes({ communityId, record: { userId, notes }, onChange }
               hint={text.report.noteHint}
               error={errors.text}
               rows={2}
-              maxLength={2000}
+              maxLength={maxMemberNote}
               required
               value={draft}
               onInput={(event) => setDraft(event.currentTarget.value)}

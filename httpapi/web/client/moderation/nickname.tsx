@@ -8,6 +8,7 @@ import { mayInCommunity } from "../state/permission";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxNickname } from "../wire/limits";
 
 interface Props {
   communityId: string;
@@ -38,7 +39,7 @@ export function ChangeNickname({ communityId, userId, onClose }: Props) {
               error={errors.nickname}
               defaultValue={nicknameIn(communityId, userId) ?? ""}
               placeholder={name}
-              maxLength={32}
+              maxLength={maxNickname}
               autocomplete="off"
             />
             <SubmitActions label={text.common.save} disabled={busy} onCancel={onClose} />

@@ -1,5 +1,6 @@
 import { TextArea } from "../parts/field";
 import { text } from "../text";
+import { maxReason } from "../wire/limits";
 import * as css from "./reason.module.css";
 
 interface Props {
@@ -16,7 +17,7 @@ export const ReasonField = ({ label, value, onChange, error }: Props) => (
       name="reason"
       label={label}
       rows={2}
-      maxLength={500}
+      maxLength={maxReason}
       value={value}
       error={error}
       onInput={(event) => onChange(event.currentTarget.value)}

@@ -9,6 +9,7 @@ import { removeThreadName } from "../state/thread-name";
 import { nameOf, userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxReportsPerRequest } from "../wire/limits";
 import type { Action, Report } from "../wire/types";
 import { reportModerated } from "./moderated";
 import * as css from "./reports.module.css";
@@ -21,16 +22,14 @@ export interface EntryProps {
   communityId?: string;
 }
 
-const maxPerRequest = 100;
-
 export async function closeReports(
   communityId: string | undefined,
   reports: Report[],
   status: "resolved" | "dismissed",
 ) {
   try {
-    for (let from = 0; from < reports.length; from += maxPerRequest) {
-      const reportIds = reports.slice(from, from + maxPerRequest).map(({ id }) => id);
+    for (let from = 0; from < reports.length; from += maxReportsPerRequest) {
+      const reportIds = reports.slice(from, from + maxReportsPerRequest).map(({ id }) => id);
       if (communityId) await command("report.close", { communityId, reportIds, status });
       else await command("report.closeOnServer", { reportIds, status });
     }

@@ -12,6 +12,7 @@ import { threadNamer } from "../state/thread-name";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxReportComment } from "../wire/limits";
 import type { Complaint, Message } from "../wire/types";
 import * as css from "./reports.module.css";
 
@@ -71,7 +72,13 @@ export function ReportDialog({ about, communityId, onClose }: Props) {
               onChange={setCategory}
               autofocus
             />
-            <TextArea name="comment" label={text.report.comment} rows={3} maxLength={1000} error={errors.comment} />
+            <TextArea
+              name="comment"
+              label={text.report.comment}
+              rows={3}
+              maxLength={maxReportComment}
+              error={errors.comment}
+            />
             <p class={page.note}>
               {communityId ? text.report.toModerators : text.report.toAdmins} {text.report.staysHidden}
             </p>

@@ -8,6 +8,7 @@ import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/
 import { groupOf } from "../state/group";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxGroupName } from "../wire/limits";
 
 /** The dialog that changes the name and the picture of a direct message group. */
 export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () => void }) {
@@ -30,7 +31,7 @@ export function GroupEdit({ groupId, onClose }: { groupId: string; onClose: () =
               hint={text.people.groupNameHint}
               error={errors.name}
               defaultValue={currentGroup?.name ?? ""}
-              maxLength={100}
+              maxLength={maxGroupName}
               autocomplete="off"
             />
             {shown && <img class={css.avatar} src={shown} alt="" />}

@@ -5,11 +5,9 @@ import { TextField } from "../parts/field";
 import { toastFailure } from "../parts/toast";
 import { addToGroup, groupOf, writeTo } from "../state/group";
 import { text } from "../text";
+import { maxGroupMembers, maxGroupName } from "../wire/limits";
 import * as css from "./new-message.module.css";
 import { PeoplePicker } from "./picker";
-
-/** The server accepts this many members in a group. */
-const maxMembers = 50;
 
 interface Props {
   onClose: () => void;
@@ -31,9 +29,14 @@ export function NewMessage({ name, onClose }: Props) {
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} name={name} />
         {isGroup && (
-          <TextField name="title" label={text.people.groupName} hint={text.people.groupNameHint} maxLength={100} />
+          <TextField
+            name="title"
+            label={text.people.groupName}
+            hint={text.people.groupNameHint}
+            maxLength={maxGroupName}
+          />
         )}
-        <Submit chosen={chosen.length} limit={maxMembers - 1}>
+        <Submit chosen={chosen.length} limit={maxGroupMembers - 1}>
           {isGroup ? text.people.beginGroup : text.people.write}
         </Submit>
       </form>
@@ -53,7 +56,7 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
     <Dialog title={text.people.addPeople} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <PeoplePicker chosen={chosen} onChange={setChosen} without={members} />
-        <Submit chosen={chosen.length} limit={maxMembers - members.length}>
+        <Submit chosen={chosen.length} limit={maxGroupMembers - members.length}>
           {text.people.add}
         </Submit>
       </form>
@@ -64,7 +67,7 @@ export function AddPeople({ groupId, onClose }: { groupId: string; onClose: () =
 /** The submit button, and an error message if too many people are chosen. */
 const Submit = ({ chosen, limit, children }: { chosen: number; limit: number; children: string }) => (
   <DialogActions>
-    {chosen > limit && <p role="alert">{text.people.tooMany(maxMembers)}</p>}
+    {chosen > limit && <p role="alert">{text.people.tooMany(maxGroupMembers)}</p>}
     <Button type="submit" kind="primary" disabled={chosen === 0 || chosen > limit}>
       {children}
     </Button>

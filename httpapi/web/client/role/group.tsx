@@ -15,6 +15,7 @@ import { mayInCommunity } from "../state/permission";
 import { keepUsers } from "../state/user";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
+import { maxAliasName } from "../wire/limits";
 import { explainGroupName } from "./group-name";
 
 interface Props {
@@ -93,7 +94,7 @@ export function Group({ id: groupId, communityId, onChange, onClose }: Props) {
             value={group.name}
             error={error}
             required
-            maxLength={50}
+            maxLength={maxAliasName}
           />
         )}
         <DialogActions>

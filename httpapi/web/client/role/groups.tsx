@@ -11,6 +11,7 @@ import { mentionGroups } from "../state/mention-group";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxAliasName } from "../wire/limits";
 import { Group } from "./group";
 import { explainGroupName } from "./group-name";
 
@@ -46,7 +47,7 @@ export function Groups({ communityId }: { communityId: string }) {
             hint={text.member.groupHint}
             error={error}
             required
-            maxLength={50}
+            maxLength={maxAliasName}
             autocomplete="off"
           />
           <div>

@@ -10,6 +10,7 @@ import { isAboveRole, mayManageRole } from "../state/rank";
 import { createRole, holderCounts, isMemberRole } from "../state/role";
 import { text } from "../text";
 import { command } from "../wire/connection";
+import { maxRoleName } from "../wire/limits";
 import type { Action, Role } from "../wire/types";
 import { PermissionRow } from "./permission";
 import { type PermissionEntry, permissions } from "./permissions";
@@ -76,7 +77,7 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
           value={name}
           required
           disabled={!!whyLocked}
-          maxLength={50}
+          maxLength={maxRoleName}
           autocomplete="off"
           onInput={(event) => setName(event.currentTarget.value)}
         />

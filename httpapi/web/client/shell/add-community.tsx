@@ -11,7 +11,11 @@ import { mayOnServer } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
+import { maxCommunityName } from "../wire/limits";
 import { rest } from "../wire/rest";
+
+/** The server gets only the code in an invite link, so it has no limit for the link. */
+const maxLinkLength = 500;
 
 /** The dialog that joins a community by an invite, or creates one if the user may. */
 export function AddCommunity({ onClose }: { onClose: () => void }) {
@@ -60,7 +64,7 @@ function JoinForm({ open }: FormProps) {
             placeholder={`${location.origin}/join/…`}
             error={errors.link ?? problem}
             required
-            maxLength={500}
+            maxLength={maxLinkLength}
             autocomplete="off"
             autocapitalize="none"
             spellcheck={false}
@@ -97,7 +101,13 @@ function CreateForm({ open }: FormProps) {
     <Form submit={submit}>
       {({ errors, busy }) => (
         <>
-          <TextField name="name" label={text.chat.communityName} error={errors.name} required maxLength={100} />
+          <TextField
+            name="name"
+            label={text.chat.communityName}
+            error={errors.name}
+            required
+            maxLength={maxCommunityName}
+          />
           <Cards
             label={text.community.template}
             value={template}

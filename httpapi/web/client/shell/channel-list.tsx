@@ -24,7 +24,7 @@ import { CategoryMenu } from "./category-menu";
 import { ChannelMenu } from "./channel-menu";
 import * as css from "./channels.module.css";
 
-// The attributes data-category, data-heading and data-channel are for manage/channel-drag.ts.
+// The attributes data-category, data-heading and data-channel are for channel/channel-drag.ts.
 
 interface Props {
   communityId: string;

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { maxListedPrivateAnswers } from "../wire/limits";
 import type { Message, UseCommand } from "../wire/types";
 import { channelOf } from "./channel";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
@@ -50,9 +51,6 @@ const keyOf = (where: Conversation) => JSON.stringify(conversationFields(where))
 /** The answers that only the user sees, in a conversation and its threads. Timelines and unread counts never have them. */
 export const privateAnswersIn = (where: Conversation) => lists.at(keyOf(where));
 
-/** MaxListedPrivateAnswers in package protocol. */
-const maxAnswers = 50;
-
 /** The private answer that has arrived last. Edits don't count. */
 export const newestAnswer = signal<Message | undefined>(undefined);
 
@@ -60,7 +58,7 @@ on("privateAnswer", ({ message }) =>
   lists.find(keyOf(conversationOf(message)))?.change((all) => {
     const others = all.filter(({ id }) => id !== message.id);
     if (others.length === all.length) newestAnswer.value = message;
-    return [...others, message].sort((a, b) => (a.sentAt < b.sentAt ? -1 : 1)).slice(-maxAnswers);
+    return [...others, message].sort((a, b) => (a.sentAt < b.sentAt ? -1 : 1)).slice(-maxListedPrivateAnswers);
   }),
 );
 on("privateAnswerDeleted", (event) =>

@@ -3,6 +3,7 @@ import { text } from "../text";
 import { list } from "../text/format";
 import { command, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { maxStartGroups } from "../wire/limits";
 import type { DirectGroup, Message } from "../wire/types";
 import { hasInitialData, onInitialData, partOfInitialData } from "./initial-data";
 import { loadable } from "./loader";
@@ -154,12 +155,9 @@ function handleMessage({ message }: { message: Message }) {
   addOrReplace({ ...group, lastMessage: summaryOf(message) });
 }
 
-/** The initial data has at most this many groups. */
-const maxInitialGroups = 100;
-
 onInitialData(({ directMessages }) => {
   groups.fill(received(directMessages));
-  if (directMessages.length >= maxInitialGroups) void groups.reload();
+  if (directMessages.length >= maxStartGroups) void groups.reload();
 });
 on("newDirectMessage", handleMessage);
 on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { command, connectionState } from "../wire/connection";
 import { Failure, offline } from "../wire/failure";
+import { maxExportFileName } from "../wire/limits";
 import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
 import { transfer } from "../wire/upload";
 import { imports, showImport } from "./import";
@@ -30,11 +31,8 @@ export const partSize = 4 * 1024 * 1024;
 /** The client sends a part again when no byte of it was sent for this time, in ms. */
 const longestPause = 60_000;
 const longestDelay = 60_000;
-const maxNameLength = 200;
-/** In bytes. */
-export const maxExportSize = 100 * 1024 ** 3;
 
-const nameOf = (file: File) => [...file.name.trim()].slice(0, maxNameLength).join("");
+const nameOf = (file: File) => [...file.name.trim()].slice(0, maxExportFileName).join("");
 
 /** Whether an import is about this file. A browser does not keep the file itself, so the user has to choose it again. */
 export const isExportOf = ({ fileName, fileSize, fileModifiedAt }: Import, file: File) =>

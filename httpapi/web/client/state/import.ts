@@ -9,9 +9,6 @@ export const imports = loadable<readonly Import[]>({
   load: async () => newestFirst(await read("import.list", {})),
 });
 
-/** The server allows this many imports that are not complete. */
-export const maxUnfinished = 10;
-
 const interval = 3000;
 
 /** Whether the server works on an import now, or will do so without anybody's help. */

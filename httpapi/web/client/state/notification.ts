@@ -1,5 +1,6 @@
 import { computed, signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
+import { maxNotifications } from "../wire/limits";
 import type { NewNotification, UnreadNotification } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { hasInitialData, onInitialData } from "./initial-data";
@@ -12,8 +13,6 @@ import { route } from "./route";
 export type UnreadItem = Pick<UnreadNotification, "id" | "type"> &
   Partial<Pick<NewNotification, "channelId" | "directMessageGroupId">> & { parentMessageId?: string | null };
 
-/** The server keeps this many notifications of a user. */
-const maxItems = 500;
 const limit = 100;
 
 async function loadPage(from = "0") {
@@ -27,7 +26,7 @@ export const unreadItems = loadable<readonly UnreadItem[]>({
   subject: "notifications",
   enabled: hasInitialData,
   async load() {
-    const { rows } = await readPages(loadPage, maxItems);
+    const { rows } = await readPages(loadPage, maxNotifications);
     return [...new Map(rows.map((item) => [item.id, item])).values()]; // a new notification shifts the pages
   },
 });
@@ -63,7 +62,7 @@ const unseenMentions = signal<readonly UnreadItem[]>([]);
 export function removeUnreadIn(conversationId: string) {
   const isRead = (item: UnreadItem) => conversationOf(item).id === conversationId && item.type !== "THREAD_REPLY";
   const inThreads = unreadItems.peek()?.filter((item) => item.parentMessageId && isRead(item)) ?? [];
-  if (inThreads.length > 0) unseenMentions.value = [...inThreads, ...unseenMentions.peek()].slice(0, maxItems);
+  if (inThreads.length > 0) unseenMentions.value = [...inThreads, ...unseenMentions.peek()].slice(0, maxNotifications);
   removeUnread(isRead);
 }
 
@@ -110,7 +109,7 @@ export const isBeingRead = (notice: NewNotification) =>
 
 on("newNotification", ({ notificationId: id, type, channelId, directMessageGroupId, parentMessageId }) => {
   const added = { id, type, channelId, directMessageGroupId, parentMessageId };
-  unreadItems.change((items) => [added, ...items.filter((item) => item.id !== id)].slice(0, maxItems));
+  unreadItems.change((items) => [added, ...items.filter((item) => item.id !== id)].slice(0, maxNotifications));
 });
 on("notificationRead", ({ notificationId }) =>
   unreadItems.change((items) => items.filter(({ id }) => id !== notificationId)),

@@ -1,13 +1,12 @@
 import { systemClock } from "../wire/clock";
 import { command, on, read } from "../wire/connection";
+import { maxPollsPerRequest } from "../wire/limits";
 import type { Message, PollState } from "../wire/types";
 import { inBatches } from "./batch";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { resource } from "./loader";
 
 // A message has only the question and the answers of its poll. The results and the user's own vote load separately.
-
-const maxPerRequest = 100;
 
 const keyOf = (where: Conversation, messageId: string) => `${where.kind} ${where.id} ${messageId}`;
 
@@ -28,7 +27,7 @@ async function fetchStates(keys: string[]) {
 
 const states = resource<PollState | null>({
   subject: "polls",
-  load: inBatches(systemClock, maxPerRequest, fetchStates),
+  load: inBatches(systemClock, maxPollsPerRequest, fetchStates),
   maxAge: 0, // events come only for channels in focus
   maxKeys: 500,
 });

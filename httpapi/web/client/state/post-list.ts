@@ -1,3 +1,4 @@
+import { maxPostUnread } from "../wire/limits";
 import type { Forum, Message, Post, PostPage, PostRead } from "../wire/types";
 
 // What events do to a list of posts. Each change can be applied twice, as Loadable.change requires.
@@ -18,9 +19,6 @@ export interface PostList {
   posts: readonly Post[];
   continuationToken?: string;
 }
-
-/** The server counts no more unread replies to a post than this. */
-export const maxUnread = 50;
 
 export const activeAt = ({ lastReplyAt, sentAt }: Message) => lastReplyAt ?? sentAt;
 
@@ -52,7 +50,7 @@ export const asRead = (post: Post): Post => ({ ...post, isNew: false, unread: 0,
 export function withReply(post: Post, reply: Message, isOwn: boolean): Post {
   if (post.message.lastReplyAt && reply.sentAt <= post.message.lastReplyAt) return post;
   const next = { ...post, message: { ...post.message, lastReplyAt: reply.sentAt }, lastAuthorId: reply.authorId };
-  return isOwn ? asRead(next) : { ...next, unread: Math.min(post.unread + 1, maxUnread) };
+  return isOwn ? asRead(next) : { ...next, unread: Math.min(post.unread + 1, maxPostUnread) };
 }
 
 /** Whether a mark covers all messages of a post. If it doesn't, only the server knows how many are left. */

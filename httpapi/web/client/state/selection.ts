@@ -1,10 +1,8 @@
 import { batch, signal } from "@preact/signals";
+import { maxSelected } from "../wire/limits";
 import type { Message } from "../wire/types";
 
 // A moderator selects messages of one list, a channel or a thread, to delete them at once.
-
-/** As many messages as the server deletes in one request. */
-export const maxSelected = 100;
 
 /** The id of the channel, or of the thread's first message, in which messages are being selected. */
 export const selectingIn = signal<string>();

@@ -1,10 +1,8 @@
 import { on, read } from "../wire/connection";
 import { failureFrom, offline } from "../wire/failure";
+import { maxSoundSeconds } from "../wire/limits";
 import type { Sound } from "../wire/types";
 import { resource } from "./loader";
-
-/** MaxSoundSeconds in package protocol. */
-export const maxSoundSeconds = 30;
 
 const lists = resource<readonly Sound[]>({
   subject: "sounds",

@@ -4,9 +4,6 @@ import { channelOf } from "./channel";
 import { me } from "./me";
 import { may } from "./permission";
 
-export const maxThreadName = 100;
-export const maxPostTags = 5;
-
 export const channelAround = ({ channelId }: Message) => channelOf(channelId ?? "");
 
 /** Whether the user may lock and delete the thread below a message, and write in it while it is locked. */

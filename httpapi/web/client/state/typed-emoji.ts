@@ -1,10 +1,8 @@
 import { isWord } from "../grammar/tree";
+import { maxSpans } from "../wire/limits";
 import type { SpanInput } from "../wire/types";
 import { isTyped } from "./draft-span";
 import { withoutHidden } from "./typed-mention";
-
-/** MaxSpans in package protocol. */
-export const maxSpans = 100;
 
 const typedEmoji = /:[a-z\d_]{2,32}:/;
 

@@ -1,6 +1,7 @@
 import { signal } from "@preact/signals";
 import { command, connectionState, read } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
+import { maxAttachments } from "../wire/limits";
 import type { Memo } from "../wire/types";
 import { upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
@@ -39,8 +40,6 @@ export interface Refusal {
   failure?: FailureFacts;
 }
 
-/** The server accepts this many files in a message. */
-export const maxFiles = 10;
 const maxParallel = 2;
 const maxAttempts = 4;
 
@@ -75,7 +74,7 @@ export function previewUrl(id: string): string | undefined {
 
 /** Begins to upload files for a draft. Returns how many files were left out because the message has too many. */
 export function addFiles(place: string, chosen: File[], memo?: Memo): number {
-  const freePlaces = maxFiles - uploads.peek().filter((entry) => entry.place === place).length;
+  const freePlaces = maxAttachments - uploads.peek().filter((entry) => entry.place === place).length;
   const added = chosen.slice(0, Math.max(0, freePlaces)).map((file): Upload => {
     const id = newUuid();
     files.set(id, file);

@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { maxSpans } from "../wire/limits";
 import "./browser";
 import { freeName, nameFromFile } from "../expression/emoji-name";
 import { inspect } from "../expression/emoji-picture";
 import { draftFrom, plainSpan, withText } from "../state/draft-span";
-import { maxSpans, withEmoji } from "../state/typed-emoji";
+import { withEmoji } from "../state/typed-emoji";
 import type { Span, SpanInput } from "../wire/types";
 
 const find = (typed: string) => ([":party:", ":100:", ":_a_:"].includes(typed) ? typed.slice(1, -1) : undefined);
