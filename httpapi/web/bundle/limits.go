@@ -19,6 +19,8 @@ const limitsFile = "client/wire/limits.ts"
 var limits = map[string]int64{
 	"maxAliasName":            maximumOf[protocol.CreateAlias]("Name"),
 	"maxAttachments":          protocol.MaxAttachments,
+	"maxAutoModExplanation":   protocol.MaxAutoModExplanation,
+	"maxAutoModRuleName":      protocol.MaxAutoModRuleName,
 	"maxBanQuery":             maximumOf[protocol.ListBans]("Search"),
 	"maxBio":                  maximumOf[protocol.UpdateProfile]("Bio"),
 	"maxBotDescription":       maximumOf[protocol.UpdateBot]("Description"),
@@ -68,6 +70,7 @@ var limits = map[string]int64{
 	"maxRoleMappings":         maximumOf[protocol.SaveSSOProvider]("RoleMappings"),
 	"maxRoleName":             maximumOf[protocol.CreateRole]("Name"),
 	"maxSearchQuery":          maximumOf[protocol.SearchMessages]("Query"),
+	"maxSelectOptions":        protocol.MaxSelectOptions,
 	"maxSelected":             maximumOf[protocol.RemoveMessages]("MessageIDs"),
 	"maxSoundName":            protocol.MaxSoundName,
 	"maxSoundSeconds":         protocol.MaxSoundSeconds,

@@ -4,6 +4,7 @@ import { preference, suppression } from "../state/call-preference";
 import { capture } from "../state/capture";
 import { mediaDevices } from "../state/secure";
 import { text } from "../text";
+import { pendingWork } from "../wire/pending-work";
 import { createGate, mono } from "./gate";
 
 /** Whether a microphone feeds the pipeline. */
@@ -132,7 +133,7 @@ export class Pipeline {
     if (this.#suppressor || suppressorFailed.value) return this.#suppressor;
     try {
       const suppressor = await Promise.race([
-        import("./suppressor").then(({ createSuppressor }) => createSuppressor(this.#context)),
+        pendingWork.track(import("./suppressor")).then(({ createSuppressor }) => createSuppressor(this.#context)),
         new Promise<never>((_, reject) => setTimeout(reject, suppressorTimeoutMs)),
       ]);
       suppressor.onprocessorerror = () => {

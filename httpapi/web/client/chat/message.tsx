@@ -151,12 +151,10 @@ const repliesToMe = ({ authorId, replyTo }: Message) => replyTo?.authorId === me
 /** The list of messages beside an open thread has the first message, too. Only there it becomes an editor, except in a forum. */
 function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
   const isEdited = useComputed(() => mayEdit && editing.value === message.id).value;
-  // The space gives the line its height while the code loads.
   if (message.extra?.call)
     return (
       <p>
         <CallLine message={message} summary={message.extra.call} />
-        {"\u200b"}
       </p>
     );
   if (announcement(message)) return <p class={css.announcement}>{announcement(message)}</p>;

@@ -9,6 +9,7 @@ import { roleName, roleSummaries } from "../state/member-role";
 import { keepMembers, nameIn } from "../state/nickname";
 import { nameOf, type User } from "../state/user";
 import { read } from "../wire/connection";
+import { maxSelectOptions } from "../wire/limits";
 import { hasWords } from "./catalog";
 
 /** A user, role, channel or category that an option or a select menu can take. */
@@ -26,8 +27,6 @@ export interface Wanted {
   channelTypes?: string[];
 }
 
-/** MaxSelectOptions in package protocol. */
-const maxUsers = 25;
 const longestName = 64;
 
 const takesUsers = ({ type }: Wanted) => /^(USER|MENTIONABLE)/.test(type);
@@ -38,7 +37,7 @@ async function loadUsers(where: Conversation, wanted: Wanted | undefined, name: 
   const communityId = communityIn(where);
   if (!wanted || !takesUsers(wanted) || name.length > longestName) return [];
   if (!communityId) return groupOf(where.id)?.members.map(({ user }) => user) ?? [];
-  return keepMembers(communityId, await read("member.search", { communityId, query: name, limit: maxUsers }));
+  return keepMembers(communityId, await read("member.search", { communityId, query: name, limit: maxSelectOptions }));
 }
 
 export const userEntity = (where: Conversation, user: User): Entity => ({

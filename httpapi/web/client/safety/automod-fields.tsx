@@ -13,6 +13,7 @@ import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
+import { maxAutoModExplanation } from "../wire/limits";
 import type { AutoModRule } from "../wire/types";
 
 export interface FieldsProps {
@@ -150,7 +151,7 @@ export function Actions({ communityId, rule, change, errors }: FieldsProps) {
           label={text.autoMod.explanation}
           hint={text.autoMod.explanationHint}
           error={errors.explanation}
-          maxLength={300}
+          maxLength={maxAutoModExplanation}
           autocomplete="off"
           value={rule.explanation ?? ""}
           onInput={(event) => change({ explanation: event.currentTarget.value })}

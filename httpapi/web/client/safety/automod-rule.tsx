@@ -12,6 +12,7 @@ import { text } from "../text";
 import { explainRule } from "../text/failure";
 import { command } from "../wire/connection";
 import { Failure } from "../wire/failure";
+import { maxAutoModRuleName } from "../wire/limits";
 import type { AutoModRule } from "../wire/types";
 import { DryRunSection } from "./automod-dry-run";
 import { Actions, type FieldsProps, Scope, Trigger } from "./automod-fields";
@@ -84,7 +85,7 @@ export function RuleEditor({ communityId, stored, onClose }: Props) {
         label={text.autoMod.name}
         error={errors.name}
         value={rule.name}
-        maxLength={100}
+        maxLength={maxAutoModRuleName}
         autocomplete="off"
         onInput={(event) => change({ name: event.currentTarget.value })}
       />

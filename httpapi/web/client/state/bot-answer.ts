@@ -11,7 +11,7 @@ import { resource } from "./loader";
 import { roleSummaries } from "./member-role";
 import { userOf } from "./user";
 
-// What a list of messages needs to know about bots. The rest is in the folder command, and loads on demand.
+// What a list of messages needs to know about bots. The rest is in the folder command.
 
 /** Whether a bot may be in a conversation; undefined until that is known. Each bot of a community has a role. */
 export function hasBots({ id }: Conversation): boolean | undefined {

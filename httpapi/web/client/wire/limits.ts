@@ -2,6 +2,8 @@
 
 export const maxAliasName = 50;
 export const maxAttachments = 10;
+export const maxAutoModExplanation = 300;
+export const maxAutoModRuleName = 100;
 export const maxBanQuery = 100;
 export const maxBio = 500;
 export const maxBotDescription = 500;
@@ -51,6 +53,7 @@ export const maxReportsPerRequest = 100;
 export const maxRoleMappings = 100;
 export const maxRoleName = 50;
 export const maxSearchQuery = 512;
+export const maxSelectOptions = 25;
 export const maxSelected = 100;
 export const maxSoundName = 50;
 export const maxSoundSeconds = 30;
