@@ -61,7 +61,7 @@ export function Welcome({ communityId, onClose }: Props & { onClose: () => void 
   );
 }
 
-const openWelcome = (communityId: string) => openDialog(async () => ({ default: Welcome }), { communityId });
+const openWelcome = (communityId: string) => openDialog(Welcome, { communityId });
 
 /** The communities whose dialog has opened unasked. It does that once while the page is open. */
 const greeted = new Set<string>();
