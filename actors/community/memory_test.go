@@ -1,13 +1,13 @@
 package community
 
 import (
-	"os"
 	"reflect"
 	"runtime"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -52,10 +52,7 @@ func TestLargeCommunity(t *testing.T) {
 	if testing.Short() {
 		t.Skip("loads many members")
 	}
-	members, channels, limit := 20_000, 500, uint64(25<<20)
-	if os.Getenv("ROOKERY_TEST_SOAK") != "" {
-		members, limit = 100_000, 60<<20
-	}
+	members, channels, limit := pgtest.Size(20_000, 100_000), 500, uint64(pgtest.Size(25, 60))<<20
 	w, _ := newWorldWithCommunity(t)
 	id := w.s.id
 	w.exec(`INSERT INTO app_user (id, username, display_name, password_hash)
