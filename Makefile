@@ -5,19 +5,19 @@ SHELL := /bin/bash
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 GOLANGCI := github.com/golangci/golangci-lint/v2/cmd/golangci-lint@v2.12.2
+GOTESTSUM := gotest.tools/gotestsum@v1.13.0
 GOVULNCHECK := golang.org/x/vuln/cmd/govulncheck@v1.10.0
 # On macOS the media server needs cgo.
 CGO := $(if $(filter Darwin,$(shell uname)),1,0)
-# As the server is built, so that nothing is compiled twice.
-test check soak race: export CGO_ENABLED := $(CGO)
-test check soak race: export GOFLAGS := -trimpath
+# The same for every target, so that nothing is compiled twice.
+export CGO_ENABLED := $(CGO)
+override GOFLAGS := $(shell grep ^- deploy/package/goflags) $(or $(GOFLAGS),$(shell go env GOFLAGS 2>/dev/null))
+export GOFLAGS
 # Property tests check the same cases in each run, so that a commit passes or fails for its own sake. soak draws new ones.
 test check race: export RAPID_SEED ?= 1
+test race: export RAPID_CHECKS ?= 30
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
-# These tests take longest, or mostly wait, so they start first, and all others run beside them. The first ones restart
-# nodes and need some processor time, so those with many browsers come later. Their analysis is left to check.
-LONG := ./cmd/rookery/servertest ./httpapi ./persistence ./httpapi/web ./deploy/package ./persistence/embedded ./httpapi/certificate ./persistence/backup ./persistence/writebehind ./persistence/jobs ./cluster ./actors/media/replay ./actors/media/replay/fmp4
 # Packages that share memory between goroutines. The media packages, httpapi, persistence and whole servers do too, but
 # with the race detector they take too long to compile or to run.
 CONCURRENT := ./cluster/... ./persistence/writebehind ./persistence/jobs ./httpapi/ratelimit ./protocol/histogram \
@@ -27,10 +27,21 @@ WEB := httpapi/web/client
 # Bots that are written with Discord's libraries: the examples, and those of the tests.
 EXAMPLES := deploy/examples
 TOURS := cmd/rookery/servertest/testdata/bots
+# The commit from which a cluster upgrades node by node.
+PREVIOUS_RELEASE := 1ae122e4
+# Analysis is left to check, and linking takes half the time without debug information.
+TEST_FLAGS := -json -count=1 -vet=off -ldflags=-s
+SOAK_FLAGS := -count=1 -vet=off -ldflags=-s -timeout 90m
+SERVER_TESTS := ./cmd/rookery/servertest
+# Of the tests with whole servers, soak runs those whose names begin like this. Other packages with longer tests run whole.
+SOAK_TESTS := Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|FileMemory
+SOAK_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'rapid\.Check|pgtest\.Size|ROOKERY_TEST_SOAK' '*_test.go' ':!$(SERVER_TESTS)' ':!httpapi/web'))))
+MAIN_FLOW := Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence
+test test-packaging soak: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
 
 .PHONY: help
 help: ## show this help
-	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  \033[1m%-10s\033[0m %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.*## ' '/^[a-z-]+:.*## / {printf "  \033[1m%-16s\033[0m %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: go
 go:
@@ -38,46 +49,53 @@ go:
 
 .PHONY: build
 build: go ## build bin/rookery
-	CGO_ENABLED=$(CGO) go build -trimpath -ldflags '$(LDFLAGS)' -o bin/rookery ./cmd/rookery
+	go build -ldflags '$(LDFLAGS)' -o bin/rookery ./cmd/rookery
 
 .PHONY: release
 release: go ## build tarballs and Debian packages into dist/
 	deploy/package/release.sh $(VERSION)
 
 .PHONY: run
-run: go postgres build ## install what is missing, build and start the server on 127.0.0.1:3000
+run: go programs-server build ## install what is missing, build and start the server on 127.0.0.1:3000
 	@exec bin/rookery serve
 
 .PHONY: test
-test: postgres pgbouncer redis alertmanager node $(WEB)/node_modules ffmpeg versitygw pebble oidc-provider chromium firefox webkit nspawn nftables bots build ## install what is missing and run every test
-	@go list -deps -test -export ./... >/dev/null # compiles on all cores
-	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery go test -vet=off -ldflags '-s -w' -timeout 30m -run TestPreviousReleaseBuilds ./cmd/rookery/servertest
-	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery GOGC=400 \
-		go run ./persistence/pgtest/withpostgres go test -vet=off -ldflags '-s -w' -timeout 65m -p 2 -parallel 6 $(LONG) $$(go list ./... | grep -vxF "$$(go list $(LONG))")
+test: test-tools test-client ## install what is missing and run the tests
+	deploy/dev/report.sh deploy/dev/test.sh $(TEST_FLAGS) -timeout 20m
+
+.PHONY: test-client
+test-client: $(WEB)/node_modules ## run the unit tests of the web client
+	go run ./httpapi/web/bundle -tests bin/webtests
+	node --test --test-reporter=dot bin/webtests/*.mjs $(WEB)/tests/compat/compat.test.mjs
+
+.PHONY: test-packaging
+test-packaging: programs-packaging build runner ## test the Debian package, the tarball, the Helm chart and the compose file
+	deploy/dev/report.sh go test $(TEST_FLAGS) -timeout 15m ./deploy/package
+	go -C deploy/testdata/manifests test -count=1 -vet=off .
 
 .PHONY: race
-race: postgres redis gcc ## run the tests of the packages with concurrency under the race detector
-	go run ./persistence/pgtest/withpostgres env CGO_ENABLED=1 go test -race -vet=off -ldflags '-s -w' -timeout 15m -p 3 $(CONCURRENT)
+race: programs-race runner ## run the tests of the packages with concurrency under the race detector
+	bin/withpostgres env CGO_ENABLED=1 go test -race -vet=off -ldflags=-s -timeout 15m -p 3 $(CONCURRENT)
 
 .PHONY: web
 web: $(WEB)/node_modules ## build the web client into the files that the server includes
 	go run ./httpapi/web/bundle
 
+.PHONY: notices
+notices: go $(WEB)/node_modules ## collect the license texts of the dependencies in httpapi/license/notices.txt
+	go run ./httpapi/license/generate
+
 .PHONY: check
-check: postgres $(WEB)/node_modules check-bots ## format, vet, lint and the quick tests, before every commit
+check: programs-check check-bots test-client ## format, vet, lint and the quick tests, before every commit
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	go vet ./...
 	go run $(GOLANGCI) run
 	cd $(WEB) && npm run --silent check
-	node --test $(WEB)/tests/compat/compat.test.mjs
-	go run ./httpapi/web/bundle -tests bin/webtests && node --test bin/webtests/
 	go test -short -timeout 5m ./protocol/... ./actors/rules/... ./actors/turn/...
 
 # Debian's mypy wrongly refuses the arguments of discord.py's decorators.
 .PHONY: check-bots
-check-bots: bots $(WEB)/node_modules
-	$(call need,mypy,/usr/bin/mypy,mypy)
-	$(call need,pyflakes3,/usr/bin/pyflakes3,pyflakes3)
+check-bots: programs-check $(EXAMPLES)/tickets/node_modules $(WEB)/node_modules
 	for module in $(EXAMPLES)/starboard $(TOURS)/discordgo; do go -C $$module vet || exit 1; done
 	pyflakes3 $(EXAMPLES)/reaction-roles $(TOURS)
 	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles
@@ -85,8 +103,7 @@ check-bots: bots $(WEB)/node_modules
 	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js
 
 .PHONY: audit
-audit: go ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet
-	$(call need,npm,/usr/bin/npm,nodejs npm)
+audit: go programs-web ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet
 	status=0; go run $(GOVULNCHECK) ./cmd/rookery || status=1; npm --prefix $(WEB) audit || status=1; exit $$status
 
 .PHONY: fuzz
@@ -94,74 +111,51 @@ fuzz: ## fuzz every decoder for 20 seconds each
 	@for p in $$(go list ./...); do for f in $$(go test -list '^Fuzz' $$p | grep ^Fuzz); do \
 		echo "$$p $$f"; go test -run '^$$' -fuzz "^$$f$$" -fuzztime 20s $$p || exit 1; done; done
 
-.PHONY: soak
-soak: postgres redis node $(WEB)/node_modules ffmpeg chromium nspawn bots build ## the fault and load tests at full length, and property tests with new cases
-	RAPID_CHECKS=500 go test -timeout 20m -count=1 $$(git grep -l 'rapid\.Check(' '*_test.go' | xargs -n1 dirname | sort -u | sed 's|^|./|')
-	ROOKERY_TEST_SOAK=1 go test -timeout 90m -count=1 -parallel 1 -v ./cmd/rookery/servertest ./deploy/package ./actors/community ./persistence -run 'Test(Package|LargeCommunity|NotifyLargeCommunity|UnreadSize|Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Rolling|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway)'
+.PHONY: soak soak-race
+soak: export ROOKERY_TEST_SOAK := 1
+soak: test-tools programs-packaging soak-race ## fault, load and exhaustive tests at full length, and property tests with new cases
+	RAPID_CHECKS=500 bin/withpostgres go test $(SOAK_FLAGS) $(SOAK_PACKAGES)
+	go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) ./httpapi/web -run 'Test($(SOAK_TESTS))'
+soak-race: test-tools programs-race ## the main flow of a whole server under the race detector
+	CGO_ENABLED=1 go build -race -o bin/rookery-race ./cmd/rookery
+	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery-race go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) -run '^Test($(MAIN_FLOW))$$'
 
 .PHONY: bench
-bench: postgres build ## benchmarks: ratios within one run
+bench: programs-server build ## benchmarks: ratios within one run
 	go build -o bin/bench ./cmd/bench
 	bin/bench all --rookery bin/rookery
 
-# $(call need,PROGRAM,OTHER PATHS,PACKAGES) installs packages if there is no such program. It uses apt-get where there is one
-# and the user may run it; elsewhere a line says what to install.
-SUDO := $(shell [ "$$(id -u)" = 0 ] || command -v sudo)
-define need
-	@command -v $(1) >/dev/null || [ -n "$$(ls $(2) 2>/dev/null)" ] || { \
-		command -v apt-get >/dev/null && [ "$$(id -u)" = 0 -o -n "$(SUDO)" ] || { echo "please install $(3)"; exit 1; }; \
-		echo "installing $(3)"; $(SUDO) apt-get update -qq && $(SUDO) env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $(3) >/dev/null; }
-endef
+# Everything is compiled before the first test starts, because a compiler beside them makes tests time out.
+.PHONY: test-tools
+test-tools: programs-test build runner bin/versitygw bin/pebble bots previous-release $(WEB)/node_modules \
+		cmd/rookery/servertest/testdata/client/node_modules actors/service/sso/ssotest/testdata/provider/node_modules
+test-tools: ## install and build what the tests need, to run some of them with go test
+	@echo "compiling the tests"; go list -deps -test -export ./... >/dev/null
 
-.PHONY: postgres pgbouncer redis gcc node chromium firefox webkit
-postgres:
-	$(call need,initdb,/usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb,postgresql)
-pgbouncer:
-	$(call need,pgbouncer,/usr/sbin/pgbouncer,pgbouncer)
-redis:
-	$(call need,redis-server,/usr/bin/redis-server,redis-server)
-gcc:
-	$(call need,gcc,/usr/bin/gcc,gcc libc6-dev)
-.PHONY: alertmanager ffmpeg nftables nspawn versitygw
-# Debian would start Alertmanager on all addresses, now and after each boot. It starts no service that is masked.
-alertmanager: ## for the test of webhooks
-	@command -v prometheus-alertmanager >/dev/null || [ ! -d /run/systemd/system ] || $(SUDO) systemctl mask --quiet prometheus-alertmanager.service
-	$(call need,prometheus-alertmanager,/usr/bin/prometheus-alertmanager,prometheus-alertmanager)
-ffmpeg: ## for the tests of thumbnails, and to generate speech
-	$(call need,ffmpeg,/usr/bin/ffmpeg,ffmpeg)
-nftables: ## for the tests of calls through a firewall
-	$(if $(wildcard /etc/debian_version),$(call need,nft,/usr/sbin/nft,nftables))
-	$(if $(wildcard /etc/debian_version),$(call need,ip,/usr/sbin/ip,iproute2))
-nspawn: ## for the test that installs the Debian package
-	$(if $(wildcard /etc/debian_version),$(call need,systemd-nspawn,/usr/bin/systemd-nspawn,systemd-container))
-versitygw: bin/versitygw ## an S3 server for the tests of files in buckets
-bin/versitygw: persistence/testdata/versitygw/go.mod
-	cd persistence/testdata/versitygw && go build -o $(CURDIR)/$@ github.com/versity/versitygw/cmd/versitygw
-	@touch $@
-.PHONY: pebble
-pebble: bin/pebble ## a certificate authority for the tests of HTTPS
-bin/pebble: httpapi/certificate/testdata/pebble/go.mod
-	cd httpapi/certificate/testdata/pebble && go build -o $(CURDIR)/$@ github.com/letsencrypt/pebble/v2/cmd/pebble
-	@touch $@
-.PHONY: oidc-provider
-oidc-provider: actors/service/sso/ssotest/testdata/provider/node_modules ## an identity provider for the tests of single sign-on
-.PHONY: bots
-bots: $(EXAMPLES)/tickets/node_modules ## discord.js, discord.py and discordgo for the tests of bots
-	$(call need,discord.py,-d /usr/lib/python3/dist-packages/discord,python3-discord)
+programs-%:
+	@deploy/dev/install.sh $*
+
+.PHONY: runner bots previous-release
+runner: go
+	GOBIN=$(CURDIR)/bin go install $(GOTESTSUM)
+	go build -o bin/withpostgres ./persistence/pgtest/withpostgres
+bots: $(EXAMPLES)/tickets/node_modules
 	go -C $(EXAMPLES)/starboard build -o $(CURDIR)/bin/starboard
 	go -C $(TOURS)/discordgo build -o $(CURDIR)/bin/discordgo-tour
-chromium:
-	$(call need,chromium,/usr/bin/chromium,chromium $$(apt-cache search --names-only '^chromium-headless-shell' | cut -d' ' -f1))
-firefox:
-	$(call need,firefox-esr,/usr/bin/firefox-esr,firefox-esr)
-webkit: ## Safari's engine, and a display for it
-	$(if $(wildcard /etc/debian_version),$(call need,WebKitWebDriver,/usr/bin/WebKitWebDriver,webkit2gtk-driver))
-	$(if $(wildcard /etc/debian_version),$(call need,Xvfb,/usr/bin/Xvfb,xvfb))
-	$(if $(wildcard /etc/debian_version),$(call need,NotoColorEmoji,/usr/share/fonts/truetype/noto/NotoColorEmoji.ttf,fonts-noto-color-emoji))
-node: cmd/rookery/servertest/testdata/client/node_modules
-	$(call need,node,/usr/bin/node,nodejs npm)
+# A shallow clone lacks the commit. The tests that need it then skip.
+previous-release: $(if $(shell git rev-parse -q --verify '$(PREVIOUS_RELEASE)^{commit}' 2>/dev/null),bin/rookery-$(PREVIOUS_RELEASE))
+bin/rookery-$(PREVIOUS_RELEASE):
+	sources=$$(mktemp -d) && trap 'rm -rf "$$sources"' EXIT && git archive $(PREVIOUS_RELEASE) | tar -x -C "$$sources" && \
+		go -C "$$sources" build -ldflags '-s -w' -o $(CURDIR)/$@ ./cmd/rookery
+# An S3 server.
+bin/versitygw: persistence/testdata/versitygw/go.mod
+	go -C $(<D) build -ldflags=-s -o $(CURDIR)/$@ github.com/versity/versitygw/cmd/versitygw
+	@touch $@
+# A certificate authority.
+bin/pebble: httpapi/certificate/testdata/pebble/go.mod
+	go -C $(<D) build -ldflags=-s -o $(CURDIR)/$@ github.com/letsencrypt/pebble/v2/cmd/pebble
+	@touch $@
 
-%/node_modules: %/package-lock.json
-	$(call need,npm,/usr/bin/npm,nodejs npm)
+%/node_modules: %/package-lock.json | programs-web
 	cd $* && npm ci --ignore-scripts --no-audit --no-fund --silent
 	@touch $@

@@ -16,7 +16,7 @@ func TestThumbnailColors(t *testing.T) {
 	t.Parallel()
 	w := &thumbnailWorker{Thumbnails: Thumbnails{FFmpeg: FindFFmpeg()}}
 	if w.FFmpeg == "" {
-		t.Skip("no ffmpeg: `make ffmpeg` installs it")
+		t.Skip("no ffmpeg: `make test-tools` installs it")
 	}
 	want := color.RGBA{200, 50, 50, 255}
 	for name, c := range map[string]struct{ matrix, primaries, transfer, pixels string }{
@@ -52,7 +52,7 @@ func TestOutdatedThumbnailIsReplaced(t *testing.T) {
 	t.Parallel()
 	ffmpeg := FindFFmpeg()
 	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make ffmpeg` installs it")
+		t.Skip("no ffmpeg: `make test-tools` installs it")
 	}
 	db := newDB(t)
 	videos := newVideoStore(t, db)

@@ -22,7 +22,7 @@ func TestThumbnail(t *testing.T) {
 	t.Parallel()
 	ffmpeg := FindFFmpeg()
 	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make ffmpeg` installs it")
+		t.Skip("no ffmpeg: `make test-tools` installs it")
 	}
 	db := newDB(t)
 	videos := newVideoStore(t, db)
@@ -78,7 +78,7 @@ func TestThumbnailSweep(t *testing.T) {
 	t.Parallel()
 	ffmpeg := FindFFmpeg()
 	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make ffmpeg` installs it")
+		t.Skip("no ffmpeg: `make test-tools` installs it")
 	}
 	db := newDB(t)
 	videos := newVideoStore(t, db)

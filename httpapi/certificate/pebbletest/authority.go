@@ -126,7 +126,7 @@ func findProgram(t *testing.T) string {
 	}
 	program := filepath.Join(dir, "bin", "pebble")
 	if _, err := os.Stat(program); err != nil {
-		t.Skip("no certificate authority: `make pebble` builds one")
+		t.Skip("no certificate authority: `make test-tools` builds one")
 	}
 	return program
 }

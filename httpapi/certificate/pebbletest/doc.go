@@ -1,4 +1,4 @@
-// Package pebbletest runs a real certificate authority for tests: pebble, which `make pebble` builds. Its version is
+// Package pebbletest runs a real certificate authority for tests: pebble, which `make test-tools` builds. Its version is
 // pinned in httpapi/certificate/testdata/pebble, which is a Go module of its own, so that this module does not depend
 // on it.
 //

@@ -43,7 +43,7 @@ func makeProfile(space string, size int) []byte {
 func TestScaleKeepsColors(t *testing.T) {
 	t.Parallel()
 	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("no ffmpeg: `make ffmpeg` installs it")
+		t.Skip("no ffmpeg: `make test-tools` installs it")
 	}
 	stripes := []color.NRGBA{{0, 0, 0, 255}, {255, 255, 255, 255}, {200, 50, 50, 255}, {20, 90, 220, 255}, {128, 128, 128, 255}}
 	for name, c := range map[string]struct {

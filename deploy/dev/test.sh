@@ -1,0 +1,33 @@
+#!/bin/bash
+# Runs the Go tests in three rounds, with one Postgres. make test builds what they need.
+#   deploy/dev/test.sh GO-TEST-FLAG...
+set -uo pipefail
+cd "$(dirname "$0")/../.."
+
+if [ -z "${ROOKERY_TEST_POSTGRES_URL:-}" ]; then
+	# Creating a database writes 900 files, which takes a disk five times as long as memory.
+	if [ "$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 {print int($4 / 2^20)}')" -ge 4 ] 2>/dev/null && ! grep -qE ' /dev/shm .*noexec' /proc/mounts; then
+		TMPDIR=$(mktemp -d /dev/shm/rookery.XXX) && chmod 1777 "$TMPDIR" || exit
+		export TMPDIR
+		trap 'rm -rf "$TMPDIR"' EXIT
+	fi
+	bin/withpostgres deploy/dev/test.sh "$@"
+	exit
+fi
+
+export GOGC=400
+servers=./cmd/rookery/servertest
+browsers=./httpapi/web
+# These wait for timeouts, so they start first.
+waiting='./httpapi ./persistence ./cluster ./persistence/embedded ./persistence/jobs ./persistence/backup'
+# shellcheck disable=SC2086 # lists
+others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting ./deploy/package)")
+
+trap 'exit 130' INT # or the next round would begin
+status=0
+# shellcheck disable=SC2086
+go test "$@" -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others || status=1
+# Servers and browsers have deadlines, so they don't share the machine.
+go test "$@" -parallel 6 $servers || status=1
+go test "$@" -parallel 4 $browsers || status=1
+exit $status
