@@ -85,6 +85,8 @@ var (
 				AND m.extra -> 'forwarded' IS NULL -- the mentions in a forward notify no one
 		) AS mentions ON true`)
 
+	selectAnyDueNotice = query(`SELECT coalesce(min(queued_at) <= now() + interval '1 millisecond', false) FROM notice`)
+
 	deleteNotice = query(`DELETE FROM notice WHERE message_id = $1`)
 
 	// postponeNotice delays a notice by a minute. It does nothing if another node is already retrying the notice.
@@ -227,6 +229,10 @@ type EnqueuePushes func(ctx context.Context, tx pgx.Tx, pushes []Push) error
 // and enqueue run inside the transaction. If enqueue is nil, no push notifications are sent.
 func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindOnline, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
 	r := NotifyStepResult{At: now}
+	var isDue bool // usually no notice is, and planning claimNotice takes milliseconds
+	if err := db.pool.QueryRow(ctx, selectAnyDueNotice).Scan(&isDue); err != nil || !isDue {
+		return r, false, TranslateError(err, "look for notices")
+	}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
 		n, err := firstRowOrNil(ctx, tx, scanStruct[Notice], claimNotice, protocol.LargeCommunityAbove)
 		if err != nil || n == nil {

@@ -268,12 +268,18 @@ var (
 		scope: "message_id", sortColumn: "user_id", keep: messageStillNotifies,
 		ready: `NOT EXISTS (SELECT FROM notice WHERE message_id = r.message_id)`,
 	})
+
+	selectAnyReview = query(`SELECT EXISTS (SELECT FROM notification_review)`)
 )
 
 // ReviewNotifications deletes notifications whose users may not read the conversation any more, or whose message does
 // not mention them any more. more reports whether there may be others to review.
 func (db *DB) ReviewNotifications(ctx context.Context) (more bool, err error) {
 	const maxUsers, pageSize = 20, NoticeBatch
+	var hasReviews bool // usually there are none, and planning the statements below takes milliseconds
+	if err := db.pool.QueryRow(ctx, selectAnyReview).Scan(&hasReviews); err != nil || !hasReviews {
+		return false, TranslateError(err, "review notifications")
+	}
 	var users, channels, messages int // numbers of reviews that were due
 	b := &pgx.Batch{}
 	b.Queue(disableTableScans)
