@@ -197,10 +197,10 @@ func sortByConversation(list any) {
 	slices.SortStableFunc(list.([]any), func(a, b any) int { return strings.Compare(id(a), id(b)) })
 }
 
-var unorderedLists = regexp.MustCompile(`\.permission_overwrites$|/(audit-log|reports|moderation).*\.users$`)
+var unorderedLists = regexp.MustCompile(`\.permission_overwrites$|/(audit-log|reports|moderation).*\.users$|\.nicknames$`)
 
 func sortByID(list []any) {
-	id := func(item any) string { return fmt.Sprint(item.(map[string]any)["id"]) }
+	id := func(item any) string { return fmt.Sprint(item.(map[string]any)["id"], item.(map[string]any)["userId"]) }
 	slices.SortFunc(list, func(a, b any) int { return strings.Compare(id(a), id(b)) })
 }
 
