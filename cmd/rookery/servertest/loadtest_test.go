@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -21,60 +23,78 @@ func loadTest(t *testing.T, n *node, name, password string, args ...string) (*ex
 	return cmd, &out
 }
 
-// TestLoadTest: the test says how many users a server carries, and deletes everything that it has created, also when
-// users wait too long or the operator stops it.
+// loadTestTarget is a server that is set up for a load test.
+type loadTestTarget struct {
+	*node
+	db      *pgxpool.Pool
+	invites int // before the load test
+}
+
+const (
+	countTestUsers = `SELECT count(*) FROM app_user WHERE username LIKE 'loadtest-%'`
+	countInvites   = `SELECT count(*) FROM instance_invite`
+)
+
+func newLoadTestTarget(t *testing.T) *loadTestTarget {
+	t.Helper()
+	database := pgtest.URL(t)
+	s := &loadTestTarget{node: startNode(t, "--database-url", database), db: connectPool(t, database)}
+	if _, err := s.api().Setup(within(t)); err != nil {
+		t.Fatal(err)
+	}
+	s.invites = s.count(countInvites)
+	return s
+}
+
+func (s *loadTestTarget) count(sql string) (rows int) {
+	s.t.Helper()
+	if err := s.db.QueryRow(within(s.t), sql).Scan(&rows); err != nil {
+		s.t.Fatal(err)
+	}
+	return rows
+}
+
+// expectEnd checks that a load test has succeeded, has printed want, and has deleted everything that it has created.
+func (s *loadTestTarget) expectEnd(err error, out *bytes.Buffer, want string) {
+	s.t.Helper()
+	if err != nil || !strings.Contains(out.String(), want) {
+		s.t.Errorf("the load test ended with %v, want success and %q:\n%s", err, want, out)
+	}
+	users, invites := s.count(countTestUsers), s.count(countInvites)-s.invites
+	communities := s.count(`SELECT count(*) FROM community WHERE name LIKE 'loadtest-%' AND deleted_at IS NULL`)
+	if users != 0 || communities != 0 || invites != 0 {
+		s.t.Errorf("%d users, %d communities and %d invites are left:\n%s", users, communities, invites, out)
+	}
+	expectCleanLogs(s.t, s.node)
+}
+
+// TestLoadTest: the test says how many users a server carries.
 func TestLoadTest(t *testing.T) {
 	t.Parallel()
-	database := pgtest.URL(t)
-	n, db := startNode(t, "--database-url", database), connectPool(t, database)
-	if _, err := n.api().Setup(within(t)); err != nil {
+	s := newLoadTestTarget(t)
+	cmd, out := loadTest(t, s.node, "owner", load.Password, "--max-users", "11") // two rounds
+	s.expectEnd(cmd.Run(), out, "handles 11 users")
+}
+
+func TestLoadTestEndsAtLatencyLimit(t *testing.T) {
+	t.Parallel()
+	s := newLoadTestTarget(t)
+	cmd, out := loadTest(t, s.node, "owner", load.Password, "--max-latency", "1ms") // a message takes longer to store
+	s.expectEnd(cmd.Run(), out, "10 users are too many: p99 latency is")
+}
+
+func TestLoadTestIsInterrupted(t *testing.T) {
+	t.Parallel()
+	s := newLoadTestTarget(t)
+	cmd, out := loadTest(t, s.node, "owner", load.Password)
+	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	count := func(sql string) (rows int) {
-		t.Helper()
-		if err := db.QueryRow(within(t), sql).Scan(&rows); err != nil {
-			t.Fatal(err)
-		}
-		return rows
-	}
-	const testUsers = `SELECT count(*) FROM app_user WHERE username LIKE 'loadtest-%'`
-	const allInvites = `SELECT count(*) FROM instance_invite`
-	invitesBefore := count(allInvites)
-	expectNothingLeft := func(out string) {
-		t.Helper()
-		users, communities := count(testUsers), count(`SELECT count(*) FROM community WHERE name LIKE 'loadtest-%' AND deleted_at IS NULL`)
-		invites := count(allInvites) - invitesBefore
-		if users != 0 || communities != 0 || invites != 0 {
-			t.Errorf("%d users, %d communities and %d invites are left:\n%s", users, communities, invites, out)
-		}
-	}
-
-	whole, out := loadTest(t, n, "owner", load.Password, "--max-users", "15")
-	if err := whole.Run(); err != nil || !strings.Contains(out.String(), "handles 15 users") {
-		t.Errorf("%v\n%s", err, out)
-	}
-	t.Log(out)
-	expectNothingLeft(out.String())
-
-	limited, out := loadTest(t, n, "owner", load.Password, "--max-latency", "1ms") // a message takes longer to store
-	if err := limited.Run(); err != nil || !strings.Contains(out.String(), "10 users are too many: p99 latency is") {
-		t.Errorf("%v\n%s", err, out)
-	}
-	expectNothingLeft(out.String())
-
-	stopped, out := loadTest(t, n, "owner", load.Password)
-	if err := stopped.Start(); err != nil {
+	await(t, "the test has users", func() bool { return s.count(countTestUsers) > 3 })
+	if err := cmd.Process.Signal(os.Interrupt); err != nil {
 		t.Fatal(err)
 	}
-	pgtest.Eventually(t, "the test has users", func() bool { return count(testUsers) > 3 })
-	if err := stopped.Process.Signal(os.Interrupt); err != nil {
-		t.Fatal(err)
-	}
-	if err := stopped.Wait(); err != nil || !strings.Contains(out.String(), "Stopped.") {
-		t.Errorf("%v\n%s", err, out)
-	}
-	expectNothingLeft(out.String())
-	expectCleanLogs(t, n)
+	s.expectEnd(cmd.Wait(), out, "Stopped.")
 }
 
 // TestLoadTestNeedsOwner: nobody else may test a server.
