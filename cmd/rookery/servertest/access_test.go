@@ -155,13 +155,23 @@ type accessTest struct {
 	contents  map[string]string // by table: its rows when the checksum was computed
 }
 
-func newAccessTest(t *testing.T, stage *stage, deleted *scene, callers ...string) *accessTest {
+func newAccessTest(t *testing.T, stage *stage, deleted *scene) *accessTest {
 	t.Helper()
 	a := &accessTest{stage: stage, scenes: map[string]*scene{}, foreign: stage.newScene(t, personaOf('A')), deleted: deleted, leftovers: map[string]bool{}, checksums: map[string]string{}, contents: map[string]string{}}
-	for _, name := range callers {
-		a.scenes[name] = stage.newScene(t, accessPersonas[name])
+	for name, p := range accessPersonas {
+		a.scenes[name] = stage.newScene(t, p)
 	}
 	return a
+}
+
+// withOwnScenes returns a test for one attempt, whose changes must not affect the other attempts.
+func (a *accessTest) withOwnScenes(t *testing.T, attempt accessAttempt) *accessTest {
+	t.Helper()
+	return &accessTest{
+		scenes:  map[string]*scene{attempt.caller: a.stage.newSceneFor(t, accessPersonas[attempt.caller], attempt.row.request)},
+		foreign: a.stage.newSceneFor(t, personaOf('A'), attempt.row.request),
+		deleted: a.deleted,
+	}
 }
 
 // wrongID returns the replacement for the id that scenes store in a variable.
@@ -214,7 +224,7 @@ func TestObjectAccess(t *testing.T) {
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
 	stage := newStage(t, url, n)
-	shared := newAccessTest(t, stage, stage.newDeletedScene(t, rows), slices.Collect(maps.Keys(accessPersonas))...)
+	shared := newAccessTest(t, stage, stage.newDeletedScene(t, rows))
 	before := shared.tableContents(t)
 	var unchecked []string // rows whose requests came after before was read
 	expectNoChange := func() {
@@ -240,7 +250,7 @@ func TestObjectAccess(t *testing.T) {
 				if !changes {
 					expectNoChange()
 				}
-				target, changes = newAccessTest(t, stage, shared.deleted, attempt.caller), true // its changes must not affect the other attempts
+				target, changes = shared.withOwnScenes(t, attempt), true
 			}
 			answer := call{r.op, target.request(t, attempt)}.send(t, n, target.scenes[attempt.caller].token)
 			switch {

@@ -97,8 +97,8 @@ const mutationWorkers = 8
 
 var mutationClient = http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: mutationWorkers}}
 
-// sendMutations sends all mutations of a request and checks that only successful ones have added
-// rows.
+// sendMutations sends a quarter of the mutations of a request, or all in soak tests, and checks that only successful
+// ones have added rows.
 func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, user, token string) {
 	t.Helper()
 	rowsBefore := map[string]int{}
@@ -124,8 +124,11 @@ func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, us
 			}
 		})
 	}
+	sample := rand.New(rand.NewPCG(uint64(len(user)), uint64(len(request.path))))
 	for _, m := range append(request.singleMutations(), request.combinedMutations()...) {
-		work <- m
+		if soak() || sample.IntN(4) == 0 {
+			work <- m
+		}
 	}
 	close(work)
 	workers.Wait()

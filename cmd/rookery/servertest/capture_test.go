@@ -35,7 +35,7 @@ type studio struct {
 }
 
 // newStudio has a new member join a voice channel through the last node and share a screen.
-func newStudio(t *testing.T, nodes []*node, video, audio string) *studio {
+func newStudio(t *testing.T, nodes []*node, video string) *studio {
 	t.Helper()
 	ctx := within(t)
 	s := &studio{nodes: nodes}
@@ -49,7 +49,7 @@ func newStudio(t *testing.T, nodes []*node, video, audio string) *studio {
 		t.Fatal(err)
 	}
 	s.call, _ = s.sharer.enterCall(t, "/api/livekit/token", s.lounge.ID.String())
-	s.screen, s.sound = shareScreen(t, s.call, video, audio)
+	s.screen, s.sound = shareScreen(t, s.call, video)
 	return s
 }
 
@@ -131,9 +131,8 @@ func TestCapture(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	database := pgtest.URL(t)
-	video, audio := mediatest.Video(t, 120, 320, 180), mediatest.Audio(t, 120)
 	dir := t.TempDir()
-	s := newStudio(t, startCluster(t, database, 2, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s", "--files", dir), video, audio)
+	s := newStudio(t, startCluster(t, database, 2, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s", "--files", dir), screenVideo())
 	if _, err := s.capture(s.sharer, map[string]any{"destination": "library"}); !failedWith(err, 404, noRecording) {
 		t.Errorf("capture before the recording: got %v, want 404", err)
 	}
@@ -143,7 +142,7 @@ func TestCapture(t *testing.T) {
 	s.start(t)
 	s.awaitRecorded(t, 12)
 
-	clip := s.checkRanges(t, mediatest.FrameHashes(t, video))
+	clip := s.checkRanges(t, mediatest.FrameHashes(t, screenVideo()))
 	s.checkStreams(t)
 	s.checkPostedClips(t)
 	files, clips := clipsIn(dir), s.countClips(t, database)
@@ -346,9 +345,8 @@ func TestCaptureToBucket(t *testing.T) {
 	mediatest.RequireFFmpeg(t)
 	bucket, dir := s3test.Start(t)
 	database := pgtest.URL(t)
-	video, audio := mediatest.Video(t, 30, 320, 180), mediatest.Audio(t, 30)
 	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s", "--blob-url", bucket)
-	s := newStudio(t, []*node{n}, video, audio)
+	s := newStudio(t, []*node{n}, screenVideo())
 	s.start(t)
 	s.awaitRecorded(t, 3)
 	clip, err := s.capture(s.sharer, map[string]any{"destination": "library", "startSeconds": 1, "endSeconds": 3})

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"bytes"
+	"context"
 	"net/http"
 	"net/url"
 	"os"
@@ -105,7 +106,7 @@ func TestWaitsForDatabase(t *testing.T) {
 		var log bytes.Buffer
 		cmd := n.command("serve")
 		cmd.Stderr = &log
-		cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
+		cmd.SysProcAttr = endWithTests(syscall.SIGTERM)
 		if err := cmd.Start(); err != nil {
 			t.Fatal(err)
 		}
@@ -133,4 +134,19 @@ func TestWaitsForDatabase(t *testing.T) {
 	}
 	wrong.User = url.UserPassword(wrong.User.Username(), "wrong")
 	n.refuse(1, "password authentication failed", "serve", "--listen", freeAddr(t), "--data", t.TempDir(), "--database-url", wrong.String())
+}
+
+// statusOf returns the status of a GET request without a login.
+func statusOf(t *testing.T, n *node, path string) int {
+	t.Helper()
+	req, err := http.NewRequestWithContext(context.Background(), "GET", n.url()+path, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	res, err := http.DefaultClient.Do(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer res.Body.Close()
+	return res.StatusCode
 }

@@ -5,18 +5,24 @@
 //
 //   - startNode and startCluster (harness_test.go) start servers.
 //   - A scene (scene_test.go) is a community with users in every role, written directly into the
-//     database. A stage creates scenes on running servers, and sharedStage returns one that many
-//     tests use at the same time.
+//     database. newSceneFor stores only the part that a request names. A stage creates scenes on
+//     running servers, and sharedStage returns one that many tests use at the same time.
 //   - load.API sends REST requests, a driver (driver_test.go) runs stock socket.io-client clients, and
 //     dialNative (native_test.go) connects a client of the native protocol.
 //
 // testdata/matrix.txt lists who may perform each operation. testdata/access.txt and
 // testdata/events.txt list exceptions, with reasons, for foreign ids and for changes without events.
 //
+// # Time
+//
+// Processor time limits these tests, and a node with its database costs about a second of it. So use sharedStage where
+// you can, and use runJob instead of waiting for a scheduled job. Run the package by itself, with -parallel 6 on two
+// cores: requests and drains have deadlines, which an overloaded machine misses.
+//
 // # Releases
 //
 // testdata/release has a directory for each release, with its data, answers, commands, events and OpenAPI
-// description. TestUpgradeNodeByNode builds the server of the previous release, once for each clone.
+// description. TestUpgradeNodeByNode needs the server of the previous release, which "make test-tools" builds.
 //
 // After a release, add its new kinds of data to the scripts in testdata/release, and record it in a checkout of its commit.
 // TestRecordRelease logs the columns that are still empty.
@@ -30,6 +36,7 @@
 //
 // # Environment
 //
-// ROOKERY_TEST_BINARY names the server to test; without it the tests build one. ROOKERY_TEST_SOAK runs the
-// long versions of fault tests. ROOKERY_TEST_SEED repeats the random choices of a test.
+// ROOKERY_TEST_BINARY names the server to test; without it the tests build one. A test fails if a server that
+// was built with -race reports a data race. ROOKERY_TEST_SOAK runs the long versions of fault tests, and all cases where
+// other runs take a sample. ROOKERY_TEST_SEED repeats the random choices of a test.
 package servertest

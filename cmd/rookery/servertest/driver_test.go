@@ -59,11 +59,11 @@ func startScript(t *testing.T, name string) (in io.WriteCloser, out io.Reader) {
 	t.Helper()
 	dir := filepath.Join("testdata", "client")
 	if _, err := os.Stat(filepath.Join(dir, "node_modules")); err != nil {
-		t.Fatalf("socket.io-client is not installed: run make node")
+		t.Fatalf("socket.io-client is not installed: run make test-tools")
 	}
 	cmd := exec.Command("node", name)
 	cmd.Dir = dir
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()
 	if err != nil {

@@ -26,8 +26,14 @@ func readStaleViews(t *testing.T, rows []row) staleViews {
 	return stale
 }
 
-// usesRow reports whether TestEvents performs this row.
+// permissionVariants are the variants of rows that differ from their operation's first row only in who may perform them.
+var permissionVariants = []string{"above", "admin", "hidden", "more"}
+
+// usesRow reports whether TestEvents performs this row. Only soak tests perform the permissionVariants.
 func (l staleViews) usesRow(r row) bool {
+	if _, variant, _ := strings.Cut(r.name, "/"); slices.Contains(permissionVariants, variant) && !soak() {
+		return false
+	}
 	isChange := r.op.Method != http.MethodGet && len(r.allowed()) > 0 && r.status < 300
 	return isChange && !slices.Contains(l[r.name], "skip")
 }
@@ -46,46 +52,39 @@ func (l staleViews) allows(r row, actor persona, viewer, view string) bool {
 	return false
 }
 
-// audience has clients that observe a scene from two nodes: the actor, a member who is the target
-// of the operation, another member, a user without a community, and an outsider whom the operation
-// must not reach.
+// audience has clients that observe a scene from two nodes.
 type audience struct {
-	stage         *stage
-	scene         *scene
-	outsiderScene *scene // community of the outsider
-	barriers      []*scene
-	viewers       []*viewer
+	scene   *scene
+	barrier *scene // community of all viewers. When a viewer receives a message from it, all earlier events have arrived.
+	viewers []*viewer
 }
 
-func newAudience(t *testing.T, stage *stage, actor persona) *audience {
+// newAudience connects the users of a scene that have these names.
+func newAudience(t *testing.T, scene *scene, names ...string) *audience {
 	t.Helper()
-	a := &audience{stage: stage, scene: stage.newScene(t, actor), outsiderScene: stage.newCommunity(t, personaOf('m'))}
-	// Each viewer belongs to a barrier community. When a viewer receives a message from it, all
-	// earlier events have arrived. The outsider shares no community with the others.
-	a.barriers = []*scene{stage.newCommunity(t, personaOf('m')), a.outsiderScene}
-	names := []string{"me", "target", "witness", "stranger"}
+	stage := scene.stage
+	a := &audience{scene: scene, barrier: stage.prepareCommunity(t, personaOf('m'))}
+	a.barrier.keepOnly([]string{"me", "memberRole", "general"})
 	for _, name := range names {
-		a.barriers[0].admitUser(t, a.scene.id(name))
+		a.barrier.addMemberByID(scene.id(name), "Member")
 	}
+	a.barrier.insertRows(t)
 	for i, name := range names {
-		token := a.scene.token
+		token := scene.token
 		if name != "me" {
-			token = stage.token(t, a.scene.id(name), newID())
+			token = stage.token(t, scene.id(name), newID())
 		}
-		a.viewers = append(a.viewers, newViewer(t, name, stage.nodes[i%len(stage.nodes)], a.scene, token))
+		a.viewers = append(a.viewers, connectViewer(t, name, stage.nodes[i%len(stage.nodes)], scene, token))
 	}
-	a.viewers = append(a.viewers, newViewer(t, "outsider", stage.nodes[0], a.scene, a.outsiderScene.token))
 	return a
 }
 
-// awaitDelivery sends a message to each barrier community and waits until all connected viewers
+// awaitDelivery sends a message to the barrier community and waits until all connected viewers
 // have received it, and with it all earlier events.
 func (a *audience) awaitDelivery(t *testing.T, n *node) {
 	t.Helper()
-	for _, community := range a.barriers {
-		if err := n.api().WithToken(community.token).Call(within(t), "POST", "/api/messages", load.MessageBody(community.vars["second"], "barrier"), nil); err != nil {
-			t.Fatalf("send a barrier message: %v", err)
-		}
+	if err := n.api().WithToken(a.barrier.token).Call(within(t), "POST", "/api/messages", load.MessageBody(a.barrier.vars["general"], "barrier"), nil); err != nil {
+		t.Fatalf("send a barrier message: %v", err)
 	}
 	for _, v := range a.viewers {
 		await(t, v.name+" receives the barrier message", func() bool {
@@ -98,32 +97,41 @@ func (a *audience) awaitDelivery(t *testing.T, n *node) {
 
 // isBarrier reports whether an event belongs to awaitDelivery.
 func (a *audience) isBarrier(e receivedEvent) bool {
-	return slices.ContainsFunc(a.barriers, func(community *scene) bool { return strings.Contains(string(e.payload), community.vars["second"]) })
+	return strings.Contains(string(e.payload), a.barrier.vars["general"])
 }
 
-// verify performs an operation and compares what each viewer shows with what a new client gets. The
-// outsider must receive no event.
-func (a *audience) verify(t *testing.T, n *node, mayBeStale func(viewer, view string) bool, operation func()) {
+// viewerNames returns who observes a row: the actor, a member who is the target of the operation, another member, and a
+// user without a community. Fetching views takes most of the test's time, so the last two observe only requests that
+// name them, except in soak tests.
+func (r row) viewerNames() []string {
+	names := []string{"me", "target"}
+	for _, name := range []string{"witness", "stranger"} {
+		if soak() || strings.Contains(r.request, "$"+name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// verify performs a row through a node and compares what viewers show with what a new client gets.
+func (a *audience) verify(t *testing.T, n *node, r row, stale staleViews) {
 	t.Helper()
-	operation()
+	for _, v := range a.viewers {
+		v.model = v.fetchViews(t, "all")
+	}
+	if got := r.perform(t, n, a.scene); got.status != r.status {
+		t.Errorf("%s as %s: got %s, want %d", r.name, a.scene.caller.name, got, r.status)
+	}
 	a.awaitDelivery(t, n)
 	for _, v := range a.viewers {
-		if v.name == "outsider" {
-			for _, e := range v.takeEvents() {
-				if !a.isBarrier(e) {
-					t.Errorf("the outsider received %s %s", e.name, e.payload)
-				}
-			}
+		if !v.isDisconnected() {
+			v.awaitFreshModel(t, func(view string) bool { return stale.allows(r, a.scene.caller, v.name, view) })
 		}
-		if v.isDisconnected() {
-			continue
-		}
-		v.awaitFreshModel(t, func(view string) bool { return mayBeStale(v.name, view) })
 	}
 }
 
 // TestEvents performs every operation that changes something, as the community's admin or another
-// persona with permission. Every viewer, who only applies events, must then show what a new client
+// persona with permission. Viewers, who only apply events, must then show what a new client
 // does, and outsiders must receive no events. The viewers are on two nodes.
 func TestEvents(t *testing.T) {
 	t.Parallel()
@@ -132,6 +140,7 @@ func TestEvents(t *testing.T) {
 	url := pgtest.URL(t)
 	nodes := startCluster(t, url, 2)
 	stage := newStage(t, url, nodes...)
+	outsiders := newAudience(t, stage.newCommunity(t, personaOf('n')), "me", "stranger")
 	t.Run("rows", func(t *testing.T) {
 		for i, r := range rows {
 			if !stale.usesRow(r) {
@@ -144,16 +153,19 @@ func TestEvents(t *testing.T) {
 			}
 			t.Run(r.name, func(t *testing.T) {
 				t.Parallel()
-				a := newAudience(t, stage, actor)
-				n := nodes[i%2]
-				a.verify(t, n, func(viewer, view string) bool { return stale.allows(r, actor, viewer, view) }, func() {
-					if got := (call{r.op, a.scene.fill(t, r.request)}).send(t, n, a.scene.token); got.status != r.status {
-						t.Errorf("%s as %s: got %s, want %d", r.name, actor.name, got, r.status)
-					}
-				})
+				newAudience(t, stage.newScene(t, actor), r.viewerNames()...).verify(t, nodes[i%2], r, stale)
 			})
 		}
 	})
+	outsiders.awaitDelivery(t, nodes[0])
+	for _, v := range outsiders.viewers {
+		if v.isDisconnected() {
+			t.Error("an outsider was disconnected")
+		}
+		for _, e := range slices.DeleteFunc(v.takeEvents(), outsiders.isBarrier) {
+			t.Errorf("an outsider received %s %s", e.name, e.payload)
+		}
+	}
 	eventShapes.compare(t, "events.txt")
 	expectCleanLogs(t, nodes...)
 }

@@ -167,7 +167,7 @@ func residentKiB(t *testing.T, n *node) int64 {
 // acknowledged message may be lost.
 func TestCluster(t *testing.T) {
 	t.Parallel()
-	channels, clients := 60, 30
+	channels, clients := 30, 10
 	if soak() {
 		channels, clients = 200, 64
 	}

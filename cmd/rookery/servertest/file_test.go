@@ -424,9 +424,9 @@ func TestFileAborted(t *testing.T) {
 // TestFileMemory uploads and downloads a large file. The server must not keep it in memory.
 func TestFileMemory(t *testing.T) {
 	t.Parallel()
-	size := int64(500 * mib)
-	if testing.Short() {
-		size = 100 * mib
+	size := int64(150 * mib)
+	if soak() {
+		size = 500 * mib
 	}
 	url := pgtest.URL(t)
 	n := startNode(t, defaultGOGC, "--database-url", url)

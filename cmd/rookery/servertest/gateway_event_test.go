@@ -315,7 +315,7 @@ func TestGatewayPresences(t *testing.T) {
 // People get merged events above 100 reactions, no events about single votes, and none about members who leave.
 func TestGatewayReportsEachMemberOfACrowd(t *testing.T) {
 	t.Parallel()
-	const crowd = 300
+	const crowd = 120
 	c := newObservedCommunity(t, allButPresences)
 	c.do("message="+sendIn("$general", "react"), "MESSAGE_CREATE")
 	c.do(`poll=POST /api/polls {"channelId":"$general","question":"Tea?","answers":[{"text":"Yes"}]}`, "MESSAGE_CREATE")

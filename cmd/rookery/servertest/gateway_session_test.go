@@ -126,9 +126,9 @@ func TestGatewayBurst(t *testing.T) {
 	}
 }
 
-// TestGatewayResume breaks a bot's connection and drains its node, while others send messages to several channels.
-func TestGatewayResume(t *testing.T) {
-	// Not parallel, like TestResume.
+// testGatewayResume breaks a bot's connection and drains its node, while others send messages to several channels.
+func testGatewayResume(t *testing.T) {
+	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2)
 	w := newWorkload(t, nodes[0], 4)
 	api := nodes[0].api().WithToken(w.owner.Token)

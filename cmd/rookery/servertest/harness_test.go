@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -36,7 +37,7 @@ import (
 // run tests may be slow.
 const testTimeout = 5 * time.Minute
 
-// soak reports whether the fault tests run in their long versions.
+// soak reports whether tests run in their long versions.
 func soak() bool { return os.Getenv("ROOKERY_TEST_SOAK") != "" }
 
 // These names must not change: stored data and other programs depend on them.
@@ -118,6 +119,9 @@ func TestMain(m *testing.M) {
 	lksdk.SetLogger(protologger.GetDiscardLogger()) // the tests check the results themselves
 	code := m.Run()
 	wholeSuite.end()
+	if wholeSuite.Failed() {
+		code = 1
+	}
 	_ = os.RemoveAll(dir)
 	os.Exit(code)
 }
@@ -174,7 +178,7 @@ func (n *node) start() {
 	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)
 	n.cmd.Env = env
-	n.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGTERM}
+	n.cmd.SysProcAttr = endWithTests(syscall.SIGTERM)
 	stderr, err := n.cmd.StderrPipe()
 	if err != nil {
 		n.t.Fatal(err)
@@ -214,7 +218,7 @@ func (n *node) follow(logs io.Reader, listening chan<- string, done chan<- struc
 		n.logs = append(n.logs, lines.Text())
 		n.mu.Unlock()
 		var entry struct{ Msg, Address string }
-		if json.Unmarshal(lines.Bytes(), &entry) == nil && entry.Msg == "listening" {
+		if bytes.Contains(lines.Bytes(), []byte("listening")) && json.Unmarshal(lines.Bytes(), &entry) == nil && entry.Msg == "listening" {
 			select {
 			case listening <- entry.Address:
 			default:
@@ -282,8 +286,17 @@ func (n *node) stop() error {
 	}
 }
 
-// cleanUp stops the server after the test. It logs the used CPU time and, if the test failed, the
-// end of the server's log.
+// raceReport returns the first report of the race detector in the log, or "".
+func (n *node) raceReport() string {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	_, rest, _ := strings.Cut(strings.Join(n.logs, "\n"), "WARNING: DATA RACE")
+	report, _, _ := strings.Cut(rest, "==================")
+	return report
+}
+
+// cleanUp stops the server after the test, and fails the test if the server has reported a data race. It logs the used
+// CPU time and, if the test failed, the end of the server's log.
 func (n *node) cleanUp() {
 	if n.cmd != nil {
 		_ = n.cmd.Process.Signal(syscall.SIGCONT)
@@ -294,6 +307,9 @@ func (n *node) cleanUp() {
 			_ = n.cmd.Process.Kill()
 			<-n.exited
 		}
+	}
+	if report := n.raceReport(); report != "" {
+		n.t.Errorf("%s has a data race:%s", n.addr, report)
 	}
 	n.t.Logf("%s used %v of CPU time", n.addr, time.Duration(n.cpuTime.Load()).Round(time.Millisecond))
 	if n.t.Failed() {
@@ -377,13 +393,11 @@ func (n *node) stats() (f nodeStats, err error) {
 func await(t testing.TB, what string, ok func() bool) {
 	t.Helper()
 	deadline := time.Now().Add(testTimeout)
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
-	for !ok() {
+	for interval := 5 * time.Millisecond; !ok(); interval = min(2*interval, 50*time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatalf("deadline exceeded before this happened: %s", what)
 		}
-		<-tick.C
+		time.Sleep(interval)
 	}
 }
 

@@ -18,11 +18,14 @@ type accessChange struct {
 // maxWatchedTexts is the number of pushes that a node sends to one user at a time. More would have to wait.
 const maxWatchedTexts = 3
 
-// changes generates the changes that are possible now.
+// changes generates the changes that are possible now. The first steps have each kind of change once.
 func (c *watchedCommunity) changes() *rapid.Generator[accessChange] {
 	kinds := []func(*rapid.T) accessChange{
-		c.drawChannelOverrides, c.drawChannelOverrides, c.drawCategoryOverrides, c.drawCategoryOverrides,
-		c.drawRoleActions, c.drawAssignment, c.drawAssignment, c.drawPrivacy, c.drawMove, c.drawNewChannel,
+		c.drawAssignment, c.drawCategoryOverrides, c.drawNewChannel, c.drawChannelOverrides, c.drawRoleActions,
+		c.drawPrivacy, c.drawAssignment, c.drawChannelOverrides, c.drawCategoryOverrides, c.drawMove,
+	}
+	if c.step <= len(kinds) {
+		return rapid.Custom(kinds[c.step-1])
 	}
 	return rapid.Custom(func(t *rapid.T) accessChange { return evenly(t, kinds)(t) })
 }

@@ -100,7 +100,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 		"PYTHONPATH=" + guards, "PYTHONDONTWRITEBYTECODE=1", "PYTHONUTF8=1",
 		"HTTP_PROXY=" + proxy.URL, "HTTPS_PROXY=" + proxy.URL,
 	}
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	var diagnostics bytes.Buffer
 	cmd.Stderr = &diagnostics
 	bot := &libraryBot{t: t, lines: make(chan string, 1000)}
@@ -112,7 +112,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 		t.Fatal(err)
 	}
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v: run make bots", err)
+		t.Fatalf("%v: run make test-tools", err)
 	}
 	go func() {
 		defer close(bot.lines)

@@ -155,7 +155,7 @@ func (r row) changesData(i int) bool {
 func (c personaScenes) forAttempt(t *testing.T, r row, i int) *scene {
 	t.Helper()
 	if r.changesData(i) {
-		return c.stage.newScene(t, personas[i])
+		return c.stage.newSceneFor(t, personas[i], r.request)
 	}
 	return c.byLetter[personas[i].letter]
 }
@@ -163,8 +163,20 @@ func (c personaScenes) forAttempt(t *testing.T, r row, i int) *scene {
 // perform sends the row's request as the caller of the scene.
 func (r row) perform(t *testing.T, n *node, scene *scene) answer {
 	t.Helper()
-	defer limitPasswordHashing(r.request)()
+	defer scene.stage.awaitCapacity(r)()
 	return call{r.op, scene.fill(t, r.request)}.send(t, n, scene.token)
+}
+
+// awaitCapacity waits until the servers can take a request of the row at once. Call done after the request.
+//
+// All scenes share the instance actor, which makes one change at a time. The deadline of a request includes its time in
+// the actor's queue, and slow changes, such as deletions of accounts, would use it up.
+func (s *stage) awaitCapacity(r row) (done func()) {
+	if r.op.Home != protocol.KindInstance {
+		return limitPasswordHashing(r.request)
+	}
+	s.instanceActor.Lock()
+	return s.instanceActor.Unlock
 }
 
 // limitPasswordHashing waits for a free slot if the request makes the server hash a password. Call done after the request.
@@ -224,18 +236,11 @@ func TestMatrix(t *testing.T) {
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	var performed []row // fewer than all if subtests are selected
-	// All scenes share the instance actor, which makes one change at a time. On a busy machine, the requests of
-	// several rows would use up their deadline in its queue.
-	var instanceActor sync.Mutex
 	t.Run("rows", func(t *testing.T) {
 		for _, r := range rows {
 			t.Run(r.name, func(t *testing.T) {
 				performed = append(performed, r)
 				t.Parallel()
-				if r.op.Home == protocol.KindInstance {
-					instanceActor.Lock()
-					defer instanceActor.Unlock()
-				}
 				var all sync.WaitGroup
 				for i := range personas {
 					all.Go(func() { r.checkPersona(t, scenes, i) })
@@ -249,16 +254,18 @@ func TestMatrix(t *testing.T) {
 }
 
 // TestMatrixNative performs the rows over the native websocket, as the six personas whose permissions
-// differ most. The outcome has to be the same as over REST.
+// differ most. The outcome has to be the same as over REST. Of the personas who may make a change, only one does so,
+// except in soak tests.
 func TestMatrixNative(t *testing.T) {
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
+	isLeftOut := func(p persona) bool { return strings.IndexByte("OAmntB", p.letter) < 0 }
 	t.Run("personas", func(t *testing.T) {
 		for i, p := range personas {
-			if strings.IndexByte("OAmntB", p.letter) < 0 {
+			if isLeftOut(p) {
 				continue
 			}
 			t.Run(p.name, func(t *testing.T) {
@@ -267,13 +274,14 @@ func TestMatrixNative(t *testing.T) {
 				shared := dialNative(t, n, scenes.byLetter[p.letter].token)
 				shared.awaitEvent("ready")
 				for id, r := range rows {
-					if r.noNativeForm() {
+					allowed := slices.DeleteFunc(r.allowed(), isLeftOut)
+					if r.noNativeForm() || r.changesData(i) && !soak() && allowed[id%len(allowed)] != p {
 						continue
 					}
 					scene := scenes.forAttempt(t, r, i)
 					request := call{r.op, scene.fill(t, r.request)}
 					got := func() answer {
-						defer limitPasswordHashing(r.request)()
+						defer scenes.stage.awaitCapacity(r)()
 						if r.changesData(i) {
 							return request.native(t, n, scene.token)
 						}

@@ -134,13 +134,20 @@ type viewer struct {
 // newViewer connects a viewer and fetches its first snapshot.
 func newViewer(t *testing.T, name string, n *node, scene *scene, token string) *viewer {
 	t.Helper()
+	v := connectViewer(t, name, n, scene, token)
+	v.model = v.fetchViews(t, "all")
+	return v
+}
+
+// connectViewer connects a viewer that has no model yet.
+func connectViewer(t *testing.T, name string, n *node, scene *scene, token string) *viewer {
+	t.Helper()
 	v := &viewer{name: name, api: n.api().WithToken(token), scene: scene, eventArrived: make(chan struct{}, 1)}
 	var err error
 	if v.socket, err = load.Dial(within(t), n.addr, load.Options{Token: token, OnEvent: v.receive}); err != nil {
 		t.Fatalf("%s: %v", name, err)
 	}
 	t.Cleanup(v.socket.Close)
-	v.model = v.fetchViews(t, "all")
 	return v
 }
 

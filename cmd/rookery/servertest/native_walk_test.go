@@ -43,19 +43,19 @@ var nativeShapes = map[string]struct{ shape, reason string }{
 }
 
 // TestNativeMatchesREST performs every operation over the native protocol and over REST, as the same persona
-// in two equal scenes. Both answers must have the same status, and bodies of the same shape.
+// in equal scenes. Both answers must have the same status, and bodies of the same shape.
 func TestNativeMatchesREST(t *testing.T) {
 	t.Parallel()
 	rows := readMatrix(t)
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--debug-panel")
-	stage := newStage(t, url, n)
+	scenes := newPersonaScenes(t, newStage(t, url, n))
 	t.Run("rows", func(t *testing.T) {
 		for _, op := range protocol.Operations() {
 			r, p := successfulAttempt(t, rows, op)
 			t.Run(op.Name, func(t *testing.T) {
 				t.Parallel()
-				r.compareWithREST(t, stage, p)
+				r.compareWithREST(t, scenes, slices.Index(personas, p))
 			})
 		}
 	})
@@ -90,10 +90,10 @@ func successfulAttempt(t *testing.T, rows []row, op *protocol.Operation) (row, p
 	return *first, personaOf('O')
 }
 
-// compareWithREST performs the row over both protocols and compares the answers.
-func (r row) compareWithREST(t *testing.T, stage *stage, p persona) {
-	scene := stage.newScene(t, p)
-	client := dialNative(t, stage.nodes[0], scene.token)
+// compareWithREST performs the row as personas[i] over both protocols and compares the answers.
+func (r row) compareWithREST(t *testing.T, scenes personaScenes, i int) {
+	n, scene := scenes.stage.nodes[0], scenes.forAttempt(t, r, i)
+	client := dialNative(t, n, scene.token)
 	client.awaitEvent("ready")
 	client.send(map[string]any{"id": 1, "op": r.op.Name, "d": scene.fill(t, r.request)})
 	f, closed := client.replyOrClose(1)
@@ -133,8 +133,8 @@ func (r row) compareWithREST(t *testing.T, stage *stage, p persona) {
 	if r.op.Path == "" {
 		t.Fatalf("the operation has no REST form: add its shape to nativeShapes")
 	}
-	scene = stage.newScene(t, p) // the first request may have changed the other one
-	rest, err := call{r.op, scene.fill(t, r.request)}.rest(within(t), stage.nodes[0], scene.token)
+	scene = scenes.forAttempt(t, r, i) // the first request may have changed the other one
+	rest, err := call{r.op, scene.fill(t, r.request)}.rest(within(t), n, scene.token)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -205,7 +205,7 @@ func TestCrashWhileClaiming(t *testing.T) {
 	bob, bobToken := s.register(t, "bob")
 	_, eveToken := s.register(t, "eve")
 	token := s.claimLink(t)
-	lock := lockTable(t, s.db, "file", "ACCESS EXCLUSIVE") // files move after messages, so the server cannot finish
+	lock := lockTable(t, s.db, "sound", "SHARE") // sounds move after messages, so the server cannot finish, but it can read
 	for range 2 {
 		if err := s.claim(t, bobToken, token); err != nil {
 			t.Fatal(err)

@@ -1,15 +1,11 @@
 package servertest
 
 import (
-	"bytes"
 	"cmp"
-	"fmt"
 	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
@@ -20,51 +16,17 @@ import (
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
-// previousBuild keeps parallel tests from each compiling the previous release.
-var previousBuild sync.Mutex
-
-// previousProgram returns the server of the previous release. The first call builds it from the history of this
-// repository and keeps it in bin.
+// previousProgram returns the path of the server of the previous release.
 func previousProgram(t *testing.T) string {
 	t.Helper()
-	previousBuild.Lock()
-	defer previousBuild.Unlock()
-	const commit = string(previousRelease)
-	root := filepath.Join("..", "..", "..")
-	program, err := filepath.Abs(filepath.Join(root, "bin", "rookery-"+commit))
+	program, err := filepath.Abs(filepath.Join("..", "..", "..", "bin", "rookery-"+string(previousRelease)))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(program); err == nil {
-		return program
+	if _, err := os.Stat(program); err != nil {
+		t.Skipf("the previous release is not built: run make test-tools in a clone with its history (%v)", err)
 	}
-	if err := exec.Command("git", "-C", root, "cat-file", "-e", commit+"^{commit}").Run(); err != nil {
-		t.Skipf("this clone lacks commit %s, the previous release: run git fetch --unshallow", commit)
-	}
-	archive, err := exec.Command("git", "-C", root, "archive", "--format=tar", commit).Output()
-	if err != nil {
-		t.Fatalf("git archive: %v", err)
-	}
-	sources, started := t.TempDir(), time.Now()
-	untar(t, archive, sources)
-	unfinished := fmt.Sprintf("%s.%d", program, os.Getpid()) // another test binary may build it at the same time
-	cmd := exec.Command("go", "build", "-trimpath", "-ldflags", "-s -w", "-o", unfinished, "./cmd/rookery")
-	cmd.Dir = sources
-	if out, err := cmd.CombinedOutput(); err != nil {
-		t.Fatalf("build the previous release: %v\n%s", err, bytes.TrimSpace(out))
-	}
-	if err := os.Rename(unfinished, program); err != nil {
-		t.Fatal(err)
-	}
-	t.Logf("built the previous release in %v", time.Since(started).Round(time.Second))
 	return program
-}
-
-// make test runs this one first, so that the compiler doesn't compete with other tests.
-func TestPreviousReleaseBuilds(t *testing.T) {
-	if out, err := exec.Command(previousProgram(t), "version").CombinedOutput(); err != nil {
-		t.Errorf("%v\n%s", err, out)
-	}
 }
 
 // TestUpgradeNodeByNode starts a node of this version beside one of the previous release, on its database. Clients of both

@@ -151,11 +151,14 @@ func (c *raidedCommunity) whileMembersTalk(nodes []*node, action func()) time.Du
 	return took
 }
 
-// TestRaidOnThreeNodes lets 500 accounts in, kills the community's node, and undoes the raid. Its threshold is high, so that
+// TestRaidOnThreeNodes lets many accounts in, kills the community's node, and undoes the raid. Its threshold is high, so that
 // the undo has more than one batch of messages to delete.
 func TestRaidOnThreeNodes(t *testing.T) {
 	t.Parallel()
-	const accounts, threshold = 500, 250
+	accounts, threshold := 250, 220
+	if soak() {
+		accounts, threshold = 500, 250
+	}
 	database := pgtest.URL(t)
 	stage := newStage(t, database, startCluster(t, database, 3)...)
 	c := newRaidedCommunity(t, stage.newCommunity(t, personaOf('m')),

@@ -15,7 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// TestReplayInBrowser plays the preview of a 40 s recording in a real browser with hls.js, which the stock
+// TestReplayInBrowser plays the preview of a 20 s recording in a real browser with hls.js, which the stock
 // client uses. The segments have the default length.
 func TestReplayInBrowser(t *testing.T) {
 	t.Parallel()
@@ -23,11 +23,11 @@ func TestReplayInBrowser(t *testing.T) {
 	files := httptest.NewServer(http.FileServer(http.Dir("testdata/client")))
 	defer files.Close()
 	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on", "--cors-origin", files.URL)
-	s := newStudio(t, []*node{n}, mediatest.Video(t, 120, 320, 180), mediatest.Audio(t, 120))
+	s := newStudio(t, []*node{n}, screenVideo())
 	s.start(t)
-	s.awaitRecorded(t, 40)
-	if n := playReplay(t, n, s.token); n < 4 {
-		t.Errorf("the preview has %d segments, want at least 4", n)
+	s.awaitRecorded(t, 20)
+	if n := playReplay(t, n, s.token); n < 2 {
+		t.Errorf("the preview has %d segments, want at least 2", n)
 	}
 	options := append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]), chromedp.NoSandbox, chromedp.WSURLReadTimeout(testTimeout))
 	browser, closeBrowser := chromedp.NewExecAllocator(context.Background(), options...)
@@ -53,13 +53,13 @@ func TestReplayInBrowser(t *testing.T) {
 		return v
 	}
 	first := playerState()
-	if len(first.Failures) > 0 || first.Width != 320 || first.Length < 40 {
-		t.Fatalf("the player has %+v, want 40 s of 320 pixels width without failures", first)
+	if len(first.Failures) > 0 || first.Width != 320 || first.Length < 20 {
+		t.Fatalf("the player has %+v, want 20 s of 320 pixels width without failures", first)
 	}
 	p.until(fmt.Sprintf(`progress.length > 0 || video.currentTime > %f && frames() > %d`, first.Position+0.5, first.Frames))
 	// The player can seek.
-	p.until(`video.currentTime = 25, true`)
-	p.until(fmt.Sprintf(`progress.length > 0 || !video.seeking && video.currentTime > 25.5 && frames() > %d`, first.Frames))
+	p.until(`video.currentTime = 15, true`)
+	p.until(fmt.Sprintf(`progress.length > 0 || !video.seeking && video.currentTime > 15.5 && frames() > %d`, first.Frames))
 	if last := playerState(); len(last.Failures) > 0 {
 		t.Errorf("after seeking the player has failures: %+v", last)
 	}

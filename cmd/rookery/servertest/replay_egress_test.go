@@ -59,7 +59,7 @@ func newEgressTest(t *testing.T, database string) *egressTest {
 	nodes := startCluster(t, database, 2, append(flags,
 		"--files", t.TempDir(), "--replay-mode", "egress", "--replay-segments", s.segments, "--replay-egress-output", egressOutputDir, "--replay-segment", "1s")...)
 	s.webhooks.setTarget(nodes[0].url() + reportPath)
-	s.studio = newStudio(t, nodes, mediatest.Video(t, 120, 320, 180), mediatest.Audio(t, 120))
+	s.studio = newStudio(t, nodes, screenVideo())
 	s.driver = startDriver(t)
 	for i, name := range s.clients {
 		s.driver.online(name, nodes[i], s.token)

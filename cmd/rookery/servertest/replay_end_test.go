@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgxpool"
 	"github.com/livekit/protocol/livekit"
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
@@ -21,9 +21,8 @@ import (
 // recordingTest is a node that allows two recordings, one for each community.
 type recordingTest struct {
 	*callScene
-	node         *node
-	db           *pgx.Conn
-	video, audio string // files
+	node *node
+	db   *pgxpool.Pool
 }
 
 // recording is the recording of a new user who shares a screen in a channel of their own.
@@ -44,14 +43,16 @@ func TestRecordingEnds(t *testing.T) {
 	database := pgtest.URL(t)
 	n := startNode(t, "--database-url", database, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s",
 		"--recordings", "2", "--recordings-per-community", "1")
-	s := &recordingTest{newCallScene(t, []*node{n}), n, connectDatabase(t, database), mediatest.Video(t, 60, 320, 180), mediatest.Audio(t, 60)}
+	s := &recordingTest{newCallScene(t, []*node{n}), n, connectPool(t, database)}
 
 	addOrphan(t, n)
 	long := s.startLong()
 	s.lostAccess()
-	s.mustStop(long) // by a job that runs every minute
+	runJob(t, s.db, "replay.expire")
+	s.mustStop(long)
 	first, third := s.limits()
 	s.mediaServerDies(first, third)
+	runJob(t, s.db, "replay.expire")
 	await(t, "the server deletes the orphan", func() bool { return len(recordingsOf(n)) == 0 })
 }
 
@@ -64,7 +65,7 @@ func (s *recordingTest) record(name, community string) *recording {
 	}
 	r.channel = s.newVoiceChannel(community, name)
 	r.call, _ = r.user.enterCall(s.t, "/api/livekit/token", r.channel)
-	screen, sound := shareScreen(s.t, r.call, s.video, s.audio)
+	screen, sound := shareScreen(s.t, r.call, screenVideo())
 	body := map[string]any{"channelId": r.channel, "roomName": r.channel, "videoTrackId": screen.SID(), "audioTrackId": sound.SID()}
 	r.err = r.user.api.Call(within(s.t), "POST", "/api/livekit/replay/start", body, &r.session)
 	return r
@@ -220,7 +221,7 @@ func TestReplayRefusesVP8(t *testing.T) {
 	vp8 := filepath.Join(t.TempDir(), "x.ivf")
 	mediatest.Run(t, "ffmpeg", "-v", "error", "-f", "lavfi", "-i", "testsrc2=size=320x180:rate=5:duration=60",
 		"-c:v", "libvpx", "-deadline", "realtime", "-cpu-used", "8", vp8)
-	s := newStudio(t, []*node{n}, vp8, mediatest.Audio(t, 60))
+	s := newStudio(t, []*node{n}, vp8)
 	body := map[string]any{"channelId": s.lounge.ID, "roomName": s.lounge.ID, "videoTrackId": s.screen.SID(), "audioTrackId": s.sound.SID()}
 	err := s.sharer.api.Call(within(t), "POST", "/api/livekit/replay/start", body, nil)
 	if !failedWith(err, 400, "screen shares of codec video/VP8 can't be recorded") && !failedWith(err, 400, "screen shares of codec video/vp8 can't be recorded") {
@@ -239,7 +240,7 @@ func TestExternalMediaServerDies(t *testing.T) {
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	_, flags := startLiveKit(t, "", "/bin/sh", "-c", `echo $$ >"$1" && exec "$0" sfu`, binary, pidFile)
 	n := startNode(t, append(flags, "--database-url", pgtest.URL(t), "--replay-segment", "1s")...)
-	s := newStudio(t, []*node{n}, mediatest.Video(t, 60, 320, 180), mediatest.Audio(t, 60))
+	s := newStudio(t, []*node{n}, screenVideo())
 	d := startDriver(t)
 	d.online("alice", n, s.token)
 	session := s.start(t)

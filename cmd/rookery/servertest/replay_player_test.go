@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -113,8 +114,15 @@ func newVideoTrack(path string) (*lksdk.LocalTrack, error) {
 	return lksdk.NewLocalReaderTrack(loopingFile{file}, webrtc.MimeTypeH264, rate)
 }
 
-// shareScreen publishes a video file as a shared screen, and an audio file as its sound.
-func shareScreen(t *testing.T, r *lksdk.Room, video, audio string) (screen, sound *lksdk.LocalTrackPublication) {
+// These return the paths of the files that tests share as a screen and its sound. The first call generates the file.
+var (
+	screenVideo = sync.OnceValue(func() string { return mediatest.Video(&wholeSuite, 60, 320, 180) })
+	screenSound = sync.OnceValue(func() string { return mediatest.Audio(&wholeSuite, 120) })
+)
+
+// shareScreen publishes a video file as a shared screen with sound. It returns when the tracks are being sent, because
+// the server waits only a few seconds for the tracks of a recording.
+func shareScreen(t *testing.T, r *lksdk.Room, video string) (screen, sound *lksdk.LocalTrackPublication) {
 	t.Helper()
 	publish := func(track *lksdk.LocalTrack, err error, source livekit.TrackSource) *lksdk.LocalTrackPublication {
 		if err != nil {
@@ -128,6 +136,11 @@ func shareScreen(t *testing.T, r *lksdk.Room, video, audio string) (screen, soun
 	}
 	videoTrack, err := newVideoTrack(video)
 	screen = publish(videoTrack, err, livekit.TrackSource_SCREEN_SHARE)
-	audioTrack, err := lksdk.NewLocalFileTrack(audio)
-	return screen, publish(audioTrack, err, livekit.TrackSource_SCREEN_SHARE_AUDIO)
+	audioTrack, err := lksdk.NewLocalFileTrack(screenSound())
+	sound = publish(audioTrack, err, livekit.TrackSource_SCREEN_SHARE_AUDIO)
+	await(t, "the screen share is connected", func() bool {
+		return videoTrack.IsBound() && audioTrack.IsBound() &&
+			r.LocalParticipant.GetPublisherPeerConnection().ConnectionState() == webrtc.PeerConnectionStateConnected
+	})
+	return screen, sound
 }

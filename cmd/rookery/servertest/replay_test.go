@@ -24,7 +24,6 @@ type replayTest struct {
 	channel              protocol.Channel
 	room                 string // id of the channel
 
-	video, audio  string // files
 	call          *lksdk.Room
 	screen, sound *lksdk.LocalTrackPublication
 }
@@ -46,7 +45,7 @@ func TestReplay(t *testing.T) {
 func newReplayTest(t *testing.T) *replayTest {
 	t.Helper()
 	mediatest.RequireFFmpeg(t)
-	s := &replayTest{t: t, video: mediatest.Video(t, 60, 320, 180), audio: mediatest.Audio(t, 60)}
+	s := &replayTest{t: t}
 	s.nodes = startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--replay-segment", "1s")
 	owner, err := s.nodes[0].api().Setup(within(t))
 	if err != nil {
@@ -70,7 +69,7 @@ func newReplayTest(t *testing.T) *replayTest {
 	}
 	s.room = s.channel.ID.String()
 	s.call, _ = s.alice.enterCall(t, "/api/livekit/token", s.room)
-	s.screen, s.sound = shareScreen(t, s.call, s.video, s.audio)
+	s.screen, s.sound = shareScreen(t, s.call, screenVideo())
 	return s
 }
 
@@ -217,7 +216,7 @@ func (s *replayTest) endsWithScreenShare() {
 // endsWhenUserLeaves checks that a recording ends when the client says that the user leaves the call.
 func (s *replayTest) endsWhenUserLeaves() {
 	s.t.Helper()
-	s.screen, s.sound = shareScreen(s.t, s.call, s.video, s.audio)
+	s.screen, s.sound = shareScreen(s.t, s.call, screenVideo())
 	s.mustStart()
 	if err := s.alice.api.Call(within(s.t), "POST", "/api/channels/"+s.room+"/voice-presence/leave", nil, nil); err != nil {
 		s.t.Fatal(err)
@@ -242,7 +241,7 @@ func TestReplaySurvivesCrash(t *testing.T) {
 	t.Parallel()
 	mediatest.RequireFFmpeg(t)
 	n := startNode(t, "--database-url", pgtest.URL(t), "--livekit-url", "", "--voice", "on", "--replay-segment", "1s")
-	s := newStudio(t, []*node{n}, mediatest.Video(t, 30, 320, 180), mediatest.Audio(t, 30))
+	s := newStudio(t, []*node{n}, screenVideo())
 	session := s.start(t)
 	s.awaitRecorded(t, 2)
 	orphans := []string{addOrphan(t, n), filepath.Join(n.data, replayDir, "cut-x")} // release 2671042 made such files

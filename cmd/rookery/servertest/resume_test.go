@@ -39,12 +39,20 @@ func newResumeTest(t *testing.T, w *workload, count int, nodes []*node) *resumeT
 	return s
 }
 
-// TestResume disconnects clients, drains a node and kills one, while others send messages. Every client
+// TestResume runs the tests that drain a node with clients. It is not parallel to other tests, because these clients have
+// only seconds to resume their sessions. Its parts mostly wait, so they run side by side.
+func TestResume(t *testing.T) {
+	t.Run("faults", testResumeAfterFaults)
+	t.Run("rolling restart", testRollingRestart)
+	t.Run("gateway", testGatewayResume)
+}
+
+// testResumeAfterFaults disconnects clients, drains a node and kills one, while others send messages. Every client
 // must resume its session, or learn that it got a new one. As long as sessions are resumed, clients receive
 // all messages once and in order.
-func TestResume(t *testing.T) {
-	// Not parallel: the clients of a draining node have only seconds to resume their sessions.
-	count, interval := 30, 50*time.Millisecond
+func testResumeAfterFaults(t *testing.T) {
+	t.Parallel()
+	count, interval := 30, 100*time.Millisecond
 	if soak() {
 		count, interval = 500, 200*time.Millisecond
 	}
@@ -76,17 +84,17 @@ func TestResume(t *testing.T) {
 	expectCleanLogs(t, nodes...)
 }
 
-// TestRollingRestart restarts all nodes one after the other, while others send messages to 200 channels. All
+// testRollingRestart restarts all nodes one after the other, while others send messages to many channels. All
 // clients must resume their sessions and receive all messages once and in order. Each send must be answered.
-func TestRollingRestart(t *testing.T) {
-	// Not parallel, like TestResume.
-	count, interval := 20, 2500*time.Millisecond
+func testRollingRestart(t *testing.T) {
+	t.Parallel()
+	count, channels, interval := 20, 30, time.Second
 	if soak() {
-		count, interval = 200, 5*time.Second
+		count, channels, interval = 200, 200, 5*time.Second
 	}
 	nodes := startCluster(t, pgtest.URL(t), 3)
 	nodes[0].args = append(nodes[0].args, "--join", nodes[1].gossip+","+nodes[2].gossip) // for its restart
-	w := newWorkload(t, nodes[0], 200)
+	w := newWorkload(t, nodes[0], channels)
 	s := newResumeTest(t, w, count, nodes)
 	senders := startNumberedSenders(t, w.apis(nodes), w.channels, interval)
 	for i := range nodes { // the clients of each go to the next one

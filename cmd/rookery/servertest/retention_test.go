@@ -12,10 +12,9 @@ import (
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
-// runJob has one of the nodes run a scheduled job now, and waits until it is done.
-func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
+// startJob has one of the nodes run a scheduled job now.
+func startJob(t *testing.T, db *pgxpool.Pool, kind string) (id int64) {
 	t.Helper()
-	var id int64
 	err := db.QueryRow(within(t), `INSERT INTO river.river_job (kind, args, max_attempts, state, queue, priority, scheduled_at)
 		VALUES ($1, jsonb_build_object('due', now()), 10, 'available', 'default', 1, now()) RETURNING id`, kind).Scan(&id)
 	if err == nil { // otherwise the job waits for the next poll
@@ -24,6 +23,13 @@ func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return id
+}
+
+// runJob starts a scheduled job, and waits until it is done.
+func runJob(t *testing.T, db *pgxpool.Pool, kind string) {
+	t.Helper()
+	id := startJob(t, db, kind)
 	await(t, "the job "+kind+" is done", func() bool {
 		var done bool
 		return db.QueryRow(within(t), `SELECT state = 'completed' FROM river.river_job WHERE id = $1`, id).Scan(&done) == nil && done
@@ -154,12 +160,17 @@ func TestCrashWhileErasing(t *testing.T) {
 	if err := n.api().WithToken(token).Call(within(t), "GET", "/api/users/profile", nil, nil); status(err) != http.StatusUnauthorized {
 		t.Errorf("a request of the erased account: %v, want 401", err)
 	}
+	startJob(t, db, "account.erase")
 	await(t, "a part of the messages is deleted", func() bool { return count() <= all/2 })
 	n.crash()
 	if left := count(); left == 0 || left == all {
 		t.Fatalf("%d messages at the crash, want a part of them", left)
 	}
 	if err := lock.Rollback(within(t)); err != nil {
+		t.Fatal(err)
+	}
+	// An erasure takes a minimum time, so a job that came earlier would leave it to the one of the next minute.
+	if _, err := db.Exec(within(t), `UPDATE app_user SET erasing_at = erasing_at - interval '1 minute' WHERE id = $1`, id); err != nil {
 		t.Fatal(err)
 	}
 	n.start()

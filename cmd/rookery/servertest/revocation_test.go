@@ -160,7 +160,7 @@ func TestRemovedMemberGetsOneEvent(t *testing.T) {
 			continue
 		}
 		t.Run(r.name, func(t *testing.T) {
-			a := newAudience(t, stage, personaOf('O'))
+			a := newAudience(t, stage.newScene(t, personaOf('O')), "witness", "target")
 			if got := (call{r.op, a.scene.fill(t, r.request)}).send(t, nodes[0], a.scene.token); got.status != r.op.SuccessStatus() {
 				t.Fatal(got)
 			}
@@ -182,7 +182,7 @@ func TestRemovedMemberGetsOneEvent(t *testing.T) {
 					}
 				}
 				want := map[string][2]int{"target": {1, 0}, "witness": {1, 2}} // removals and messages
-				if w, checked := want[viewer.name]; checked && w != [2]int{removals, messages} {
+				if w := want[viewer.name]; w != [2]int{removals, messages} {
 					t.Errorf("%s got %d %s and %d messages, want %v", viewer.name, removals, event, messages, w)
 				}
 			}

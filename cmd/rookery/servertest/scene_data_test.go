@@ -4,73 +4,13 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"slices"
-	"strconv"
-	"strings"
 	"testing"
 	"time"
-
-	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/persistence/fulltext"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// insertNew adds a row with a new id, and returns the id.
-func (s *scene) insertNew(table, columns string, values ...any) protocol.AnyID {
-	id := newID()
-	s.insert(table, "id,"+columns, append([]any{id}, values...)...)
-	return id
-}
-
-// insert adds a row, which insertRows stores.
-func (s *scene) insert(table, columns string, values ...any) {
-	i := slices.IndexFunc(s.rows, func(r sceneRows) bool { return r.table == table && r.columns == columns })
-	if i < 0 {
-		i = len(s.rows)
-		s.rows = append(s.rows, sceneRows{table: table, columns: columns})
-	}
-	s.rows[i].values = append(s.rows[i].values, values...)
-}
-
-// sceneRows are rows of one table with values for the same columns.
-type sceneRows struct {
-	table, columns string
-	values         []any // of all rows, one after the other
-}
-
-// referencedTables are the tables to whose rows others refer, in the order in which they must be filled.
-var referencedTables = []string{"app_user", "community", "role", "channel", "direct_message_group", "message", "file", "instance_invite", "alias_group"}
-
-// insertRows stores the rows of the scene with one statement for each table and choice of columns. A statement for
-// each row would take Postgres twice as long, and the tests make thousands of scenes.
-func (s *scene) insertRows(t *testing.T) {
-	t.Helper()
-	rank := func(r sceneRows) int {
-		if i := slices.Index(referencedTables, r.table); i >= 0 {
-			return i
-		}
-		return len(referencedTables)
-	}
-	slices.SortStableFunc(s.rows, func(a, b sceneRows) int { return rank(a) - rank(b) })
-	var batch pgx.Batch
-	for _, r := range s.rows {
-		width := strings.Count(r.columns, ",") + 1
-		var sql strings.Builder
-		sql.WriteString("INSERT INTO " + r.table + " (" + r.columns + ") VALUES ")
-		for i := range r.values {
-			sql.WriteString([]string{"($", ",$"}[min(i%width, 1)] + strconv.Itoa(i+1))
-			if i%width == width-1 {
-				sql.WriteString([]string{"),", ")"}[(i+1)/len(r.values)])
-			}
-		}
-		batch.Queue(sql.String(), r.values...)
-	}
-	s.rows = nil
-	if err := s.stage.db.SendBatch(within(t), &batch).Close(); err != nil {
-		t.Fatalf("store a scene: %v", err)
-	}
-}
 
 // addUser adds a user of the instance with a name and a unique username.
 func (s *scene) addUser(name, role string) protocol.AnyID {
@@ -194,9 +134,11 @@ func (s *scene) addChannels() {
 }
 
 // addMember makes a user of the scene a member of its community.
-func (s *scene) addMember(name, role string) {
-	s.insertNew("membership", "user_id,community_id", s.id(name), s.id("community"))
-	s.insertNew("role_assignment", "user_id,community_id,role_id", s.id(name), s.id("community"), s.id("role "+role))
+func (s *scene) addMember(name, role string) { s.addMemberByID(s.id(name), role) }
+
+func (s *scene) addMemberByID(user protocol.AnyID, role string) {
+	s.insertNew("membership", "user_id,community_id", user, s.id("community"))
+	s.insertNew("role_assignment", "user_id,community_id,role_id", user, s.id("community"), s.id("role "+role))
 }
 
 // addPlaceholder adds a member who has no account, with a link for claiming it.
@@ -207,14 +149,6 @@ func (s *scene) addPlaceholder() {
 	s.vars["claimToken"] = newID().String()
 	hash := sha256.Sum256([]byte(s.vars["claimToken"]))
 	s.insert("placeholder_claim", "token_hash,user_id,created_by,expires_at", hash[:], id, s.stage.ownerID, time.Now().Add(time.Hour))
-}
-
-// admitUser makes a user of another scene a member of the community.
-func (s *scene) admitUser(t *testing.T, user protocol.AnyID) {
-	t.Helper()
-	s.insertNew("membership", "user_id,community_id", user, s.id("community"))
-	s.insertNew("role_assignment", "user_id,community_id,role_id", user, s.id("community"), s.id("memberRole"))
-	s.insertRows(t)
 }
 
 // addMessages adds messages of the target and of the caller. The caller has some even without being a

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -67,7 +68,8 @@ type stage struct {
 	hash           string // of load.Password
 	ownerID        string // user who set the instance up
 	instanceRoles  map[string]protocol.AnyID
-	files          string // directory of uploads; only the shared stage has one
+	files          string     // directory of uploads; only the shared stage has one
+	instanceActor  sync.Mutex // see awaitCapacity
 }
 
 // newStage sets up an instance on running nodes.
@@ -124,7 +126,7 @@ type scene struct {
 	caller persona
 	token  string            // access token of the caller
 	vars   map[string]string // ids and other values by name
-	rows   []sceneRows       // that insertRows will store
+	rows   []sceneRow        // that insertRows will store
 }
 
 // newID returns a random id.
@@ -132,6 +134,36 @@ func newID() protocol.AnyID { return protocol.NewRandomID[protocol.AnyID]() }
 
 // newScene creates a scene with a persona as its caller. The caller's name is "me".
 func (s *stage) newScene(t *testing.T, p persona) *scene {
+	t.Helper()
+	scene := s.prepareScene(t, p)
+	scene.insertRows(t)
+	return scene
+}
+
+// impliedNames lists what a request needs besides the value that it names.
+var impliedNames = map[string][]string{
+	"claimToken": {"placeholder"},
+	"general":    {"second"}, // a channel moves past the next one
+	"second":     {"general", "private"},
+	"message":    {"reply", "othersReply"},
+}
+
+// newSceneFor creates the part of a scene that a request needs, which is much faster: the caller, the community with its
+// founder and default roles, and what the request names.
+func (s *stage) newSceneFor(t *testing.T, p persona, request string) *scene {
+	t.Helper()
+	names := []string{"me", "founder", "community", "memberRole", "moderatorRole", "adminRole"}
+	for _, v := range variable.FindAllString(request, -1) {
+		names = append(append(names, v[1:]), impliedNames[v[1:]]...)
+	}
+	scene := s.prepareScene(t, p)
+	scene.keepOnly(names)
+	scene.insertRows(t)
+	return scene
+}
+
+// prepareScene adds all data to a new scene, without storing it.
+func (s *stage) prepareScene(t *testing.T, p persona) *scene {
 	t.Helper()
 	scene := s.prepareCommunity(t, p)
 	scene.addPlaceholder()
@@ -150,7 +182,6 @@ func (s *stage) newScene(t *testing.T, p persona) *scene {
 	scene.addAttachments()
 	scene.addNotifications()
 	scene.addReports()
-	scene.insertRows(t)
 	return scene
 }
 

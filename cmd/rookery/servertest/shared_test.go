@@ -6,6 +6,7 @@ import (
 	"os"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -20,6 +21,7 @@ import (
 type suite struct {
 	testing.TB // nil: harness functions call only the methods below
 
+	failed   atomic.Bool
 	mu       sync.Mutex
 	cleanups []func()
 }
@@ -27,14 +29,19 @@ type suite struct {
 var wholeSuite suite
 
 func (s *suite) Helper()                        {}
-func (s *suite) Failed() bool                   { return false }
-func (s *suite) Errorf(format string, a ...any) { fmt.Fprintf(os.Stderr, format+"\n", a...) }
+func (s *suite) Context() context.Context       { return context.Background() }
+func (s *suite) Failed() bool                   { return s.failed.Load() }
 func (s *suite) Fatal(a ...any)                 { panic(fmt.Sprint(a...)) }
 func (s *suite) Fatalf(format string, a ...any) { panic(fmt.Sprintf(format, a...)) }
 
+func (s *suite) Errorf(format string, a ...any) {
+	s.failed.Store(true)
+	s.Logf(format, a...)
+}
+
 func (s *suite) Logf(format string, a ...any) {
-	if testing.Verbose() {
-		s.Errorf(format, a...)
+	if testing.Verbose() || s.Failed() {
+		fmt.Fprintf(os.Stderr, format+"\n", a...)
 	}
 }
 

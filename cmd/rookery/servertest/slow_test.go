@@ -16,7 +16,7 @@ import (
 // close the slow socket, and not keep the messages that it does not read.
 func TestSlowReader(t *testing.T) {
 	t.Parallel()
-	readers := 15
+	readers := 4
 	if soak() {
 		readers = 249
 	}
@@ -72,7 +72,9 @@ func TestSlowReader(t *testing.T) {
 		case <-ctx.Done():
 			t.Fatalf("timeout in round %d: %d of %d events arrived", r, fast.total.Load(), (r+1)*senders*readers)
 		}
-		largest = max(largest, heapInUse(t, n))
+		if r%5 == 4 { // each measurement costs a garbage collection
+			largest = max(largest, heapInUse(t, n))
+		}
 	}
 	for i := range fast.received {
 		if c := fast.received[i].Load(); c != messages {
@@ -99,12 +101,12 @@ type fastReaders struct {
 	roundDone chan struct{} // one for each round that all sockets have received
 }
 
-// connectReaders connects sockets of ten users, because a user has a limited number. messages is the number of messages
+// connectReaders connects sockets of up to ten users, because a user has a limited number. messages is the number of messages
 // in each round.
 func connectReaders(t *testing.T, n *node, owner *load.Owner, count, messages, rounds int) *fastReaders {
 	t.Helper()
 	tokens := []string{owner.Token}
-	for i := range 9 {
+	for i := range min(count, 10) - 1 {
 		_, token, err := n.api().Register(within(t), fmt.Sprint("user", i), owner.Invite)
 		if err != nil {
 			t.Fatal(err)

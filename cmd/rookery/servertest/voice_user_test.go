@@ -137,7 +137,7 @@ func (u voiceUser) joinInProcess(t *testing.T, room string) *os.Process {
 	token := u.token(t, "/api/livekit/token", room)
 	cmd := exec.Command(os.Args[0])
 	cmd.Env = append(os.Environ(), participantEnv+"="+token.URL+" "+token.Token)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
+	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()
 	if err != nil {

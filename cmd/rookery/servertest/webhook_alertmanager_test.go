@@ -43,7 +43,7 @@ func TestAlertmanager(t *testing.T) {
 		"--web.listen-address", addr, "--web.external-url", "http://"+addr, "--cluster.listen-address=" /* no cluster */)
 	cmd.Env, cmd.Stderr = []string{} /* no proxy */, logFile
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("Alertmanager can't be started (make alertmanager installs it): %v", err)
+		t.Fatalf("Alertmanager can't be started (make test-tools installs it): %v", err)
 	}
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()

@@ -2,7 +2,6 @@ package servertest
 
 import (
 	"bytes"
-	"context"
 	"crypto/rand"
 	"encoding/hex"
 	"errors"
@@ -31,8 +30,20 @@ func TestFullDisk(t *testing.T) {
 		t.Fatal(err)
 	}
 	sender := n.api().WithToken(owner.Token)
+	stored := 0
+	isUnknown := map[string]bool{} // by text: nobody knows whether Postgres has stored a message whose request timed out
 	send := func(text string) error {
-		return sender.Call(ctx, "POST", "/api/messages", load.MessageBody(owner.General, text), nil)
+		err := sender.Call(ctx, "POST", "/api/messages", load.MessageBody(owner.General, text), nil)
+		if err == nil {
+			stored++
+		}
+		isUnknown[text] = failedWith(err, http.StatusServiceUnavailable, "DEADLINE_EXCEEDED")
+		return err
+	}
+	sendRandom := func() error {
+		random := make([]byte, 5_000) // Postgres would compress repeated letters so much that all messages could fit
+		_, _ = rand.Read(random)
+		return send(hex.EncodeToString(random))
 	}
 	if err := send("before"); err != nil {
 		t.Fatal(err)
@@ -43,21 +54,14 @@ func TestFullDisk(t *testing.T) {
 	for _, path := range []string{"/readyz", "/api/health"} {
 		await(t, path+" reports the full disk", func() bool { return statusOf(t, n, path) == http.StatusServiceUnavailable })
 	}
-	const attempts = 50
-	stored := 0
-	for range attempts { // a few more messages may fit into the files of the tables
-		random := make([]byte, 5_000) // Postgres would compress repeated letters so much that all messages could fit
-		_, _ = rand.Read(random)
-		if !expectRetryable(t, send(hex.EncodeToString(random))) {
-			stored++
+	for !expectRetryable(t, sendRandom()) { // a few more messages may fit into the files of the tables
+		if stored > 50 {
+			t.Fatal("the server accepted 500 kB of messages with a full disk")
 		}
-	}
-	if stored == attempts {
-		t.Error("the server accepted 500 kB of messages with a full disk")
 	}
 
 	crashPostgres(t, disk) // it cannot start again without space
-	for range 3 {
+	for range 2 {
 		if !expectRetryable(t, send("after the crash")) {
 			t.Error("the server acknowledged a message without a database")
 		}
@@ -66,15 +70,15 @@ func TestFullDisk(t *testing.T) {
 	if err := os.Remove(filler); err != nil {
 		t.Fatal(err)
 	}
-	await(t, "the server accepts messages again", func() bool { return send("back") == nil })
+	await(t, "the server accepts messages again", func() bool { return sendRandom() == nil })
 	for _, path := range []string{"/readyz", "/api/health"} {
 		await(t, path+" reports that the server can store", func() bool { return statusOf(t, n, path) == http.StatusOK })
 	}
 	history, err := sender.History(ctx, owner.General)
 	// Nobody knows whether Postgres stored the message whose connection broke in the crash. The server stores it again.
-	history = slices.DeleteFunc(history, func(m load.Message) bool { return m.Text() == "after the crash" })
-	if err != nil || len(history) != stored+3 { // with "before", "back" and the welcome of the setup
-		t.Errorf("history of %d messages, want %d: %v", len(history), stored+3, err)
+	history = slices.DeleteFunc(history, func(m load.Message) bool { return m.Text() == "after the crash" || isUnknown[m.Text()] })
+	if err != nil || len(history) != stored+1 { // with the welcome of the setup
+		t.Errorf("history of %d messages, want %d: %v", len(history), stored+1, err)
 	}
 }
 
@@ -138,19 +142,4 @@ func crashPostgres(t *testing.T, data string) {
 		t.Fatal(err)
 	}
 	await(t, "Postgres ends", func() bool { return exec.Command("kill", "-0", string(first)).Run() != nil })
-}
-
-// statusOf returns the status of a GET request without a login.
-func statusOf(t *testing.T, n *node, path string) int {
-	t.Helper()
-	req, err := http.NewRequestWithContext(context.Background(), "GET", n.url()+path, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	res, err := http.DefaultClient.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer res.Body.Close()
-	return res.StatusCode
 }
