@@ -3,14 +3,9 @@ import { pathOfQueue } from "../moderation/report-link";
 import { Badge } from "../parts/badge";
 import { Icon } from "../parts/icon";
 import { communityHere } from "../state/community";
-import { recountReports, reportCounts } from "../state/report";
+import { reportCounts } from "../state/report";
 import { text } from "../text";
-import { on } from "../wire/connection";
 import * as css from "./rail.module.css";
-
-// These can take reports away from the user. Only those who have had some load this file.
-for (const event of ["roleUpdated", "channelDeleted", "communityDeleted", "userKicked", "userBanned"] as const)
-  on(event, recountReports);
 
 /** Counts the open reports of all queues. It leads to those of the open community first. */
 export function ReportsLink() {

@@ -19,3 +19,6 @@ onInitialData(({ openReports }) => reportCounts.fill(openReports ?? []));
 on("reportsChanged", recountReports);
 on("roleAssigned", recountIfOwn);
 on("roleUnassigned", recountIfOwn);
+// These can take reports away. Every member gets them, so only those who have reports may ask the server.
+for (const event of ["roleUpdated", "channelDeleted", "communityDeleted", "userKicked", "userBanned"] as const)
+  on(event, () => reportCounts.peek()?.length && recountReports());
