@@ -3,6 +3,7 @@ import { useEffect, useMemo } from "preact/hooks";
 import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
+import { SearchPanel } from "../find/search-panel"; // not on demand: what is typed after Ctrl+F would go to the text box
 import { NotificationLevel } from "../notice/level";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
@@ -41,7 +42,6 @@ import { Typing } from "./typing";
 import { Unavailable, whyUnavailable } from "./unavailable";
 
 const Forum = onDemand(async () => (await import("./forum")).Forum);
-const SearchPanel = onDemand(async () => (await import("../find/search-panel")).SearchPanel);
 
 interface Props {
   where: Conversation;
