@@ -25,6 +25,7 @@ import { customEmojiIn, isCustomReaction, reactionOf, typedAs } from "../state/e
 import { onKeys } from "../state/key";
 import { openCommunity } from "../state/nickname";
 import { text } from "../text";
+import { pendingWork } from "../wire/pending-work";
 import { findCustomEmoji } from "./custom";
 import { type Emoji, emoji, findEmoji } from "./data";
 import { AnyEmoji } from "./image";
@@ -49,7 +50,10 @@ const columns = 8;
  * Lets the user choose an emoji beside an element. Returns undefined if they close the picker. `withCustom` offers the
  * custom emoji of the open community too, which are returned as reactions name them.
  */
-export function pickEmoji(anchor: Element, { withCustom = false } = {}): Promise<string | undefined> {
+export async function pickEmoji(anchor: Element, { withCustom = false } = {}): Promise<string | undefined> {
+  // A menu entry or a message's toolbar is gone when the picker closes, so they must first pass the focus on.
+  document.querySelector<HTMLElement>("[role=menu]:popover-open")?.hidePopover();
+  await new Promise<void>((afterClick) => pendingWork.after(0, afterClick));
   const previousFocus = document.activeElement as HTMLElement | null;
   // If a modal dialog is open, the picker must be inside it, because the user can't reach anything outside.
   const host = (anchor.closest("dialog") ?? document.body).appendChild(document.createElement("div"));

@@ -40,8 +40,9 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
     return () => {
       opening.abort();
       sizeObserver.disconnect();
-      const hasBegunToWrite = document.activeElement?.matches("textarea"); // as after the entry "Reply"
-      if (previousFocus?.isConnected && !hasBegunToWrite) previousFocus.focus();
+      // An entry may have moved the focus to the text box ("Reply") or to the emoji picker.
+      const hasMovedOn = document.activeElement?.matches("textarea, [role=dialog] *");
+      if (previousFocus?.isConnected && !hasMovedOn) previousFocus.focus();
     };
   }, [anchor]);
   const handleToggle = (event: ToggleEvent) => event.newState === "closed" && onClose();
