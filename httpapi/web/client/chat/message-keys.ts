@@ -113,7 +113,7 @@ export function useListInput(
     },
     ...contextMenu((anchor, target) => {
       const userId = userAround(target);
-      if (userId) void openMemberMenu(anchor, userId, communityId);
+      if (userId) openMemberMenu(anchor, userId, communityId);
       else openMenu(target, anchor, messages, communityId);
     }, keepsBrowserMenu),
   };

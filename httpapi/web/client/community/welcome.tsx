@@ -76,7 +76,7 @@ export function Greeting({ communityId }: Props) {
     hasJustJoined.value = false;
     if (!hasTask || greeted.has(communityId)) return;
     greeted.add(communityId);
-    void openWelcome(communityId);
+    openWelcome(communityId);
   }, [hasTask]);
   return null;
 }

@@ -5,8 +5,8 @@ import { pendingWork } from "../wire/pending-work";
 const newPageMs = 10_000;
 
 /**
- * Loads code that is not part of the first page. After an upgrade the server has a newer version without this code. Then
- * the page reloads, which drafts and calls survive. Without a connection, loadCode fails.
+ * Loads code on demand. After an upgrade the server has a newer version without this code. Then the page reloads,
+ * which drafts and calls survive. Without a connection, loadCode fails.
  */
 export const loadCode = <T>(load: () => Promise<T>) => pendingWork.track(loadOrReload(load));
 

@@ -31,7 +31,7 @@ export function Groups({ communityId }: { communityId: string }) {
       const { id } = await command("alias.create", { communityId, name });
       form.reset();
       await reload();
-      void openGroup(id);
+      openGroup(id);
     } catch (reason) {
       setError(explainGroupName(reason));
     }
