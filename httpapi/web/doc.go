@@ -8,7 +8,8 @@
 //
 // # Concurrency
 //
-// Handlers may run at the same time. Each file except the page is compressed once, on its first request.
+// Handlers may run at the same time. Each file except the page is compressed once, on the first request that accepts gzip.
+// Requests for other files don't wait for that.
 //
 // # Decisions
 //

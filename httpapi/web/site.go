@@ -40,8 +40,9 @@ type Site struct {
 
 // file is a file of the built-in client as browsers get it.
 type file struct {
-	plain, gzip []byte // gzip is nil unless compression saves more than 10%
-	tag         string // entity tag without quotes
+	plain []byte
+	gzip  func() []byte // the result of compress, which runs once
+	tag   string        // entity tag without quotes
 }
 
 // BuiltIn returns the client that is part of the server.
@@ -163,7 +164,7 @@ func policy(allowedURLs []string) string {
 		"base-uri 'none'; form-action 'self'; frame-ancestors 'self'"
 }
 
-// load returns a file of the built-in client. It reads and compresses each file only once.
+// load returns a file of the built-in client. It reads each file only once.
 func (s *Site) load(name string) (*file, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -179,18 +180,22 @@ func (s *Site) load(name string) (*file, error) {
 	return f, nil
 }
 
-// newFile compresses the content of a file and makes its entity tag.
+// newFile returns a file with its entity tag. It's compressed when the first browser asks for that.
 func newFile(content []byte) *file {
 	sum := sha256.Sum256(content)
-	f := &file{plain: content, tag: hex.EncodeToString(sum[:8])}
+	return &file{plain: content, gzip: sync.OnceValue(func() []byte { return compress(content) }), tag: hex.EncodeToString(sum[:8])}
+}
+
+// compress returns content in the gzip format, or nil unless that saves more than 10%.
+func compress(content []byte) []byte {
 	var compressed bytes.Buffer
 	z, _ := gzip.NewWriterLevel(&compressed, gzip.BestCompression) // fails only for unknown levels
 	_, _ = z.Write(content)                                        // writing to a buffer never fails
 	_ = z.Close()
-	if compressed.Len() < len(content)*9/10 {
-		f.gzip = compressed.Bytes()
+	if compressed.Len() >= len(content)*9/10 {
+		return nil
 	}
-	return f
+	return compressed.Bytes()
 }
 
 // send sends a file of the built-in client, compressed if the browser supports it.
@@ -199,9 +204,9 @@ func send(w http.ResponseWriter, r *http.Request, name string, f *file) {
 	h.Set("Content-Type", typeOf(name))
 	h.Add("Vary", "Accept-Encoding")
 	content, tag := f.plain, f.tag
-	if f.gzip != nil && strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") {
+	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && f.gzip() != nil {
 		h.Set("Content-Encoding", "gzip")
-		content, tag = f.gzip, f.tag+"-gzip"
+		content, tag = f.gzip(), f.tag+"-gzip"
 	}
 	h.Set("Etag", `"`+tag+`"`)
 	http.ServeContent(w, r, "", noTime, bytes.NewReader(content))
