@@ -11,6 +11,19 @@ const blockSignaling = `globalThis.WebSocket = class extends WebSocket {
 	constructor(url, protocols) { super(String(url).replace("/rtc", "/healthz"), protocols); }
 }, true`
 
+// watchTimers lets a test run the page's pending timers of a given length early, with expire(ms).
+const watchTimers = `(() => {
+	const timers = new Map(), { setTimeout, clearTimeout } = globalThis;
+	globalThis.setTimeout = (callback, ms, ...args) => {
+		const run = () => (globalThis.clearTimeout(id), callback(...args)), id = setTimeout(run, ms);
+		timers.set(id, { ms, run });
+		return id;
+	};
+	globalThis.clearTimeout = (id) => (timers.delete(id), clearTimeout(id));
+	globalThis.expire = (ms) => [...timers.values()].filter((timer) => timer.ms === ms).map(({ run }) => run()).length > 0;
+	return true;
+})()`
+
 // TestConnectionTest closes one port after the other, and expects the test to name it.
 func TestConnectionTest(t *testing.T) {
 	t.Parallel()
@@ -68,7 +81,11 @@ func TestFailedCallSaysWhy(t *testing.T) {
 	bea.Click("Try again")
 	bea.See("No one else is here yet")
 
+	bea.Until(watchTimers)
 	firewall.Allow(t, "tcp 443")
+	bea.See("Reconnecting…")
+	bea.Settle()
+	bea.Until(`expire(30_000)`)
 	bea.See("Your call isn't connected")
 	firewall.Allow(t, "tcp 443", "udp 7882")
 	bea.SeeNot("Your call isn't connected")

@@ -1,7 +1,6 @@
 package web_test
 
 import (
-	"os"
 	"path"
 	"testing"
 
@@ -32,6 +31,7 @@ const hearsTone = `played.some((audio) => {
 
 // TestCallModeration has bea run a stage, and then deafen, move and disconnect oskar.
 func TestCallModeration(t *testing.T) {
+	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	window := webtest.Window{Width: 1100, Height: 700}
 	bea := server.NewVisitor(t, window)
@@ -55,11 +55,8 @@ func TestCallModeration(t *testing.T) {
 	}
 	oskar.Click("Raise hand")
 	bea.See("Raised hands")
-	if _, err := os.Stat(axe); err == nil {
-		bea.SeeNot("oskar raised their hand") // toasts are outside the landmarks
-		loadAxe(t, bea)
-		checkAccessibility(t, bea, screen{name: "raised hands"})
-	}
+	bea.SeeNot("oskar raised their hand") // toasts are outside the landmarks
+	checkAccessibility(t, bea, screen{name: "raised hands"})
 	oskar.Screenshot("hand-raised")
 	bea.Click("Invite to speak: oskar")
 	bea.Until(`!document.querySelector("[aria-label^='Invite to speak']") && document.activeElement !== document.body`)

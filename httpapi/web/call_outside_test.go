@@ -2,7 +2,6 @@ package web_test
 
 import (
 	"fmt"
-	"os"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -10,16 +9,14 @@ import (
 
 // TestCallFromOutside has oskar, on a phone, follow bea's call in a voice channel, and then get her calls in a DM.
 func TestCallFromOutside(t *testing.T) {
+	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Window{Width: 1280, Height: 720})
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := server.Join(t, webtest.Phone, "oskar", bea.Invite())
 	inspect := func(p *webtest.Person, name string) {
 		p.Screenshot(name)
-		if _, err := os.Stat(axe); err == nil { // else the packages of the client are not installed
-			loadAxe(t, p)
-			checkAccessibility(t, p, screen{name: name})
-		}
+		checkAccessibility(t, p, screen{name: name})
 	}
 	seeMarks := func(want string) {
 		oskar.Until(fmt.Sprintf(`[...document.querySelectorAll("main [aria-label='In voice-chat'] [role=img]")]

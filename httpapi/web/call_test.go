@@ -2,7 +2,6 @@ package web_test
 
 import (
 	"fmt"
-	"os"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -42,9 +41,9 @@ func setField(p *webtest.Person, label, value string) {
 		field.dispatchEvent(new Event(name, { bubbles: true })))))(find("field", %q))`, value, label))
 }
 
-// TestCall has two users speak in a voice channel. They use the camera, volumes and push to talk. The test is not
-// parallel, because browsers that encode video use all processors of a small machine.
+// TestCall has two users speak in a voice channel. They use the camera, volumes and push to talk.
 func TestCall(t *testing.T) {
+	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	window := webtest.Window{Width: 900, Height: 600}
 	bea := server.NewVisitor(t, window)
@@ -60,10 +59,7 @@ func TestCall(t *testing.T) {
 	oskar.Click("Turn camera on")
 	bea.Click("voice-chat") // shows the call
 	bea.See("bea (you)")
-	if _, err := os.Stat(axe); err == nil { // else the packages of the client are not installed
-		loadAxe(t, bea)
-		checkAccessibility(t, bea, screen{name: "call"})
-	}
+	checkAccessibility(t, bea, screen{name: "call"})
 	bea.Until(`document.querySelector("video")?.getVideoPlaybackQuality().totalVideoFrames > 10`)
 
 	oskar.Click("voice-chat")

@@ -3,7 +3,6 @@ package web_test
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
@@ -69,16 +68,10 @@ func TestCommands(t *testing.T) {
 		return `document.getElementById(document.activeElement.getAttribute("aria-activedescendant"))?.textContent.includes("` + name + `")`
 	}
 	draftIs := func(text string) string { return `document.querySelector("main textarea").value === "` + text + `"` }
-	_, axeErr := os.Stat(axe)
-	if axeErr == nil {
-		loadAxe(t, bea)
-	}
 	inspect := func(name, part string) {
 		t.Helper()
 		bea.Screenshot(name)
-		if axeErr == nil {
-			checkAccessibility(t, bea, screen{name: name, part: part})
-		}
+		checkAccessibility(t, bea, screen{name: name, part: part})
 	}
 
 	// The bot never answers this one.

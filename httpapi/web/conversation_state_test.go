@@ -88,9 +88,9 @@ func TestUnfinishedWorkLastsUntilLogout(t *testing.T) {
 
 	const view = `document.querySelector("[aria-label=Messages]")`
 	bea.Until(`(` + view + `.scrollTop = 700, sees("Jump to present"))`)
-	// The page learns of scrolling only with its next frame. And it keeps a row in place, whatever loads above it.
+	// The page keeps a row in place, whatever loads above it.
 	const rowTop = `[...` + view + `.querySelectorAll("li")].find((row) => row.innerText.includes("Plank 1"))?.getBoundingClientRect().top`
-	before := webtest.Eval[float64](bea, `new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(`+rowTop+`))))`)
+	before := webtest.Eval[float64](bea, rowTop)
 	bea.Click("announcements")
 	bea.Fill("Message #announcements", "Launch on Friday")
 	bea.Click("general")

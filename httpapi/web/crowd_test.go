@@ -255,11 +255,7 @@ func TestThousandMembersSendAtOnce(t *testing.T) {
 	}
 
 	webtest.Eval[bool](bea, `view.scrollTop -= 1500, true`)
-	webtest.Eval[bool](bea, `new Promise((done) => requestAnimationFrame(() => setTimeout(done))).then(() => {
-		globalThis.read = firstVisible();
-		globalThis.before = topOf(read);
-		return true;
-	})`)
+	webtest.Eval[bool](bea, `globalThis.read = firstVisible(), globalThis.before = topOf(read), true`)
 	sendFromAll(t, all[memberCount/2:])
 	bea.Until(`/^(500|1000) new messages$/.test(find("control", "00 new messages")?.innerText)`) // 1000 if the window has no focus
 	if moved := webtest.Eval[float64](bea, `Math.abs(topOf(read) - before)`); moved > 1 {

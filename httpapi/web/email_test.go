@@ -16,7 +16,6 @@ func TestEmail(t *testing.T) {
 	bea, phone := server.NewVisitor(t, webtest.Desktop), server.NewVisitor(t, webtest.Phone)
 	bea.SetUp("bea", "Heron & Hull")
 	check := func(p *webtest.Person, name string) {
-		loadAxe(t, p)
 		checkAccessibility(t, p, screen{name, func(*webtest.Person) {}, "main"})
 		p.Screenshot(name)
 	}

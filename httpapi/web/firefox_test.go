@@ -6,9 +6,9 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// TestMainFlowInFirefox has a user of Firefox join with an invite, talk with a user of Chromium, and return. It
-// isn't parallel, because Firefox doesn't finish starting while many other browsers compete for the processor.
+// TestMainFlowInFirefox has a user of Firefox join with an invite, talk with a user of Chromium, and return.
 func TestMainFlowInFirefox(t *testing.T) {
+	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -37,7 +37,7 @@ func TestMainFlowInFirefox(t *testing.T) {
 	oskar.Click("Send")
 	checkRecording(t, bea)
 
-	// The session outlasts the page, and dialogs load on demand.
+	// The session outlasts the page.
 	oskar.Open("/")
 	oskar.See("It is always on.")
 	oskar.Press("Ctrl+K")

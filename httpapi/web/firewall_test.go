@@ -27,9 +27,10 @@ const watchPeers = `(() => {
 	return true;
 })()`
 
-// TestCallThroughFirewall has two users hear each other on the best path that a firewall leaves open. It is not
-// parallel, for the same reason as TestCall. TestFailedCallSaysWhy is the control, in which no path is open.
+// TestCallThroughFirewall has two users hear each other on the best path that a firewall leaves open.
+// TestFailedCallSaysWhy is the control, in which no path is open.
 func TestCallThroughFirewall(t *testing.T) {
+	t.Parallel()
 	server, firewall := webtest.StartBehindFirewall(t)
 	window := webtest.Window{Width: 900, Height: 600}
 	bea := server.NewVisitor(t, window)

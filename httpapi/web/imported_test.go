@@ -79,7 +79,6 @@ func TestImportedMessages(t *testing.T) {
 // claimLink makes a link for a member in the list of members, and returns its path.
 func claimLink(p *webtest.Person, member string) string {
 	p.Click(member)
-	p.See("Joined") // the last part of the card that loads, and moves the button
 	p.Click("Create claim link")
 	p.Until(`document.querySelector("[role=dialog] input[name=copy]")?.value`)
 	_, path, _ := strings.Cut(webtest.Eval[string](p, `document.querySelector("[role=dialog] input[name=copy]").value`), "/claim")

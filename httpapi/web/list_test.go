@@ -130,10 +130,14 @@ func TestMemoryOfSwitching(t *testing.T) {
 		}
 		return bea.Memory()
 	}
-	before := visit(20)
-	after := visit(50)
-	t.Logf("%d bytes after 20 rounds, %d after 70", before, after)
-	if grown := after - before; grown > 250_000 { // 5 KB for each round; a list of 40 messages takes more
-		t.Errorf("the page uses %d bytes more after 50 rounds", grown)
+	rounds := 8
+	if isSoak() {
+		rounds = 50
+	}
+	before := visit(2)
+	grown := visit(rounds) - before
+	t.Logf("%d bytes at first, and %d more after %d rounds", before, grown, rounds)
+	if grown > rounds*2000 { // a list of 40 messages takes more
+		t.Errorf("the page keeps %d bytes more after %d rounds", grown, rounds)
 	}
 }

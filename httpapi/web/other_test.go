@@ -8,7 +8,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// socketIO is the path of the stock Socket.IO client, which the tests in servertest install.
+// socketIO is the path of the stock Socket.IO client, which make test-tools installs.
 const socketIO = "../../cmd/rookery/servertest/testdata/client/node_modules/socket.io-client/dist/socket.io.min.js"
 
 // TestOtherClient serves another client than the built-in one. A user logs in there, sends a message and
@@ -17,7 +17,7 @@ func TestOtherClient(t *testing.T) {
 	t.Parallel()
 	script, err := os.ReadFile(socketIO)
 	if err != nil {
-		t.Skip("the stock client of Socket.IO is not installed: run make node")
+		t.Fatalf("run make test-tools: %v", err)
 	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("testdata/otherclient")); err != nil {

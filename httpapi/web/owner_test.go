@@ -18,8 +18,7 @@ func TestOwnerIsConfirmed(t *testing.T) {
 	bea.Open("/instance/users")
 	bea.Click("oskar")
 	askToConfirm := func() {
-		// Not with the mouse: the switch moves when the roles below it have loaded.
-		bea.Until(`((owner) => owner && !owner.click())(document.querySelector("dialog[open] [role=switch][aria-label=Owner]"))`)
+		bea.ClickOn(`document.querySelector("dialog[open] [role=switch][aria-label=Owner]")`)
 		bea.See("Make oskar an owner?")
 	}
 	askToConfirm()

@@ -122,7 +122,6 @@ func deleteKeepingMessages(t *testing.T, victor, bea, oskar *webtest.Person) {
 	search := openTab(bea.PathOf("general"))
 	search.See("The kettle is on")
 	search.Press("Ctrl+Shift+F")
-	search.Until(`document.activeElement === find("field", "Search messages")`) // the panel selects the text when it opens
 	search.Fill("Search messages", "kettle")
 	search.See("2 messages")
 	direct := openTab(dm)

@@ -2,13 +2,9 @@ package web_test
 
 import (
 	"cmp"
-	"compress/gzip"
 	"fmt"
-	"io"
-	"io/fs"
 	"os"
 	"path"
-	"regexp"
 	"strings"
 	"testing"
 
@@ -170,14 +166,10 @@ var phoneScreens = []screen{
 // and users with low vision. All screens use one page, because loading it takes longer than the check.
 func TestScreensAreAccessible(t *testing.T) {
 	t.Parallel()
-	if _, err := os.Stat(axe); err != nil {
-		t.Skip("the packages of the client are not installed: run make web")
-	}
 	server := webtest.Start(t, "--node-name", "Holm")
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.Open("/")
 	bea.See("Set up your server")
-	loadAxe(t, bea)
 	checkAccessibility(t, bea, screen{name: "set-up"})
 
 	bea.SetUpInstance("bea", "Heron & Hull")
@@ -189,7 +181,6 @@ func TestScreensAreAccessible(t *testing.T) {
 	bea.LogOut()
 	bea.Open("/join/" + code)
 	bea.See("Join Heron & Hull")
-	loadAxe(t, bea)
 	checkAccessibility(t, bea, screen{name: "invitation"})
 	bea.Go("/login")
 	bea.See("Welcome back")
@@ -206,7 +197,6 @@ func TestScreensAreAccessible(t *testing.T) {
 	bea.Resize(webtest.Phone)
 	bea.Open("/") // the scripted close of dialogs above would keep the drawer closed
 	bea.See("The kettle is on")
-	loadAxe(t, bea)
 	for _, screen := range phoneScreens {
 		screen.open(bea)
 		checkAccessibility(t, bea, screen)
@@ -225,104 +215,29 @@ func addContent(owner *webtest.Person, code string) {
 		]))`)
 }
 
-// axe is the script that checks a page.
-const axe = "client/node_modules/axe-core/axe.min.js"
-
-// loadAxe has to be called again after each page load.
-func loadAxe(t *testing.T, p *webtest.Person) {
-	t.Helper()
-	script, err := os.ReadFile(axe)
-	if err != nil {
-		t.Fatal(err)
-	}
-	webtest.Eval[bool](p, string(script)+"; true")
-}
-
-// checkAccessibility fails the test for each problem that axe finds. The dark theme can differ only in
-// colours.
+// checkAccessibility fails the test for each problem that axe finds. Themes differ only in colors, so each screen is
+// checked in one of them, and in both only in a soak test.
 func checkAccessibility(t *testing.T, p *webtest.Person, s screen) {
 	t.Helper()
-	for theme, rules := range map[string]string{"light": "", "dark": `, runOnly: ["color-contrast"]`} {
+	if !webtest.Eval[bool](p, `"axe" in globalThis`) {
+		script, err := os.ReadFile("client/node_modules/axe-core/axe.min.js")
+		if err != nil {
+			t.Fatalf("run make test-tools: %v", err)
+		}
+		webtest.Eval[bool](p, string(script)+"; true")
+	}
+	themes := []string{"light", "dark"}
+	if !isSoak() {
+		themes = []string{themes[len(s.name)%len(themes)]}
+	}
+	for _, theme := range themes {
 		problems := webtest.Eval[[]string](p, fmt.Sprintf(`(async () => {
 			document.documentElement.dataset.theme = %q;
-			const { violations } = await axe.run(document.querySelector(%q) ?? document, { resultTypes: ["violations"]%s });
+			const { violations } = await axe.run(document.querySelector(%q) ?? document, { resultTypes: ["violations"] });
 			return violations.flatMap(({ help, nodes }) => nodes.map(({ html, any }) => [help, html.slice(0, 200), any[0]?.message].join("\n\t")));
-		})()`, theme, cmp.Or(s.part, "html"), rules))
+		})()`, theme, cmp.Or(s.part, "html")))
 		for _, problem := range problems {
 			t.Errorf("%s, %s theme: %s", s.name, theme, problem)
 		}
 	}
-}
-
-// maxFirstLoad is the largest compressed size of the scripts and styles that the first page loads, in bytes.
-const maxFirstLoad = 200 << 10
-
-// TestFirstLoadIsSmall checks the size of what the first page loads. Code that few users need must be
-// imported later.
-func TestFirstLoadIsSmall(t *testing.T) {
-	t.Parallel()
-	dist := os.DirFS("dist")
-	page, err := fs.ReadFile(dist, "index.html")
-	if err != nil {
-		t.Fatal(err)
-	}
-	texts, err := fs.Glob(dist, "assets/en-*.js")
-	if err != nil || len(texts) != 1 {
-		t.Fatalf("found the English texts in %v (%v), want one file", texts, err)
-	}
-	sizes := map[string]int{}
-	addSizes(t, dist, texts[0], sizes)
-	for _, match := range regexp.MustCompile(`"/(assets/[^"]+)"`).FindAllSubmatch(page, -1) {
-		addSizes(t, dist, string(match[1]), sizes)
-	}
-	sum := 0
-	for _, size := range sizes {
-		sum += size
-	}
-	t.Logf("%d bytes in %d files", sum, len(sizes))
-	if sum > maxFirstLoad || sum < maxFirstLoad/10 {
-		t.Errorf("the first page loads %d bytes, want at most %d: %v", sum, maxFirstLoad, sizes)
-	}
-}
-
-// staticImport matches the imports that a script loads before it runs. It does not match
-// import("/assets/x.js").
-var staticImport = regexp.MustCompile(`(?:from|import)"/(assets/[^"]+\.js)"`)
-
-// addSizes adds the compressed sizes of a file and of everything that it imports.
-func addSizes(t *testing.T, dist fs.FS, name string, sizes map[string]int) {
-	t.Helper()
-	if _, known := sizes[name]; known {
-		return
-	}
-	content, err := fs.ReadFile(dist, name)
-	if err != nil {
-		t.Fatal(err)
-	}
-	var size counter
-	z, err := gzip.NewWriterLevel(&size, gzip.BestCompression) // like the server
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := io.Copy(z, strings.NewReader(string(content))); err != nil {
-		t.Fatal(err)
-	}
-	if err := z.Close(); err != nil {
-		t.Fatal(err)
-	}
-	sizes[name] = int(size)
-	if path.Ext(name) != ".js" {
-		return
-	}
-	for _, match := range staticImport.FindAllSubmatch(content, -1) {
-		addSizes(t, dist, string(match[1]), sizes)
-	}
-}
-
-// counter counts the bytes that are written to it.
-type counter int
-
-func (c *counter) Write(p []byte) (int, error) {
-	*c += counter(len(p))
-	return len(p), nil
 }

@@ -3,7 +3,6 @@ package web_test
 import (
 	"encoding/binary"
 	"math"
-	"os"
 	"path"
 	"testing"
 
@@ -47,6 +46,7 @@ const listenToStreams = `(() => {
 // TestSoundboard has the owner upload a sound, which a member on a phone plays for her. He has no permission for a camera,
 // and both have muted their microphones.
 func TestSoundboard(t *testing.T) {
+	t.Parallel()
 	server := webtest.StartWithCalls(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -89,7 +89,7 @@ func TestSoundboard(t *testing.T) {
 	for _, p := range []*webtest.Person{bea, oskar} {
 		p.Until(`globalThis.heardStart && !!elementWith(1500)`)
 	}
-	const showsSpeaker = `!!document.querySelector("figure[class*=speaks]")`
+	const showsSpeaker = `[...document.querySelectorAll("figure")].some((tile) => getComputedStyle(tile, "::after").boxShadow !== "none")`
 	bea.Until(showsSpeaker)
 	oskar.Screenshot("soundboard-phone")
 	oskar.Click("Stop sound")
@@ -101,10 +101,7 @@ func TestSoundboard(t *testing.T) {
 	bea.Click("Soundboard")
 	setField(bea, "Soundboard volume", "50")
 	bea.Screenshot("soundboard")
-	if _, err := os.Stat(axe); err == nil { // else the packages of the client are not installed
-		loadAxe(t, bea)
-		checkAccessibility(t, bea, screen{name: "soundboard"})
-	}
+	checkAccessibility(t, bea, screen{name: "soundboard"})
 	bea.Press("Escape")
 	oskar.Click("Große Tröte")
 	bea.Until(`elementWith(1500)?.volume === 0.5`)

@@ -13,8 +13,9 @@ import (
 //go:embed testdata/stream.js
 var streamProbes string
 
-// TestStream has a user share a screen, whose bytes reach another user only while he watches. Like TestCall, it isn't parallel.
+// TestStream has a user share a screen, whose bytes reach another user only while he watches.
 func TestStream(t *testing.T) {
+	t.Parallel()
 	const (
 		isSmooth       = `sentQuality() === "motion maintain-framerate 720p60 5000000"`
 		isSharp        = `sentQuality() === "detail maintain-resolution 1440p15 4000000"`

@@ -20,15 +20,17 @@ func TestMessagesSurviveOutages(t *testing.T) {
 	bea.Say("1 before")
 	oskar.See("1 before")
 
+	oskar.Offline(false) // so that his next WebSocket can be cut off
 	server.Kill()
 	bea.Say("2 server down")
 	bea.Say("3 still down")
 	bea.See("2 messages will send")
-	bea.Click("Pinned messages") // the client has not loaded the code of this panel yet
-	bea.See("This will open once you're reconnected.")
+	bea.Go("/settings/profile") // the client has not loaded the code of this page yet
+	bea.See("This page will load once you're reconnected.")
 	server.Launch(t)
 	oskar.See("3 still down")
-	bea.See("No pins yet")
+	bea.See("Display name")
+	bea.Go("/")
 
 	oskar.Offline(true)
 	oskar.See("You're offline")
@@ -49,8 +51,7 @@ func TestMessagesSurviveOutages(t *testing.T) {
 
 	// The network fails while the client loads.
 	oskar.Block("*://*:*/assets/en-*")
-	oskar.Open("/")
-	oskar.Until(`document.readyState === "complete"`)
+	oskar.StartOpening("/")
 	oskar.Block()
 	oskar.See("5 back again")
 }

@@ -51,6 +51,7 @@ const showsInputLevel = `document.querySelector("[role=meter]")?.getAttribute("a
 
 // TestVoiceSettings has a user try their devices outside a call, with the preferences that an earlier release stored.
 func TestVoiceSettings(t *testing.T) {
+	t.Parallel()
 	bea := webtest.StartWithCalls(t).NewVisitor(t, webtest.Phone)
 	bea.RunOnLoad(audioInterface + listenToTest + `;
 		localStorage.call = '{"audioinput":"gone","mode":"key","key":"KeyV","threshold":80,"noiseSuppression":false,"volumes":{}}'`)

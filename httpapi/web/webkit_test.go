@@ -7,9 +7,9 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// TestMainFlowInWebKit has two users of Safari's engine set up a server, join with an invite, and talk. Like the test
-// of Firefox it isn't parallel, because its browsers need the processor to start.
+// TestMainFlowInWebKit has two users of Safari's engine set up a server, join with an invite, and talk.
 func TestMainFlowInWebKit(t *testing.T) {
+	t.Parallel()
 	server := webtest.Start(t)
 	bea := server.NewWebKitVisitor(t)
 	bea.Open(server.SetupPath(t))
@@ -43,7 +43,6 @@ func TestMainFlowInWebKit(t *testing.T) {
 	bea.Fill("Answer 1", "Assam")
 	bea.Fill("Answer 2", "Mint")
 	bea.Press("Enter")
-	oskar.See("0%") // the answers are disabled until the votes have loaded
 	oskar.Click("Assam")
 	bea.See("100%")
 
@@ -52,7 +51,6 @@ func TestMainFlowInWebKit(t *testing.T) {
 	oskar.Click("Send")
 	bea.Until(showsPicture)
 
-	// After a reload, the code for all of these loads at the same time.
 	bea.Open("/")
 	bea.Until(showsReply)
 	bea.See("100%")

@@ -22,7 +22,7 @@ func Ask[T any](p *Person, method, path string, body any) T {
 		}
 		jsBody = string(b)
 	}
-	return Eval[T](p, fmt.Sprintf(`ask(%q, %q, %s)`, method, path, jsBody))
+	return evalNow[T](p, fmt.Sprintf(`ask(%q, %q, %s)`, method, path, jsBody))
 }
 
 // object is the body of a request.
@@ -45,7 +45,7 @@ func (p *Person) SetUpInstance(name, community string) {
 	})
 	// On a busy machine the server may answer "please retry" and still complete the setup. So the script checks the status
 	// again before each retry.
-	Eval[bool](p, fmt.Sprintf(`(async () => {
+	evalNow[bool](p, fmt.Sprintf(`(async () => {
 		while (true) {
 			const status = await ask("GET", "/api/onboarding/status");
 			if (!status.needsSetup) return true;
@@ -124,7 +124,7 @@ func (p *Person) Post(path, text string) {
 // Upload uploads a file that is not attached to a message yet, and returns its ID.
 func (p *Person) Upload(name, mimeType string, content []byte) string {
 	p.t.Helper()
-	return Eval[struct{ ID string }](p, fmt.Sprintf(`(async () => {
+	return evalNow[struct{ ID string }](p, fmt.Sprintf(`(async () => {
 		const form = new FormData();
 		form.append("file", new File([Uint8Array.from(atob(%q), (letter) => letter.charCodeAt(0))], %q, { type: %q }));
 		form.append("resourceType", "MESSAGE_ATTACHMENT");

@@ -29,11 +29,11 @@ type driver interface {
 func (p *BasicPerson) Until(expression string) []byte {
 	p.t.Helper()
 	wait := fmt.Sprintf(`(async () => {
-		for (const end = Date.now() + %d; Date.now() < end; await new Promise((r) => setTimeout(r, 100))) {
+		for (const end = Date.now() + %d; Date.now() < end; await new Promise((r) => setTimeout(r, 50))) {
 			const value = await (%s);
 			if (value) return JSON.stringify(value);
 		}
-		throw new Error("the page shows:\n" + document.body.innerText);
+		throw new Error(describePage());
 	})()`, (waitTimeout * 9 / 10).Milliseconds(), expression)
 	value, err := p.driver.evaluate(wait)
 	if err != nil {
@@ -42,10 +42,11 @@ func (p *BasicPerson) Until(expression string) []byte {
 	return []byte(value)
 }
 
-// Open loads a path of the server.
+// Open loads a path of the server, and waits until the page has settled.
 func (p *BasicPerson) Open(path string) {
 	p.t.Helper()
 	p.driver.navigate(p.url + path)
+	p.Until("settled()")
 }
 
 // See waits until the page shows a text.
@@ -70,8 +71,8 @@ func (p *BasicPerson) Click(name string) {
 func (p *BasicPerson) Hover(element string) {
 	p.t.Helper()
 	for range maxMisses {
-		p.pointAt(`((box) => box && { x: box.x + box.width / 2, y: box.y + box.height / 2 })(` + element + `?.getBoundingClientRect())`)
-		if string(p.Until(`await afterEffects() && String(`+element+`?.matches(":hover"))`)) == `"true"` {
+		p.pointAt(whenSettled(`((box) => box && { x: box.x + box.width / 2, y: box.y + box.height / 2 })(` + element + `?.getBoundingClientRect())`))
+		if string(p.Until(whenSettled(`String(`+element+`?.matches(":hover"))`))) == `"true"` {
 			return
 		}
 	}
@@ -102,6 +103,7 @@ func (p *BasicPerson) Type(text string) {
 	for _, key := range strings.Split(text, "") {
 		actions = append(actions, object{"type": "keyDown", "value": key}, object{"type": "keyUp", "value": key})
 	}
+	p.Until("settled()")
 	p.perform("key", actions)
 }
 
@@ -117,6 +119,7 @@ func (p *BasicPerson) Press(combination string) {
 		down = append(down, object{"type": "keyDown", "value": key})
 		up = append([]object{{"type": "keyUp", "value": key}}, up...)
 	}
+	p.Until("settled()")
 	p.perform("key", append(down, up...))
 }
 
@@ -129,6 +132,5 @@ func (p *BasicPerson) Say(text string) {
 
 func (p *BasicPerson) perform(device string, actions []object) {
 	p.t.Helper()
-	p.Until("afterEffects()")
 	p.driver.perform(object{"type": device, "id": device, "actions": actions})
 }

@@ -4,10 +4,8 @@ import (
 	"context"
 
 	"github.com/chromedp/cdproto/cdp"
-	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/performance"
-	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 )
 
@@ -19,13 +17,6 @@ func callDevTools[P, R any](p *Person, c cdp.Command[P, R], params P) (result R)
 		return err
 	}))
 	return result
-}
-
-// Memory returns how many bytes the scripts of the page use after a garbage collection.
-func (p *Person) Memory() int {
-	p.t.Helper()
-	callDevTools(p, heapprofiler.CollectGarbage, cdp.Empty{})
-	return int(callDevTools(p, runtime.GetHeapUsage, cdp.Empty{}).UsedSize)
 }
 
 // CPUSeconds returns the CPU time that all threads of the page's process have used.
@@ -41,9 +32,11 @@ func (p *Person) CPUSeconds() float64 {
 	return 0
 }
 
-// Offline disconnects the user's browser from the network, or connects it again.
+// Offline disconnects the user's browser from the network, or connects it again. WebSockets that were opened
+// before the first call stay connected.
 func (p *Person) Offline(off bool) {
 	p.t.Helper()
+	p.enableNetwork()
 	conditions := &network.Conditions{Offline: off, DownloadThroughput: -1, UploadThroughput: -1} // -1: no limit
 	// The first command makes requests fail. The second sets navigator.onLine, which scripts read.
 	callDevTools(p, network.EmulateNetworkConditionsByRule,
@@ -55,9 +48,16 @@ func (p *Person) Offline(off bool) {
 // Block makes the browser's requests fail if their URL matches a pattern. Call it without patterns to unblock all URLs.
 func (p *Person) Block(patterns ...string) {
 	p.t.Helper()
+	p.enableNetwork()
 	var list []*network.BlockPattern
 	for _, pattern := range patterns {
 		list = append(list, &network.BlockPattern{URLPattern: pattern, Block: true})
 	}
 	callDevTools(p, network.SetBlockedURLs, network.SetBlockedURLsParams{URLPatterns: list})
+}
+
+// enableNetwork lets DevTools change the tab's requests.
+func (p *Person) enableNetwork() {
+	p.t.Helper()
+	callDevTools(p, network.Enable, network.EnableParams{})
 }

@@ -3,10 +3,18 @@
 // REST requests or SQL.
 //
 // A Person is a simulated user with a browser tab. Every page in that tab gets the JavaScript functions find, centerOf,
-// select, sees and afterEffects (from find.js), and ask (from ask.js), which sends a REST request as the logged-in user.
+// select, sees and settled (from find.js), and ask (from ask.js), which sends a REST request as the logged-in user.
 //
 // A BasicPerson can do only what the main flow needs. Each has its own Firefox, which can't reach other hosts, or its
 // own WebKit, which reaches the server over a slow link.
+//
+// A test fails if a browser reports an error, or if its server logs an error or a panic that the test doesn't expect.
+//
+// # Waiting
+//
+// The client marks its page as settled while it waits for no code, reply or effect. Methods wait for that before they act,
+// evaluate or assert an absence. The mark doesn't cover events from other users, uploads or media: wait for those with See
+// or Until.
 //
 // # Concurrency
 //

@@ -17,7 +17,28 @@
     all.sort((a, b) => !!b.closest("[role=menu]") - !!a.closest("[role=menu]")); // a menu may cover a button of the same name
     return all.find((e) => nameOf(e) === name) ?? all.find((e) => nameOf(e).startsWith(name)) ?? all.find((e) => nameOf(e).includes(name));
   };
-  /** Scrolls an element into view and returns its center, unless it is moving: a click would miss it. */
+  /** Other pages than the built-in client have no signal, and count as settled once they're parsed. */
+  const isSettled = () =>
+    document.readyState !== "loading" && (document.documentElement.hasAttribute("data-settled") || !document.getElementById("app"));
+  /** Resolves after the next frame. A hidden page has none, and a busy machine can delay it. */
+  const nextFrame = () =>
+    new Promise((resolve) => {
+      const timer = setTimeout(resolve, 2000);
+      requestAnimationFrame(() => {
+        clearTimeout(timer);
+        setTimeout(resolve);
+      });
+    });
+  /**
+   * Reports whether the page has rendered and waits for no code, reply or effect. It must stay so for a frame, in which
+   * the browser tells it of scrolling, new sizes and closed dialogs.
+   */
+  globalThis.settled = async () => {
+    if (!isSettled()) return false;
+    await nextFrame();
+    return isSettled();
+  };
+  /** Scrolls an element into view and returns its center, unless it may be moving: a click would miss it. */
   globalThis.centerOf = async (kind, name) => {
     const measure = () => {
       const e = find(kind, name);
@@ -25,15 +46,9 @@
       const box = e?.getClientRects()[0]; // the first line of a link that has several
       return box && { x: box.x + box.width / 2, y: box.y + box.height / 2 };
     };
-    const before = measure();
-    await new Promise((r) => setTimeout(r, 50));
-    // A ResizeObserver moves elements only in the next frame, which a busy machine can delay. A hidden page has no frames.
-    await new Promise((r) => {
-      requestAnimationFrame(() => setTimeout(r));
-      setTimeout(r, 2000);
-    });
-    const now = measure();
-    return before?.x === now?.x && before?.y === now?.y ? now : undefined;
+    const before = isSettled() && measure();
+    const now = before && (await settled()) && measure();
+    return now && before.x === now.x && before.y === now.y ? now : undefined;
   };
   /** The click that is under way: its element, and whether the element has moved away from under the pointer. */
   let aim;
@@ -62,16 +77,6 @@
     };
     addEventListener(type, guard, { capture: true });
   }
-  /**
-   * Resolves when the effects of what the page shows have run, such as those that move the focus. Preact runs them in a
-   * task after the next frame, or after 35 ms if there is none. No person is faster than that, but a test can be.
-   */
-  globalThis.afterEffects = () =>
-    new Promise((resolve) => {
-      const inNextTask = () => setTimeout(() => resolve(true));
-      requestAnimationFrame(inNextTask);
-      setTimeout(inNextTask, 40);
-    });
   /** Focuses a field and selects its text. */
   globalThis.select = (e) => {
     e?.focus();
@@ -79,4 +84,5 @@
     return e !== undefined;
   };
   globalThis.sees = (text) => document.body.innerText.includes(text);
+  globalThis.describePage = () => `the ${isSettled() ? "settled" : "unsettled"} page shows:\n${document.body.innerText}`;
 }

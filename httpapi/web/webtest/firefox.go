@@ -26,7 +26,7 @@ func startFirefox(t testing.TB) string {
 	t.Helper()
 	program, err := exec.LookPath("firefox-esr")
 	if err != nil {
-		t.Fatalf("run make firefox: %v", err)
+		t.Fatalf("run make test-tools: %v", err)
 	}
 	home := t.TempDir()
 	if err := os.WriteFile(filepath.Join(home, "user.js"), []byte(firefoxPreferences+refusingProxy(t)), 0o600); err != nil {

@@ -31,7 +31,7 @@ func (p *Person) RightClick(control string) {
 // PressMenuKey focuses a control and presses the keyboard's menu key.
 func (p *Person) PressMenuKey(control string) {
 	p.t.Helper()
-	p.Until("select(" + element("control", control) + ")")
+	p.Until(whenSettled("select(" + element("control", control) + ")"))
 	event := input.DispatchKeyEventParams{Type: "rawKeyDown", Key: "ContextMenu", Code: "ContextMenu", WindowsVirtualKeyCode: 93}
 	callDevTools(p, input.DispatchKeyEvent, event)
 	event.Type = "keyUp"
@@ -56,6 +56,7 @@ func (p *Person) HoldUntil(control, expression string) {
 // Swipe moves a finger sideways at the height y.
 func (p *Person) Swipe(fromX, toX, y float64) {
 	p.t.Helper()
+	p.Settle()
 	p.touch("touchStart", point{fromX, y})
 	p.touch("touchMove", point{(fromX + toX) / 2, y})
 	p.touch("touchMove", point{toX, y})
@@ -91,6 +92,7 @@ func (p *Person) HoldAndDragAbove(control, other string) {
 // ClickAt clicks at a position in the window.
 func (p *Person) ClickAt(x, y float64) {
 	p.t.Helper()
+	p.Settle()
 	p.do(chromedp.MouseClickXY(x, y))
 }
 

@@ -3,14 +3,23 @@ package webtest
 import (
 	"fmt"
 
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 )
 
 // Type types a text wherever the focus is.
 func (p *Person) Type(text string) {
 	p.t.Helper()
-	p.Until("afterEffects()")
-	p.do(chromedp.KeyEvent(text))
+	p.Settle()
+	p.do(chromedp.KeyEvent(text, cancelable))
+}
+
+// cancelable makes a key behave like a real one: if the page cancels keydown, no character follows. Otherwise an Enter
+// that moves the focus to a button would also press that button.
+func cancelable(event *input.DispatchKeyEventParams) {
+	if event.Type == "keyDown" {
+		event.Type = "rawKeyDown"
+	}
 }
 
 // Click clicks on the button, link, tab or menu item with this name, once it is enabled.
@@ -32,7 +41,7 @@ func (p *Person) ClickOn(element string) {
 		const box = element?.getClientRects()[0];
 		return aimAt(element, box && { x: box.x + box.width / 2, y: box.y + box.height / 2 });
 	})(%s)`, element)
-	p.clickWhere(aim, func(at point) {
+	p.clickWhere(whenSettled(aim), func(at point) {
 		p.do(chromedp.MouseEvent(chromedp.MouseMoved, at.X, at.Y), chromedp.MouseClickXY(at.X, at.Y))
 	})
 }
@@ -46,7 +55,7 @@ func (p *Person) clickWhere(aim string, click func(point)) {
 	p.t.Helper()
 	for range maxMisses {
 		click(waitFor[point](p, aim))
-		if waitFor[string](p, `String(globalThis.hasMissed?.())`) != "true" {
+		if waitFor[string](p, `String(hasMissed())`) != "true" {
 			return
 		}
 	}

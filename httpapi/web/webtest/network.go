@@ -56,7 +56,6 @@ func StartBehindFirewall(t testing.TB, args ...string) (*Server, *Firewall) {
 	}, args...))
 	s.URL, s.binary = "https://"+insecureHost, inside.wrap(t, s.binary)
 	s.Launch(t)
-	t.Cleanup(s.Kill)
 
 	browser := startBrowser(chromedp.ExecPath(outside.wrap(t, "chromium")), chromedp.Flag("ignore-certificate-errors", true),
 		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" "+PublicAddress))

@@ -7,16 +7,19 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 
+	"github.com/chromedp/cdproto/cdp"
+	"github.com/chromedp/cdproto/css"
 	"github.com/chromedp/cdproto/dom"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
+	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
@@ -57,39 +60,6 @@ var (
 	Phone   = Window{Width: 390, Height: 844, Phone: true}
 )
 
-// Each of these functions starts a browser at its first call, and all tests share that browser. headlessShell uses half
-// the processor time of the full Chromium, but tests of voice calls need fullBrowser.
-var (
-	headlessShell = sync.OnceValue(func() context.Context {
-		if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
-			return startBrowser(chromedp.ExecPath(path))
-		}
-		return fullBrowser() // the headless shell is not installed
-	})
-	fullBrowser = sync.OnceValue(func() context.Context { return startBrowser() })
-)
-
-func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
-	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], []chromedp.ExecAllocatorOption{
-		chromedp.WSURLReadTimeout(waitTimeout),
-		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-fake-device-for-media-stream", true),
-		chromedp.Flag("lang", "en-GB"),
-		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" 127.0.0.1"), chromedp.Flag("no-proxy-server", true),
-		// Animations use much processor time, and no test checks them.
-		chromedp.Flag("force-prefers-reduced-motion", true),
-	}, additional)
-	if os.Geteuid() == 0 { // as root, Chromium starts only without a sandbox
-		options = append(options, chromedp.NoSandbox)
-	}
-	// Nothing cancels these contexts, because all tests share the browser.
-	allocator, _ := chromedp.NewExecAllocator(context.Background(), options...)
-	ctx, _ := chromedp.NewContext(allocator)
-	if err := chromedp.Do(ctx); err != nil { // without steps, Do only starts the browser
-		panic(fmt.Sprint("start the browser: ", err))
-	}
-	return ctx
-}
-
 // NewVisitor opens a window for a new user without cookies. The test fails if the browser reports an error.
 func (s *Server) NewVisitor(t testing.TB, w Window) *Person {
 	t.Helper()
@@ -123,10 +93,15 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 	if err := chromedp.Listen(ctx, p.recordError); err != nil {
 		t.Fatal(err)
 	}
+	// chromedp turns on reports of every node, style sheet and request, which cost processor time and which no test reads.
+	// Asking for uncompressed files would need the reports of requests, which cost more than the server's compression.
+	callDevTools(p, css.Disable, cdp.Empty{})
+	callDevTools(p, dom.Disable, cdp.Empty{})
+	callDevTools(p, network.Disable, cdp.Empty{})
 	p.Resize(w)
 	// This command of the DevTools protocol makes the browser run the scripts in every page that the tab loads.
 	callDevTools(p, page.AddScriptToEvaluateOnNewDocument,
-		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript})
+		page.AddScriptToEvaluateOnNewDocumentParams{Source: findScript + askScript, RunImmediately: new(true)})
 	return p
 }
 
@@ -182,25 +157,45 @@ func (p *Person) do(steps ...chromedp.Action[chromedp.Void]) {
 	}
 }
 
-// Open loads a path of the server. It first waits until the current page can be left without a confirmation prompt. The
-// page shows such a prompt, for example, while a file is still being stored.
+// Settle waits until the page has rendered and waits for no code, reply or effect. All methods that act on the page or
+// read it do so first, except Until and See.
+func (p *Person) Settle() {
+	p.t.Helper()
+	p.Until("settled()")
+}
+
+// Open loads a path of the server, and waits until the page has settled.
 func (p *Person) Open(path string) {
 	p.t.Helper()
+	p.StartOpening(path)
+	p.Settle()
+}
+
+// StartOpening is like Open, for a page that can't settle yet. It first waits until the current page can be left without a
+// confirmation prompt. The page shows such a prompt, for example, while a file is still being stored.
+func (p *Person) StartOpening(path string) {
+	p.t.Helper()
 	// A page that wants the prompt cancels the event beforeunload. Then dispatchEvent returns false.
-	const mayLeave = `dispatchEvent(new Event("beforeunload", { cancelable: true }))`
-	p.Until(mayLeave)
+	p.Until(whenSettled(`dispatchEvent(new Event("beforeunload", { cancelable: true }))`))
 	p.do(chromedp.Navigate(p.server.URL + path))
 }
 
-// Go opens a path within the client without loading the page again.
+// Go opens a path within the client without loading the page again, and waits until the page has settled.
 func (p *Person) Go(path string) {
 	p.t.Helper()
 	// pushState only changes the URL. The event popstate makes the client show the page for it.
 	Eval[bool](p, fmt.Sprintf(`history.pushState(null, "", %q), dispatchEvent(new PopStateEvent("popstate"))`, path))
+	p.Settle()
 }
 
-// Eval evaluates an expression in the page. If the value is a promise, Eval waits for it.
+// Eval evaluates an expression in the page, once that has settled. If the value is a promise, Eval waits for it.
 func Eval[T any](p *Person, expression string) T {
+	p.t.Helper()
+	p.Settle()
+	return evalNow[T](p, expression)
+}
+
+func evalNow[T any](p *Person, expression string) T {
 	p.t.Helper()
 	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
@@ -211,11 +206,17 @@ func Eval[T any](p *Person, expression string) T {
 	return value
 }
 
+// whenSettled returns an expression that has the value of another one in a settled page, and is false otherwise.
+func whenSettled(expression string) string { return "await settled() && (" + expression + ")" }
+
 // Until waits until an expression is true in the page. It fails the test after a timeout.
 func (p *Person) Until(expression string) {
 	p.t.Helper()
 	waitFor[chromedp.Void](p, expression) // the value is not needed
 }
+
+// abortedByPageLoad matches the errors of a script whose page was replaced while it ran.
+var abortedByPageLoad = regexp.MustCompile(`navigated|context was destroyed|Cannot find (default execution )?context`)
 
 // waitFor waits until an expression has a value that JavaScript counts as true, and returns that value.
 func waitFor[T any](p *Person, expression string) T {
@@ -223,22 +224,22 @@ func waitFor[T any](p *Person, expression string) T {
 	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
 	// The script polls by itself, because the content security policy forbids chromedp's way of polling.
-	// The pauses grow from 20 to 250 ms, because each check uses processor time that the page needs.
+	// The pauses grow from 10 to 250 ms, because each check uses processor time that the page needs.
 	wait := fmt.Sprintf(`(async () => {
 		if (!document.body) await new Promise((r) => addEventListener("DOMContentLoaded", r)); // the page is still loading
-		for (let value, pause = 20; ; pause = Math.min(pause * 1.3, 250)) {
+		for (let value, pause = 10; ; pause = Math.min(pause * 1.3, 250)) {
 			value = await (%s);
 			if (value) return value;
 			await new Promise((r) => setTimeout(r, pause));
 		}
 	})()`, expression)
 	value, err := chromedp.Run(ctx, chromedp.Evaluate[T](wait, chromedp.EvalAwaitPromise))
-	for err != nil && ctx.Err() == nil && strings.Contains(err.Error(), "navigated") { // a page load aborted the script
+	for err != nil && ctx.Err() == nil && abortedByPageLoad.MatchString(err.Error()) {
 		value, err = chromedp.Run(ctx, chromedp.Evaluate[T](wait, chromedp.EvalAwaitPromise))
 	}
 	if err != nil {
-		shown, _ := chromedp.Run(p.ctx, chromedp.Evaluate[string](`document.body.innerText`))
-		p.t.Fatalf("timeout: %s was never true (%v); the page shows:\n%.5000s", expression, err, shown)
+		shown, _ := chromedp.Run(p.ctx, chromedp.Evaluate[string](`describePage()`))
+		p.t.Fatalf("timeout: %s was never true (%v); %.5000s", expression, err, shown)
 	}
 	return value
 }
@@ -255,13 +256,14 @@ func (p *Person) See(text string) {
 	p.Until("sees(" + quoted(text) + ")")
 }
 
-// SeeNot waits until the page does not show a text any more.
+// SeeNot waits until the page has settled without a text.
 func (p *Person) SeeNot(text string) {
 	p.t.Helper()
-	p.Until("!sees(" + quoted(text) + ")")
+	isAbsent := "!sees(" + quoted(text) + ")"
+	p.Until(isAbsent + " && " + whenSettled(isAbsent)) // the first check saves the frames of waiting
 }
 
-// Sees reports whether the page shows a text now.
+// Sees reports whether the page shows a text once it has settled.
 func (p *Person) Sees(text string) bool {
 	p.t.Helper()
 	return Eval[bool](p, "sees("+quoted(text)+")")
@@ -276,10 +278,11 @@ func element(kind, name string) string {
 
 // selectField returns an expression that focuses a field and selects its text, so that typing replaces it.
 func selectField(label string) string {
-	return fmt.Sprintf("%[1]s && await afterEffects() && select(%[1]s)", element("field", label))
+	return whenSettled("select(" + element("field", label) + ")")
 }
 
-// Fill replaces the content of the field with this label.
+// Fill replaces the content of the field with this label. It inserts the text at once, as an input method does. Use Type
+// to test keys.
 func (p *Person) Fill(label, value string) {
 	p.t.Helper()
 	p.Until(selectField(label))
@@ -287,7 +290,7 @@ func (p *Person) Fill(label, value string) {
 		p.Press("Backspace")
 		return
 	}
-	p.do(chromedp.KeyEvent(value))
+	callDevTools(p, input.InsertText, input.InsertTextParams{Text: value})
 }
 
 // Attach creates a file with this name and content, and selects it as AttachFile does.
@@ -310,8 +313,8 @@ func tempFile(t testing.TB, name string, content []byte) string {
 // file input.
 func (p *Person) AttachFile(label, path string) {
 	p.t.Helper()
-	input := waitFor[*runtime.RemoteObject](p, element("file", label))
-	callDevTools(p, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, ObjectID: input.ObjectID})
+	field := waitFor[*runtime.RemoteObject](p, whenSettled(element("file", label)))
+	callDevTools(p, dom.SetFileInputFiles, dom.SetFileInputFilesParams{Files: []string{path}, ObjectID: field.ObjectID})
 }
 
 // keys are the keys that Press knows by name.
@@ -329,12 +332,12 @@ func (p *Person) Press(key string) {
 	p.t.Helper()
 	parts := strings.Split(key, "+")
 	last := parts[len(parts)-1]
-	var options []chromedp.KeyOption
+	options := []chromedp.KeyOption{cancelable}
 	for _, m := range parts[:len(parts)-1] {
 		options = append(options, chromedp.KeyModifiers(modifiers[m]))
 	}
 	typed := cmp.Or(keys[last], strings.ToLower(last)) // a named key, or else a character such as the k of "Ctrl+K"
-	p.Until("afterEffects()")
+	p.Settle()
 	p.do(chromedp.KeyEvent(typed, options...))
 }
 

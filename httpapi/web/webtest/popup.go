@@ -17,9 +17,7 @@ func (p *Person) Popup(urlPrefix string) *Person {
 		}
 		for _, w := range windows {
 			if strings.HasPrefix(w.URL, urlPrefix) {
-				popup := p.server.newTab(p.ctx, p.t, Desktop, chromedp.WithTargetID(w.TargetID))
-				popup.do(chromedp.Reload()) // runs the scripts that newTab has added
-				return popup
+				return p.server.newTab(p.ctx, p.t, Desktop, chromedp.WithTargetID(w.TargetID))
 			}
 		}
 	}

@@ -1,16 +1,13 @@
 package webtest
 
 import (
-	"bufio"
 	"context"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
-	"syscall"
 	"testing"
 	"time"
 
@@ -25,7 +22,7 @@ import (
 // waitTimeout limits each wait of a test. It is long, because the machine may be busy.
 const waitTimeout = 2 * time.Minute
 
-// Server is a running server with the web client.
+// Server is a running server with the web client. Its test fails if it logs an error.
 type Server struct {
 	URL  string
 	Data string // the server's data directory
@@ -33,10 +30,12 @@ type Server struct {
 	database string // URL of its Postgres database
 	binary   string
 	args     []string
-	cmd      *exec.Cmd
 	browser  func() context.Context // returns the shared browser in which each Person gets a window
+	log      serverLog
 
-	setupTokens chan string // receives the token of the setup link that the process prints
+	process     *os.Process   // nil while the server is down
+	ended       chan struct{} // closed when the process has ended and its log is complete
+	setupTokens chan string   // receives the token of the setup link that the process prints
 }
 
 // buildDir is the directory into which the server under test is built. Run removes it.
@@ -107,7 +106,6 @@ func start(t testing.TB, database string, args []string) *Server {
 	t.Helper()
 	s := newServer(t, database, args)
 	s.Launch(t)
-	t.Cleanup(s.Kill)
 	return s
 }
 
@@ -127,40 +125,48 @@ func newServer(t testing.TB, database string, args []string) *Server {
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
 		"--rate-limits", "off", "--voice", "off", "--link-previews", "off", // tests send links to real websites
 	}, args...)
+	t.Cleanup(func() {
+		s.Kill()
+		s.log.report(t)
+	})
 	return s
 }
 
 // Launch starts the process and waits until it listens. Tests call it to start the server again after Kill.
 func (s *Server) Launch(t testing.TB) {
 	t.Helper()
-	s.cmd = exec.CommandContext(context.Background(), s.binary, s.args...)
-	s.cmd.Env = append(os.Environ(), "LIVEKIT_URL=") // ignore an external media server that the environment names
-	logs, err := s.cmd.StderrPipe()
+	cmd := exec.CommandContext(context.Background(), s.binary, s.args...)
+	cmd.Env = append(os.Environ(), "LIVEKIT_URL=") // ignore an external media server that the environment names
+	output, err := cmd.StderrPipe()
 	if err != nil {
 		t.Fatal(err)
 	}
-	s.cmd.Stdout = s.cmd.Stderr
-	if err := s.cmd.Start(); err != nil {
+	cmd.Stdout = cmd.Stderr
+	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	listening, setupTokens := make(chan bool, 1), make(chan string, 1)
-	s.setupTokens = setupTokens
-	go func() { // reads to the end, because the server would block when the pipe is full
-		for lines := bufio.NewScanner(logs); lines.Scan(); {
-			if strings.Contains(lines.Text(), "msg=listening") {
-				listening <- true
+	listening, setupTokens, ended := make(chan struct{}), make(chan string, 1), make(chan struct{})
+	s.process, s.setupTokens, s.ended = cmd.Process, setupTokens, ended
+	go func() {
+		defer close(ended)
+		s.log.read(output, func(line string) {
+			if strings.Contains(line, "msg=listening") {
+				close(listening)
 			}
-			if _, token, found := strings.Cut(lines.Text(), "/#setup-token="); found && len(setupTokens) == 0 {
+			if _, token, found := strings.Cut(line, "/#setup-token="); found && len(setupTokens) == 0 {
 				setupTokens <- token
 			}
+		})
+		if err := cmd.Wait(); cmd.ProcessState.Exited() { // not by a signal
+			s.log.addError(fmt.Sprint("the server ended by itself: ", err))
 		}
-		_, _ = io.Copy(io.Discard, logs) // the scanner stops at a very long line
-		listening <- false               // the server has ended; Launch reads this only if the server never listened
 	}()
-	timeout := time.AfterFunc(waitTimeout, func() { _ = s.cmd.Process.Kill() })
-	defer timeout.Stop()
-	if !<-listening {
-		t.Fatalf("the server ended, or did not listen in time: %v", s.cmd.Wait())
+	select {
+	case <-listening:
+	case <-ended:
+		t.Fatal("the server did not start")
+	case <-time.After(waitTimeout):
+		t.Fatal("the server did not listen in time")
 	}
 }
 
@@ -178,8 +184,12 @@ func (s *Server) SetupPath(t testing.TB) string {
 
 // Kill kills the process, like a crash.
 func (s *Server) Kill() {
-	_ = s.cmd.Process.Signal(syscall.SIGKILL) // fails if the process has ended
-	_ = s.cmd.Wait()
+	if s.process == nil {
+		return
+	}
+	_ = s.process.Kill() // fails if the process has ended
+	<-s.ended
+	s.process = nil
 }
 
 // ExecSQL executes SQL in the server's database. The server does not notice the changes, so change only data that it

@@ -84,7 +84,7 @@ func (d *webDriver) checkErrors() {
 	if !d.hasPage {
 		return
 	}
-	if _, err := d.evaluate("afterEffects().then(String)"); err != nil {
+	if _, err := d.evaluate("settled().then(String)"); err != nil {
 		d.t.Fatal(err)
 	}
 }

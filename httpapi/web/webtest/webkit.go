@@ -46,7 +46,7 @@ func (s *Server) NewWebKitVisitor(t testing.TB) *WebKitPerson {
 func (p *WebKitPerson) Attach(label, name string, content []byte) {
 	p.t.Helper()
 	input := element("file", label)
-	p.Until("!!" + input)
+	p.Until(whenSettled("!!" + input))
 	p.session.selectFile(input, tempFile(p.t, name, content))
 }
 
@@ -80,7 +80,7 @@ func startWebKitDriver(t testing.TB) string {
 func startProgram(t testing.TB, env []string, command ...string) io.Reader {
 	t.Helper()
 	if _, err := exec.LookPath(command[0]); err != nil {
-		t.Fatalf("run make webkit: %v", err)
+		t.Fatalf("run make test-tools: %v", err)
 	}
 	const supervise = `"$@" & exec >&-; read line; kill 0`
 	cmd := exec.CommandContext(context.Background(), "sh", append([]string{"-c", supervise, "sh"}, command...)...)

@@ -1,0 +1,34 @@
+package webtest
+
+import (
+	"bytes"
+	"log/slog"
+	"strings"
+	"testing"
+)
+
+// errorRecorder is a test that records its errors instead of failing.
+type errorRecorder struct {
+	testing.TB
+	errors []any
+}
+
+func (r *errorRecorder) Errorf(_ string, args ...any) { r.errors = append(r.errors, args...) }
+
+func TestUnexpectedErrorsInLogFailTest(t *testing.T) {
+	var output bytes.Buffer
+	log := slog.New(slog.NewTextHandler(&output, nil))
+	log.Warn("a client sent level=ERROR ")
+	log.Error("the disk is full")
+	log.Error("request panicked")
+	output.WriteString("panic: out of range\n")
+
+	var s Server
+	s.ExpectError("disk is full")
+	s.log.read(&output, func(string) {})
+	got := &errorRecorder{TB: t}
+	s.log.report(got)
+	if len(got.errors) != 2 || !strings.Contains(got.errors[0].(string), "request panicked") || got.errors[1] != "panic: out of range" {
+		t.Errorf("got the errors %q, want the two panics", got.errors)
+	}
+}
