@@ -10,7 +10,7 @@ import (
 
 var (
 	// legalFile matches LICENSE, NOTICE.txt, LICENSE-MIT and the like, but not source files such as notice.go.
-	legalFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents)[\w-]*(\.txt|\.md)?$`)
+	legalFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying|copyright|notice|patents|third[-_]party)[\w-]*(\.txt|\.md)?$`)
 	// licenseFile matches those legal files that grant a license.
 	licenseFile = regexp.MustCompile(`(?i)^(licen[cs]e|copying)`)
 )
