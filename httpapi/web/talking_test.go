@@ -48,7 +48,8 @@ func TestReactReplyEditPinAndDelete(t *testing.T) {
 	bea.Click("Delete")
 	bea.See("Delete message?")
 	bea.Click("Delete")
-	oskar.SeeNot("Frames 3 to 8 are up")
+	// The text may stay in a line for screen readers, which says what was new.
+	oskar.Until(`[...document.querySelectorAll("[data-message], aside")].every(({ innerText }) => !innerText.includes("Frames 3 to 8 are up"))`)
 }
 
 // menu opens the menu of the first message that contains a text, with a right click.

@@ -42,7 +42,8 @@ func StartBehindFirewall(t testing.TB, args ...string) (*Server, *Firewall) {
 	}
 	inside, outside := newNamespace(t), newNamespace(t)
 	inside.run(t, "link add name wire type veth peer name wire netns "+string(outside), "ip", "-batch", "-")
-	const configure = "link set lo up\n address add %s peer %s dev wire\n link set wire up\n"
+	// An automatic IPv6 address would become valid after a second or two. Chromium aborts its requests when addresses change.
+	const configure = "link set lo up\n address add %s peer %s dev wire\n link set wire addrgenmode none\n link set wire up\n"
 	inside.run(t, fmt.Sprintf(configure, privateAddress, browserAddress), "ip", "-batch", "-")
 	outside.run(t, fmt.Sprintf(configure+"route add default via %[2]s", browserAddress, privateAddress), "ip", "-batch", "-")
 	firewall := &Firewall{inside}
