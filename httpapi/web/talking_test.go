@@ -48,8 +48,7 @@ func TestReactReplyEditPinAndDelete(t *testing.T) {
 	bea.Click("Delete")
 	bea.See("Delete message?")
 	bea.Click("Delete")
-	// The text may stay in a line for screen readers, which says what was new.
-	oskar.Until(`[...document.querySelectorAll("[data-message], aside")].every(({ innerText }) => !innerText.includes("Frames 3 to 8 are up"))`)
+	oskar.SeeNot("Frames 3 to 8 are up")
 }
 
 // menu opens the menu of the first message that contains a text, with a right click.

@@ -3,7 +3,7 @@
 // REST requests or SQL.
 //
 // A Person is a simulated user with a browser tab. Every page in that tab gets the JavaScript functions find, centerOf,
-// select, sees and settled (from find.js), and ask (from ask.js), which sends a REST request as the logged-in user.
+// select, sees, lacks and settled (from find.js), and ask (from ask.js), which sends a REST request as the logged-in user.
 //
 // A BasicPerson can do only what the main flow needs. Each has its own Firefox, which can't reach other hosts, or its
 // own WebKit, which reaches the server over a slow link.

@@ -84,5 +84,11 @@
     return e !== undefined;
   };
   globalThis.sees = (text) => document.body.innerText.includes(text);
+  /** Ignores the invisible lines for screen readers, which keep their last announcement. */
+  globalThis.lacks = (text) => {
+    const announcements = [...document.querySelectorAll(".hidden[aria-live]")].filter(visible);
+    const count = (e) => e.innerText.split(text).length - 1;
+    return count(document.body) <= announcements.reduce((sum, e) => sum + count(e), 0);
+  };
   globalThis.describePage = () => `the ${isSettled() ? "settled" : "unsettled"} page shows:\n${document.body.innerText}`;
 }

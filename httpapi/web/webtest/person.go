@@ -259,7 +259,7 @@ func (p *Person) See(text string) {
 // SeeNot waits until the page has settled without a text.
 func (p *Person) SeeNot(text string) {
 	p.t.Helper()
-	isAbsent := "!sees(" + quoted(text) + ")"
+	isAbsent := "lacks(" + quoted(text) + ")"
 	p.Until(isAbsent + " && " + whenSettled(isAbsent)) // the first check saves the frames of waiting
 }
 
