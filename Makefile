@@ -34,7 +34,7 @@ TEST_FLAGS := -json -count=1 -vet=off -ldflags=-s
 SOAK_FLAGS := -count=1 -vet=off -ldflags=-s -timeout 90m
 SERVER_TESTS := ./cmd/rookery/servertest
 # Of the tests with whole servers, soak runs those whose names begin like this. Other packages with longer tests run whole.
-SOAK_TESTS := Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|FileMemory
+SOAK_TESTS := Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|FileMemory|ScreensAreAccessible|MemoryOf
 SOAK_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'rapid\.Check|pgtest\.Size|ROOKERY_TEST_SOAK' '*_test.go' ':!$(SERVER_TESTS)' ':!httpapi/web'))))
 MAIN_FLOW := Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence
 test test-packaging soak: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
@@ -118,7 +118,7 @@ soak: test-tools programs-packaging soak-race ## fault, load and exhaustive test
 	go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) ./httpapi/web -run 'Test($(SOAK_TESTS))'
 soak-race: test-tools programs-race ## the main flow of a whole server under the race detector
 	CGO_ENABLED=1 go build -race -o bin/rookery-race ./cmd/rookery
-	ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery-race go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) -run '^Test($(MAIN_FLOW))$$'
+	ROOKERY_TEST_SOAK= ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery-race go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) -run '^Test($(MAIN_FLOW))$$'
 
 .PHONY: bench
 bench: programs-server build ## benchmarks: ratios within one run

@@ -29,5 +29,5 @@ status=0
 go test "$@" -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others || status=1
 # Servers and browsers have deadlines, so they don't share the machine.
 go test "$@" -parallel 6 $servers || status=1
-go test "$@" -parallel 4 $browsers || status=1
+go test "$@" -parallel 5 $browsers || status=1
 exit $status
