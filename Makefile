@@ -34,7 +34,7 @@ TEST_FLAGS := -json -count=1 -vet=off -ldflags=-s
 SOAK_FLAGS := -count=1 -vet=off -ldflags=-s -timeout 90m
 SERVER_TESTS := ./cmd/rookery/servertest
 # Of the tests with whole servers, soak runs those whose names begin like this. Other packages with longer tests run whole.
-SOAK_TESTS := Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|FileMemory|ScreensAreAccessible|MemoryOf
+SOAK_TESTS := Kill|Outage|Cluster|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|FileMemory
 SOAK_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'rapid\.Check|pgtest\.Size|ROOKERY_TEST_SOAK' '*_test.go' ':!$(SERVER_TESTS)' ':!httpapi/web'))))
 MAIN_FLOW := Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence
 test test-packaging soak: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
@@ -71,7 +71,7 @@ test-client: $(WEB)/node_modules ## run the unit tests of the web client
 .PHONY: test-packaging
 test-packaging: programs-packaging build runner ## test the Debian package, the tarball, the Helm chart and the compose file
 	deploy/dev/report.sh go test $(TEST_FLAGS) -timeout 15m ./deploy/package
-	go -C deploy/testdata/manifests test -count=1 -vet=off .
+	deploy/dev/report.sh go -C deploy/testdata/manifests test $(TEST_FLAGS) .
 
 .PHONY: race
 race: programs-race runner ## run the tests of the packages with concurrency under the race detector
@@ -115,7 +115,8 @@ fuzz: ## fuzz every decoder for 20 seconds each
 soak: export ROOKERY_TEST_SOAK := 1
 soak: test-tools programs-packaging soak-race ## fault, load and exhaustive tests at full length, and property tests with new cases
 	RAPID_CHECKS=500 bin/withpostgres go test $(SOAK_FLAGS) $(SOAK_PACKAGES)
-	go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) ./httpapi/web -run 'Test($(SOAK_TESTS))'
+	go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) -run 'Test($(SOAK_TESTS))'
+	go test $(SOAK_FLAGS) -parallel 3 ./httpapi/web
 soak-race: test-tools programs-race ## the main flow of a whole server under the race detector
 	CGO_ENABLED=1 go build -race -o bin/rookery-race ./cmd/rookery
 	ROOKERY_TEST_SOAK= ROOKERY_TEST_BINARY=$(CURDIR)/bin/rookery-race go test $(SOAK_FLAGS) -parallel 1 -v $(SERVER_TESTS) -run '^Test($(MAIN_FLOW))$$'

@@ -140,8 +140,10 @@ func textFields(typ reflect.Type) (paths []string) {
 				}
 			}
 		}
+		return paths
+	default:
+		return nil
 	}
-	return paths
 }
 
 func setText(v reflect.Value, path []string, text string) {

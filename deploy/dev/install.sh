@@ -13,11 +13,11 @@ race           | gcc                     | gcc libc6-dev
 test race      | redis-server            | redis-server
 test           | pgbouncer /usr/sbin/pgbouncer | pgbouncer
 test           | prometheus-alertmanager | prometheus-alertmanager
+check test     | /usr/lib/python3/dist-packages/discord | python3-discord
 test           | promtool                | prometheus
 test           | ffmpeg                  | ffmpeg
 test           | chromium                | chromium
 test           | firefox-esr             | firefox-esr
-check test     | /usr/lib/python3/dist-packages/discord | python3-discord
 check          | mypy                    | mypy
 check          | pyflakes3               | pyflakes3
 '

@@ -15,7 +15,7 @@ status=${PIPESTATUS[0]}
 echo "The slowest tests:"
 bin/gotestsum tool slowest --num 15 | sed 's|^github.com/rookery-chat/rookery/|  |'
 
-unlisted=$(sed -nE 's|.*"Action":"skip","Package":"github.com/rookery-chat/rookery/([^"]+)","Test":"([^"]+)".*|\1.\2|p' $results |
+unlisted=$(sed -nE 's|.*"Action":"skip","Package":"(github.com/rookery-chat/rookery/)?([^"]+)","Test":"([^"]+)".*|\2.\3|p' $results |
 	grep -vxFf deploy/dev/skips.txt)
 if [ -n "$unlisted" ] && [ -n "${CI:-}" ]; then
 	printf 'These tests skipped, but deploy/dev/skips.txt does not list them:\n%s\n' "$unlisted" >&2

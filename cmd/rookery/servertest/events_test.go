@@ -27,7 +27,7 @@ func readStaleViews(t *testing.T, rows []row) staleViews {
 }
 
 // permissionVariants are the variants of rows that differ from their operation's first row only in who may perform them.
-var permissionVariants = []string{"above", "admin", "hidden", "more"}
+var permissionVariants = []string{"above", "admin", "more"}
 
 // usesRow reports whether TestEvents performs this row. Only soak tests perform the permissionVariants.
 func (l staleViews) usesRow(r row) bool {
