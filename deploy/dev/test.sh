@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the Go tests in three rounds, with one Postgres. make test builds what they need.
+# Runs the Go tests in rounds, with one Postgres. make test builds what they need.
 #   deploy/dev/test.sh GO-TEST-FLAG...
 set -uo pipefail
 cd "$(dirname "$0")/../.."
@@ -21,13 +21,19 @@ browsers=./httpapi/web
 # These wait for timeouts, so they start first.
 waiting='./httpapi ./persistence ./cluster ./persistence/embedded ./persistence/jobs ./persistence/backup'
 # shellcheck disable=SC2086 # lists
-others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting ./deploy/package)")
+others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting ./protocol/... ./deploy/package)")
 
 trap 'exit 130' INT # or the next round would begin
 status=0
+round() { go test "${flags[@]}" "$@" || status=1; }
+flags=("$@")
+round ./protocol/...
+# Go links a test again unless it finds the binary here, and linking takes a minute in all. Names must be unique, and
+# protocol repeats some.
+flags+=(-o bin/tests/)
 # shellcheck disable=SC2086
-go test "$@" -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others || status=1
+round -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others
 # Servers and browsers have deadlines, so they don't share the machine.
-go test "$@" -parallel 6 $servers || status=1
-go test "$@" -parallel 5 $browsers || status=1
+round -parallel 6 $servers
+round -parallel 5 $browsers
 exit $status
