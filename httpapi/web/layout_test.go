@@ -21,7 +21,7 @@ func TestArrangeCommunity(t *testing.T) {
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
 	bea.Click("Add community")
-	bea.Fill("New community name", "Rowers")
+	bea.Fill("Community name", "Rowers")
 	bea.Click("Club")
 	bea.Screenshot("templates")
 	bea.Click("Create community")

@@ -54,7 +54,7 @@ func TestContextMenus(t *testing.T) {
 	bea.See("@oskar")
 	bea.Press("Escape")
 	bea.Click("Add community")
-	bea.See("New community name")
+	bea.See("Community name")
 	bea.Screenshot("add-community")
 	bea.Click("Close")
 

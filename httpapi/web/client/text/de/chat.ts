@@ -83,5 +83,5 @@ export const chat: Texts["chat"] = {
   menu: "Kanäle zeigen",
   settings: "Einstellungen",
   logout: "Abmelden",
-  communityName: "Name einer neuen Community",
+  communityName: "Name der Community",
 };

@@ -81,5 +81,5 @@ export const chat = {
   menu: "Show channels",
   settings: "Settings",
   logout: "Log out",
-  communityName: "New community name",
+  communityName: "Community name",
 };
