@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-7S2MWLKU.js";import"/assets/chunk-2PUC2FXL.js";import"/assets/chunk-Q37P4GWD.js";import"/assets/chunk-JIIJVGUG.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as followChannelDrags,b as shell};

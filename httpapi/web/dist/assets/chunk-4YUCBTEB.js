@@ -1,1 +1,0 @@
-import{u as o}from"/assets/chunk-EGAINPI7.js";var a=864e5;function s(i){let t=new Date(i),e=new Date,n={hour:"2-digit",minute:"2-digit"},r=t.toDateString()===e.toDateString()?n:e.getTime()-t.getTime()<6*a?{weekday:"short",...n}:{day:"numeric",month:"short",year:t.getFullYear()===e.getFullYear()?void 0:"numeric"};return t.toLocaleString(o(),r)}export{s as a};

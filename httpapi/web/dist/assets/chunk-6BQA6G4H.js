@@ -1,1 +1,0 @@
-import{b as a}from"/assets/chunk-HCTOUYRV.js";var n={...a.manage,...a.managing};export{n as a};

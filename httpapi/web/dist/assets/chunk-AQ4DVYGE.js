@@ -1,1 +1,0 @@
-import{a as i}from"/assets/chunk-43QVAIOC.js";import{B as t}from"/assets/chunk-DP3WVNMP.js";import{b as e}from"/assets/chunk-HCTOUYRV.js";var a=l=>t(i,{name:"email",inputMode:"email",autocomplete:"email",autocapitalize:"none",spellcheck:!1,pattern:".+@.+",title:e.form.email,required:!0,...l});export{a};

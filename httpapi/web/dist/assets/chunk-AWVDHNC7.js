@@ -1,1 +1,0 @@
-import{fb as o,l as s,oc as a,pc as n,u as m}from"/assets/chunk-DP3WVNMP.js";var p=200,l=e=>async c=>{let t=await s("channelmember.list",{channelId:e,limit:p,after:c});return o(t.map(({user:r})=>r)),a(t,p,({joinedAt:r,id:g})=>`${r},${g}`)},i=m({subject:"members",maxAge:0,load:e=>n(l(e),i.at(e).peek()?.rows.length??0)}),y=e=>i.at(e);export{l as a,y as b};

@@ -1,1 +1,0 @@
-import{a as t}from"/assets/chunk-MJFJV2J4.js";var n="setSinkId"in HTMLMediaElement.prototype;async function o(e){let a=t.peek().audiooutput??"";n&&e.sinkId!==a&&await e.setSinkId(a).catch(()=>{}),await e.play()}export{n as a,o as b};

@@ -1,1 +1,0 @@
-import{a as r}from"/assets/chunk-HGVXDI5X.js";import{a as m}from"/assets/chunk-6XIOMXTR.js";import{B as n}from"/assets/chunk-DP3WVNMP.js";var p=({label:e,options:a,name:s,value:i,onChange:t})=>n("div",{class:m,children:[n("b",{children:e}),n(r,{label:e,options:a.map(o=>({value:String(o),name:s(o)})),value:String(i),onChange:o=>t(Number(o))})]});export{p as a};

@@ -1,1 +1,0 @@
-import{H as t}from"/assets/chunk-DP3WVNMP.js";var a=(e,o,p)=>s(e,`picture.${e.type.split("/")[1]}`,o,p);async function s(e,o,p,i){let r=new FormData;return r.append("file",e,o),r.append("resourceType",p),r.append("resourceId",i),(await t("POST","/api/file-upload",r)).id}export{a,s as b};

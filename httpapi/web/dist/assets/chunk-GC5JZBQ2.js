@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-TKOZM4GJ.js";import{a as r}from"/assets/chunk-MALO4LFS.js";import{R as m}from"/assets/chunk-DP3WVNMP.js";import{b as a}from"/assets/chunk-HCTOUYRV.js";function f({answered:i,endedAt:t},e){return t?i?r.lasted(o((Date.parse(t)-Date.parse(e.sentAt))/1e3)):e.authorId===m.value?.id?r.unanswered:r.missedCall:a.call.started}export{f as a};

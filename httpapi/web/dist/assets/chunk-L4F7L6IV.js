@@ -1,1 +1,0 @@
-function r(t){for(let e=t;e;e=e.parentElement)if(e.matches("input, textarea, video, [role=slider]")||e.scrollWidth>e.clientWidth+1&&/auto|scroll/.test(getComputedStyle(e).overflowX))return!0;return!1}export{r as a};

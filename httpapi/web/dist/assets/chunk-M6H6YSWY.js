@@ -1,1 +1,0 @@
-import{l as s,lb as t,oc as o}from"/assets/chunk-DP3WVNMP.js";var i=(r,a,e)=>async n=>{let m=await s("member.search",{communityId:r,query:a,limit:e,continuationToken:n});return t(r,m),o(m,e,({userId:p})=>p)};export{i as a};

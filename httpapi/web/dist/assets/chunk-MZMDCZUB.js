@@ -1,1 +1,0 @@
-var l=e=>e?.scrollIntoView({block:"center"});export{l as a};

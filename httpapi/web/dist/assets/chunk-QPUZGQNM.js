@@ -1,1 +1,0 @@
-import{H as i,X as s}from"/assets/chunk-DP3WVNMP.js";async function a(o,t){let r=await o().catch(async e=>{let n=e.details?.secondStep;if(!n)throw e;return(await import("/assets/second-step-VRIO2YX2.js")).askForSecondFactor(n)});await s(r,t)}var c=(o,t,r)=>a(()=>i("POST","/api/auth/login",{username:o,password:t}),r);export{a,c as b};

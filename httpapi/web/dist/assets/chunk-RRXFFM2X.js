@@ -1,1 +1,0 @@
-import{L as n}from"/assets/chunk-DP3WVNMP.js";function a(e){let{communityId:t,channelId:s,directMessageGroupId:i}=e,r=e.messageId??void 0;return t&&s?n.channel(t,s,r):i?n.group(i,r):"/inbox"}export{a};

@@ -1,1 +1,0 @@
-var s=t=>`${location.origin}/settings/bots?client_id=${t}`;function o(t){let i=new URLSearchParams(t.trim().split("?")[1]),n=i.get("client_id")??t.trim(),e=/^\d{1,19}$/.exec(i.get("permissions")??"")?.[0];return/^(\d{17,19}|[\da-f-]{36})$/i.test(n)?{botId:n,permissions:e}:void 0}export{s as a,o as b};

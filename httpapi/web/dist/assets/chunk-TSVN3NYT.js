@@ -1,1 +1,0 @@
-import{h as a}from"/assets/chunk-4U7Q5HHS.js";import{B as e,L as s,cb as i,da as t,ib as f}from"/assets/chunk-DP3WVNMP.js";function g({communityId:r,userId:n}){let m=i(n),o=e("bdi",{title:m?.username,children:f(r,m)});return!m||!r||!t("VIEW_BAN_LIST",r)?o:e("a",{class:a,href:s.member(r,n),children:o})}export{g as a};

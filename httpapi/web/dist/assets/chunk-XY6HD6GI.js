@@ -1,1 +1,0 @@
-import{c as r}from"/assets/chunk-HCTOUYRV.js";var i=[["week",604800],["day",86400],["hour",3600],["minute",60]];function e(t){let[o,u]=i.find(([,n])=>t>=n&&t%n===0)??["second",1];return new Intl.NumberFormat(r,{style:"unit",unit:o,unitDisplay:"long"}).format(t/u)}export{e as a};

@@ -1,1 +1,0 @@
-import{a as o}from"/assets/chunk-P4KRXGXH.js";import{b as t}from"/assets/chunk-NWT3NX2X.js";import{a as n}from"/assets/chunk-JMPR4X54.js";import{B as e}from"/assets/chunk-DP3WVNMP.js";var h=({value:a,onChange:c})=>e(n,{children:e(t,{label:o.account.erase,hint:a?o.account.eraseHint:o.account.keepHint,checked:a,onChange:c})});export{h as a};

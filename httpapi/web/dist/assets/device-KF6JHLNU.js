@@ -1,1 +1,0 @@
-import{a,b,c,d,e,f,g,h}from"/assets/chunk-L3U6WNT5.js";import{Bf as i}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{c as askPermission,g as disablePush,e as enablePush,b as notificationsAllowed,a as pushState,f as renewPush,i as shell,h as unregister,d as updatePushState};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-IBVDRRJ6.js";import"/assets/chunk-MALO4LFS.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as CallPeople,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-DRHFHSA5.js";import"/assets/chunk-3Y34YOGR.js";import"/assets/chunk-L4HD2OFM.js";import"/assets/chunk-MALO4LFS.js";import"/assets/chunk-MJFJV2J4.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as PersonMenu,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-S5THOPLH.js";import"/assets/chunk-5CGC5ECD.js";import"/assets/chunk-6KOHCXTU.js";import"/assets/chunk-P4KRXGXH.js";import"/assets/chunk-43QVAIOC.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as Placeholder,b as shell};

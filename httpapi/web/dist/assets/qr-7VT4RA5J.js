@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-BO6AH66M.js";import"/assets/chunk-XC6Z2JJX.js";import"/assets/chunk-6BQA6G4H.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as default,b as shell};

@@ -1,1 +1,0 @@
-import{a}from"/assets/chunk-RQSTM3BJ.js";import"/assets/chunk-QPUZGQNM.js";import"/assets/chunk-JED2F6YO.js";import"/assets/chunk-MC62OFIA.js";import{Bf as b}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";export{a as default,b as shell};

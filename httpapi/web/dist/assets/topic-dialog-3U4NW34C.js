@@ -1,1 +1,0 @@
-import{B as o,Bf as i,Ga as r,yd as n}from"/assets/chunk-DP3WVNMP.js";import"/assets/chunk-EGAINPI7.js";import"/assets/chunk-HCTOUYRV.js";import"/assets/chunk-UZVISWGS.js";function s({name:p,spans:a,onClose:e}){return o(r,{title:`#${p}`,onClose:e,children:o(n,{spans:a})})}export{s as default,i as shell};
