@@ -344,8 +344,9 @@ func (u *uploadTest) expectRefusal(t *testing.T, name string, status int, text s
 	if body.Error != wantError {
 		t.Errorf("upload with %s: got error %q, want %q", name, body.Error, wantError)
 	}
-	if paths := u.files(); len(paths) != len(pathsBefore) {
-		t.Errorf("refused upload with %s left %d files: %q", name, len(paths)-len(pathsBefore), paths)
+	// Not a count: meanwhile the sweep may remove a file that was deleted earlier.
+	if added := slices.DeleteFunc(u.files(), func(path string) bool { return slices.Contains(pathsBefore, path) }); len(added) > 0 {
+		t.Errorf("refused upload with %s left files: %q", name, added)
 	}
 	if bytes, files := u.stage.storageUsed(t, u.scene.vars["me"]); bytes != bytesBefore || files != filesBefore {
 		t.Errorf("refused upload with %s changed the storage from %d bytes in %d files to %d in %d", name, bytesBefore, filesBefore, bytes, files)
