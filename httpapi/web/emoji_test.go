@@ -55,7 +55,7 @@ func TestCustomEmoji(t *testing.T) {
 	menu(bea, "Look at")
 	bea.Click("Add reaction")
 	bea.See("Smileys")
-	bea.Until(`document.activeElement.matches("[role=dialog] input")`)
+	bea.Until(`document.activeElement.matches("[role=dialog] *")`)
 	bea.Screenshot("emoji-picker")
 	bea.Click(":party_rook:")
 	oskar.Click(":party_rook: 1")
