@@ -5,7 +5,7 @@ set -uo pipefail
 cd "$(dirname "$0")/../.."
 
 if [ -z "${ROOKERY_TEST_POSTGRES_URL:-}" ]; then
-	# Creating a database writes 900 files, which takes a disk five times as long as memory.
+	# Each test database is a copy of hundreds of files. On a disk, the CPUs wait for those writes.
 	if [ "$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 {print int($4 / 2^20)}')" -ge 4 ] 2>/dev/null && ! grep -qE ' /dev/shm .*noexec' /proc/mounts; then
 		TMPDIR=$(mktemp -d /dev/shm/rookery.XXX) && chmod 1777 "$TMPDIR" || exit
 		export TMPDIR

@@ -15,7 +15,7 @@
 //
 // # Time
 //
-// Processor time limits these tests, and a node with its database costs about a second of it. So use sharedStage where
+// CPU time limits these tests, and a node with its database costs about a second of it. So use sharedStage where
 // you can, and use runJob instead of waiting for a scheduled job. Run the package by itself, with -parallel 6 on two
 // cores: requests and drains have deadlines, which an overloaded machine misses.
 //

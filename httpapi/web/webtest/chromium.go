@@ -12,7 +12,7 @@ import (
 )
 
 // Each of these functions starts a browser at its first call, and all tests share that browser. headlessShell uses half
-// the processor time of the full Chromium, but tests of voice calls need fullBrowser.
+// the CPU time of the full Chromium, but tests of voice calls need fullBrowser.
 var (
 	headlessShell = sync.OnceValue(func() context.Context {
 		if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
@@ -29,7 +29,7 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("lang", "en-GB"),
 		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" 127.0.0.1"), chromedp.Flag("no-proxy-server", true),
-		// Animations use much processor time, and no test checks them.
+		// Animations use much CPU time, and no test checks them.
 		chromedp.Flag("force-prefers-reduced-motion", true),
 		// So do an emulated graphics card, and each further process.
 		chromedp.DisableGPU, chromedp.Flag("disable-software-rasterizer", true), chromedp.Flag("disable-gpu-compositing", true),

@@ -93,7 +93,7 @@ func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options 
 	if err := chromedp.Listen(ctx, p.recordError); err != nil {
 		t.Fatal(err)
 	}
-	// chromedp turns on reports of every node, style sheet and request, which cost processor time and which no test reads.
+	// chromedp turns on reports of every node, style sheet and request, which cost CPU time and which no test reads.
 	// Asking for uncompressed files would need the reports of requests, which cost more than the server's compression.
 	callDevTools(p, css.Disable, cdp.Empty{})
 	callDevTools(p, dom.Disable, cdp.Empty{})
@@ -224,7 +224,7 @@ func waitFor[T any](p *Person, expression string) T {
 	ctx, cancel := context.WithTimeout(p.ctx, waitTimeout)
 	defer cancel()
 	// The script polls by itself, because the content security policy forbids chromedp's way of polling.
-	// The pauses grow from 10 to 250 ms, because each check uses processor time that the page needs.
+	// The pauses grow from 10 to 250 ms, because each check uses CPU time that the page needs.
 	wait := fmt.Sprintf(`(async () => {
 		if (!document.body) await new Promise((r) => addEventListener("DOMContentLoaded", r)); // the page is still loading
 		for (let value, pause = 10; ; pause = Math.min(pause * 1.3, 250)) {
