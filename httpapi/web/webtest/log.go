@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 )
@@ -18,11 +17,7 @@ var errorLine = regexp.MustCompile(`^time=\S+ level=ERROR |^\S+ \S+ ERROR |^pani
 // serverLog is the output of all runs of a server. One goroutine reads each run, and the report follows the last one.
 type serverLog struct {
 	lines, errors []string
-	expected      []string // parts of errors that don't fail the test
 }
-
-// ExpectError allows errors in the server's log that contain a text.
-func (s *Server) ExpectError(text string) { s.log.expected = append(s.log.expected, text) }
 
 // read records the output of a process until it ends, and passes each line to observe.
 func (l *serverLog) read(output io.Reader, observe func(line string)) {
@@ -42,12 +37,10 @@ func (l *serverLog) read(output io.Reader, observe func(line string)) {
 
 func (l *serverLog) addError(text string) { l.errors = append(l.errors, text) }
 
-// report fails the test for each unexpected error. If the test has failed for any reason, it shows the end of the log.
+// report fails the test for each error. If the test has failed for any reason, it shows the end of the log.
 func (l *serverLog) report(t testing.TB) {
 	for _, line := range l.errors {
-		if !slices.ContainsFunc(l.expected, func(text string) bool { return strings.Contains(line, text) }) {
-			t.Errorf("the server logged an error: %s", line)
-		}
+		t.Errorf("the server logged an error: %s", line)
 	}
 	if t.Failed() {
 		t.Logf("the server's log ends with:\n%s", strings.Join(l.lines[max(0, len(l.lines)-shownLines):], "\n"))

@@ -15,16 +15,14 @@ type errorRecorder struct {
 
 func (r *errorRecorder) Errorf(_ string, args ...any) { r.errors = append(r.errors, args...) }
 
-func TestUnexpectedErrorsInLogFailTest(t *testing.T) {
+func TestErrorsInLogFailTest(t *testing.T) {
 	var output bytes.Buffer
 	log := slog.New(slog.NewTextHandler(&output, nil))
 	log.Warn("a client sent level=ERROR ")
-	log.Error("the disk is full")
 	log.Error("request panicked")
 	output.WriteString("panic: out of range\n")
 
 	var s Server
-	s.ExpectError("disk is full")
 	s.log.read(&output, func(string) {})
 	got := &errorRecorder{TB: t}
 	s.log.report(got)
