@@ -3,7 +3,6 @@ package persistence_test
 import (
 	"context"
 	"fmt"
-	"os"
 	"sync"
 	"testing"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -199,7 +199,7 @@ func TestNotifyGrowth(t *testing.T) {
 
 // An @channel message to 100,000 members takes about ten times as long as one to 10,000.
 func TestNotifyLargeCommunity(t *testing.T) {
-	if os.Getenv("ROOKERY_TEST_SOAK") == "" {
+	if !pgtest.IsSoak() {
 		t.Skip("makes 110,000 members")
 	}
 	r := newReader(t)

@@ -3,7 +3,6 @@ package persistence_test
 import (
 	"context"
 	"errors"
-	"os"
 	"reflect"
 	"sync"
 	"testing"
@@ -12,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -175,7 +175,7 @@ func TestAdvanceAtOnce(t *testing.T) {
 // This test measures how long counting takes with 500 channels, one of which has a million unread messages. It checks
 // only the counts.
 func TestUnreadSize(t *testing.T) {
-	if os.Getenv("ROOKERY_TEST_SOAK") == "" {
+	if !pgtest.IsSoak() {
 		t.Skip("writes a million messages")
 	}
 	r := newReader(t)

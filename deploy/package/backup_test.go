@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 const fileContent = "an uploaded file"
@@ -63,7 +64,7 @@ func restoreByManual(t *testing.T, api load.API, owner *load.Owner, file string,
 		t.Errorf("the server does not own:\n%s", foreign)
 	}
 
-	if os.Getenv("ROOKERY_TEST_SOAK") == "" { // creating another Postgres takes long
+	if !pgtest.IsSoak() { // creating another Postgres takes long
 		return
 	}
 	run(t, "systemctl", "stop", "rookery") // a rollback, which removes the message that attachFile has sent

@@ -47,7 +47,7 @@ func TestInContainer(t *testing.T) {
 	if err != nil || len(messages) == 0 || messages[0].Text() != "kept" {
 		t.Errorf("messages after the upgrade: %v, %v", messages, err)
 	}
-	if os.Getenv("ROOKERY_TEST_SOAK") != "" {
+	if pgtest.IsSoak() {
 		checkMigrated(t)
 	}
 	if problems := run(t, "sh", "-c", `journalctl --unit=rookery --output=cat | grep '"level":"ERROR"' || true`); problems != "" {

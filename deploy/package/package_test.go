@@ -9,6 +9,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // shared is where the container sees the folder with the packages and the test binary. TestPackage sets the variable there.
@@ -32,13 +34,15 @@ func TestPackage(t *testing.T) {
 	pack(t, binary, "v1.0.0", folder)
 	// Debian's container images drop /usr/share/doc when they install a package, so this looks into the package itself.
 	run(t, "sh", "-c", "dpkg-deb --fsys-tarfile "+folder+"/*.deb | tar -xO ./usr/share/doc/rookery/notices.txt | cmp - "+noticesFile)
-	if os.Getenv("ROOKERY_TEST_SOAK") != "" { // the build takes a minute
+	variables := containerVariable + "=1"
+	if pgtest.IsSoak() { // the build takes a minute
 		binary = buildNext(t, folder)
+		variables += " ROOKERY_TEST_SOAK=1"
 	}
 	pack(t, binary, "v1.1.0", folder)
 	run(t, "cp", os.Args[0], filepath.Join(folder, "package.test"))
 	run(t, "cp", "../docs/backup.md", folder)
-	script := "#!/bin/sh\nexport " + containerVariable + "=1 ROOKERY_TEST_SOAK='" + os.Getenv("ROOKERY_TEST_SOAK") + "'\n" +
+	script := "#!/bin/sh\nexport " + variables + "\n" +
 		"exec " + shared + "/package.test -test.v -test.run='^TestInContainer$' >" + shared + "/log 2>&1\n"
 	if err := os.WriteFile(filepath.Join(folder, "start"), []byte(script), 0o755); err != nil {
 		t.Fatal(err)

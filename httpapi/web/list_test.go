@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // listScript has functions that measure how far messages move. The position of a row is that of its text,
@@ -130,10 +131,7 @@ func TestMemoryOfSwitching(t *testing.T) {
 		}
 		return bea.Memory()
 	}
-	rounds := 8
-	if isSoak() {
-		rounds = 50
-	}
+	rounds := pgtest.Size(8, 50)
 	before := visit(2)
 	grown := visit(rounds) - before
 	t.Logf("%d bytes at first, and %d more after %d rounds", before, grown, rounds)

@@ -8,6 +8,3 @@ import (
 )
 
 func TestMain(m *testing.M) { os.Exit(webtest.Run(m)) }
-
-// isSoak reports whether tests run all their repetitions instead of a sample.
-func isSoak() bool { return os.Getenv("ROOKERY_TEST_SOAK") != "" }

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // screen is a part of the client that TestScreensAreAccessible checks.
@@ -227,7 +228,7 @@ func checkAccessibility(t *testing.T, p *webtest.Person, s screen) {
 		webtest.Eval[bool](p, string(script)+"; true")
 	}
 	themes := []string{"light", "dark"}
-	if !isSoak() {
+	if !pgtest.IsSoak() {
 		themes = []string{themes[len(s.name)%len(themes)]}
 	}
 	for _, theme := range themes {

@@ -278,7 +278,7 @@ func (s *badgeSimulation) verifyDevices() {
 func TestBadges(t *testing.T) {
 	t.Parallel()
 	rounds, bursts := 1, 2
-	if soak() {
+	if pgtest.IsSoak() {
 		rounds, bursts = 60, 3
 	}
 	seed := testSeed(t)

@@ -126,7 +126,7 @@ func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, us
 	}
 	sample := rand.New(rand.NewPCG(uint64(len(user)), uint64(len(request.path))))
 	for _, m := range append(request.singleMutations(), request.combinedMutations()...) {
-		if soak() || sample.IntN(4) == 0 {
+		if pgtest.IsSoak() || sample.IntN(4) == 0 {
 			work <- m
 		}
 	}
@@ -280,10 +280,7 @@ func (t validRequest) encode(body map[string]any) []byte {
 
 // combinedMutations returns random combinations of mutations, with damaged bodies.
 func (t validRequest) combinedMutations() (list []mutation) {
-	tries := 40
-	if soak() {
-		tries = 1000
-	}
+	tries := pgtest.Size(40, 1000)
 	for seed := range uint64(tries) {
 		random := rand.New(rand.NewPCG(seed, 7))
 		m := mutation{path: t.path, contentType: append(badContentTypes, jsonContentType, jsonContentType, jsonContentType)[random.IntN(6)]}

@@ -301,10 +301,7 @@ func (s *messageSimulation) reconnect(i int, n *node) {
 // client does. ROOKERY_TEST_SEED repeats a failure.
 func TestConversations(t *testing.T) {
 	t.Parallel()
-	rounds := 2
-	if soak() {
-		rounds = 60
-	}
+	rounds := pgtest.Size(2, 60)
 	seed := testSeed(t)
 	random := rand.New(rand.NewPCG(seed, 1)) //nolint:gosec // a test
 	url := pgtest.URL(t)

@@ -31,7 +31,7 @@ var permissionVariants = []string{"above", "admin", "more"}
 
 // usesRow reports whether TestEvents performs this row. Only soak tests perform the permissionVariants.
 func (l staleViews) usesRow(r row) bool {
-	if _, variant, _ := strings.Cut(r.name, "/"); slices.Contains(permissionVariants, variant) && !soak() {
+	if _, variant, _ := strings.Cut(r.name, "/"); slices.Contains(permissionVariants, variant) && !pgtest.IsSoak() {
 		return false
 	}
 	isChange := r.op.Method != http.MethodGet && len(r.allowed()) > 0 && r.status < 300
@@ -106,7 +106,7 @@ func (a *audience) isBarrier(e receivedEvent) bool {
 func (r row) viewerNames() []string {
 	names := []string{"me", "target"}
 	for _, name := range []string{"witness", "stranger"} {
-		if soak() || strings.Contains(r.request, "$"+name) {
+		if pgtest.IsSoak() || strings.Contains(r.request, "$"+name) {
 			names = append(names, name)
 		}
 	}

@@ -11,10 +11,7 @@ import (
 // synchronous standby. No acknowledged message may be lost, and the nodes must continue without a restart.
 func TestFailover(t *testing.T) {
 	t.Parallel()
-	clients := 20
-	if soak() {
-		clients = 64
-	}
+	clients := pgtest.Size(20, 64)
 	pair := pgtest.NewPair(t)
 	nodes := startCluster(t, pair.URL(), 2)
 	w := newWorkload(t, nodes[0], 20)

@@ -21,7 +21,7 @@ import (
 func TestKill(t *testing.T) {
 	t.Parallel()
 	rounds, length := 2, 2*time.Second
-	if soak() {
+	if pgtest.IsSoak() {
 		rounds, length = 5, 10*time.Second
 	}
 	n := startNode(t)
@@ -56,7 +56,7 @@ func databaseURL(t *testing.T, n *node) string {
 func TestOutage(t *testing.T) {
 	t.Parallel()
 	outage := 3 * time.Second
-	if soak() {
+	if pgtest.IsSoak() {
 		outage = 10 * time.Second
 	}
 	pg := pgtest.NewServer(t)
@@ -168,7 +168,7 @@ func residentKiB(t *testing.T, n *node) int64 {
 func TestCluster(t *testing.T) {
 	t.Parallel()
 	channels, clients := 30, 10
-	if soak() {
+	if pgtest.IsSoak() {
 		channels, clients = 200, 64
 	}
 	database := pgtest.URL(t)

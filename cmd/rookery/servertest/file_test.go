@@ -426,7 +426,7 @@ func TestFileAborted(t *testing.T) {
 func TestFileMemory(t *testing.T) {
 	t.Parallel()
 	size := int64(150 * mib)
-	if soak() {
+	if pgtest.IsSoak() {
 		size = 500 * mib
 	}
 	url := pgtest.URL(t)

@@ -94,10 +94,7 @@ func TestGatewaySession(t *testing.T) {
 // TestGatewayBurst sends messages as fast as the server takes them.
 func TestGatewayBurst(t *testing.T) {
 	t.Parallel()
-	count := 300
-	if soak() {
-		count = 5000
-	}
+	count := pgtest.Size(300, 5000)
 	stage := sharedStage(t)
 	owner := stage.newOwner(t)
 	api := stage.nodes[0].api().WithToken(owner.Token)

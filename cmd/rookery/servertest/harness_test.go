@@ -37,9 +37,6 @@ import (
 // run tests may be slow.
 const testTimeout = 5 * time.Minute
 
-// soak reports whether tests run in their long versions.
-func soak() bool { return os.Getenv("ROOKERY_TEST_SOAK") != "" }
-
 // These names must not change: stored data and other programs depend on them.
 const (
 	secretsFile = "secrets.json" // relative to the data directory, like the next two
@@ -78,7 +75,7 @@ func build(path string) error {
 func testSeed(t *testing.T) uint64 {
 	t.Helper()
 	seed := uint64(1)
-	if soak() {
+	if pgtest.IsSoak() {
 		seed = uint64(time.Now().UnixNano())
 	}
 	if value, err := strconv.ParseUint(os.Getenv("ROOKERY_TEST_SEED"), 10, 64); err == nil {

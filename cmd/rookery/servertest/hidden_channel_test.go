@@ -15,7 +15,7 @@ import (
 func TestHiddenChannelLeaksNowhere(t *testing.T) {
 	t.Parallel()
 	cases, steps := 1, 10
-	if soak() {
+	if pgtest.IsSoak() {
 		cases, steps = 6, 30
 	}
 	browser, certificate := startPushBrowser(t)
@@ -32,7 +32,7 @@ func TestHiddenChannelLeaksNowhere(t *testing.T) {
 				c.checkChange(change)
 			}
 			// Without this, a generator that never hides or never shows a channel would pass.
-			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !soak() {
+			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !pgtest.IsSoak() {
 				t.Errorf("members gained a channel %d times and lost one %d times, want both", c.gains, c.losses)
 			}
 		})

@@ -275,7 +275,7 @@ func TestMatrixNative(t *testing.T) {
 				shared.awaitEvent("ready")
 				for id, r := range rows {
 					allowed := slices.DeleteFunc(r.allowed(), isLeftOut)
-					if r.noNativeForm() || r.changesData(i) && !soak() && allowed[id%len(allowed)] != p {
+					if r.noNativeForm() || r.changesData(i) && !pgtest.IsSoak() && allowed[id%len(allowed)] != p {
 						continue
 					}
 					scene := scenes.forAttempt(t, r, i)

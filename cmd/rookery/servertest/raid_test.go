@@ -156,7 +156,7 @@ func (c *raidedCommunity) whileMembersTalk(nodes []*node, action func()) time.Du
 func TestRaidOnThreeNodes(t *testing.T) {
 	t.Parallel()
 	accounts, threshold := 250, 220
-	if soak() {
+	if pgtest.IsSoak() {
 		accounts, threshold = 500, 250
 	}
 	database := pgtest.URL(t)

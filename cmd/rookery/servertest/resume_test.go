@@ -53,7 +53,7 @@ func TestResume(t *testing.T) {
 func testResumeAfterFaults(t *testing.T) {
 	t.Parallel()
 	count, interval := 30, 100*time.Millisecond
-	if soak() {
+	if pgtest.IsSoak() {
 		count, interval = 500, 200*time.Millisecond
 	}
 	nodes := startCluster(t, pgtest.URL(t), 3)
@@ -89,7 +89,7 @@ func testResumeAfterFaults(t *testing.T) {
 func testRollingRestart(t *testing.T) {
 	t.Parallel()
 	count, channels, interval := 20, 30, time.Second
-	if soak() {
+	if pgtest.IsSoak() {
 		count, channels, interval = 200, 200, 5*time.Second
 	}
 	nodes := startCluster(t, pgtest.URL(t), 3)

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -42,10 +43,7 @@ func TestRightsEndAtOnce(t *testing.T) {
 	t.Parallel()
 	stage := sharedStage(t)
 	nodes := stage.nodes
-	rounds := 2
-	if soak() {
-		rounds = 20
-	}
+	rounds := pgtest.Size(2, 20)
 	for _, r := range revocations {
 		t.Run(r.name, func(t *testing.T) {
 			for i := range rounds {

@@ -16,10 +16,7 @@ import (
 // close the slow socket, and not keep the messages that it does not read.
 func TestSlowReader(t *testing.T) {
 	t.Parallel()
-	readers := 4
-	if soak() {
-		readers = 249
-	}
+	readers := pgtest.Size(4, 249)
 	const (
 		senders     = 8
 		rounds      = 100
