@@ -62,6 +62,21 @@ func TestKeyboardNavigation(t *testing.T) {
 	bea.See("i have it")
 }
 
+// TestKeysAfterCtrlFGoToSearch: otherwise a fast typist sends the search as a message.
+func TestKeysAfterCtrlFGoToSearch(t *testing.T) {
+	t.Parallel()
+	bea := webtest.Start(t).NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	// Type would wait until the page has settled. A real key can arrive in the browser's next task.
+	webtest.Eval[any](bea, `addEventListener("keydown", () => {
+		globalThis.nextTarget = new Promise((done) => setTimeout(() => done(document.activeElement.placeholder ?? "")));
+	}, { capture: true, once: true })`)
+	bea.Press("Ctrl+F")
+	if got := webtest.Eval[string](bea, `nextTarget`); got != "Search messages" {
+		t.Errorf("the next key goes to %q, want the search field", got)
+	}
+}
+
 // TestSearchWithFilters finds a file by its name, and messages by filters alone.
 func TestSearchWithFilters(t *testing.T) {
 	t.Parallel()
