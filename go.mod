@@ -6,6 +6,7 @@ require (
 	github.com/BurntSushi/toml v1.6.0
 	github.com/SherClockHolmes/webpush-go v1.4.0
 	github.com/abema/go-mp4 v1.4.1
+	github.com/andybalholm/brotli v1.2.3
 	github.com/asynkron/protoactor-go v0.0.0-20260118094027-288962e52f3f
 	github.com/bluenviron/mediacommon/v2 v2.4.1
 	github.com/caddyserver/certmagic v0.25.6

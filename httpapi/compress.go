@@ -5,7 +5,6 @@ import (
 	"compress/gzip"
 	"net/http"
 	"strconv"
-	"strings"
 	"sync"
 )
 
@@ -34,22 +33,4 @@ func writeCompressed(w http.ResponseWriter, status int, body []byte) {
 	h["Content-Length"] = []string{strconv.Itoa(buf.Len())}
 	w.WriteHeader(status)
 	_, _ = w.Write(buf.Bytes()) // if it fails, the client has disconnected
-}
-
-// acceptsGzip reports whether the client accepts gzip (RFC 9110, 12.5.3).
-func acceptsGzip(r *http.Request) bool {
-	for _, field := range r.Header.Values("Accept-Encoding") {
-		for item := range strings.SplitSeq(field, ",") {
-			name, params, _ := strings.Cut(item, ";")
-			if strings.EqualFold(strings.TrimSpace(name), "gzip") {
-				weight, hasWeight := strings.CutPrefix(strings.ReplaceAll(params, " ", ""), "q=")
-				if !hasWeight {
-					return true
-				}
-				q, err := strconv.ParseFloat(weight, 64)
-				return err == nil && q > 0 // "gzip;q=0" means that the client refuses gzip
-			}
-		}
-	}
-	return false
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -75,7 +76,7 @@ func writeBody(w http.ResponseWriter, r *http.Request, status int, contentType [
 		}
 	}
 	h["Content-Type"] = contentType
-	if mayCompress && acceptsGzip(r) {
+	if mayCompress && web.AcceptsEncoding(r, "gzip") {
 		writeCompressed(w, status, body)
 		return
 	}

@@ -8,13 +8,16 @@
 //
 // # Concurrency
 //
-// Handlers may run at the same time. Each file except the page is compressed once, on the first request that accepts gzip.
-// Requests for other files don't wait for that.
+// Handlers may run at the same time. A file of the built-in client is decompressed or compressed with gzip only once, on the
+// first request that needs it. Requests for other files don't wait for that. The page is compressed for each request.
 //
 // # Decisions
 //
 //   - The built-in client gets a strict Content-Security-Policy: no inline scripts or styles, and connections only to
 //     this server and to the media server. Other clients get none, because they may need more.
+//   - Scripts and styles in dist/assets are stored only in the Brotli format, as NAME.br, and sent as they are. Browsers
+//     accept Brotli only from HTTPS and localhost; other clients get gzip or the plain file. A directory may have such files
+//     too, so that a changed copy of dist/ works, which the notice of the library LAME promises.
 //   - Browsers may cache files in assets/ of the built-in client forever, because their names contain a
 //     hash of the content. Browsers must revalidate every other file before they use it.
 package web

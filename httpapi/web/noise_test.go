@@ -7,6 +7,7 @@ import (
 	"math"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
@@ -39,7 +40,7 @@ func generateSpeech(t *testing.T) string {
 // With -v it prints the figures of the manual.
 func TestNoiseSuppression(t *testing.T) {
 	t.Parallel()
-	modules, _ := filepath.Glob("dist/assets/suppressor-*.js") // the pattern is valid
+	modules, _ := filepath.Glob("dist/assets/suppressor-*.js.br") // the pattern is valid
 	if len(modules) != 1 {
 		t.Fatalf("want one module of the suppressor, got %v", modules)
 	}
@@ -58,7 +59,7 @@ func TestNoiseSuppression(t *testing.T) {
 	} {
 		seconds := webtest.Eval[float64](p, fmt.Sprintf(`globalThis.lab = noiseLab(%d), lab.mix(%q, %q)`, c.rate, speech, c.noise))
 		before := p.CPUSeconds()
-		webtest.Eval[bool](p, fmt.Sprintf(`lab.suppress("/assets/%s").then(() => true)`, filepath.Base(modules[0])))
+		webtest.Eval[bool](p, fmt.Sprintf(`lab.suppress("/assets/%s").then(() => true)`, strings.TrimSuffix(filepath.Base(modules[0]), ".br")))
 		cores := (p.CPUSeconds() - before) / seconds
 		got := webtest.Eval[noiseFigures](p, `lab.compare()`)
 		t.Logf("%s at %d Hz: %.1f dB in pauses, %.1f dB during speech, speech level %+.1f dB, delay %.0f ms, %.0f%% of a core",

@@ -3,10 +3,7 @@ package web
 import (
 	"bytes"
 	"cmp"
-	"compress/gzip"
-	"crypto/sha256"
 	"embed"
-	"encoding/hex"
 	"fmt"
 	"io"
 	"io/fs"
@@ -38,13 +35,6 @@ type Site struct {
 	loaded map[string]*file // cached files by name; only for the built-in client, because files in a folder can change
 }
 
-// file is a file of the built-in client as browsers get it.
-type file struct {
-	plain []byte
-	gzip  func() []byte // the result of compress, which runs once
-	tag   string        // entity tag without quotes
-}
-
 // BuiltIn returns the client that is part of the server.
 func BuiltIn() *Site {
 	files, _ := fs.Sub(dist, "dist") // fails only for an invalid name
@@ -69,8 +59,12 @@ func (s *Site) IsBuiltIn() bool { return s.isBuiltIn }
 // HasFile reports whether a path names a file that may be served, other than the page.
 func (s *Site) HasFile(urlPath string) bool {
 	name := fileName(urlPath)
+	return name != page && !isHidden(name) && (s.isRegular(name) || s.isRegular(name+brotliSuffix))
+}
+
+func (s *Site) isRegular(name string) bool {
 	info, err := fs.Stat(s.files, name)
-	return name != page && !isHidden(name) && err == nil && info.Mode().IsRegular()
+	return err == nil && info.Mode().IsRegular()
 }
 
 // isHidden reports whether a file or one of its directories begins with a dot. Files such as .env and .git/config hold
@@ -93,17 +87,21 @@ func fileName(urlPath string) string {
 // ServeFile sends the file at the path of a request, for which HasFile must be true.
 func (s *Site) ServeFile(w http.ResponseWriter, r *http.Request) {
 	name := fileName(r.URL.Path)
-	if !s.isBuiltIn {
+	if !s.isBuiltIn && s.isRegular(name) {
 		s.serveFromFolder(w, r, name)
 		return
 	}
-	f, err := s.load(name)
+	load := s.load
+	if !s.isBuiltIn { // a precompressed file, as in a copy of dist/
+		load = s.read
+	}
+	f, err := load(name)
 	if err != nil {
 		http.NotFound(w, r)
 		return
 	}
 	cacheControl := "no-cache"
-	if strings.HasPrefix(name, "assets/") {
+	if s.isBuiltIn && strings.HasPrefix(name, "assets/") {
 		cacheControl = "public, max-age=31536000, immutable"
 	}
 	w.Header().Set("Cache-Control", cacheControl)
@@ -171,45 +169,23 @@ func (s *Site) load(name string) (*file, error) {
 	if f := s.loaded[name]; f != nil {
 		return f, nil
 	}
-	content, err := fs.ReadFile(s.files, name)
+	f, err := s.read(name)
+	if err == nil {
+		s.loaded[name] = f
+	}
+	return f, err
+}
+
+// read reads a file, or else its precompressed form.
+func (s *Site) read(name string) (*file, error) {
+	if content, err := fs.ReadFile(s.files, name); err == nil {
+		return newFile(content), nil
+	}
+	compressed, err := fs.ReadFile(s.files, name+brotliSuffix)
 	if err != nil {
 		return nil, err
 	}
-	f := newFile(content)
-	s.loaded[name] = f
-	return f, nil
-}
-
-// newFile returns a file with its entity tag. It's compressed when the first browser asks for that.
-func newFile(content []byte) *file {
-	sum := sha256.Sum256(content)
-	return &file{plain: content, gzip: sync.OnceValue(func() []byte { return compress(content) }), tag: hex.EncodeToString(sum[:8])}
-}
-
-// compress returns content in the gzip format, or nil unless that saves more than 10%.
-func compress(content []byte) []byte {
-	var compressed bytes.Buffer
-	z, _ := gzip.NewWriterLevel(&compressed, gzip.BestCompression) // fails only for unknown levels
-	_, _ = z.Write(content)                                        // writing to a buffer never fails
-	_ = z.Close()
-	if compressed.Len() >= len(content)*9/10 {
-		return nil
-	}
-	return compressed.Bytes()
-}
-
-// send sends a file of the built-in client, compressed if the browser supports it.
-func send(w http.ResponseWriter, r *http.Request, name string, f *file) {
-	h := w.Header()
-	h.Set("Content-Type", typeOf(name))
-	h.Add("Vary", "Accept-Encoding")
-	content, tag := f.plain, f.tag
-	if strings.Contains(r.Header.Get("Accept-Encoding"), "gzip") && f.gzip() != nil {
-		h.Set("Content-Encoding", "gzip")
-		content, tag = f.gzip(), f.tag+"-gzip"
-	}
-	h.Set("Etag", `"`+tag+`"`)
-	http.ServeContent(w, r, "", noTime, bytes.NewReader(content))
+	return newBrotliFile(compressed), nil
 }
 
 const unknownType = "application/octet-stream"

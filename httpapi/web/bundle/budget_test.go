@@ -1,19 +1,20 @@
 package main
 
 import (
-	"bytes"
-	"compress/gzip"
+	"net/http"
+	"net/http/httptest"
 	"os"
 	"path"
 	"regexp"
 	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
-// The budget of a usable chat. Sizes are in compressed bytes.
+// The budget of a usable chat: its scripts, texts and styles together.
 const (
-	maxScriptSize = 200 << 10 // including the texts
-	maxStyleSize  = 35 << 10
-	maxRequests   = 10 // for scripts and styles
+	maxSize     = 200 << 10 // in bytes, as the server sends them to a browser
+	maxRequests = 10
 )
 
 // eagerAsset matches the files that the page or a script loads at once. It does not match import("/assets/x.js").
@@ -34,10 +35,10 @@ func TestChatLoadsWithinBudget(t *testing.T) {
 			continue
 		}
 		sizes := map[string]int{}
-		addEagerAssets(sizes, files, "index.html")
+		addEagerAssets(t, sizes, files, "index.html")
 		texts := findFile(t, files, "assets/"+language.Name()+"-*.js")
-		sizes[texts] = compressedSize(files[texts])
-		addEagerAssets(sizes, files, texts)
+		sizes[texts] = sentSize(t, texts)
+		addEagerAssets(t, sizes, files, texts)
 		sums := map[string]int{}
 		for name, size := range sizes {
 			sums[path.Ext(name)] += size
@@ -47,8 +48,8 @@ func TestChatLoadsWithinBudget(t *testing.T) {
 		if styles == 0 {
 			t.Errorf("%s: found no styles in the page", language.Name())
 		}
-		if scripts > maxScriptSize || styles > maxStyleSize || len(sizes) > maxRequests {
-			t.Errorf("%s: want at most %d and %d bytes in %d requests: %v", language.Name(), maxScriptSize, maxStyleSize, maxRequests, sizes)
+		if scripts+styles > maxSize || len(sizes) > maxRequests {
+			t.Errorf("%s: want at most %d bytes in %d requests: %v", language.Name(), maxSize, maxRequests, sizes)
 		}
 	}
 }
@@ -66,19 +67,24 @@ func findFile(t *testing.T, files map[string][]byte, pattern string) string {
 }
 
 // addEagerAssets adds the compressed sizes of all files that a file loads at once, directly or through others.
-func addEagerAssets(sizes map[string]int, files map[string][]byte, name string) {
+func addEagerAssets(t *testing.T, sizes map[string]int, files map[string][]byte, name string) {
+	t.Helper()
 	for _, match := range eagerAsset.FindAllSubmatch(files[name], -1) {
 		if asset := string(match[1]); sizes[asset] == 0 {
-			sizes[asset] = compressedSize(files[asset])
-			addEagerAssets(sizes, files, asset)
+			sizes[asset] = sentSize(t, asset)
+			addEagerAssets(t, sizes, files, asset)
 		}
 	}
 }
 
-func compressedSize(content []byte) int {
-	var compressed bytes.Buffer
-	z, _ := gzip.NewWriterLevel(&compressed, gzip.BestCompression) // like the server
-	_, _ = z.Write(content)                                        // writing to a buffer never fails
-	_ = z.Close()
-	return compressed.Len()
+// sentSize returns how many bytes a browser gets for a file over HTTPS.
+func sentSize(t *testing.T, name string) int {
+	t.Helper()
+	r, w := httptest.NewRequest(http.MethodGet, "/"+name, http.NoBody), httptest.NewRecorder()
+	r.Header.Set("Accept-Encoding", "gzip, deflate, br")
+	web.BuiltIn().ServeFile(w, r)
+	if w.Code != http.StatusOK {
+		t.Fatalf("the server has no file %s: run make web", name)
+	}
+	return w.Body.Len()
 }

@@ -3,7 +3,6 @@ package main
 import (
 	"bytes"
 	"io/fs"
-	"maps"
 	"os"
 	"strings"
 	"sync"
@@ -33,8 +32,8 @@ func TestBuiltFilesMatchTheirSources(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want = maps.Clone(want) // other tests share it
 	dist := os.DirFS("../dist")
+	want = precompress(want, dist) // compresses only the files that are out of date
 	err = fs.WalkDir(dist, ".", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
@@ -51,6 +50,18 @@ func TestBuiltFilesMatchTheirSources(t *testing.T) {
 	}
 	for name := range want {
 		t.Errorf("dist/%s is missing: run make web", name)
+	}
+}
+
+func TestPrecompressReusesOnlyUnchangedFiles(t *testing.T) {
+	t.Parallel()
+	previous := fstest.MapFS{
+		"assets/same.js.br":    {Data: []byte("\x20\x00\x10old\x03")}, // with a smaller window than compress uses
+		"assets/changed.js.br": {Data: compress([]byte("old"))},
+	}
+	got := precompress(map[string][]byte{"assets/same.js": []byte("old"), "assets/changed.js": []byte("new")}, previous)
+	if !bytes.Equal(got["assets/same.js.br"], previous["assets/same.js.br"].Data) || !decompressesTo(got["assets/changed.js.br"], []byte("new")) {
+		t.Errorf("got %q", got)
 	}
 }
 

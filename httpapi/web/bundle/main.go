@@ -23,7 +23,7 @@ func main() {
 		err = buildInto(*outDir, clientDir, build)
 	default: // update the committed files
 		if err = writeGeneratedSources(*webDir); err == nil {
-			err = buildInto(filepath.Join(*webDir, "dist"), clientDir, build)
+			err = buildDist(filepath.Join(*webDir, "dist"), clientDir)
 		}
 	}
 	if err != nil {
@@ -44,6 +44,17 @@ func writeGeneratedSources(webDir string) error {
 		}
 	}
 	return nil
+}
+
+// buildDist updates the files that the server includes.
+func buildDist(distDir, clientDir string) error {
+	return buildInto(distDir, clientDir, func(clientDir string) (map[string][]byte, error) {
+		files, err := build(clientDir)
+		if err != nil {
+			return nil, err
+		}
+		return precompress(files, os.DirFS(distDir)), nil
+	})
 }
 
 // buildInto builds the sources in clientDir with builder, and replaces the contents of outDir with the resulting files.

@@ -1,1 +1,0 @@
-function a(o,r){let n=!1,t=!1,i=0,e=async()=>{clearTimeout(i),!(n||t||document.hidden)&&(t=!0,await o(),t=!1,i=setTimeout(e,r))},s=()=>{n=!0,clearTimeout(i),document.removeEventListener("visibilitychange",e)};return document.addEventListener("visibilitychange",e),e(),{now:e,stop:s}}export{a};

@@ -1,1 +1,0 @@
-import{Lf as a,ff as s,rc as o,x as t}from"/assets/chunk-AVEZWFLJ.js";import{b as n}from"/assets/chunk-65OXSCPZ.js";var m=({value:e,onChange:r})=>o(s,{children:o(a,{label:n.account.erase,hint:e?n.account.eraseHint:n.account.keepHint,checked:e,onChange:r})});var d=({children:e})=>o("span",{class:t,children:e});export{m as a,d as b};
