@@ -68,7 +68,7 @@ func (a *activations) deliver(key actorKey, message any) status {
 	}
 	for {
 		topo := a.node.topology.Load()
-		if !topo.owns(key) {
+		if !topo.owns(key) || !a.node.IsServing() {
 			return statusNotHere
 		}
 		h, created := a.findOrCreate(key, kind)

@@ -30,7 +30,7 @@ type announcer struct {
 	self string // the id of this node
 	peer Member
 	stop context.CancelFunc
-	wake chan struct{}
+	wake wakeSignal
 
 	changed         map[Key]struct{} // added or removed, and not sent yet
 	sentNumber      uint64
@@ -44,13 +44,6 @@ type announcer struct {
 func (a *announcer) holdsUp(w interestWaiter) bool {
 	isSkipped := a.isOverdue || w.generation <= a.skipped
 	return a.hasSentAll && w.generation > a.confirmed && (w.isPatient || !isSkipped)
-}
-
-func (a *announcer) wakeUp() {
-	select {
-	case a.wake <- struct{}{}:
-	default: // it has not handled the previous call yet
-	}
 }
 
 // setAnnouncers starts and stops announcers after a change of the view.
@@ -67,7 +60,7 @@ func (n *Node) setAnnouncers(v *View) {
 			if own.announcers[m.ID] != nil {
 				continue
 			}
-			a := &announcer{self: v.self, peer: *m, wake: make(chan struct{}, 1), changed: make(map[Key]struct{}, len(own.keys))}
+			a := &announcer{self: v.self, peer: *m, wake: newWakeSignal(), changed: make(map[Key]struct{}, len(own.keys))}
 			for k := range own.keys {
 				a.changed[k] = struct{}{}
 			}
@@ -80,7 +73,7 @@ func (n *Node) setAnnouncers(v *View) {
 func (n *Node) startAnnouncer(a *announcer) {
 	var ctx context.Context
 	ctx, a.stop = context.WithCancel(n.ctx)
-	a.wakeUp()
+	a.wake.send()
 	go func() {
 		for {
 			select {
@@ -144,7 +137,7 @@ func (own *ownInterest) nextAnnouncement(a *announcer) *announcement {
 		}
 	}
 	if next.IsComplete = a.hasSentAll; !a.hasSentAll || len(a.changed) > 0 {
-		a.wakeUp()
+		a.wake.send()
 	}
 	return next
 }

@@ -37,6 +37,10 @@ type Config struct {
 	// Client certificates are verified against ClientCAs, or RootCAs if there are none.
 	TLS *tls.Config
 
+	// Referee decides which nodes are members. Without it gossip alone does, which is only good for tests and benchmarks:
+	// both sides of a network partition keep serving.
+	Referee Referee
+
 	Kinds []Kind
 
 	// Prepare, if set, runs before the node joins. Other nodes may send messages to its actors before Start returns, so

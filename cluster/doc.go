@@ -12,9 +12,10 @@
 //     Config.Join.
 //   - Remoting writes messages to other nodes, with package protoactor-go, which also runs the actors. In that package,
 //     Props say how to create an actor, a PID is its address, and its mailbox is the queue of its messages.
-//   - A node admits a peer to its view when it reaches the peer over both gossip and remoting. When gossip loses a
-//     member, the node declares it dead as soon as its process has ended, or after five seconds at the latest. A node
-//     that was declared dead but still runs must rejoin under a new id.
+//   - The referee stores the table of members. A node is admitted when it reaches all members over gossip and remoting. It
+//     is put out when it stops responding, loses the referee, or has a broken link to another member (referee.go).
+//   - A term is the life of a node under one id. A node that is out waits under a new id until it can rejoin (term.go).
+//   - A node serves, which means that it runs and asks virtual actors, only while it has a lease (lease.go).
 //   - A draining member runs no actors, because it is about to leave or has not joined completely.
 //   - An ask is a message whose sender waits for the answer. A signal is a control message that this package sends
 //     to another node. Both travel in a wirepb.Envelope, like every message between nodes.
@@ -48,8 +49,10 @@
 // # Design
 //
 //   - The receiving node checks that it runs the actor. So a sender with an outdated view cannot start it on the wrong node.
-//   - There is no quorum: with two nodes, one node could not continue after the other has failed. So both sides of a
-//     network partition continue, and the smaller one rejoins when the partition ends.
+//   - There is no quorum: with two nodes, one node could not continue after the other has failed. The referee decides
+//     instead. The table with heartbeats, votes and a version follows Orleans. Waiting until reports have settled, keeping
+//     the larger side, and putting out nodes that are only indirectly connected follow Akka's split brain resolver.
+//   - Actors move as soon as a node is put out, because storage rejects its writes. Only Confirm waits for its lease to end.
 //
 // # Security
 //

@@ -25,6 +25,12 @@ type gossipMeta struct {
 	Name     string            `json:"n,omitempty"` // Config.Name
 	TLS      bool              `json:"t,omitempty"` // always true; without it, nodes of revision 1 connect in plaintext
 	Revision protocol.Revision `json:"r,omitempty"`
+
+	HasReferee bool `json:"e,omitempty"`
+}
+
+func (m gossipMeta) member(id string) Member {
+	return Member{ID: id, Name: m.Name, Host: m.Host, Port: m.Port, Draining: m.Draining, kinds: m.Kinds, revision: m.Revision}
 }
 
 func (m gossipMeta) isTooOld() bool { return m.Revision < protocol.OldestRevision }
@@ -32,7 +38,7 @@ func (m gossipMeta) isTooOld() bool { return m.Revision < protocol.OldestRevisio
 func (m gossipMeta) address() string { return net.JoinHostPort(m.Host, strconv.Itoa(m.Port)) }
 
 // gossipDelegate is the Delegate and EventDelegate of one memberlist instance. memberlist holds locks while it calls these
-// methods, so they only record what happened. membership.requestUpdate then has another goroutine update the view.
+// methods, so they only record what happened. Another goroutine then updates the view.
 type gossipDelegate struct {
 	membership *membership
 
@@ -50,6 +56,18 @@ func (d *gossipDelegate) aliveMembers() []memberlist.Node {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return slices.Clone(d.alive)
+}
+
+// aliveMetas returns how the nodes in gossip describe themselves, by id.
+func (d *gossipDelegate) aliveMetas() map[string]gossipMeta {
+	metas := map[string]gossipMeta{}
+	for _, m := range d.aliveMembers() {
+		var meta gossipMeta
+		if json.Unmarshal(m.Meta, &meta) == nil {
+			metas[m.Name] = meta
+		}
+	}
+	return metas
 }
 
 func (d *gossipDelegate) isAlive(id string) bool {
@@ -74,7 +92,7 @@ func (d *gossipDelegate) NotifyUpdate(m *memberlist.Node) {
 	}
 	delete(d.lost, m.Name)
 	d.mu.Unlock()
-	d.membership.requestUpdate()
+	d.membership.updateRequests.send()
 }
 
 // NotifyLeave runs when gossip has lost a node, whether the node left or failed.
@@ -92,15 +110,15 @@ func (d *gossipDelegate) NotifyLeave(m *memberlist.Node) {
 }
 
 const (
-	maxSilence           = 5 * time.Second // a node that stays lost this long counts as dead, even if its process exists
+	maxLostFor           = 5 * time.Second // even if the process of the node exists
 	processCheckInterval = 200 * time.Millisecond
 )
 
-// confirmDeath waits until the process of a lost node has ended, or for maxSilence, and then removes the node. It waits
+// confirmDeath waits until the process of a lost node has ended, or for maxLostFor, and then removes the node. It waits
 // because on a busy machine a process can go seconds without CPU time, which is no reason to move its actors.
 func (d *gossipDelegate) confirmDeath(id string, lostAt time.Time, remotingAddr string) {
 	ctx := d.membership.node.ctx
-	for time.Since(lostAt) < maxSilence && d.isLost(id, lostAt) && processExists(ctx, remotingAddr) {
+	for time.Since(lostAt) < maxLostFor && d.isLost(id, lostAt) && processExists(ctx, remotingAddr) {
 		sleep(ctx, processCheckInterval)
 	}
 	d.removeLost(id, lostAt)
@@ -134,7 +152,7 @@ func (d *gossipDelegate) removeLost(id string, lostAt time.Time) {
 		d.alive = slices.DeleteFunc(d.alive, hasID(id))
 	}
 	d.mu.Unlock()
-	d.membership.requestUpdate()
+	d.membership.updateRequests.send()
 }
 
 // NodeMeta returns the gossipMeta of this node.
@@ -144,7 +162,7 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{
 		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name,
-		TLS: true, Revision: protocol.CurrentRevision,
+		TLS: true, Revision: protocol.CurrentRevision, HasReferee: d.membership.referee != nil,
 	})
 	if err != nil || len(b) > limit {
 		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+
@@ -157,12 +175,8 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 // NotifyMsg receives a deadNotice: another node has declared this one dead. Nodes send no other messages over gossip.
 func (d *gossipDelegate) NotifyMsg(b []byte) {
 	var notice deadNotice
-	if json.Unmarshal(b, &notice) != nil {
-		return
-	}
-	select {
-	case d.membership.deadNotices <- notice:
-	default: // the sender repeats it
+	if json.Unmarshal(b, &notice) == nil {
+		d.membership.handleDeadNotice(notice)
 	}
 }
 

@@ -2,9 +2,11 @@ package cluster
 
 import (
 	"context"
+	"encoding/binary"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
 
@@ -96,8 +98,11 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 			n.sendAnswer(sender, askResult{status: statusDone})
 		}()
 	case signalSentCount: // the sender reports how many messages it has sent to this node's named actors
-		n.handleSentCount(env)
+		sent, _ := binary.Varint(env.Body)
+		n.checkSentCount(env.Tally, sent)
 		n.sendAnswer(sender, askResult{status: statusDone})
+	case signalPing:
+		_ = n.enqueue(sender, n.membership.handlePing(env), nil /* replyTo */, true /* urgent */) // or the ping is repeated
 	case signalInterest:
 		n.sendAnswer(sender, askResult{status: n.handleAnnouncement(env)})
 	case signalExtendInterest:
@@ -107,19 +112,21 @@ func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) 
 	}
 }
 
-// requestSignal sends the signal env to m and waits for the answer.
+// requestSignal sends the signal env to m and waits for the answer. It repeats the signal, because the answer travels over
+// another connection, whose failure this node doesn't notice.
 func (n *Node) requestSignal(ctx context.Context, m *Member, env *wirepb.Envelope) askResult {
 	env.Node = m.idHash // a later node at the same address refuses the signal
 	answered := make(chan askResult, 1)
 	request := n.pendingAsks.add(m, func(result askResult) { answered <- result })
 	defer n.pendingAsks.answer(request, askResult{}) // removes the request if no answer came
-	if err := n.enqueue(m.endpoint, env, n.answerAddress(request), true /* urgent */); err != nil {
-		return askResult{status: statusFull}
+	for n.enqueue(m.endpoint, env, n.answerAddress(request), true /* urgent */) == nil {
+		select {
+		case result := <-answered:
+			return result
+		case <-ctx.Done():
+			return askResult{status: statusLost}
+		case <-time.After(defaultResendDelay):
+		}
 	}
-	select {
-	case result := <-answered:
-		return result
-	case <-ctx.Done():
-		return askResult{status: statusLost}
-	}
+	return askResult{status: statusFull}
 }

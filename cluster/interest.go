@@ -154,7 +154,7 @@ func (own *ownInterest) dropKeysUnusedSince(since time.Time) {
 func (own *ownInterest) markChanged(k Key) {
 	for _, a := range own.announcers {
 		a.changed[k] = struct{}{}
-		a.wakeUp()
+		a.wake.send()
 	}
 }
 

@@ -192,7 +192,8 @@ func TestInterestSurvivesRejoin(t *testing.T) {
 			n := map[string]*Node{"sender": sender, "receiver": receiver}[whoRejoins]
 			rejoined := make(chan struct{}, 16)
 			n.OnLoss(func() { rejoined <- struct{}{} })
-			n.membership.deadNotices <- deadNotice{DeadID: n.ID()}
+			n.membership.handleDeadNotice(deadNotice{DeadID: n.ID()})
+			<-rejoined // when it goes out
 			<-rejoined
 			awaitLeftOut(t, sender, receiver, Key{2})
 			if !isInterested(sender, receiver, wanted) {

@@ -2,7 +2,6 @@ package cluster
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,8 +9,6 @@ import (
 	"time"
 
 	"github.com/hashicorp/memberlist"
-
-	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
 const (
@@ -19,8 +16,7 @@ const (
 	// joined: if all nodes have the same Join list, the first one has no other node to join.
 	soloStartDelay = 5 * time.Second
 
-	helloTimeout     = 500 * time.Millisecond
-	admissionTimeout = 3 * time.Second // for the nodes that gossip finds during Start
+	admissionTimeout = 3 * time.Second // how long Start waits for nodes that run
 
 	tooOldRemedy = "stop all nodes of that release, or upgrade them to the next release first"
 )
@@ -72,7 +68,7 @@ func (g *membership) contactAddresses(addresses []string) {
 
 // isAlone reports whether gossip knows no other node. g.delegate keeps the list of nodes in gossip. The caller holds mu.
 func (g *membership) isAlone() bool {
-	return !slices.ContainsFunc(g.delegate.aliveMembers(), func(m memberlist.Node) bool { return m.Name != g.id })
+	return !slices.ContainsFunc(g.delegate.aliveMembers(), func(m memberlist.Node) bool { return m.Name != g.term.id })
 }
 
 // logIfAlone warns that no address in Config.Join has led to another node.
@@ -91,65 +87,100 @@ func (g *membership) logIfAlone() {
 	}
 }
 
-// finishJoining waits at most admissionTimeout until all nodes in gossip are admitted. Then this node may own actors.
-// It fails if one of them is too old, because both would run the same actors on the same database.
-func (g *membership) finishJoining(ctx context.Context) error {
-	for deadline := time.Now().Add(admissionTimeout); !g.allAdmitted() && time.Now().Before(deadline); {
-		sleep(ctx, viewDelay) // a pause of 20 ms between checks
-		if ctx.Err() != nil {
-			return context.Cause(ctx)
-		}
-	}
+// contactSeedsIfAlone lets a node join that has started before its seeds.
+func (g *membership) contactSeedsIfAlone() {
 	g.mu.Lock()
-	for _, peer := range g.delegate.aliveMembers() {
-		var meta gossipMeta
-		if json.Unmarshal(peer.Meta, &meta) == nil && meta.isTooOld() {
-			g.mu.Unlock()
+	defer g.mu.Unlock()
+	if g.isAlone() {
+		go g.contactAddresses(g.node.cfg.Join) // an address may take seconds to fail
+	}
+}
+
+// gossipAddresses returns the seeds and the addresses of the nodes in gossip. The caller holds mu.
+func (g *membership) gossipAddresses() []string {
+	addresses := slices.Clone(g.node.cfg.Join)
+	for _, m := range g.delegate.aliveMembers() {
+		addresses = append(addresses, m.Address())
+	}
+	slices.Sort(addresses)
+	return slices.Compact(addresses)
+}
+
+// refuseTooOld fails if a node in gossip is too old, because both would run the same actors on the same database.
+func (g *membership) refuseTooOld() error {
+	for _, meta := range g.delegate.aliveMetas() {
+		if meta.isTooOld() {
 			return fmt.Errorf("cluster: the node at %s is too old for this one; %s", meta.address(), tooOldRemedy)
 		}
 	}
-	g.joining = false
-	g.mu.Unlock()
-	g.publishSelf() // gossips that this node has finished joining
 	return nil
 }
 
-// allAdmitted reports whether every node in gossip is admitted, or was declared dead.
-func (g *membership) allAdmitted() bool {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	return !slices.ContainsFunc(g.delegate.aliveMembers(), func(m memberlist.Node) bool {
-		return m.Name != g.id && !g.admitted[m.Name] && !g.declaredDead[m.Name]
-	})
+// awaitJoined returns when the node serves, or when other nodes run that it has not reached within admissionTimeout.
+func (g *membership) awaitJoined(ctx context.Context, t *term) error {
+	timeout := time.After(admissionTimeout + announceTimeout)
+	for hasWaitedForCrashed := false; ; hasWaitedForCrashed = true {
+		select {
+		case <-t.joined:
+			return nil
+		case <-ctx.Done():
+			return context.Cause(ctx)
+		case <-timeout:
+		}
+		g.mu.Lock()
+		isAnyRunning := slices.ContainsFunc(t.rows, func(r row) bool { return r.IsMember && r.ID != t.id && r.silence < deadSilence })
+		g.mu.Unlock()
+		if isAnyRunning || hasWaitedForCrashed {
+			return nil
+		}
+		timeout = time.After(maxSilence)
+	}
 }
 
-// admitAfterHello admits a node to the view as soon as it answers a message over remoting. A node that takes part in
-// gossip but cannot be reached over remoting, because of a firewall or a missing certificate, would otherwise own
-// actors that no other node can use.
-func (g *membership) admitAfterHello(m Member) {
+// serveWhenAccepted waits until all members have this node in their view: only then do they tell it about lost rights.
+func (g *membership) serveWhenAccepted(t *term) {
 	n := g.node
-	m.idHash, m.endpoint = hashNode(m.ID), endpointOf(m.Address()) // needed for sending; m is not in a view yet
-	for try := 0; n.ctx.Err() == nil; try++ {
-		ctx, cancel := context.WithTimeout(n.ctx, helloTimeout)
-		answered := n.requestSignal(ctx, &m, &wirepb.Envelope{Type: signalHello}).status == statusDone
-		g.mu.Lock()
-		giveUp := g.stopped || !g.delegate.isAlive(m.ID)
-		if giveUp {
-			delete(g.admitted, m.ID) // the entry was false, which means "waiting for its answer"
-		} else if answered {
-			g.admitted[m.ID] = true
-		}
-		g.mu.Unlock()
-		if giveUp || answered {
-			cancel()
-			g.requestUpdate() // a new view will be built
+	for began := time.Now(); !g.isAccepted(t, time.Since(began) > admissionTimeout); sleep(t.ctx, viewDelay) {
+		if t.ctx.Err() != nil {
 			return
 		}
-		if try%20 == 2 { // on the third try, then every 20 tries (ten seconds)
-			n.log.Warn("a node takes part in gossip but does not answer over remoting, so it is not admitted; "+
-				"check its address and firewall, and that all nodes or none have certificates", "node", m.ID, "address", m.Address())
-		}
-		<-ctx.Done() // try again after helloTimeout
-		cancel()
 	}
+	g.updateView()
+	if t.exclusions > 0 {
+		n.callOnLoss() // for what was cached while the node was out
+	}
+	g.mu.Lock()
+	if t.ctx.Err() != nil {
+		g.mu.Unlock()
+		return
+	}
+	t.servingSince = time.Now()
+	n.activations.closed.Store(g.draining)
+	g.renewLease(t)
+	n.lease.outReason.Store(nil)
+	g.mu.Unlock()
+	g.updateView()
+	g.publishSelf()
+	if t.exclusions > 0 {
+		n.log.Info("rejoined the cluster", "node", t.id)
+	}
+	close(t.joined)
+}
+
+// isAccepted doesn't wait for nodes without a referee once it is late.
+func (g *membership) isAccepted(t *term, isLate bool) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for p := range t.members() {
+		if p.acceptedAt.IsZero() {
+			return false
+		}
+	}
+	for id, meta := range g.delegate.aliveMetas() {
+		isUnrefereed := id != t.id && (g.referee == nil || !meta.HasReferee)
+		if isUnrefereed && !isLate && !g.admitted[id] && !g.declaredDead[id] {
+			return false
+		}
+	}
+	return t.isAdmitted || g.referee == nil
 }

@@ -75,10 +75,9 @@ func (n *Node) compareCountWith(ctx context.Context, m *Member) {
 	}
 }
 
-// handleSentCount plans a recovery if this node has received fewer messages than another one has sent.
-func (n *Node) handleSentCount(env *wirepb.Envelope) {
-	sent, _ := binary.Varint(env.Body)
-	received := n.lossDetector.received.counter(env.Tally)
+// checkSentCount plans a recovery if this node has received fewer messages than another one has sent.
+func (n *Node) checkSentCount(pair uint64, sent int64) {
+	received := n.lossDetector.received.counter(pair)
 	if missing := sent - received.Load(); missing > 0 {
 		received.Add(missing) // so that the next comparison does not notice the same loss again
 		n.planRecovery()
@@ -107,9 +106,8 @@ func (n *Node) Recovering() bool { return n.lossDetector.openRecoveries.Load() >
 
 // OnLoss registers f to be called when messages to named actors of this node may have been lost.
 //
-// A node also calls f when it rejoins after it was declared dead: once for earlier losses, and once for losses during the
-// rejoin. The node then has a new ID and no activations, but it keeps its named actors and its clients. So f must resend
-// what other nodes have stored under the old ID, such as the node of each socket.
+// A node also calls f when it goes out of the cluster, and again before it returns. It then has a new ID and no activations,
+// but it keeps its named actors.
 func (n *Node) OnLoss(f func()) {
 	n.onLossMu.Lock()
 	defer n.onLossMu.Unlock()

@@ -156,26 +156,6 @@ func TestConnectionEndsOnce(t *testing.T) {
 	}
 }
 
-// After a network partition the smaller side rejoins. The larger side has missed messages of the smaller
-// one and must be notified, although it does not know that the others had declared it dead.
-func TestLossDuringPartitionIsReported(t *testing.T) {
-	small, large := startPair(t)
-	losses := make(chan struct{}, 16)
-	large.OnLoss(func() { losses <- struct{}{} })
-	smallID, largeID := small.ID(), large.ID()
-	large.membership.mu.Lock()
-	large.membership.declaredDead[smallID] = true
-	large.membership.mu.Unlock()
-	small.membership.mu.Lock()
-	small.membership.declaredDead[largeID] = true
-	small.membership.mu.Unlock()
-	small.membership.deadNotices <- deadNotice{DeadID: smallID, From: largeID, ViewSize: 3}
-	<-losses
-	if small.ID() == smallID || large.ID() != largeID {
-		t.Error("the wrong side rejoined")
-	}
-}
-
 // If an actor may have handled an ask, the caller must not get ErrUnavailable, which means that no node accepted it.
 func TestAskAfterLostTry(t *testing.T) {
 	n := newNode(Config{Log: slog.New(slog.DiscardHandler)})

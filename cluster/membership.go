@@ -3,10 +3,8 @@ package cluster
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"fmt"
 	"log"
-	"maps"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -15,17 +13,15 @@ import (
 )
 
 const (
-	viewDelay          = 20 * time.Millisecond  // gossip events within this time are merged into one new view
-	reopenInterval     = 200 * time.Millisecond // between attempts to open gossip during a rejoin
-	contactInterval    = 3 * time.Second        // between attempts to reach former members
-	lostAddressTTL     = 10 * time.Minute       // how long the node tries to reach a former member
-	announceTimeout    = 500 * time.Millisecond // for other nodes to learn that this one joins or leaves
-	deadNoticeInterval = 500 * time.Millisecond // between notices to a node that it was declared dead
+	viewDelay       = 20 * time.Millisecond  // changes within this time are merged into one new view
+	contactInterval = 3 * time.Second        // between attempts of a node that is alone to reach the seeds
+	announceTimeout = 500 * time.Millisecond // for other nodes to learn that this one joins or leaves
 )
 
-// membership takes part in gossip and builds a new View after each change. It never readmits an id that was declared dead.
+// membership builds a new View after each change of the referee's table or of gossip.
 type membership struct {
-	node *Node
+	node    *Node
+	referee Referee
 
 	// Set before start.
 	bindHost               string
@@ -33,66 +29,71 @@ type membership struct {
 	advertisedGossipPort   int    // 0: the same as gossipBindPort
 	advertisedRemotingPort int
 
-	updateRequests chan struct{}                         // capacity 1
-	deadNotices    chan deadNotice                       // received from nodes that have declared this one dead
+	updateRequests wakeSignal
 	stopLoop       context.CancelFunc                    // ends run; nil before run was started
 	loopDone       chan struct{}                         // closed when run has ended
-	gossip         atomic.Pointer[memberlist.Memberlist] // nil before start, and while rejoin restarts it
+	gossip         atomic.Pointer[memberlist.Memberlist] // nil before start, and while gossip restarts
 
 	updating sync.Mutex // held during updateView, because calls of setView must not overlap
 
-	mu             sync.Mutex      // guards the following fields
-	gossipBindPort int             // 0 until the system has chosen it
-	id             string          // of this node
+	mu             sync.Mutex // guards the following fields
+	gossipBindPort int        // 0 until the system has chosen it
+	term           *term
 	delegate       *gossipDelegate // records which nodes are alive according to gossip
 	joinProgress   joinProgress    // how far this node has come in joining the seeds
-	joining        bool            // until finishJoining returns; this node must not own actors yet
 	draining       bool
-	stopped        bool                 // shutdown was called; the view does not change any more
-	rejoining      bool                 // gossip is restarting under a new id; the view does not change
-	lastView       map[string]bool      // ids of the members in the last view
-	declaredDead   map[string]bool      // ids that this node never admits again
-	admitted       map[string]bool      // by node id; false: has not answered over remoting yet, or is too old
-	lastSeen       map[string]time.Time // gossip address -> when gossip last had a node there
+	stopped        bool            // shutdown was called; the view does not change any more
+	isRestarting   bool            // delegate is that of the previous term
+	lastView       map[string]bool // ids of the members in the view
+	viewVersion    int64           // of the table on which the view was built
+	declaredDead   map[string]bool // ids that this node never admits again
+	admitted       map[string]bool // nodes without a referee; false: has not answered over remoting yet, or is too old
+	progress       chan struct{}   // see announceProgress
 }
 
 // newMembership returns a membership that has chosen the addresses of the node, but takes no part in gossip yet.
 func newMembership(n *Node) (*membership, error) {
 	g := &membership{
-		node: n, id: n.system.ID, joining: true,
-		updateRequests: make(chan struct{}, 1), deadNotices: make(chan deadNotice, 64), loopDone: make(chan struct{}),
+		node: n, referee: n.cfg.Referee, term: newTerm(n.ctx, n.system.ID),
+		updateRequests: newWakeSignal(), loopDone: make(chan struct{}), progress: make(chan struct{}),
 		lastView: map[string]bool{}, declaredDead: map[string]bool{}, admitted: map[string]bool{},
-		lastSeen: map[string]time.Time{},
 	}
+	g.delegate = newGossipDelegate(g)
+	n.lease.revoke(g.term.problem)
 	return g, g.chooseAddresses()
 }
 
 // selfMember describes this node. Once start has been called, the caller must hold mu.
 func (g *membership) selfMember() Member {
 	return Member{
-		ID: g.id, Name: g.node.cfg.Name, Host: g.host, Port: g.advertisedRemotingPort,
-		Draining: g.joining || g.draining, kinds: g.node.kindNames,
+		ID: g.term.id, Name: g.node.cfg.Name, Host: g.host, Port: g.advertisedRemotingPort,
+		Draining: g.term.servingSince.IsZero() || g.draining, kinds: g.node.kindNames,
 	}
 }
 
-// start opens gossip, contacts the seeds, and waits a limited time until the nodes that it found are admitted.
+// start opens gossip, contacts the seeds, and waits a limited time until the node serves.
 func (g *membership) start(ctx context.Context) error {
 	if err := g.openGossip(); err != nil {
 		return err
 	}
-	loopCtx, cancel := context.WithCancel(g.node.ctx)
-	g.stopLoop = cancel
 	g.joinProgress.startedAt = time.Now()
 	g.contactAddresses(g.node.cfg.Join)
+	if err := g.refuseTooOld(); err != nil {
+		return err
+	}
 	g.logIfAlone()
 	g.updateView()
+	first := g.term
+	loopCtx, cancel := context.WithCancel(g.node.ctx)
+	g.stopLoop = cancel
 	go g.run(loopCtx)
-	return g.finishJoining(ctx)
+	g.begin(first)
+	return g.awaitJoined(ctx, first)
 }
 
 func (g *membership) openGossip() error {
 	c := memberlist.DefaultLANConfig()
-	c.Name = g.id
+	c.Name = g.term.id
 	c.BindAddr, c.BindPort = cmp.Or(g.bindHost, "0.0.0.0"), g.gossipBindPort
 	c.AdvertisePort = cmp.Or(g.advertisedGossipPort, g.gossipBindPort)
 	var err error
@@ -116,7 +117,7 @@ func (g *membership) openGossip() error {
 	}
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	g.delegate = delegate
+	g.delegate, g.isRestarting = delegate, false
 	g.gossip.Store(gossip)
 	if g.gossipBindPort == 0 {
 		g.gossipBindPort = int(gossip.LocalNode().Port) // used again after a rejoin
@@ -127,7 +128,7 @@ func (g *membership) openGossip() error {
 // publishSelf gossips a changed description of this node and updates the view.
 func (g *membership) publishSelf() {
 	gossip := g.gossip.Load()
-	if gossip == nil { // rejoin is restarting gossip, which will start with the new description
+	if gossip == nil { // it is restarting, and will start with the new description
 		return
 	}
 	if err := gossip.UpdateNode(announceTimeout); err != nil {
@@ -140,24 +141,39 @@ func (g *membership) publishSelf() {
 func (g *membership) setDraining() {
 	g.mu.Lock()
 	g.draining = true
+	g.term.wake.send()
 	g.mu.Unlock()
 	g.publishSelf()
 }
 
-// shutdown stops gossip. If graceful, it announces to the others that this node leaves.
+// shutdown ends the membership. If graceful, it announces to the others that this node leaves.
 func (g *membership) shutdown(graceful bool) error {
 	g.mu.Lock()
 	g.stopped = true
 	g.mu.Unlock()
 	if g.stopLoop != nil {
 		g.stopLoop()
-		<-g.loopDone // a rejoin may be running
+		<-g.loopDone // it may be beginning a new term
 	}
-	gossip := g.gossip.Load()
+	g.mu.Lock()
+	t := g.term
+	t.cancel()
+	if g.node.OutReason() == "" {
+		g.node.lease.end.Store(endless) // for the last asks of background work; the node has no clients and no actors
+	}
+	g.mu.Unlock()
+	if g.referee != nil && g.stopLoop != nil {
+		g.resign(t)
+	}
+	return g.closeGossip(graceful)
+}
+
+func (g *membership) closeGossip(announce bool) error {
+	gossip := g.gossip.Swap(nil)
 	if gossip == nil {
 		return nil
 	}
-	if graceful {
+	if announce {
 		if err := gossip.Leave(announceTimeout); err != nil {
 			g.node.log.Debug("no other node confirmed that this one leaves", "error", err)
 		}
@@ -170,56 +186,46 @@ func (g *membership) shutdown(graceful bool) error {
 
 func (g *membership) run(ctx context.Context) {
 	defer close(g.loopDone)
-	contact := time.NewTicker(contactInterval)
-	defer contact.Stop()
-	notifyDead := time.NewTicker(deadNoticeInterval)
-	defer notifyDead.Stop()
-	for {
+	tick, contact, notifyDead := time.Tick(tickInterval), time.Tick(contactInterval), time.Tick(deadNoticeInterval)
+	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
-			return
 		case <-g.updateRequests:
+			g.goOutIfEnded(ctx)
 			sleep(ctx, viewDelay)
 			g.updateView()
-		case notice := <-g.deadNotices:
-			g.handleDeadNotice(ctx, notice)
-		case <-notifyDead.C:
+		case <-tick:
+			g.tick()
+		case <-notifyDead:
 			g.notifyDeadMembers()
-		case <-contact.C:
-			g.contactLostMembers()
+		case <-contact:
+			g.contactSeedsIfAlone()
 		}
 	}
 }
 
-func sleep(ctx context.Context, d time.Duration) {
-	t := time.NewTimer(d)
-	defer t.Stop()
-	select {
-	case <-ctx.Done():
-	case <-t.C:
-	}
-}
-
-func (g *membership) requestUpdate() {
-	select {
-	case g.updateRequests <- struct{}{}:
-	default: // run has not handled the previous request yet
-	}
-}
-
-// updateView builds a view of this node and the admitted nodes. Members that were in the last view but are missing now
-// have left or failed. updateView declares them dead, because in both cases their ids are never used again.
+// updateView builds a view of this node and the other members. Those that were in the last view but are missing now have
+// left or were put out. updateView declares them dead, because in both cases their ids are never used again.
 func (g *membership) updateView() {
 	g.updating.Lock()
 	defer g.updating.Unlock()
 	g.mu.Lock()
-	if g.stopped || g.rejoining { // keep the last view, so that named actors can still reach other nodes
+	if g.stopped { // keep the last view, so that named actors can still reach other nodes
 		g.mu.Unlock()
 		return
 	}
-	view := newView(g.id, append(g.admittedMembers(g.delegate.aliveMembers()), g.selfMember()))
+	t, version := g.term, g.term.version
+	view := newView(t.id, append(g.otherMembers(), g.selfMember()))
 	if len(view.Members) > 1 {
 		g.joinProgress.joined = true
+	}
+	g.mu.Unlock()
+	g.node.setView(view)
+
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.term != t {
+		return
 	}
 	for id := range g.lastView {
 		if view.find(id) == nil {
@@ -230,41 +236,27 @@ func (g *membership) updateView() {
 	for _, m := range view.Members {
 		g.lastView[m.ID] = true
 	}
-	g.mu.Unlock()
-	g.node.setView(view)
+	g.viewVersion = version
+	g.announceProgress()
 }
 
-// admittedMembers returns the other nodes in gossip that were admitted. For a node that it sees for the first time, it
-// starts admitAfterHello, which tests the remoting connection. The caller holds mu.
-func (g *membership) admittedMembers(peers []memberlist.Node) []Member {
-	var members []Member
-	alive := map[string]bool{}
-	for _, peer := range peers {
-		id := peer.Name // memberlist's Name is the node id
-		alive[id] = true
-		var meta gossipMeta // how the peer describes itself
-		if id == g.id || g.declaredDead[id] || json.Unmarshal(peer.Meta, &meta) != nil {
-			continue
+// otherMembers needs mu.
+func (g *membership) otherMembers() []Member {
+	if g.isRestarting {
+		return nil
+	}
+	t, alive := g.term, g.delegate.aliveMetas()
+	delete(alive, t.id)
+	members := g.unrefereedMembers(alive)
+	for p := range t.members() {
+		if meta, isAlive := alive[p.record.ID]; isAlive {
+			p.meta = &meta
+		} else if p.meta != nil {
+			t.wake.send() // it may be dead
 		}
-		if meta.Host == g.host && meta.Port == g.advertisedRemotingPort { // this node under a former id
-			continue
-		}
-		member := Member{
-			ID: id, Name: meta.Name, Host: meta.Host, Port: meta.Port, Draining: meta.Draining,
-			kinds: meta.Kinds, revision: meta.Revision,
-		}
-		hasAnswered, wasAsked := g.admitted[id]
-		switch {
-		case hasAnswered:
-			members = append(members, member)
-		case !wasAsked && meta.isTooOld():
-			g.admitted[id] = false
-			g.node.log.Error("a node is too old for this cluster and is not admitted; "+tooOldRemedy, "address", member.Address())
-		case !wasAsked:
-			g.admitted[id] = false
-			go g.admitAfterHello(member)
+		if p.meta != nil && t.isAdmitted {
+			members = append(members, p.meta.member(p.record.ID))
 		}
 	}
-	maps.DeleteFunc(g.admitted, func(id string, _ bool) bool { return !alive[id] }) // or the map would grow for ever
 	return members
 }

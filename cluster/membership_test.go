@@ -1,12 +1,10 @@
 package cluster
 
 import (
-	"encoding/binary"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence/freeport"
-	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
 // startPair starts two nodes that know each other.
@@ -31,26 +29,7 @@ func startPair(t *testing.T) (a, b *Node) {
 	return a, b
 }
 
-// Of two sides that declared each other dead, exactly one rejoins.
-func TestOneSideRejoins(t *testing.T) {
-	side := func(ids ...string) (*View, deadNotice) {
-		v := newView(ids[0], members(ids...))
-		return v, deadNotice{From: ids[0], ViewSize: len(ids), SmallestID: v.Members[0].ID}
-	}
-	for _, row := range []struct{ winner, loser []string }{
-		{[]string{"b", "c"}, []string{"a"}},
-		{[]string{"a"}, []string{"b"}},
-		{[]string{"d", "a"}, []string{"c", "b"}},
-	} {
-		winner, fromWinner := side(row.winner...)
-		loser, fromLoser := side(row.loser...)
-		if !winner.winsAgainst(fromLoser) || loser.winsAgainst(fromWinner) {
-			t.Errorf("%v must win against %v", row.winner, row.loser)
-		}
-	}
-}
-
-// A node that was declared dead rejoins under a new id, and no view of the others has both ids.
+// Without a referee, a node that was declared dead rejoins under a new id, and no view of the others has both ids.
 func TestRejoin(t *testing.T) {
 	a, b := startPair(t)
 	oldID := b.ID()
@@ -62,7 +41,7 @@ func TestRejoin(t *testing.T) {
 	a.membership.mu.Lock()
 	a.membership.declaredDead[oldID] = true
 	a.membership.mu.Unlock()
-	a.membership.requestUpdate()
+	a.membership.updateRequests.send()
 	<-rejoined
 	if b.ID() == oldID || b.Stats().Rejoins != 1 {
 		t.Fatal(b.ID(), b.Stats().Rejoins)
@@ -78,7 +57,7 @@ func TestRejoin(t *testing.T) {
 		}
 	}
 	// Messages that b sent under its old id may be missing without a report.
-	a.handleSentCount(&wirepb.Envelope{Tally: oldPair, Body: binary.AppendVarint(nil, 1000)})
+	a.checkSentCount(oldPair, 1000)
 	if a.Recovering() {
 		t.Error("a loss of messages from a former member was reported")
 	}

@@ -29,6 +29,7 @@ type Node struct {
 	remote     *remote.Remote // nil for a single node
 	membership *membership    // nil for a single node
 	topology   atomic.Pointer[topology]
+	lease      lease
 
 	activations *activations
 	namedActors namedActors
@@ -52,8 +53,9 @@ type Node struct {
 	stopOnPanic    actor.SupervisorStrategy // for virtual actors
 	restartOnPanic actor.SupervisorStrategy // for named actors
 
-	onViewMu, onLossMu sync.Mutex // held while the onView or onLoss callbacks run
+	onViewMu, onLossMu sync.Mutex // held while the onView and onDeath, or the onLoss callbacks run
 	onView             []func(View)
+	onDeath            []func()
 	onLoss             []func()
 
 	drainOnce, stopOnce sync.Once
@@ -86,6 +88,7 @@ func newNode(cfg Config) *Node {
 		resendDelay: defaultResendDelay, compareTimeout: defaultDeliveryCheckTimeout, confirmTimeout: defaultConfirmTimeout,
 		interest: ownInterest{keys: map[Key]keyState{}, unusedAt: map[Key]time.Time{}, announcers: map[string]*announcer{}},
 	}
+	n.lease.end.Store(endless)
 	n.counters.mailboxWait = histogram.NewTimes()
 	n.ctx, n.cancel = context.WithCancel(context.Background())
 	for _, k := range cfg.Kinds {
@@ -145,7 +148,7 @@ func (n *Node) listen(ctx context.Context) error {
 	}
 	n.system.EventStream.Subscribe(n.handleConnectionEnd)
 	selfMember := gossip.selfMember() // has the port that startRemoting has chosen
-	n.topology.Store(&topology{view: newView(gossip.id, []Member{selfMember})})
+	n.topology.Store(&topology{view: newView(selfMember.ID, []Member{selfMember})})
 	go every(n.ctx, compareInterval, n.compareNewCounts)        // sends peers our message counts, so they notice losses
 	go every(n.ctx, answerMemory, n.askFilter.forgetOldAnswers) // answerMemory is how long askFilter remembers an answer
 	return nil
@@ -180,6 +183,9 @@ func (n *Node) disconnect(m *Member) {
 
 // ID returns the id of this node in the cluster. It changes with each start, and when the node must rejoin.
 func (n *Node) ID() string { return n.topology.Load().view.self }
+
+// IsClustered reports whether other nodes can join this one.
+func (n *Node) IsClustered() bool { return n.membership != nil }
 
 // System returns the actor system. It stays the same when the node rejoins.
 func (n *Node) System() *actor.ActorSystem { return n.system }

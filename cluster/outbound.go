@@ -23,11 +23,13 @@ const (
 	signalHello     = "!hello"   // tests whether remoting works
 	signalRelease   = "!release" // the sender now runs the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
+	signalPing      = "!ping"    // the body is a ping
 
 	signalInterest       = "!interest" // the body is an announcement
 	signalExtendInterest = "!extend"   // the body is the two keys of ExtendInterest; answered when all nodes know the second
 
-	// Answer to an ask:
+	// Answers:
+	signalPong  = "!pong"  // the body is a pong
 	signalError = "!error" // the body is a protocol.Error
 )
 

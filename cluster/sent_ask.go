@@ -66,6 +66,12 @@ func (a *sentAsk) findReceiver() (receiver *Member, resultIfNil askResult) {
 	if isNamed := a.key.kind == ""; isNamed {
 		return view.find(a.nodeID), askResult{err: protocol.ErrUnavailable}
 	}
+	if !a.node.IsServing() {
+		if a.node.OutReason() != "" {
+			return nil, askResult{err: protocol.ErrUnavailable}
+		}
+		return nil, askResult{status: statusNotHere} // until the lease is renewed
+	}
 	member := view.nodeFor(a.key)
 	if member == nil && !slices.ContainsFunc(view.Members, func(m Member) bool { return slices.Contains(m.kinds, a.key.kind) }) {
 		a.node.log.Error("no node has this kind of actor; check Config.Kinds", "kind", a.key.kind)

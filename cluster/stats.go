@@ -52,12 +52,13 @@ func (c *trafficCounter) load() Traffic {
 	return Traffic{Messages: c.messages.Load(), Events: c.events.Load(), Bytes: c.bytes.Load()}
 }
 
-// Stats are the numbers of a node. Activations is the present value; the others count since the start.
+// Stats are the numbers of a node. Activations and Out are present values; the others count since the start.
 type Stats struct {
 	Asks        int64              // calls of Ask and AskNode
 	Retries     int64              // messages that were sent again for the same ask
 	Dropped     int64              // messages that had no receiver, found the queue to a node full, or could not be encoded
-	Rejoins     int64              // how often this node was declared dead and joined again
+	Rejoins     int64              // how often this node was put out of the cluster
+	Out         string             // see Node.OutReason
 	Sent        Traffic            // to other nodes
 	Received    Traffic            // from other nodes
 	Activations map[string]int64   // by kind
@@ -69,7 +70,7 @@ func (n *Node) Stats() Stats {
 	c := &n.counters
 	s := Stats{
 		Asks: c.asks.Load(), Retries: c.retries.Load(), Dropped: c.dropped.Load(), Rejoins: c.rejoins.Load(),
-		Sent: c.toPeers.load(), Received: c.fromPeers.load(),
+		Out: n.OutReason(), Sent: c.toPeers.load(), Received: c.fromPeers.load(),
 		Activations: map[string]int64{}, MailboxWait: c.mailboxWait.Snapshot(),
 	}
 	for name, k := range n.kinds {

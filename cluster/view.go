@@ -155,9 +155,24 @@ func (n *Node) OnView(f func(View)) {
 	n.onView = append(n.onView, f)
 }
 
-func (n *Node) callOnView() {
+// OnDeath registers f to be called when members are gone that have not handed their actors over. It must not block for long.
+func (n *Node) OnDeath(f func()) {
 	n.onViewMu.Lock()
 	defer n.onViewMu.Unlock()
+	n.onDeath = append(n.onDeath, f)
+}
+
+func (n *Node) callOnView(hasMemberDied bool) {
+	n.onViewMu.Lock()
+	defer n.onViewMu.Unlock()
+	if hasMemberDied {
+		for _, f := range n.onDeath {
+			func() {
+				defer panics.Log(n.log, "handle the death of a member")
+				f()
+			}()
+		}
+	}
 	for _, f := range n.onView {
 		func() {
 			defer panics.Log(n.log, "handle a change of the members")
@@ -259,13 +274,15 @@ func (n *Node) setView(v *View) {
 	topo := old.next(v, time.Now())
 	n.topology.Store(topo)
 	n.setAnnouncers(v)
+	hasMemberDied := false
 	for m := range old.view.others() {
 		if v.find(m.ID) == nil {
 			n.lossDetector.ignoreLosses(m.sent) // m's actors have moved, so its lost messages no longer matter
 			n.disconnect(m)
+			hasMemberDied = hasMemberDied || !m.Draining && old.view.self == v.self
 		}
 	}
 	n.activations.releaseNotOwned(topo)
-	go n.callOnView()
+	go n.callOnView(hasMemberDied)
 	n.log.Info("cluster membership changed", "node", v.self, "members", len(v.Members))
 }

@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"net/http"
@@ -110,6 +111,11 @@ func (s *Server) serveHello(x *exchange) error {
 // serveAlive answers 200 as long as the process responds.
 func (s *Server) serveAlive(x *exchange) error { return writeText(x, textType, http.StatusOK, "ok\n") }
 
+// NotReadyError is an error of Config.Ready whose text /readyz shows to clients on private networks. Others are only logged.
+type NotReadyError string
+
+func (e NotReadyError) Error() string { return string(e) }
+
 // serveReady answers 200 if load balancers should send requests to this node, else 503.
 func (s *Server) serveReady(x *exchange) error {
 	if s.draining.Load() { // the node is about to stop
@@ -120,6 +126,10 @@ func (s *Server) serveReady(x *exchange) error {
 	if s.cfg.Ready != nil {
 		if err := s.cfg.Ready(ctx); err != nil {
 			x.log(slog.LevelInfo, "node is not ready; load balancers should send it no requests", err)
+			isOutsider := x.address.IsGlobalUnicast() && !x.address.IsPrivate()
+			if reason, isShown := errors.AsType[NotReadyError](err); isShown && !isOutsider {
+				return writeText(x, textType, http.StatusServiceUnavailable, "not ready: "+string(reason)+"\n")
+			}
 			return writeText(x, textType, http.StatusServiceUnavailable, "not ready\n")
 		}
 	}

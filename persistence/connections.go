@@ -46,12 +46,21 @@ func limitConnections(pool *pgxpool.Config, cfg Config) error {
 	if total < minConns {
 		return fmt.Errorf("read database URL: pool_max_conns is %d, at least %d connections are needed", total, minConns)
 	}
+	if cfg.IsClustered && total > minConns { // with minConns, the connection of the Referee is an additional one
+		total--
+	}
 	pool.MaxConns = total - connsOutsidePool
 	return nil
 }
 
 // Connections is the largest number of connections that this process opens, inside and outside of the pool.
-func (db *DB) Connections() int { return int(db.pool.Config().MaxConns) + connsOutsidePool }
+func (db *DB) Connections() int {
+	count := int(db.pool.Config().MaxConns) + connsOutsidePool
+	if db.referee != nil {
+		count++
+	}
+	return count
+}
 
 // pingAfterIdle is the idle time after which a connection is pinged before its next use. It is pgxpool's default.
 const pingAfterIdle = time.Second

@@ -34,11 +34,14 @@ type Config struct {
 	MaxConns int             // size of the pool; if 0, the URL's pool_max_conns (default 20) limits the whole process
 	Log      *slog.Logger    // receives messages for the operator; nil: nothing is logged
 	Tracer   pgx.QueryTracer // is called for every statement of the pool; may be nil
+
+	IsClustered bool // the process is a node of a cluster, and needs DB.Referee
 }
 
 // DB is an open database. It is safe for concurrent use.
 type DB struct {
 	pool     *pgxpool.Pool
+	referee  *Referee
 	failover failover // leads new connections to the Postgres server that accepts writes
 	replicas replicaSet
 	log      *slog.Logger
@@ -83,6 +86,9 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 	err = checkServer(ctx, db.pool)
 	if err == nil {
 		err = checkPooler(ctx, db.pool)
+	}
+	if err == nil && cfg.IsClustered {
+		db.referee, err = openReferee(ctx, pc)
 	}
 	if err != nil {
 		db.pool.Close()
@@ -169,6 +175,9 @@ func (db *DB) Close() {
 		db.replicas.stop()
 	}
 	db.closeSeen()
+	if db.referee != nil {
+		db.referee.pool.Close()
+	}
 	db.pool.Close()
 }
 

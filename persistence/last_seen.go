@@ -126,3 +126,10 @@ func (db *DB) closeSeen() {
 	db.seen.mu.Unlock()
 	db.FlushSeen()
 }
+
+var selectOnlineUsers = query(`SELECT u.id FROM app_user u WHERE u.still_online AND ` + mayBeOnlineUntil + ` > $1`)
+
+// OnlineUsers lists the users who are online, as far as their actors have stored it.
+func (db *DB) OnlineUsers(ctx context.Context, now protocol.Instant) ([]protocol.UserID, error) {
+	return listRows(ctx, db, "list online users", pgx.RowTo[protocol.UserID], selectOnlineUsers, now)
+}

@@ -116,6 +116,7 @@ var (
 	ErrForbidden    = &Error{Code: CodeForbidden, Reason: ReasonForbidden, Message: "Forbidden resource"}
 	ErrUnavailable  = &Error{Code: CodeUnavailable, Reason: ReasonUnavailable, Message: "Service temporarily unavailable, please retry"}
 	ErrDeadline     = &Error{Code: CodeDeadline, Reason: ReasonDeadlineExceeded, Message: "No answer in time, please retry"}
+	ErrNotConfirmed = &Error{Code: CodeUnavailable, Reason: ReasonNotConfirmed, Message: "The change is stored, but not confirmed everywhere yet, please retry"}
 	ErrInternal     = &Error{Code: CodeInternal, Reason: ReasonInternal, Message: "Internal server error"}
 	ErrTooLarge     = &Error{Code: CodeTooLarge, Reason: ReasonPayloadTooLarge, Message: "request entity too large"}
 	ErrRateLimited  = &Error{Code: CodeRateLimited, Reason: ReasonRateLimited, Message: "ThrottlerException: Too Many Requests"}
@@ -256,4 +257,10 @@ func (e *Error) fieldsException() []byte {
 		return []byte(`[]`)
 	}
 	return out
+}
+
+// HasReason reports whether err is an *Error with this reason.
+func HasReason(err error, reason Reason) bool {
+	e, ok := errors.AsType[*Error](err)
+	return ok && e.Reason == reason
 }

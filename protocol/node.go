@@ -5,6 +5,7 @@ const (
 	NodeActive   = "ACTIVE"
 	NodeDraining = "DRAINING" // it runs no actors: DrainNode has moved them away, or it is starting or stopping
 	NodeUnknown  = "UNKNOWN"  // it did not answer in time
+	NodeOut      = "OUT"      // it is not a member, because it can't reach Postgres or another node
 )
 
 // ClusterNode is a node of the cluster, as instance owners see it.
@@ -13,8 +14,9 @@ type ClusterNode struct {
 	Name    string           `json:"name"`    // from --node-name, or the host name
 	Address string           `json:"address"` // host:port at which other nodes reach it; empty: the server is a single node
 	Self    bool             `json:"self"`    // the node that answers this request
-	State   string           `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN"`
-	Version string           `json:"version"` // of the server; in the state UNKNOWN, this and the fields below are empty
+	State   string           `json:"state" enum:"ACTIVE,DRAINING,UNKNOWN,OUT"`
+	Problem string           `json:"problem"` // why the node is OUT
+	Version string           `json:"version"` // of the server; in the states UNKNOWN and OUT, this and the fields below are empty
 	Sockets int              `json:"sockets"` // open connections of clients
 	Actors  map[string]int64 `json:"actors"`  // running actors by kind
 

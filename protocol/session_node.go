@@ -10,5 +10,14 @@ type AccountChanged struct {
 type DropCachedPages struct{}
 
 // NodeLost notifies the instance actor that a node has failed. The failed node may have ended logins without notifying
-// the other nodes, so the actor closes the sockets of all ended logins.
+// the other nodes, so the actor closes the sockets of all ended logins. It also notifies the actors of users who were online,
+// and have not connected to another node since.
 type NodeLost struct{}
+
+// AskConnectedUsers asks a node which users have a connection to it. The answer is *ConnectedUsers. Revision 2.
+type AskConnectedUsers struct{}
+
+// ConnectedUsers answers AskConnectedUsers.
+type ConnectedUsers struct {
+	Users []UserID `json:"u"`
+}

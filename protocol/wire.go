@@ -31,6 +31,8 @@ var wireTypes = typesOf(map[string]any{
 	"askReplayList":       AskReplayList{},
 	"askScreening":        AskScreening{},
 	"askStatistics":       AskStatistics{},
+	"askConnectedUsers":   AskConnectedUsers{},
+	"connectedUsers":      ConnectedUsers{},
 	"askUnstored":         AskUnstored{},
 	"askVoice":            AskVoice{},
 	"askVoiceNode":        AskVoiceNode{},

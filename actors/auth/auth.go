@@ -67,8 +67,8 @@ func New(cfg Config) (*Authenticator, error) {
 	a := &Authenticator{cfg: cfg, Passwords: newPasswords(passwordsAtOnce)}
 	a.accounts = newAccounts(cfg.Now, a.loadAccount)
 	a.verified = expirable.NewLRU[tokenHash, accessToken](maxVerifiedTokens, nil /* onEvict */, verifiedLifetime)
-	cfg.Node.OnLoss(a.accounts.invalidateAll)         // messages to this node were lost, perhaps invalidations
-	cfg.Node.OnView(whenMemberDies(a.handleDeadNode)) // a dead node may have changed accounts without informing others
+	cfg.Node.OnLoss(a.accounts.invalidateAll) // messages to this node were lost, perhaps invalidations
+	cfg.Node.OnDeath(a.handleDeadNode)
 	if _, err := cfg.Node.Spawn(ActorName, a.actorProps()); err != nil {
 		return nil, fmt.Errorf("start actor %q: %w", ActorName, err)
 	}
@@ -78,6 +78,9 @@ func New(cfg Config) (*Authenticator, error) {
 // Authenticate returns the caller to whom an access token or a bot's token belongs. It returns a *protocol.Error when
 // the token is refused. Any other error means that the account could not be loaded.
 func (a *Authenticator) Authenticate(ctx context.Context, token string) (protocol.Caller, error) {
+	if err := a.cfg.Node.AwaitServing(ctx); err != nil { // the node may have missed invalidations
+		return protocol.Caller{}, err
+	}
 	if bot, hash, isBotToken := protocol.ParseBotToken(token); isBotToken {
 		return a.authenticateBot(ctx, bot, hash)
 	}
@@ -136,6 +139,9 @@ func (a *Authenticator) Revision(user protocol.UserID) uint32 {
 func (a *Authenticator) Recheck(
 	ctx context.Context, caller protocol.Caller, revision uint32,
 ) (checked protocol.Caller, current uint32, err error) {
+	if err := a.cfg.Node.AwaitServing(ctx); err != nil {
+		return caller, revision, err
+	}
 	if current = a.Revision(caller.UserID); current != revision {
 		caller, err = a.authorize(ctx, caller)
 	}

@@ -84,7 +84,7 @@ func TestAuthenticate(t *testing.T) {
 	authenticateAfter := func(sql string, args ...any) (protocol.Caller, error) {
 		t.Helper()
 		exec(t, db, sql, args...)
-		a.InvalidateAccount(t.Context(), user)
+		invalidate(t, a, user)
 		return a.Authenticate(context.Background(), token)
 	}
 	if c, err := authenticateAfter(`UPDATE app_user SET role = 'OWNER' WHERE id = $1`, user); err != nil || !c.Owner {
@@ -258,7 +258,7 @@ func TestRecheck(t *testing.T) {
 	if same, revision, err := a.Recheck(t.Context(), caller, first); err != nil || same != caller || revision != first {
 		t.Errorf("without an invalidation: %+v, %d, %v", same, revision, err)
 	}
-	a.InvalidateAccount(t.Context(), user)
+	invalidate(t, a, user)
 	owner, second, err := a.Recheck(t.Context(), caller, first)
 	if err != nil || !owner.Owner || owner.Address != caller.Address || second == first {
 		t.Fatalf("after an invalidation: %+v, %d, %v", owner, second, err)
@@ -267,12 +267,12 @@ func TestRecheck(t *testing.T) {
 		t.Errorf("second check: %+v, %d, %v", again, revision, err)
 	}
 	exec(t, db, `INSERT INTO revoked_token (id, user_id, expires_at) VALUES ($1, $2, now() + interval '1 hour')`, session, user)
-	a.InvalidateAccount(t.Context(), user)
+	invalidate(t, a, user)
 	if _, _, err := a.Recheck(t.Context(), owner, second); !isError(err, ErrRevoked) {
 		t.Errorf("session revoked: %v", err)
 	}
 	exec(t, db, `DELETE FROM app_user WHERE id = $1`, user)
-	a.InvalidateAccount(t.Context(), user)
+	invalidate(t, a, user)
 	if _, _, err := a.Recheck(t.Context(), owner, second); !isError(err, protocol.ErrUnauthorized) {
 		t.Errorf("account deleted: %v", err)
 	}

@@ -9,11 +9,11 @@
 // An administrator bans Ada, who is connected to two nodes:
 //
 //  1. The ban is written to Postgres.
-//  2. InvalidateAccount asks every node to drop Ada's account from its cache, and waits at most two seconds.
+//  2. InvalidateAccount asks every node to drop Ada's account from its cache, and waits until each has done so or is out.
 //  3. The administrator gets the answer. Now each request of Ada loads her account again and is refused.
 //
-// A node that does not acknowledge is cut off or dead. Its cached accounts expire after 10 s, or when it reconnects. A
-// node that dies between steps 1 and 2 has informed nobody, so all nodes drop their cached accounts when one disappears.
+// A node that may be out of the cluster authenticates nobody, and drops its cached accounts before it returns. A node
+// that dies between steps 1 and 2 has informed nobody, so all nodes drop their cached accounts when one disappears.
 //
 // # Open sockets
 //

@@ -2,12 +2,9 @@ package auth
 
 import (
 	"context"
-	"log/slog"
-	"slices"
-	"sync"
-	"time"
 
 	"github.com/asynkron/protoactor-go/actor"
+	"golang.org/x/sync/errgroup"
 
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
@@ -17,33 +14,34 @@ import (
 // ActorName names the actor that receives invalidations. Do not change it: nodes of the previous release use it.
 const ActorName = "gate"
 
-const acknowledgeTimeout = 2 * time.Second
-
-// InvalidateAccounts drops accounts from the caches of all nodes. It waits for their acknowledgements, but at most for
-// acknowledgeTimeout. It ignores a canceled ctx: the nodes must learn of the change even if the client has disconnected.
-func InvalidateAccounts(ctx context.Context, node *cluster.Node, log *slog.Logger, users ...protocol.UserID) {
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), acknowledgeTimeout)
+// InvalidateAccounts drops accounts from the caches of all nodes. It returns protocol.ErrNotConfirmed if a node may still
+// use them. It ignores a canceled ctx: the nodes must learn of the change even if the client has disconnected.
+func InvalidateAccounts(ctx context.Context, node *cluster.Node, users ...protocol.UserID) error {
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cluster.MaxConfirmWait)
 	defer cancel()
-	var all sync.WaitGroup
+	var all errgroup.Group
 	for _, user := range users {
-		all.Go(func() {
-			defer panics.Log(log, "invalidate an account")
+		all.Go(func() (err error) {
+			defer panics.Recover(&err)
 			for _, answer := range node.AskAllNodes(ctx, ActorName, &protocol.AccountChanged{User: user}) {
-				if answer.Err != nil {
-					log.Warn("node did not acknowledge a changed account; it may accept the old rights for 10 s",
-						"node", answer.Node.ID, "user", user.String(), "error", answer.Err)
+				if _, isMember := node.View().Member(answer.Node.ID); answer.Err != nil && isMember {
+					return protocol.ErrNotConfirmed
 				}
 			}
+			return nil
 		})
 	}
-	all.Wait()
+	if err := all.Wait(); err != nil {
+		return err
+	}
+	return node.Confirm(ctx)
 }
 
 // InvalidateAccount is InvalidateAccounts for one user. It first drops the account from this node's cache directly,
 // so this node stops using the old account even if a message is lost.
-func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) {
+func (a *Authenticator) InvalidateAccount(ctx context.Context, user protocol.UserID) error {
 	a.accounts.invalidate(user)
-	InvalidateAccounts(ctx, a.cfg.Node, a.cfg.Log, user)
+	return InvalidateAccounts(ctx, a.cfg.Node, user)
 }
 
 // actorProps describes the actor that drops data from the caches of this node at the request of any node.
@@ -68,20 +66,4 @@ func (a *Authenticator) actorProps() *actor.Props {
 func (a *Authenticator) handleDeadNode() {
 	a.accounts.invalidateAll()
 	a.cfg.Node.Send(string(protocol.KindInstance), protocol.InstanceKey, &protocol.NodeLost{})
-}
-
-// whenMemberDies returns a callback for cluster.Node.OnView, which calls it with the members of the cluster after each
-// change. The callback calls onDeath when a member disappeared that was not draining (shutting down gracefully).
-func whenMemberDies(onDeath func()) func(cluster.View) {
-	var before []cluster.Member
-	return func(v cluster.View) {
-		died := slices.ContainsFunc(before, func(m cluster.Member) bool {
-			_, present := v.Member(m.ID)
-			return !present && !m.Draining
-		})
-		before = v.Members
-		if died {
-			onDeath()
-		}
-	}
 }

@@ -2,12 +2,9 @@ package auth
 
 import (
 	"context"
-	"strings"
 	"testing"
 	"time"
-	"unicode"
 
-	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -76,7 +73,7 @@ func TestActorInvalidatesAccounts(t *testing.T) {
 	token := issue(t, a, user, newSessionID())
 	for _, changed := range []protocol.UserID{user, protocol.Everybody} {
 		exec(t, db, `UPDATE app_user SET banned = false WHERE id = $1`, user)
-		a.InvalidateAccount(t.Context(), user)
+		invalidate(t, a, user)
 		if _, err := a.Authenticate(t.Context(), token); err != nil {
 			t.Fatal(err)
 		}
@@ -91,20 +88,9 @@ func TestActorInvalidatesAccounts(t *testing.T) {
 	}
 }
 
-func TestMemberLost(t *testing.T) {
-	t.Parallel()
-	calls := 0
-	onView := whenMemberDies(func() { calls++ })
-	for i, step := range []struct {
-		members string // one letter for each; a capital letter means that the member is draining
-		calls   int    // of onLost so far
-	}{{"a", 0}, {"abc", 0}, {"abc", 0}, {"ac", 1}, {"acd", 1}, {"ae", 2}, {"aE", 2}, {"a", 2}} {
-		var v cluster.View
-		for _, id := range step.members {
-			v.Members = append(v.Members, cluster.Member{ID: strings.ToLower(string(id)), Draining: unicode.IsUpper(id)})
-		}
-		if onView(v); calls != step.calls {
-			t.Errorf("view %d: %d calls, want %d", i, calls, step.calls)
-		}
+func invalidate(t *testing.T, a *Authenticator, user protocol.UserID) {
+	t.Helper()
+	if err := a.InvalidateAccount(t.Context(), user); err != nil {
+		t.Fatal(err)
 	}
 }

@@ -45,13 +45,13 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.CommunityDeleteByAdmin, deleteCommunity[protocol.RemoveCommunity],
 		turn.Structural, turn.NeedsAcknowledgement)
 
-	turn.On(k, protocol.ChannelCreate, (*State).createChannel, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ChannelCreate, (*State).createChannel, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ChannelList, (*State).listChannels)
 	turn.On(k, protocol.ChannelGet, (*State).getChannel)
 	turn.On(k, protocol.ChannelMentionable, (*State).listMentionable)
 	turn.On(k, protocol.ChannelUpdate, (*State).updateChannel, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ChannelDelete, (*State).deleteChannel, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.ForumCreate, (*State).createForum, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ForumCreate, (*State).createForum, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ForumUpdate, (*State).updateForum, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ThreadsInCommunity, (*State).grantThreads)
 	turn.On(k, protocol.ChannelMove, (*State).moveChannel, turn.Structural, turn.NeedsAcknowledgement)
@@ -86,9 +86,9 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MemberGet, (*State).getMember)
 	turn.On(k, protocol.MemberIDs, forMembers((*State).listMemberIDs))
 	turn.On(k, protocol.MemberDescribe, forMembers(grantWithCurrentTime[protocol.DescribeMembers]))
-	turn.On(k, protocol.PlaceholderMemberLink, (*State).authorizeClaimLink)              // a link to claim a placeholder
-	turn.OnMessage(k, (*State).reloadMember, turn.Structural, turn.NeedsAcknowledgement) // another actor changed a member
-	turn.OnMessage(k, (*State).admitMember, turn.Structural)                             // a user accepted an invite
+	turn.On(k, protocol.PlaceholderMemberLink, (*State).authorizeClaimLink)                               // a link to claim a placeholder
+	turn.OnMessage(k, (*State).reloadMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants) // another actor changed a member
+	turn.OnMessage(k, (*State).admitMember, turn.Structural)                                              // a user accepted an invite
 	turn.OnMessage(k, (*State).updateInstanceOwner, turn.Structural)
 
 	turn.On(k, protocol.NicknameList, (*State).listNicknames)
@@ -96,19 +96,19 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.NicknameSet, (*State).setNickname, turn.Structural)
 	turn.On(k, protocol.JoiningGet, (*State).getJoining)
 	turn.On(k, protocol.JoiningUpdate, (*State).updateJoining, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.JoiningAccept, (*State).acceptRules, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.JoiningApprove, (*State).approveMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.JoiningAccept, (*State).acceptRules, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
+	turn.On(k, protocol.JoiningApprove, (*State).approveMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 
 	turn.On(k, protocol.RaidGet, (*State).getRaidProtection)
 	turn.On(k, protocol.RaidUpdateSettings, (*State).updateRaidSettings, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RaidSetLockdown, (*State).setLockdown, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RaidReview, (*State).grantNewcomers)
-	turn.On(k, protocol.RaidRelease, (*State).releaseMembers, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RaidRelease, (*State).releaseMembers, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.RaidBan, (*State).banRaiders, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).respondToRaid, turn.Structural, turn.NeedsAcknowledgement) // a timer
 	turn.OnMessage(k, (*State).updateRaidAlert)                                           // a timer
 
-	turn.On(k, protocol.ChannelMemberAdd, (*State).addChannelMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ChannelMemberAdd, (*State).addChannelMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ChannelMemberList, (*State).listChannelMembers)
 	turn.On(k, protocol.ChannelMemberGet, (*State).getChannelMember)
 	turn.On(k, protocol.ChannelMemberRemove, (*State).removeChannelMember, turn.Structural, turn.NeedsAcknowledgement)
@@ -117,7 +117,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.RoleOfMember, (*State).getMemberRoles)
 	turn.On(k, protocol.RoleOfMemberInChannel, (*State).getChannelRoles)
 	turn.On(k, protocol.RoleUsers, (*State).authorizeRoleUsers)
-	turn.On(k, protocol.RoleCreate, (*State).createRole, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleCreate, (*State).createRole, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.RoleUpdate, (*State).updateRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleDelete, (*State).deleteRole, turn.Structural) // no member has the role, so nobody loses rights
 	turn.On(k, protocol.RoleReset, (*State).resetRoles, turn.Structural, turn.NeedsAcknowledgement)
@@ -136,7 +136,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.ModerationUnban, (*State).unbanMember, turn.Structural)
 	turn.On(k, protocol.ModerationKick, (*State).kickMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationTimeout, (*State).timeoutMember, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.ModerationRemoveTimeout, (*State).removeTimeout, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationRemoveTimeout, (*State).removeTimeout, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ModerationBans, grantWithCurrentTime[protocol.ListBans])
 	turn.On(k, protocol.ModerationGetBan, grantWithCurrentTime[protocol.GetBan])
 	turn.On(k, protocol.ModerationTimeouts, grantWithCurrentTime[protocol.ListTimeouts])
@@ -144,11 +144,11 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AuditList, (*State).grantAudit)
 	turn.On(k, protocol.ModerationLogs, grantWithCurrentTime[protocol.ListModerationLog])
 	turn.On(k, protocol.ModerationMutes, grantWithCurrentTime[protocol.ListMemberMutes])
-	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationUnmute, (*State).unmuteMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.OnMessage(k, (*State).setMemberMuted, turn.Structural, turn.NeedsAcknowledgement) // from channel actors
 	turn.On(k, protocol.ModerationMute, (*State).muteMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.ModerationDeafen, (*State).deafenMember, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.ModerationUndeafen, (*State).undeafenMember, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.ModerationUndeafen, (*State).undeafenMember, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ModerationDeafened, grantWithCurrentTime[protocol.ListDeafenedMembers])
 	turn.On(k, protocol.VoiceMove, (*State).moveParticipant)
 	turn.On(k, protocol.VoiceDisconnect, (*State).disconnectParticipant)

@@ -85,6 +85,20 @@ func (q *quotas) countOnlineUsers() int {
 	return q.online
 }
 
+// ConnectedUsers returns the users with a connection to this node.
+func (s *Server) ConnectedUsers() []protocol.UserID {
+	q := &s.quotas
+	q.mu.Lock()
+	defer q.mu.Unlock()
+	users := make([]protocol.UserID, 0, q.online)
+	for user, userQuota := range q.users {
+		if userQuota.connections > 0 {
+			users = append(users, user)
+		}
+	}
+	return users
+}
+
 func (q *quotas) init(rate rateLimit, maxConnections int) {
 	q.rate, q.maxConnections, q.users = rate, maxConnections, map[protocol.UserID]*quota{}
 }

@@ -54,7 +54,7 @@ func (c *conn) startRequests() {
 		if !r.started {
 			r.started = true
 			c.unfinishedTasks++ // until onRequestDone
-			if c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision {
+			if c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision && c.server.cfg.Node.IsServing() {
 				c.startOperation(r)
 			} else {
 				c.recheckLoginAndStart(r)

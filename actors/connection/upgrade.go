@@ -51,7 +51,7 @@ func (s *Server) ServeNative(w http.ResponseWriter, r *http.Request) {
 
 // mayConnect reports whether a client may connect, and answers the request if it may not.
 func (s *Server) mayConnect(w http.ResponseWriter, r *http.Request) bool {
-	if s.conns.isClosed() { // the node drains
+	if s.conns.isClosed() || s.cfg.Node.OutReason() != "" { // the node drains, or is out of the cluster
 		// This closes the TCP connection without an answer. A proxy then tries the next node.
 		panic(http.ErrAbortHandler)
 	}

@@ -34,7 +34,13 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 // all nodes drop the account from their auth caches, the caller gets the reply, and the timers start.
 func closeSockets(user protocol.UserID, closeRequest, reply any, timers ...turn.Timer) turn.Outcome {
 	ask := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}
-	return turn.AskThen([]turn.Ask{ask}, turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers})
+	return turn.Outcome{Asks: []turn.Ask{ask}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+		out := turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers}
+		if answers[0].Err != nil { // the node of the user's actor may be cut off
+			out.CloseSockets = []protocol.CloseSockets{{User: user, Reason: protocol.EndRevoked}}
+		}
+		return out, nil
+	}}
 }
 
 // banUser bans an account or ends its ban. A ban ends the logins of the account and closes its sockets. When the caller

@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"time"
@@ -69,10 +70,13 @@ func (s *Service) replaceBotToken(ctx context.Context, id, owner protocol.UserID
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), replaceTokenTimeout)
 	defer cancel()
 	endOthers := &protocol.EndSessions{Logins: protocol.Logins{Except: hash.Session()}, Reason: protocol.EndRevoked}
-	for _, msg := range []any{&protocol.SetBotToken{Hash: hash}, endOthers} {
-		if _, err := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), id.String(), msg); err != nil {
-			return protocol.BotWithToken{}, err
-		}
+	_, err = s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), id.String(), &protocol.SetBotToken{Hash: hash})
+	if err == nil || protocol.HasReason(err, protocol.ReasonNotConfirmed) {
+		_, endErr := s.cfg.Cluster.Ask(ctx, string(protocol.KindUser), id.String(), endOthers)
+		err = cmp.Or(err, endErr)
+	}
+	if err != nil {
+		return protocol.BotWithToken{}, err
 	}
 	bot.TokenUsedAt = nil
 	return protocol.BotWithToken{Bot: bot, Token: token}, nil

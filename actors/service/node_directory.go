@@ -26,7 +26,8 @@ const (
 
 // LocalNode has the functions with which this node answers requests from any node, including itself.
 type LocalNode struct {
-	Load func() protocol.NodeLoad // how busy this node is
+	Load           func() protocol.NodeLoad // how busy this node is
+	ConnectedUsers func() []protocol.UserID
 	// Drain moves the actors and clients of this node to the other nodes. Later calls return the result of the first.
 	Drain func() error
 	// Reload drops everything that this node has cached from the database. It returns when that is done.
@@ -54,6 +55,8 @@ func (d *NodeDirectory) Serve(local LocalNode) error {
 		case *protocol.AskNodeLoad:
 			load := local.Load()
 			reply(&load, nil)
+		case *protocol.AskConnectedUsers:
+			reply(&protocol.ConnectedUsers{Users: local.ConnectedUsers()}, nil)
 		case *protocol.StartDrain:
 			go func() {
 				defer panics.Log(d.log, "drain")
@@ -95,6 +98,9 @@ func (d *NodeDirectory) askAll(ctx context.Context, msg any) []cluster.NodeAnswe
 // Reload makes all nodes reload their data. It is needed after an import, which writes directly to Postgres. The error
 // names the nodes that did not confirm the reload.
 func (d *NodeDirectory) Reload(ctx context.Context) error {
+	if d != nil && d.node.OutReason() != "" {
+		return fmt.Errorf("this node is out of the cluster: %s", d.node.OutReason())
+	}
 	var errs []error
 	for _, r := range d.askAll(ctx, &protocol.ReloadData{}) {
 		if r.Err != nil {
@@ -142,6 +148,13 @@ func (d *NodeDirectory) list(ctx context.Context) []protocol.ClusterNode {
 			}
 		}
 		list = append(list, n)
+	}
+	if d != nil {
+		for _, out := range d.node.OutNodes() {
+			list = append(list, protocol.ClusterNode{
+				ID: out.ID, Name: out.Name, Address: out.Address, State: protocol.NodeOut, Problem: out.Problem, Actors: map[string]int64{},
+			})
+		}
 	}
 	return list
 }

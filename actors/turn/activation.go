@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
+	"reflect"
 	"slices"
 	"sync/atomic"
 	"time"
@@ -105,9 +106,20 @@ func (a *activation[S]) Receive(ctx actor.Context) {
 		cluster.Replier(ctx)(&protocol.Done{}, nil)
 	case actor.SystemMessage, actor.AutoReceiveMessage: // other messages of protoactor-go
 	default:
-		a.serveWhenLoaded(request{ctx.Message(), cluster.Replier(ctx)})
+		a.serveWhenLoaded(request{m, a.replierFor(ctx, m)})
 	}
 	a.stopIfDone()
+}
+
+// replierFor returns the function that answers a message. Repetitions of a command must wait for confirmation too, whether
+// their answer comes from memory or from Postgres.
+func (a *activation[S]) replierFor(ctx actor.Context, msg any) replyFunc {
+	if a.env.Node.IsClustered() {
+		if h := a.kind.handlers[reflect.TypeOf(msg)]; h != nil && h.has(NeedsAcknowledgement) && !h.has(OnlyGrants) {
+			return a.confirmBeforeReply(nil /* no accounts */, cluster.Replier(ctx))
+		}
+	}
+	return cluster.Replier(ctx)
 }
 
 // load runs readData on another goroutine, and then finishLoad on the goroutine of the actor.

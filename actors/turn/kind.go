@@ -96,6 +96,9 @@ const (
 	// and whose reply contains data. If a previous activation has already stored the command, the transaction fails with
 	// persistence.ErrAlreadyDone. Task must catch this error and return a function that replies with the present state.
 	RunsOnce
+	// OnlyGrants is for handlers with NeedsAcknowledgement that take no right away. The reply of all others waits until no
+	// node can use the old rights, which takes seconds after a node has failed.
+	OnlyGrants
 )
 
 // On registers the handler of an operation, which clients call with commands.

@@ -39,6 +39,7 @@ var allowedModes = map[string][]mode{
 	"OnStored":           {last},
 	"ReplyWhenStored":    {last},
 	"MessagesWhenStored": {last},
+	"Revokes":            {last},
 	"Stop":               {last},
 
 	"Task":      {last, withCommit}, // it turns the last outcome into one with Task

@@ -38,13 +38,13 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 	if movesSockets := len(out.MoveSockets)+len(out.RemoveSockets) > 0; movesSockets && len(a.env.Node.View().Members) > 1 {
 		reply = a.flushBeforeReply(reply)
 	}
+	if len(out.InvalidateAccounts) > 0 || (out.Revokes || len(out.CloseSockets) > 0) && a.env.Node.IsClustered() {
+		reply = a.confirmBeforeReply(out.InvalidateAccounts, reply)
+	}
 	if len(out.Asks) > 0 {
 		a.publish(out)
 		a.askAll(out, reply)
 		return
-	}
-	if len(out.InvalidateAccounts) > 0 {
-		reply = a.invalidateBeforeReply(out.InvalidateAccounts, reply)
 	}
 	a.publish(out) // before the reply, so that effects of the caller's next request come later
 	a.storeAndReply(out, reply)

@@ -96,9 +96,9 @@ func (a *activation[S]) send(list []Message) {
 	}
 }
 
-// invalidateBeforeReply returns a reply function that makes every node drop these accounts from its cache before it
-// sends a successful reply. So no node uses old permissions of these users after the reply.
-func (a *activation[S]) invalidateBeforeReply(users []protocol.UserID, reply replyFunc) replyFunc {
+// confirmBeforeReply returns a reply function that sends a success only when no node uses old permissions anymore. Before
+// that, every node drops the accounts from its cache.
+func (a *activation[S]) confirmBeforeReply(accounts []protocol.UserID, reply replyFunc) replyFunc {
 	return func(value any, err error) {
 		if err != nil {
 			reply(value, err)
@@ -107,9 +107,8 @@ func (a *activation[S]) invalidateBeforeReply(users []protocol.UserID, reply rep
 		a.pendingWork.Add(1) // the activation must not stop before the reply: callers repeat unanswered commands
 		go func() {
 			defer a.finishWork()
-			defer panics.Log(a.env.Log, "reply after a change of accounts")
-			auth.InvalidateAccounts(context.Background(), a.env.Node, a.env.Log, users...)
-			reply(value, nil)
+			defer panics.Log(a.env.Log, "reply after a change of permissions")
+			reply(value, auth.InvalidateAccounts(context.Background(), a.env.Node, accounts...))
 		}()
 	}
 }

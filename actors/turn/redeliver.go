@@ -30,9 +30,20 @@ func (a *activation[S]) finishDeliveryAfterReply(
 	}
 }
 
-// finishDelivery handles the result of sending changes to others. After a success it deletes the rows that mark the
-// changes as unacknowledged. After an error it sends the changes again later.
+// finishDelivery handles the result of sending changes to other actors. In a cluster, the relays must have them too.
 func (a *activation[S]) finishDelivery(changes []int64, err error) {
+	if err != nil || !a.env.Node.IsClustered() {
+		a.recordDelivery(changes, err)
+		return
+	}
+	go func() { // if the activation stops meanwhile, the next one sends the changes again
+		err := a.env.Node.Confirm(context.Background())
+		a.post(func(a *activation[S]) { a.recordDelivery(changes, err) })
+	}()
+}
+
+// recordDelivery deletes the rows that mark the changes as unacknowledged. After an error it sends the changes again later.
+func (a *activation[S]) recordDelivery(changes []int64, err error) {
 	if err != nil {
 		isTimerRunning := len(a.unacknowledged) > 0 // the timer calls redeliver, which empties the list
 		a.unacknowledged = append(a.unacknowledged, changes...)
@@ -50,7 +61,7 @@ func (a *activation[S]) finishDelivery(changes []int64, err error) {
 		a.finishWork()
 		// Retry the deletion later. There may never be a next activation to do it: while the rows exist, a periodic job
 		// sends messages to this one, so it does not become idle and stop.
-		a.postAfter(redeliverAfter, func(a *activation[S]) { a.finishDelivery(changes, nil) })
+		a.postAfter(redeliverAfter, func(a *activation[S]) { a.recordDelivery(changes, nil) })
 	}
 }
 

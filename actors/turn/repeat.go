@@ -114,6 +114,10 @@ func (a *activation[S]) successIfStored(h *handler[S], lease persistence.Lease, 
 	if success == nil || !mayBeStored {
 		return reply
 	}
+	var unconfirmed error
+	if h.has(NeedsAcknowledgement) && len(a.unacknowledged) > 0 {
+		unconfirmed = protocol.ErrNotConfirmed
+	}
 	return func(value any, err error) {
 		if _, isRefused := errors.AsType[*protocol.Error](err); !isRefused {
 			reply(value, err) // the command succeeded, or the actor is moving to another node and the caller will retry
@@ -128,7 +132,7 @@ func (a *activation[S]) successIfStored(h *handler[S], lease persistence.Lease, 
 				a.log().Warn("could not read whether a repeated command was stored before, its caller gets an error", "error", lookupErr)
 			}
 			if isStored {
-				value, err = success, nil
+				value, err = success, unconfirmed
 			}
 			reply(value, err)
 		}()

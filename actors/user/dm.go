@@ -72,9 +72,9 @@ func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outco
 	var out turn.Outcome
 	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
 		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
-			return turn.Outcome{}, protocol.Unavailable(protocol.ReasonNotConfirmed, "The change is stored, but not confirmed everywhere yet, please retry")
+			return turn.Outcome{}, protocol.ErrNotConfirmed
 		}
-		return turn.Outcome{Reply: success}, nil
+		return turn.Outcome{Reply: success, Revokes: blocked}, nil
 	}
 	for _, id := range groups {
 		out.Asks = append(out.Asks, turn.Ask{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.PairBlocked{Blocked: blocked}})

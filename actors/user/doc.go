@@ -25,6 +25,8 @@
 // An activation that is not settled may learn that a socket has closed before any client has registered. It then waits
 // until it is settled to publish the user as offline: other sockets may still register.
 //
+// When a node dies, the actors of the users who don't connect to another node get protocol.NodeLost, and go offline.
+//
 // # Concurrency
 //
 // Only turns touch State. The topics of a new socket are read during a Task. If the topics change during it,

@@ -259,3 +259,29 @@ func TestOfflineAfterCrashIsStored(t *testing.T) {
 		t.Errorf("online: %v, %v; last seen %v, want %v", online, err, *w.s.user.LastSeen, seen)
 	}
 }
+
+func TestOfflineAfterDeathOfNode(t *testing.T) {
+	t.Parallel()
+	for _, row := range []struct {
+		name                 string
+		hasActorDied, isBack bool
+	}{{"only the socket died", false, false}, {"the actor died too", true, false}, {"the client is back", true, true}} {
+		w := newWorld(t)
+		w.newCommunity("Nest")
+		w.activate(w.s.user.ID)
+		w.connect("n3")
+		w.lostNodes["n3"] = true
+		if row.hasActorDied {
+			w.activate(w.s.user.ID)
+		}
+		if row.isBack {
+			w.connect("n1")
+		}
+		r := w.run(w.s.checkPresence(w.turn(), &protocol.NodeLost{}))
+		wentOffline := len(r.events) == 1 && r.events[0].Name == protocol.EventUserOffline.Name
+		online, err := w.db.OnlineUsers(t.Context(), w.now)
+		if err != nil || wentOffline == row.isBack || (len(online) == 1) != row.isBack {
+			t.Errorf("%s: events %v, stored as online %v, %v", row.name, r.events, online, err)
+		}
+	}
+}

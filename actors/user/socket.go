@@ -153,6 +153,22 @@ func (s *State) sweepSockets(t turn.Turn, _ *sweepTimer) (turn.Outcome, error) {
 	return out, nil
 }
 
+// checkPresence runs some seconds after a node has died, if no other node has a connection of the user.
+func (s *State) checkPresence(t turn.Turn, _ *protocol.NodeLost) (turn.Outcome, error) {
+	nodes, before := s.nodes(), len(s.sockets)
+	s.removeSockets(func(sock socket) bool { return !slices.Contains(nodes, sock.Node) })
+	switch connected, _ := s.countClients(); {
+	case connected > 0:
+		return turn.Outcome{}, nil
+	case !s.online && s.mayBeOnlineUntil != 0: // the previous activation has died too
+		s.offlineWhenSettled = false
+		return s.forcePublishOffline(), nil
+	case s.online && len(s.sockets) < before:
+		return turn.Outcome{Timers: s.goOffline(t)}, nil
+	}
+	return turn.Outcome{}, nil
+}
+
 // joinCommunity makes the user's sockets join the topics of a community that the user has joined.
 func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outcome, error) {
 	if !slices.Contains(s.communities, m.Community) {

@@ -45,6 +45,7 @@ func New(sendPush func(ctx context.Context, notification protocol.AnyID) error) 
 	turn.OnMessage(k, (*State).syncTopics, turn.Structural)
 	turn.OnMessage(k, (*State).heartbeat)
 	turn.OnMessage(k, (*State).disconnect, turn.Structural) // runs after the Task of connect for the same socket
+	turn.OnMessage(k, (*State).checkPresence)
 	turn.OnMessage(k, (*State).leaveCalls)
 	turn.OnMessage(k, (*State).endSessions)
 	turn.OnMessage(k, (*State).closeDeletedAccount)

@@ -65,6 +65,10 @@ func (s *server) adminState(ctx context.Context, addr net.Addr) (admin.State, er
 	state.Settings = s.cfg.adminSettings()
 	state.Settings.DatabaseURL = s.db.Pool().Config().ConnString() // cfg has no URL for the embedded Postgres
 
+	if state.OutReason = s.node.OutReason(); state.OutReason != "" {
+		return state, nil
+	}
+
 	const limit = 1 // any owner will do
 	owners, err := s.db.AdminUsers(ctx, persistence.AccountFilter{Role: protocol.RoleOwner, Banned: new(false)}, limit)
 	if err == nil && len(owners.Users) > 0 {
@@ -99,7 +103,7 @@ func startForCommand(ctx context.Context, cfg config, socketDir string) (stop fu
 		return nil, err
 	}
 	started = append(started, stopPostgres)
-	db, err := openDatabase(ctx, persistence.Config{URL: url, Log: log})
+	db, err := openDatabase(ctx, persistence.Config{URL: url, Log: log, IsClustered: cfg.clusterListen != ""})
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -24,6 +25,8 @@ import (
 	"github.com/rookery-chat/rookery/actors/user"
 	"github.com/rookery-chat/rookery/actors/voiceroom"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // joinCluster starts the cluster node with all kinds of actors. A single server is a cluster of one node.
@@ -42,6 +45,10 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		DB: s.db, Writer: s.writer, Log: s.log, WakeNotice: s.onMessagesStored, Observer: s.monitor.activity,
 		FetchPreviews: s.fetchPreviews, PushReport: s.pushReport,
 	}
+	var referee cluster.Referee
+	if s.cfg.clusterListen != "" {
+		referee = s.db.Referee()
+	}
 	s.node, err = cluster.Start(ctx, cluster.Config{
 		Log:       s.log,
 		Name:      s.cfg.displayName(),
@@ -50,6 +57,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 		Join:      s.cfg.seeds(),
 		Secret:    secret,
 		TLS:       mutualTLS,
+		Referee:   referee,
 		Kinds: []cluster.Kind{ // each Cluster method returns what the node needs to run actors of that kind
 			channel.New().Cluster(env),
 			dm.New().Cluster(env),
@@ -68,6 +76,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			env.Node, s.node = n, n // actors can receive messages before cluster.Start returns
 			// A view is the list of cluster members. Record the nodes that leave it, so that instance owners can see them.
 			n.OnView(func(v cluster.View) { s.monitor.activity.ViewChanged(n.ID(), v) })
+			n.OnLoss(s.dropOutdated)
 			return s.startNodeServices(n, keys)
 		},
 	})
@@ -96,6 +105,36 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 		return err
 	}
 	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow(), MaxHistoryBytes: s.cfg.resumeMemory << 20})
+	return err
+}
+
+// dropOutdated runs when this node has missed messages of other nodes.
+func (s *server) dropOutdated() {
+	s.db.DropCachedPages()
+	if own := s.media.OwnServer(); own != nil && s.node.OutReason() != "" {
+		own.DisconnectAll() // the calls move to other nodes, and nobody could be removed from them here
+	}
+}
+
+// refuseRunningCluster returns an error if a server without --cluster-listen would run beside the nodes of a cluster.
+func refuseRunningCluster(ctx context.Context, cfg *config, db *persistence.DB) error {
+	if cfg.clusterListen != "" {
+		return nil
+	}
+	const crashedAfter = 3 * time.Second // without a heartbeat
+	before, err := db.NodeTable(ctx)
+	if err != nil || !slices.ContainsFunc(before.Nodes, func(n protocol.NodeRecord) bool { return n.IsMember && n.Age < time.Minute }) {
+		return err
+	}
+	time.Sleep(crashedAfter)
+	after, err := db.NodeTable(ctx)
+	for i := range after.Nodes {
+		node := &after.Nodes[i]
+		isUnchanged := func(n protocol.NodeRecord) bool { return n.ID == node.ID && n.HeartbeatAt.Equal(node.HeartbeatAt) }
+		if node.IsMember && !slices.ContainsFunc(before.Nodes, isUnchanged) {
+			return fmt.Errorf("the node %s at %s uses this database: set --cluster-listen to join its cluster", node.Name, node.GossipAddress)
+		}
+	}
 	return err
 }
 

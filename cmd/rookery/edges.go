@@ -49,9 +49,6 @@ func (s *server) openEdges(keys *secrets) error {
 		Machine:        machine,                 // a function that returns the load of this machine
 		CheckSemaphore: semaphore.CheckURL,      // for imports from Semaphore Chat
 	})
-	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
-		return err
-	}
 	// A client can refer to a message before it is in Postgres, so both remember where each new message was posted.
 	s.relay.OnNewMessage(func(id protocol.MessageID, topic protocol.Topic) {
 		s.dispatcher.RememberMessage(id, topic)
@@ -61,6 +58,10 @@ func (s *server) openEdges(keys *secrets) error {
 	s.translator = s.newTranslator(linkKey)
 	s.sockets = s.newSocketServer()
 	s.gateway = s.newGateway()
+	if err := s.nodeDirectory.Serve(s.localNode()); err != nil { // answers what other nodes ask about this one
+		return err
+	}
+	s.nodeDirectory.EndPresenceAfterDeaths(s.db)
 	s.http, err = s.newHTTPServer(keys, linkKey, gifRoutes)
 	return err
 }

@@ -26,9 +26,13 @@ func (s *server) healthParts() []httpapi.HealthPart {
 
 // checkReady returns nil if this node is ready for requests, and otherwise an error with the reason.
 func (s *server) checkReady(ctx context.Context) error {
-	switch {
+	switch outReason := s.node.OutReason(); {
 	case !s.ready.Load():
 		return errors.New("starting or stopping")
+	case outReason != "":
+		return httpapi.NotReadyError("out of the cluster: " + outReason)
+	case !s.node.IsServing():
+		return errors.New("it reaches neither Postgres nor all other nodes")
 	case !s.node.HasJoined():
 		return errors.New("no node at the addresses of --join has answered yet")
 	}

@@ -54,7 +54,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer stopPostgres()
-	db, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log}, listener)
+	db, err := awaitDatabase(ctx, persistence.Config{URL: databaseURL, Log: log, IsClustered: cfg.clusterListen != ""}, listener)
 	if err != nil && ctx.Err() != nil {
 		log.Info("stopped before the database was ready")
 		return nil // the operator has asked the server to stop
@@ -63,6 +63,9 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer db.Close()
+	if err := refuseRunningCluster(ctx, cfg, db); err != nil {
+		return err
+	}
 	if cfg.replicaURL != "" {
 		if err := db.UseReplicas(cfg.replicaURL); err != nil {
 			return err

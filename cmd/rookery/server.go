@@ -177,7 +177,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs)...)
 	_, sendEmail := s.newMailer()
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
-		DB: s.db, Tasks: tasks, Log: s.log,
+		DB: s.db, Tasks: tasks, MayRunTasks: s.node.IsServing, Log: s.log,
 		Deliver:    s.push.Deliver, // for the jobs that send web pushes
 		Thumbnails: s.thumbnails(), // for the jobs that make thumbnails of videos
 		SendEmail:  sendEmail,

@@ -121,8 +121,9 @@ func (s *server) localNode() service.LocalNode {
 				RunsDatabase: s.cfg.databaseURL == "", Storage: s.storage.survey.Load(), StorageProblem: s.storageProblem(),
 			}
 		},
-		Drain:  sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
-		Reload: s.reload,
+		ConnectedUsers: s.sockets.ConnectedUsers,
+		Drain:          sync.OnceValue(s.drain), // runs once, because a node stays drained; later requests get the same result
+		Reload:         s.reload,
 		// The channels and conversations with messages that are not in Postgres yet.
 		UnstoredPlaces: s.service.UnstoredPlaces,
 	}

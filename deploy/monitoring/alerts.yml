@@ -36,8 +36,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "More than 5% of requests to {{ $labels.instance }} are failing"}
+      - alert: RookeryNodeOut
+        expr: max_over_time(rookery_cluster_out[2m]) == 1
+        for: 3m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} is out of its cluster, because it can't reach Postgres or another node"}
       - alert: RookeryClusterSplit
-        expr: count by (job, namespace) (rookery_cluster_nodes) > min by (job, namespace) (rookery_cluster_nodes)
+        expr: count by (job, namespace) (rookery_cluster_nodes unless rookery_cluster_out == 1)
+          > min by (job, namespace) (rookery_cluster_nodes unless rookery_cluster_out == 1)
         for: 2m
         labels: {severity: critical}
         annotations: {summary: "Some nodes in {{ $labels.job }} can't see all other nodes"}

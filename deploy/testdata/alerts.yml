@@ -24,6 +24,23 @@ tests:
           - exp_labels: {severity: critical, job: rookery}
             exp_annotations: {summary: Some nodes in rookery can't see all other nodes}
 
+  - name: a node that is out is no split, and neither a restart nor a short return changes its alert
+    interval: 1m
+    input_series:
+      - {series: 'rookery_cluster_nodes{job="rookery", instance="a"}', values: 2x10}
+      - {series: 'rookery_cluster_nodes{job="rookery", instance="b"}', values: 2x10}
+      - {series: 'rookery_cluster_nodes{job="rookery", instance="c"}', values: 1x10}
+      - {series: 'rookery_cluster_out{job="rookery", instance="a"}', values: 0x10}
+      - {series: 'rookery_cluster_out{job="rookery", instance="b"}', values: 0x7 1 0 0}
+      - {series: 'rookery_cluster_out{job="rookery", instance="c"}', values: 1x6 0 1 1 1}
+    alert_rule_test:
+      - {eval_time: 5m, alertname: RookeryClusterSplit, exp_alerts: []}
+      - eval_time: 10m
+        alertname: RookeryNodeOut
+        exp_alerts:
+          - exp_labels: {severity: critical, job: rookery, instance: c}
+            exp_annotations: {summary: "c is out of its cluster, because it can't reach Postgres or another node"}
+
   - name: a second job is watched, and a busy server with the same instance label does not hide its errors
     interval: 1m
     input_series:

@@ -9,13 +9,17 @@ import (
 // changePassword changes the caller's password and starts a new session for the caller. All earlier sessions of the
 // user end, including the one that sent this request, because somebody else might know its access token.
 func (s *Service) changePassword(ctx context.Context, r *Request) (*Reply, error) {
-	if _, err := s.perform(ctx, r, &protocol.AccountPassword.Operation); err != nil {
+	_, err := s.perform(ctx, r, &protocol.AccountPassword.Operation)
+	if err != nil && !protocol.HasReason(err, protocol.ReasonNotConfirmed) {
 		return nil, err
 	}
 	// The operation has closed the sockets of the user's other sessions. Those of the caller's session close when the
 	// event oldSessionEnd is published.
 	oldSessionEnd := sessionEnd(protocol.EndPasswordChanged, r.Caller.Session)
-	reply, err := s.startSessionAfterChange(ctx, r)
+	var reply *Reply
+	if err == nil {
+		reply, err = s.startSessionAfterChange(ctx, r)
+	}
 	if err != nil { // there is no new session, but the password has changed and the old session has ended
 		s.publishSessionEnd(ctx, r, r.Caller.UserID, oldSessionEnd)
 		return nil, err

@@ -49,7 +49,10 @@ func (s *Service) publishFactorChange(ctx context.Context, r *Request, user prot
 		accounts = []protocol.UserID{protocol.Everybody}
 	}
 	for _, account := range accounts {
-		s.cfg.Auth.InvalidateAccount(ctx, account)
+		if err := s.cfg.Auth.InvalidateAccount(ctx, account); err != nil {
+			s.logProblem(ctx, r, "a node has not confirmed a changed factor, and may notice it some seconds later", err)
+			return
+		}
 	}
 }
 
@@ -69,7 +72,7 @@ func (s *Service) removeUserFactors(ctx context.Context, r *Request, req *protoc
 		return nil, protocol.ErrForbidden
 	}
 	if err = s.cfg.DB.RemoveFactors(ctx, req.ID, s.now()); err == nil {
-		s.publishSessionEnd(ctx, r, req.ID, protocol.EndSessions{Reason: protocol.EndRevoked})
+		err = s.confirmSessionEnd(ctx, r, req.ID, protocol.EndSessions{Reason: protocol.EndRevoked})
 		s.publishFactorChange(ctx, r, req.ID, persistence.EmailFactorsReset, "")
 	}
 	return successUnless(err)
@@ -90,6 +93,5 @@ func (s *Service) setFactorPolicy(ctx context.Context, r *Request, policy *proto
 	if err := s.cfg.DB.SetFactorPolicy(ctx, *policy); err != nil {
 		return nil, err
 	}
-	s.cfg.Auth.InvalidateAccount(ctx, protocol.Everybody)
-	return &Reply{Body: policy}, nil
+	return replyWith(policy, s.cfg.Auth.InvalidateAccount(ctx, protocol.Everybody))
 }

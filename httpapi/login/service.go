@@ -47,8 +47,8 @@ type Authenticator interface {
 	// real hash. isOutdated reports that the hash was made with an older method and should be replaced.
 	Verify(ctx context.Context, hash, password string) (ok, isOutdated bool, err error)
 	Hash(ctx context.Context, password string) (string, error)
-	// InvalidateAccount removes a user's account from the caches of all nodes.
-	InvalidateAccount(ctx context.Context, user protocol.UserID)
+	// InvalidateAccount removes a user's account from the caches of all nodes. After an error, a node may still use it.
+	InvalidateAccount(ctx context.Context, user protocol.UserID) error
 }
 
 // Service runs the login operations for the HTTP server and for sockets.

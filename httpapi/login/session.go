@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
@@ -110,7 +111,9 @@ func (s *Service) logout(ctx context.Context, r *Request) (*Reply, error) {
 	if err := s.cfg.DB.LogOut(ctx, user, sessions, accessTokenIDs, now); err != nil {
 		return nil, err
 	}
-	s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndLoggedOut, sessions...))
+	if err := s.confirmSessionEnd(ctx, r, user, sessionEnd(protocol.EndLoggedOut, sessions...)); err != nil {
+		return nil, err
+	}
 	reply := &Reply{Body: protocol.Text{Message: "Logged out successfully"}, ClearAccess: true}
 	// Existing clients expect the refresh cookie to be deleted only if they have sent a refresh token.
 	_, sentRefreshToken := r.refreshTokens()
@@ -141,13 +144,20 @@ func (s *Service) sessionsOfRefreshTokens(
 	return sessions, nil
 }
 
-// publishSessionEnd makes all nodes reject the access tokens of ended sessions, and closes their sockets. It must be
-// called after the end of the sessions was stored.
-func (s *Service) publishSessionEnd(ctx context.Context, r *Request, user protocol.UserID, end protocol.EndSessions) {
-	s.cfg.Auth.InvalidateAccount(ctx, user)
-	if err := s.cfg.EndSockets(context.WithoutCancel(ctx), user, end); err != nil {
-		s.logProblem(ctx, r, "sockets of an ended session could not be closed and may still receive events", err)
+// confirmSessionEnd makes all nodes reject the access tokens of ended sessions, and closes their sockets. It must be
+// called after the end of the sessions was stored. It returns protocol.ErrNotConfirmed if a node may still accept them.
+func (s *Service) confirmSessionEnd(ctx context.Context, r *Request, user protocol.UserID, end protocol.EndSessions) error {
+	err := errors.Join(s.cfg.Auth.InvalidateAccount(ctx, user), s.cfg.EndSockets(context.WithoutCancel(ctx), user, end))
+	if err != nil {
+		s.logProblem(ctx, r, "a node has not confirmed the end of a session, and may accept it for some more seconds", err)
+		return protocol.ErrNotConfirmed
 	}
+	return nil
+}
+
+// publishSessionEnd is confirmSessionEnd for requests that fail anyway, or whose reply must not get lost.
+func (s *Service) publishSessionEnd(ctx context.Context, r *Request, user protocol.UserID, end protocol.EndSessions) {
+	_ = s.confirmSessionEnd(ctx, r, user, end) // it has logged the error
 }
 
 // sessionEnd returns the message that closes the sockets of the given sessions.

@@ -65,7 +65,9 @@ func (s *Service) revokeSession(ctx context.Context, r *Request) (*Reply, error)
 		return nil, err
 	}
 	// Make all nodes reject the access tokens of the ended sessions, and close their sockets.
-	s.publishSessionEnd(ctx, r, user, sessionEnd(protocol.EndRevoked, ended...))
+	if err := s.confirmSessionEnd(ctx, r, user, sessionEnd(protocol.EndRevoked, ended...)); err != nil {
+		return nil, err
+	}
 	return &Reply{Body: protocol.Text{Message: "Session revoked successfully"}}, nil
 }
 
@@ -87,7 +89,9 @@ func (s *Service) revokeOtherSessions(ctx context.Context, r *Request) (*Reply, 
 		return nil, err
 	}
 	allButCurrent := protocol.EndSessions{Logins: protocol.Logins{Except: current}, Reason: protocol.EndRevoked}
-	s.publishSessionEnd(ctx, r, user, allButCurrent)
+	if err := s.confirmSessionEnd(ctx, r, user, allButCurrent); err != nil {
+		return nil, err
+	}
 	text := fmt.Sprintf("Revoked %d sessions", count)
 	if count == 1 {
 		text = "Revoked 1 session"

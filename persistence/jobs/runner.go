@@ -35,6 +35,9 @@ type Config struct {
 	Tasks []ScheduledTask
 	Log   *slog.Logger // nil: nothing is logged
 
+	// MayRunTasks reports whether this node reaches the actors that Tasks need. Nil: always.
+	MayRunTasks func() bool
+
 	// Thumbnails makes thumbnails of videos. Nil: the server has no thumbnails of videos.
 	Thumbnails *Thumbnails
 
@@ -67,7 +70,7 @@ func Start(ctx context.Context, cfg Config) (*Runner, error) {
 		if err != nil {
 			return nil, err
 		}
-		river.AddWorkerArgs(riverCfg.Workers, taskJob{task: task.Name}, &taskWorker{task: task}) // each task is a kind of job
+		river.AddWorkerArgs(riverCfg.Workers, taskJob{task: task.Name}, &taskWorker{task: task, mayRun: cfg.MayRunTasks}) // each task is a kind of job
 		riverCfg.PeriodicJobs = append(riverCfg.PeriodicJobs, river.NewPeriodicJob(schedule, jobConstructor(task, schedule),
 			&river.PeriodicJobOpts{ID: task.Name, RunOnStart: true})) // in case it was due while no node was running
 	}
@@ -155,13 +158,17 @@ func jobConstructor(task ScheduledTask, s schedule) river.PeriodicJobConstructor
 
 type taskWorker struct {
 	river.WorkerDefaults[taskJob]
-	task ScheduledTask
+	task   ScheduledTask
+	mayRun func() bool
 }
 
 // Work repeats the step of the task while there is more to do. After taskTimeSlice it returns the job to the queue.
 func (w *taskWorker) Work(ctx context.Context, _ *river.Job[taskJob]) error {
 	start := time.Now()
 	for {
+		if w.mayRun != nil && !w.mayRun() {
+			return river.JobSnooze(time.Second) // for another node
+		}
 		more, err := w.task.Do(ctx, protocol.InstantOf(time.Now()))
 		switch {
 		case errors.Is(ctx.Err(), context.Canceled): // the node is stopping

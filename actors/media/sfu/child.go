@@ -79,6 +79,9 @@ func (s *Server) runChild(ctx context.Context) error {
 	}
 	running, stop := context.WithCancel(ctx) // ends when the child exits or must exit
 	defer stop()
+	s.mu.Lock()
+	s.stopChild = stop
+	s.mu.Unlock()
 	cmd := exec.CommandContext(running, s.cfg.Command[0], s.cfg.Command[1:]...)
 	cmd.Env = append(os.Environ(), "NO_PROXY=*") // the child sends requests only to this node
 	stdin, err := cmd.StdinPipe()

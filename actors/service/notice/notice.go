@@ -98,7 +98,7 @@ func (s *Service) Stop() {
 // random delay keeps the nodes from polling at the same time. loop returns when Stop is called.
 func (s *Service) loop(wake <-chan struct{}, step func() (more bool)) {
 	for {
-		for more := true; more && s.running.Err() == nil; {
+		for more := true; more && s.running.Err() == nil && s.cfg.Node.IsServing(); {
 			more = s.runStep(step)
 		}
 		select {

@@ -52,7 +52,7 @@ func (s *Service) sendStep() (more bool) {
 // dropEventsIfAlone runs at startup. If this is the only node, clients must reconnect and fetch their counts anyway.
 func (s *Service) dropEventsIfAlone() {
 	defer panics.Log(s.cfg.Log, "drop notification events")
-	if len(s.cfg.Node.View().Members) > 1 {
+	if len(s.cfg.Node.View().Members) > 1 || !s.cfg.Node.IsServing() {
 		return
 	}
 	ctx, cancel := context.WithTimeout(s.stepContext, stepTimeout)

@@ -50,7 +50,11 @@ func connect(ctx context.Context, dir string) (*client, error) {
 // connectAsOwner is like connect, but fails if the instance has no owner yet. Commands act as an owner.
 func connectAsOwner(ctx context.Context, dir string) (*client, error) {
 	c, err := connect(ctx, dir)
-	if err == nil && c.Token == "" {
+	switch {
+	case err != nil:
+	case c.OutReason != "":
+		err = fmt.Errorf("this node is out of the cluster: %s", c.OutReason)
+	case c.Token == "":
 		err = fmt.Errorf("this server has no owner yet: with the server running, create one at %s",
 			cmp.Or(c.SetupLink, c.URL))
 	}

@@ -81,6 +81,9 @@ func writeNodes(out io.Writer, nodes []protocol.ClusterNode) {
 		if n.RunsDatabase && len(nodes) > 1 {
 			fmt.Fprintf(out, "\nNode %s runs the database. Stopping it takes down the whole cluster.\n", nodeLabel(nodes, n))
 		}
+		if n.State == protocol.NodeOut {
+			fmt.Fprintf(out, "\nNode %s is out of the cluster: %s.\n", nodeLabel(nodes, n), n.Problem)
+		}
 		if n.StorageProblem != "" {
 			fmt.Fprintf(out, "\nNode %s can't serve all files: %s.\n", nodeLabel(nodes, n), n.StorageProblem)
 		}
@@ -103,6 +106,9 @@ func drain(ctx context.Context, c *client, nodes []protocol.ClusterNode, command
 		return err
 	}
 	label := nodeLabel(nodes, n)
+	if n.State == protocol.NodeOut {
+		return fmt.Errorf("node %s is out of the cluster, so it has no clients or actors: you can stop it", label)
+	}
 	question := "Move all clients and actors of node " + label + " to other nodes? It won't accept any until it restarts."
 	next := ": you can stop it. Calls on its media server last until then."
 	if n.RunsDatabase {

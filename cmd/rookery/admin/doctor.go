@@ -122,6 +122,9 @@ func (e *examination) checkServer(ctx context.Context) {
 	} else {
 		e.ok(subject, "running at %s", c.URL)
 	}
+	if c.OutReason != "" { // /readyz has given the reason
+		return
+	}
 	if c.Token == "" { // connect gets the token of an owner, if there is one
 		e.note(subject, "open "+cmp.Or(c.SetupLink, c.URL), "the server has no owner yet")
 		return

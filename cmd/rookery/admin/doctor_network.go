@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"net"
+	"slices"
 	"syscall"
 	"time"
 
@@ -60,11 +61,16 @@ func (e *examination) checkCluster(ctx context.Context) {
 		subject = "gossip"
 		remedy  = "nothing, if this is the first node; otherwise open its port for TCP and UDP, and the next port for TCP, " +
 			"between all nodes"
+		outRemedy = "repair the network or the firewall; the node returns by itself"
 	)
 	// e.nodes are the nodes that the running server lists. If doctor could not ask the server, it tries the seeds itself.
+	members := len(slices.DeleteFunc(slices.Clone(e.nodes), func(n protocol.ClusterNode) bool { return n.State == protocol.NodeOut }))
 	switch {
-	case len(e.nodes) > 1:
-		e.ok(subject, "the cluster has %d nodes", len(e.nodes))
+	case e.server != nil && e.server.OutReason != "":
+		e.problem(subject, outRemedy, "this node is out of the cluster: %s", e.server.OutReason)
+	case members > 1:
+		e.ok(subject, "the cluster has %d nodes", members)
+	case len(e.nodes) > 1: // the others are out
 	case len(e.Join) == 0:
 		e.ok(subject, "this server is the only node")
 	case len(e.nodes) == 1:
@@ -75,8 +81,11 @@ func (e *examination) checkCluster(ctx context.Context) {
 		e.ok(subject, "a node of --join answers")
 	}
 	for i := range e.nodes {
-		if e.nodes[i].State == protocol.NodeUnknown {
-			e.problem(subject, "see its log", "node %s at %s does not answer", e.nodes[i].ID, e.nodes[i].Address)
+		switch n := &e.nodes[i]; n.State {
+		case protocol.NodeUnknown:
+			e.problem(subject, "see its log", "node %s at %s does not answer", n.ID, n.Address)
+		case protocol.NodeOut:
+			e.problem(subject, outRemedy, "node %s is out of the cluster: %s", nodeLabel(e.nodes, n), n.Problem)
 		}
 	}
 }

@@ -34,6 +34,8 @@ type State struct {
 	SetupLink string `json:"setupLink"`
 	// OpenFileLimit is how many files and connections the process may have open.
 	OpenFileLimit uint64 `json:"openFiles"`
+	// OutReason says why the node is out of its cluster. Such a node gives no Token.
+	OutReason string `json:"outReason"`
 	// Settings are those of the server, which may differ from those of the command. DatabaseURL is always set.
 	Settings Settings `json:"settings"`
 }

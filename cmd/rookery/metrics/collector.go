@@ -14,12 +14,17 @@ type figure struct {
 }
 
 func (s *Stats) gauges() []figure {
+	isOut := 0.0
+	if s.Cluster.Out != "" {
+		isOut = 1
+	}
 	return []figure{
 		{"connections", "Open sockets of clients.", float64(s.Sockets.Open)},
 		{"users_online", "Users with a connection to this node.", float64(s.Sessions.Users)},
 		{"sessions_resumable", "Sessions that wait for a client whose connection broke.", float64(s.Sessions.Parked)},
 		{"gateway_sessions", "Bots' sessions that are connected to the gateway.", float64(s.Gateway.Sessions)},
 		{"cluster_nodes", "Members of the cluster that this node sees.", float64(s.Nodes)},
+		{"cluster_out", "1 while this node is out of its cluster.", isOut},
 		{"write_queue_rows", "Rows that wait for Postgres.", float64(s.Writer.QueuedRows)},
 		{"write_queue_bytes", "Size of these rows.", float64(s.Writer.QueuedBytes)},
 		{"write_queue_limit_rows", "Rows beyond which clients get errors.", float64(s.Writer.MaxRows)},
@@ -53,7 +58,7 @@ func (s *Stats) counters() []figure {
 			float64(s.Cluster.Retries)},
 		{"messages_dropped_total", "Messages between actors without a receiver, or beyond a limit.",
 			float64(s.Cluster.Dropped)},
-		{"cluster_rejoins_total", "How often the other nodes declared this one dead.", float64(s.Cluster.Rejoins)},
+		{"cluster_rejoins_total", "How often this node was put out of the cluster.", float64(s.Cluster.Rejoins)},
 		{"rows_stored_total", "Rows that the write queue stored.", float64(s.Writer.Rows)},
 		{"write_retries_total", "Failed attempts to commit, which were repeated.", float64(s.Writer.Retries)},
 		{"writes_stale_total", "Writes that were refused because another node owns the actor now.", float64(s.Writer.Fenced)},

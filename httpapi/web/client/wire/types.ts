@@ -1255,7 +1255,8 @@ export interface ClusterNode {
   name: string;
   address: string;
   self: boolean;
-  state: "ACTIVE" | "DRAINING" | "UNKNOWN";
+  state: "ACTIVE" | "DRAINING" | "UNKNOWN" | "OUT";
+  problem: string;
   version: string;
   sockets: number;
   actors: Record<string, number>;

@@ -1,0 +1,125 @@
+package cluster
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// memoryReferee lets tests decide about members. Package servertest has real faults.
+type memoryReferee struct {
+	mu    sync.Mutex
+	table protocol.NodeTable
+}
+
+func (r *memoryReferee) index(id string) int {
+	return slices.IndexFunc(r.table.Nodes, func(n protocol.NodeRecord) bool { return n.ID == id })
+}
+
+func (r *memoryReferee) Heartbeat(_ context.Context, self *protocol.NodeRecord) (protocol.NodeTable, error) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.index(self.ID) < 0 {
+		r.table.Nodes = append(r.table.Nodes, *self)
+	}
+	r.table.Nodes[r.index(self.ID)].HeartbeatAt = time.Now()
+	return protocol.NodeTable{Version: r.table.Version, Nodes: slices.Clone(r.table.Nodes)}, nil
+}
+
+func (r *memoryReferee) ChangeMembers(_ context.Context, version int64, changes []protocol.NodeRecord) error {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if version == r.table.Version || version < 0 {
+		r.table.Version++
+		for _, c := range changes {
+			node := &r.table.Nodes[r.index(c.ID)]
+			node.IsMember, node.Problem = c.IsMember, c.Problem
+		}
+	}
+	return nil
+}
+
+func (r *memoryReferee) Resign(ctx context.Context, id string) error {
+	return r.ChangeMembers(ctx, -1, []protocol.NodeRecord{{ID: id}})
+}
+
+func startRefereed(t *testing.T, r *memoryReferee) *Node {
+	t.Helper()
+	SkipWithRaceDetector(t)
+	n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Referee: r})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = n.Stop(n.ctx) })
+	<-currentTerm(n).joined
+	return n
+}
+
+func currentTerm(n *Node) *term {
+	n.membership.mu.Lock()
+	defer n.membership.mu.Unlock()
+	return n.membership.term
+}
+
+// A node that is put out stops serving, and returns under a new id.
+func TestPutOutAndReturn(t *testing.T) {
+	referee := &memoryReferee{}
+	a := startRefereed(t, referee)
+	b := startRefereed(t, referee) // it has no seeds
+	if _, isKnown := a.View().Member(b.ID()); !isKnown {
+		t.Fatal("a node serves before all members know it")
+	}
+	deaths, losses := make(chan struct{}, 8), make(chan struct{}, 8)
+	a.OnDeath(func() { deaths <- struct{}{} })
+	b.OnLoss(func() { losses <- struct{}{} })
+	old := b.ID()
+	_ = referee.ChangeMembers(t.Context(), -1, []protocol.NodeRecord{{ID: old, Problem: "as the test wants"}})
+	<-losses
+	_, err := b.Ask(t.Context(), "kind", "id", "message")
+	if b.ID() == old || b.OutReason() != "as the test wants" || !errors.Is(err, protocol.ErrUnavailable) {
+		t.Errorf("id %s, before %s; reason %q; an ask gives %v", b.ID(), old, b.OutReason(), err)
+	}
+	<-deaths
+	<-currentTerm(b).joined
+	<-losses
+	if err := errors.Join(a.Confirm(t.Context()), b.Confirm(t.Context())); err != nil || b.OutReason() != "" {
+		t.Errorf("after the return: %v, out: %q", err, b.OutReason())
+	}
+}
+
+func TestProbationGrows(t *testing.T) {
+	var got []time.Duration
+	for exclusions := range 7 {
+		got = append(got, (&term{exclusions: exclusions}).probation()/time.Second)
+	}
+	if want := []time.Duration{0, 3, 30, 60, 120, 240, 240}; !slices.Equal(got, want) {
+		t.Errorf("%d seconds, want %d", got, want)
+	}
+}
+
+// Confirm doesn't succeed while a member that has missed a message has not recovered, and a node that has left doesn't delay it.
+func TestConfirmAfterLoss(t *testing.T) {
+	referee := &memoryReferee{}
+	a := startRefereed(t, referee)
+	b := startRefereed(t, referee)
+	recovered := make(chan struct{}, 1)
+	b.OnLoss(func() { recovered <- struct{}{} })
+	a.topology.Load().view.find(b.ID()).sent.count.Add(1)
+	if err := a.Confirm(t.Context()); err != nil || len(recovered) == 0 {
+		t.Errorf("%v, after %d recoveries", err, len(recovered))
+	}
+
+	if err := b.Stop(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	a.membership.mu.Lock()
+	defer a.membership.mu.Unlock()
+	if !a.membership.term.isConfirmed(time.Now()) {
+		t.Error("Confirm waits for a node that has left")
+	}
+}
