@@ -1,0 +1,68 @@
+package netns
+
+import (
+	"context"
+	"io"
+	"net"
+	"net/url"
+	"testing"
+)
+
+// Publish lets the test reach a TCP address on the namespace's loopback interface, at the same address of the machine.
+func (n Namespace) Publish(t testing.TB, address string) {
+	t.Helper()
+	listener, err := new(net.ListenConfig).Listen(t.Context(), "tcp", address)
+	if err != nil {
+		t.Fatal(err)
+	}
+	go forward(t.Context(), listener, func(ctx context.Context) (net.Conn, error) {
+		return inside(n, func() (net.Conn, error) { return new(net.Dialer).DialContext(ctx, "tcp", address) })
+	})
+}
+
+// ServeDatabase makes a Postgres server of the machine available at an IP address of the namespace. It returns the URL of the
+// database there.
+func (n Namespace) ServeDatabase(t testing.TB, ip, databaseURL string) string {
+	t.Helper()
+	database, err := url.Parse(databaseURL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	postgres := database.Host
+	database.Host = net.JoinHostPort(ip, "5432")
+	listener, err := inside(n, func() (net.Listener, error) { return new(net.ListenConfig).Listen(t.Context(), "tcp", database.Host) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithCancel(context.Background()) // servers need the database while the test cleans up
+	t.Cleanup(cancel)
+	go forward(ctx, listener, func(ctx context.Context) (net.Conn, error) {
+		return new(net.Dialer).DialContext(ctx, "tcp", postgres)
+	})
+	return database.String()
+}
+
+// forward joins each connection of the listener to one from dial, until the context ends.
+func forward(ctx context.Context, listener net.Listener, dial func(context.Context) (net.Conn, error)) {
+	context.AfterFunc(ctx, func() { _ = listener.Close() })
+	pipe := func(to, from net.Conn) {
+		stop := context.AfterFunc(ctx, func() { _ = from.Close() })
+		defer stop()
+		// Without the wrappers, io.Copy would hold a kernel pipe for each direction of an idle connection.
+		_, _ = io.Copy(struct{ io.Writer }{to}, struct{ io.Reader }{from})
+		_ = to.Close()
+	}
+	for {
+		client, err := listener.Accept()
+		if err != nil {
+			return
+		}
+		server, err := dial(ctx)
+		if err != nil {
+			_ = client.Close()
+			continue
+		}
+		go pipe(server, client)
+		go pipe(client, server)
+	}
+}
