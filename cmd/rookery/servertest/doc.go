@@ -9,6 +9,8 @@
 //     running servers, and sharedStage returns one that many tests use at the same time.
 //   - load.API sends REST requests, a driver (driver_test.go) runs stock socket.io-client clients, and
 //     dialNative (native_test.go) connects a client of the native protocol.
+//   - startNetwork (network_test.go) starts nodes in network namespaces with firewalls. Its recordHistory runs clients during
+//     faults, and checks what they have sent and received.
 //
 // testdata/matrix.txt lists who may perform each operation. testdata/access.txt and
 // testdata/events.txt list exceptions, with reasons, for foreign ids and for changes without events.
@@ -38,5 +40,6 @@
 //
 // ROOKERY_TEST_BINARY names the server to test; without it the tests build one. A test fails if a server that
 // was built with -race reports a data race. ROOKERY_TEST_SOAK runs the long versions of fault tests, and all cases where
-// other runs take a sample. ROOKERY_TEST_SEED repeats the random choices of a test.
+// other runs take a sample. ROOKERY_TEST_SEED repeats the random choices of a test. With "go test -artifacts", the tests
+// of network faults keep the whole log of each node.
 package servertest

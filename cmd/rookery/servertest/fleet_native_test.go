@@ -50,14 +50,15 @@ type nativeFleetClient struct {
 func newNativeFleet(t *testing.T) *nativeFleet {
 	t.Helper()
 	f := &nativeFleet{t: t}
-	t.Cleanup(func() {
-		if f.cancel != nil {
-			f.cancel()
-			f.cut(0, len(f.clients))
-			f.all.Wait()
-		}
-	})
+	t.Cleanup(f.stop)
 	return f
+}
+
+func (f *nativeFleet) stop() {
+	if f.cancel != nil {
+		f.cancel()
+		f.all.Wait()
+	}
 }
 
 func (f *nativeFleet) start(count int, nodes []*node, tokens []string) {
@@ -144,6 +145,7 @@ func (c *nativeFleetClient) connectOnce(ctx context.Context) {
 		return
 	}
 	defer conn.Close()
+	defer context.AfterFunc(ctx, func() { _ = conn.Close() })()
 	if buffered != nil {
 		ws.PutReader(buffered)
 	}

@@ -135,6 +135,7 @@ type numberedSenders struct {
 	mu         sync.Mutex
 	acked      map[string]map[int]bool // message numbers by channel
 	lastNumber map[string]int
+	detours    map[string]int // by how many nodes the sender of a channel has moved on
 	failures   []error
 	stop       context.CancelFunc
 	all        sync.WaitGroup
@@ -143,7 +144,7 @@ type numberedSenders struct {
 func startNumberedSenders(t *testing.T, nodes []load.API, channels []string, every time.Duration) *numberedSenders {
 	t.Helper()
 	ctx, cancel := context.WithCancel(context.Background())
-	senders := &numberedSenders{t: t, nodes: nodes, acked: map[string]map[int]bool{}, lastNumber: map[string]int{}, stop: cancel}
+	senders := &numberedSenders{t: t, nodes: nodes, acked: map[string]map[int]bool{}, lastNumber: map[string]int{}, detours: map[string]int{}, stop: cancel}
 	for _, c := range channels {
 		senders.acked[c] = map[int]bool{}
 	}
@@ -165,24 +166,42 @@ func (s *numberedSenders) run(ctx context.Context, node int, channel string, eve
 	for ctx.Err() == nil {
 		s.mu.Lock()
 		s.lastNumber[channel]++
-		n := s.lastNumber[channel]
+		n, api := s.lastNumber[channel], s.nodes[(node+s.detours[channel])%len(s.nodes)]
 		s.mu.Unlock()
-		if err := s.send(ctx, s.nodes[node%len(s.nodes)], channel, n); err != nil {
-			node++
+		if err := s.send(ctx, api, channel, n); err != nil {
+			s.mu.Lock()
+			s.detours[channel]++
+			s.mu.Unlock()
 		}
 		pause(ctx, every)
 	}
+}
+
+// spread returns each sender to its first node.
+func (s *numberedSenders) spread() {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	clear(s.detours)
+}
+
+// begun returns the number of the last send that has begun, by channel.
+func (s *numberedSenders) begun() map[string]int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return maps.Clone(s.lastNumber)
 }
 
 // withoutIdle opens a connection for each request. A request can cross the end of an idle connection, which no server can
 // prevent. Browsers repeat it then, but Go's client does not.
 var withoutIdle = &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
 
+const numberedText = "#%d of the channel"
+
 func (s *numberedSenders) send(ctx context.Context, api load.API, channel string, n int) error {
 	api.HTTP = withoutIdle
 	sendCtx, cancel := context.WithTimeout(context.WithoutCancel(ctx), testTimeout)
 	defer cancel()
-	err := api.Call(sendCtx, "POST", "/api/messages", load.MessageBody(channel, fmt.Sprintf("#%d of the channel", n)), nil)
+	err := api.Call(sendCtx, "POST", "/api/messages", load.MessageBody(channel, fmt.Sprintf(numberedText, n)), nil)
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	if err != nil {
@@ -229,9 +248,7 @@ func (s *numberedSenders) awaitProgress(n int) {
 func (s *numberedSenders) sendFinal(api load.API) map[string]int {
 	s.t.Helper()
 	s.stopAndWait()
-	s.mu.Lock()
-	final := maps.Clone(s.lastNumber)
-	s.mu.Unlock()
+	final := s.begun()
 	for c := range final {
 		final[c]++
 		await(s.t, "the server accepts the last message", func() bool {

@@ -50,10 +50,15 @@ type nodeStats struct {
 	Node       string
 	Nodes      int
 	Goroutines int
-	Cluster    struct{ Received struct{ Events int64 } }
-	Sockets    socket.Stats
-	Relay      relay.Stats
-	Sessions   connection.ResumeStats
+	Cluster    struct {
+		Out         string
+		Rejoins     int
+		Activations map[string]int
+		Received    struct{ Events int64 }
+	}
+	Sockets  socket.Stats
+	Relay    relay.Stats
+	Sessions connection.ResumeStats
 }
 
 // binary is the path of the server under test: ROOKERY_TEST_BINARY, or one that TestMain builds.

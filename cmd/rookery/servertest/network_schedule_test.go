@@ -1,0 +1,318 @@
+package servertest
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+)
+
+func skipUnlessSoak(t *testing.T) {
+	t.Helper()
+	if !pgtest.IsSoak() {
+		t.Skip("it takes minutes, so only make soak runs it")
+	}
+}
+
+// TestNetworkSchedule draws faults that overlap at times, while clients send, resume and lose permissions. Then it checks
+// the history.
+func TestNetworkSchedule(t *testing.T) {
+	t.Parallel()
+	skipUnlessSoak(t)
+	for _, size := range []int{3, 5} {
+		t.Run(fmt.Sprint(size, " nodes"), func(t *testing.T) {
+			t.Parallel()
+			s := &schedule{random: rand.New(rand.NewPCG(testSeed(t), uint64(size))), postgres: pgtest.NewServer(t), down: map[host]bool{}}
+			s.network = startNetwork(t, binary, s.postgres.URL(), size)
+			s.history = s.recordHistory()
+			// Every kind of fault begins one episode.
+			kinds := []faultKind{s.split, s.breakLink, s.loseOneWay, s.cutPostgres, s.pauseNode, s.killNode, s.restartPostgres, s.split}
+			for _, first := range s.random.Perm(len(kinds)) {
+				episode := []faultKind{kinds[first]}
+				for range s.random.IntN(size/2 + 1) { // so that a node remains that runs and reaches Postgres
+					episode = append(episode, pick(s.random, kinds))
+				}
+				s.run(episode)
+			}
+			s.history.violations().report(t.Errorf)
+			for _, n := range s.nodes {
+				for _, line := range n.logLines("panic") {
+					t.Errorf("%s logged %s", n.addr, line)
+				}
+			}
+		})
+	}
+}
+
+// schedule runs episodes of faults. Its random choices don't depend on what the cluster does, so a seed repeats them.
+type schedule struct {
+	*network
+	history  *history
+	postgres *pgtest.Server
+	random   *rand.Rand
+	down     map[host]bool // killed or paused
+}
+
+// faultKind causes a fault, and returns its repair.
+type faultKind func() (repair func())
+
+func pick[T any](random *rand.Rand, list []T) T { return list[random.IntN(len(list))] }
+
+func (s *schedule) logf(format string, args ...any) {
+	s.t.Helper()
+	s.t.Logf("%s %s", time.Now().Format("15:04:05.000"), fmt.Sprintf(format, args...)) // to find the moment in the nodes' logs
+}
+
+// wait lets a random time pass.
+func (s *schedule) wait(limit time.Duration) {
+	pause(s.t.Context(), time.Duration(s.random.Int64N(int64(limit))))
+}
+
+// run causes the faults of an episode, repairs them, and waits for the recovery. Some episodes end at a random moment, before
+// or while the nodes decide.
+func (s *schedule) run(episode []faultKind) {
+	s.t.Helper()
+	losses := []loss{lossByBan, lossByBan, lossByKick, lossByLogout, lossOfChannel}
+	early, late := s.history.newVictim(pick(s.random, losses)), s.history.newVictim(pick(s.random, losses))
+	s.history.senders.spread()
+	var repairs []func()
+	for i, cause := range episode {
+		if i > 0 {
+			s.wait(8 * time.Second)
+		}
+		repairs = append(repairs, cause())
+	}
+	elapsed := stopwatch(s.t, "the last fault")
+	s.history.revoke(early, pick(s.random, s.hosts))
+	s.wait(4 * time.Second)
+	s.cutClients()
+	s.wait(5 * time.Second)
+	s.history.revoke(late, pick(s.random, s.hosts))
+	if lasts := s.random.IntN(3) > 0; lasts {
+		elapsed(fmt.Sprint(s.awaitHealthyGroup(len(episode) == 1), " are ready and serve every channel"))
+	}
+	for i, next := range s.random.Perm(len(repairs)) {
+		if i > 0 {
+			s.wait(3 * time.Second)
+		}
+		repairs[next]()
+	}
+	s.logf("all faults are repaired")
+	elapsed = stopwatch(s.t, "the repair")
+	s.startStopped()
+	s.restartPenalized()
+	awaitCluster(s.t, s.nodes)
+	s.history.awaitService(s.hosts)
+	elapsed("all nodes serve every channel")
+	s.history.dismiss(early, late)
+	s.cutClients()
+}
+
+// cutClients breaks the connections of some clients, which then resume at their next node.
+func (s *schedule) cutClients() {
+	from := s.random.IntN(len(s.nodes))
+	to := from + 1 + s.random.IntN(len(s.nodes)-from)
+	for _, f := range s.history.receivers.fleets {
+		f.cut(from, to)
+	}
+}
+
+func (s *schedule) startStopped() {
+	s.t.Helper()
+	for _, n := range s.nodes {
+		if n.cmd == nil {
+			n.start()
+		}
+	}
+}
+
+// restartPenalized restarts the nodes that are out and have been before, because they would wait for up to minutes.
+func (s *schedule) restartPenalized() {
+	s.t.Helper()
+	for i, n := range s.nodes {
+		log := strings.Join(n.logLines(""), "\n")
+		sinceStart := log[strings.LastIndex(log, `"msg":"listening"`):]
+		if reason := n.mustStats().Cluster.Out; reason != "" && strings.Count(sinceStart, logsExclusion) > 1 {
+			s.logf("restart %v, which is out: %s", host(i), reason)
+			if err := n.stop(); err != nil {
+				s.t.Errorf("%v, which was out, ended with %v", host(i), err)
+			}
+			n.start()
+		}
+	}
+}
+
+// awaitHealthyGroup waits until the ready nodes reach each other and Postgres, and serve every channel. After a single fault,
+// no larger group may be possible.
+func (s *schedule) awaitHealthyGroup(mustBeLargest bool) (ready []host) {
+	s.t.Helper()
+	await(s.t, "the ready nodes reach each other and Postgres, and serve every channel", func() bool {
+		pause(s.t.Context(), 200*time.Millisecond) // nodes log each probe that fails
+		ready = slices.DeleteFunc(slices.Clone(s.hosts), func(h host) bool { return s.down[h] || !isReady(s.t, s.nodes[h]) })
+		return len(ready) > 0 && s.isHealthy(ready) && s.history.serves(ready)
+	})
+	if !mustBeLargest || slices.ContainsFunc(s.rules, func(r firewallRule) bool { return r.filter == dropGossip }) {
+		return ready
+	}
+	for subset := range 1 << len(s.hosts) {
+		group := slices.DeleteFunc(slices.Clone(s.hosts), func(h host) bool { return subset>>h&1 == 0 })
+		if len(group) > len(ready) && s.isHealthy(group) {
+			s.t.Errorf("only %v are ready, although %v reach each other and Postgres", ready, group)
+			break
+		}
+	}
+	return ready
+}
+
+// isHealthy reports whether these nodes run, and reach each other and Postgres. They may do without gossip.
+func (s *schedule) isHealthy(group []host) bool {
+	isNeeded := func(h host) bool { return h == postgresHost || slices.Contains(group, h) }
+	return !slices.ContainsFunc(group, func(h host) bool { return s.down[h] }) &&
+		!slices.ContainsFunc(s.rules, func(r firewallRule) bool { return r.filter != dropGossip && isNeeded(r.from) && isNeeded(r.to) })
+}
+
+func (s *schedule) shuffledHosts() []host {
+	hosts := slices.Clone(s.hosts)
+	s.random.Shuffle(len(hosts), func(i, j int) { hosts[i], hosts[j] = hosts[j], hosts[i] })
+	return hosts
+}
+
+// filterBetween filters both directions between two groups.
+func (s *schedule) filterBetween(these, those []host, filters ...filter) (repair func()) {
+	f := pick(s.random, filters)
+	s.logf("between %v and %v: %s", these, those, f)
+	rules := between(these, those, f)
+	s.block(rules...)
+	return func() { s.unblock(rules...) }
+}
+
+func (s *schedule) split() (repair func()) {
+	hosts, smaller := s.shuffledHosts(), 1+s.random.IntN(len(s.hosts)/2)
+	return s.filterBetween(hosts[:smaller], hosts[smaller:], dropAll, dropAll, rejectAll, rejectAll, dropRemoting, dropGossip)
+}
+
+func (s *schedule) breakLink() (repair func()) {
+	hosts := s.shuffledHosts()
+	return s.filterBetween(hosts[:1], hosts[1:2], dropAll, rejectAll, dropRemoting)
+}
+
+func (s *schedule) cutPostgres() (repair func()) {
+	return s.filterBetween(s.shuffledHosts()[:1], []host{postgresHost}, dropAll, rejectAll)
+}
+
+// loseOneWay filters what one node sends to some others, or what it receives from them.
+func (s *schedule) loseOneWay() (repair func()) {
+	hosts, f, isOutbound := s.shuffledHosts(), pick(s.random, []filter{dropAll, rejectAll, dropRemoting}), s.random.IntN(2) == 0
+	var rules []firewallRule
+	for _, other := range hosts[1 : 2+s.random.IntN(len(hosts)-1)] {
+		r := firewallRule{other, hosts[0], f}
+		if isOutbound {
+			r.from, r.to = r.to, r.from
+		}
+		s.logf("from %v to %v: %s", r.from, r.to, f)
+		rules = append(rules, r)
+	}
+	s.block(rules...)
+	return func() { s.unblock(rules...) }
+}
+
+// takeDown applies a fault to a node that runs.
+func (s *schedule) takeDown(name string, cause, repair func(*node)) func() {
+	h := pick(s.random, slices.DeleteFunc(slices.Clone(s.hosts), func(h host) bool { return s.down[h] }))
+	s.logf("%s %v", name, h)
+	s.down[h] = true
+	cause(s.nodes[h])
+	return func() {
+		delete(s.down, h)
+		repair(s.nodes[h])
+	}
+}
+
+func (s *schedule) pauseNode() (repair func()) {
+	return s.takeDown("pause", func(n *node) { n.signal(syscall.SIGSTOP) }, func(n *node) { n.signal(syscall.SIGCONT) })
+}
+
+func (s *schedule) killNode() (repair func()) {
+	return s.takeDown("kill", (*node).crash, func(n *node) {
+		if !slices.ContainsFunc(s.rules, func(r firewallRule) bool { return r.to == postgresHost }) {
+			n.start() // otherwise it might wait for Postgres, and startStopped does this
+		}
+	})
+}
+
+// restartPostgres needs no repair, because no node is ready without Postgres.
+func (s *schedule) restartPostgres() (repair func()) {
+	s.logf("stop Postgres")
+	s.postgres.Stop()
+	s.wait(12 * time.Second)
+	s.logf("start Postgres")
+	s.postgres.Start()
+	return func() {}
+}
+
+// TestNetworkFlapping breaks a link again and again. The node that is out must not return each time.
+func TestNetworkFlapping(t *testing.T) {
+	t.Parallel()
+	skipUnlessSoak(t)
+	nw := startNetwork(t, binary, pgtest.URL(t), 3)
+	h := nw.recordHistory()
+	rules := between([]host{0}, []host{2}, dropAll)
+	for range 4 {
+		nw.block(rules...)
+		awaitMembers(t, nw.nodes[0], 2)
+		h.awaitService([]host{0, 1})
+		pause(t.Context(), 3*time.Second)
+		nw.unblock(rules...)
+		pause(t.Context(), 10*time.Second)
+	}
+	if returns := nw.nodes[2].logLines(logsReturn); len(returns) > 1 {
+		t.Errorf("the node returned %d times while its link flapped, want at most once", len(returns))
+	}
+	elapsed := stopwatch(t, "the link has been up for 10 s")
+	awaitCluster(t, nw.nodes)
+	elapsed("all nodes are ready")
+	h.awaitService(nw.hosts)
+	h.awaitDelivery()
+	h.violations().report(t.Errorf)
+	expectNeverOut(t, nw.nodes[:2]...)
+}
+
+// TestNetworkWithoutReferee shows that the check of a history can fail. It isolates a node of the previous release, in
+// which both sides of a split go on.
+func TestNetworkWithoutReferee(t *testing.T) {
+	t.Parallel()
+	skipUnlessSoak(t)
+	database := pgtest.Empty(t).Pool().Config().ConnString()
+	nw := startNetwork(t, previousProgram(t), database, 3)
+	h := nw.recordHistory()
+	v := h.newVictim(lossByBan)
+
+	rules := between([]host{2}, []host{0, 1}, dropAll)
+	nw.block(rules...)
+	awaitMembers(t, nw.nodes[0], 2)
+	awaitMembers(t, nw.nodes[2], 1)
+	// If the isolated node loaded the community only after the ban, it would know the ban.
+	await(t, "the isolated node serves the member", func() bool { return h.try(v.pinnedUser, []host{2}, v.channels, sendByREST) })
+	h.revoke(v, 0)
+	if !h.awaitAnswer(v) {
+		t.Fatal("the ban was not confirmed")
+	}
+	pause(t.Context(), longerThanExclusion)
+	nw.unblock(rules...)
+	awaitCluster(t, nw.nodes)
+	h.awaitService(nw.hosts)
+	h.dismiss(v)
+
+	found := h.violations()
+	found.report(t.Logf)
+	for _, kind := range []string{acceptedAfterLoss, receivedAfterLoss} {
+		if len(found[kind]) == 0 {
+			t.Errorf("the check did not find that %s", kind)
+		}
+	}
+}
