@@ -60,7 +60,7 @@ run: go programs-server build ## install what is missing, build and start the se
 	@exec bin/rookery serve
 
 .PHONY: test
-test: test-tools test-client ## install what is missing and run the tests
+test: test-tools $(WEB)/node_modules ## install what is missing and run the tests
 	deploy/dev/report.sh deploy/dev/test.sh $(TEST_FLAGS) -timeout 20m
 
 .PHONY: test-client

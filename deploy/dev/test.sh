@@ -1,5 +1,5 @@
 #!/bin/bash
-# Runs the Go tests in rounds, with one Postgres. make test builds what they need.
+# Runs the tests in rounds, with one Postgres. make test builds what they need.
 #   deploy/dev/test.sh GO-TEST-FLAG...
 set -uo pipefail
 cd "$(dirname "$0")/../.."
@@ -20,20 +20,31 @@ servers=./cmd/rookery/servertest
 browsers=./httpapi/web
 # These wait for timeouts, so they start first.
 waiting='./httpapi ./persistence ./cluster ./persistence/embedded ./persistence/jobs ./persistence/backup'
+# These have no deadlines, so they get the CPU time that the rounds leave.
+patient='./protocol/... ./actors/rules/... ./actors/dispatch/validate ./actors/media/replay/fmp4 ./httpapi/web/bundle'
 # shellcheck disable=SC2086 # lists
-others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting ./protocol/... ./deploy/package)")
+others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting $patient ./deploy/package)")
 
 trap 'exit 130' INT # or the next round would begin
+logs=$(mktemp -d) || exit
+trap 'rm -rf "$logs"' EXIT
+# shellcheck disable=SC2086
+nice go test "$@" $patient >"$logs/patient" &
+patient_tests=$!
+nice make test-client >"$logs/client" 2>&1 &
+client_tests=$!
+
 status=0
 round() { go test "${flags[@]}" "$@" || status=1; }
-flags=("$@")
-round ./protocol/...
 # Go links a test again unless it finds the binary here, and linking takes a minute in all. Names must be unique, and
 # protocol repeats some.
-flags+=(-o bin/tests/)
+flags=("$@" -o bin/tests/)
 # shellcheck disable=SC2086
 round -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others
 # Servers and browsers have deadlines, so they don't share the machine.
 round -parallel 6 $servers
 round -parallel 5 $browsers
+wait $patient_tests || status=1
+cat "$logs/patient"
+wait $client_tests || { cat "$logs/client" >&2; status=1; }
 exit $status
