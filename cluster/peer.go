@@ -154,9 +154,8 @@ func (g *membership) sendPings(ctx context.Context, t *term, p *peer) {
 		if !isInGossip && gossip != nil && p.isContacting.CompareAndSwap(false, true) {
 			go func() {
 				defer p.isContacting.Store(false)
-				if _, err := gossip.Join([]string{record.GossipAddress}); err != nil {
-					sleep(ctx, pingInterval)
-				}
+				_, _ = gossip.Join([]string{record.GossipAddress}) // missedTicks shows a failure
+				sleep(ctx, pingInterval)
 			}()
 		}
 		answer, isAnswered := g.ping(ctx, t, &record, ping{})
@@ -169,9 +168,12 @@ func (g *membership) sendPings(ctx context.Context, t *term, p *peer) {
 }
 
 func (g *membership) ping(ctx context.Context, t *term, to *protocol.NodeRecord, request ping) (answer pong, isAnswered bool) {
+	n := g.node
+	if isFormerSelf := to.Address == n.system.Address(); isFormerSelf {
+		return answer, false
+	}
 	ctx, cancel := context.WithTimeout(ctx, pingTimeout)
 	defer cancel()
-	n := g.node
 	g.mu.Lock()
 	request.From, request.Version = t.id, t.version
 	g.mu.Unlock()
