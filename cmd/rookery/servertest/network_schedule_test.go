@@ -31,7 +31,7 @@ func TestNetworkSchedule(t *testing.T) {
 			s.network = startNetwork(t, binary, s.postgres.URL(), size)
 			s.history = s.recordHistory()
 			// Every kind of fault begins one episode.
-			kinds := []faultKind{s.split, s.breakLink, s.loseOneWay, s.cutPostgres, s.pauseNode, s.killNode, s.restartPostgres, s.split}
+			kinds := []faultKind{s.split, s.breakLink, s.loseOneWay, s.cutPostgres, s.pauseNode, s.killNode, s.restartPostgres, s.isolate}
 			for _, first := range s.random.Perm(len(kinds)) {
 				episode := []faultKind{kinds[first]}
 				for range s.random.IntN(size/2 + 1) { // so that a node remains that runs and reaches Postgres
@@ -203,6 +203,12 @@ func (s *schedule) breakLink() (repair func()) {
 
 func (s *schedule) cutPostgres() (repair func()) {
 	return s.filterBetween(s.shuffledHosts()[:1], []host{postgresHost}, dropAll, rejectAll)
+}
+
+// isolate leaves a node only its clients, so it can't learn that it is out.
+func (s *schedule) isolate() (repair func()) {
+	hosts := s.shuffledHosts()
+	return s.filterBetween(hosts[:1], append(hosts[1:], postgresHost), dropAll, rejectAll)
 }
 
 // loseOneWay filters what one node sends to some others, or what it receives from them.
