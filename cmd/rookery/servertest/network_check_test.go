@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 )
@@ -36,7 +37,8 @@ func (v violations) report(printf func(format string, args ...any)) {
 // violations ends the history and checks it. The cluster must have recovered, and the victims must be dismissed.
 func (h *history) violations() violations {
 	h.t.Helper()
-	h.receivers.awaitLastMessages(h.t, h.senders.sendFinal(h.apis(h.nodes)[0]))
+	final := h.senders.sendFinal(h.apis(h.nodes)[0])
+	h.receivers.awaitLastMessages(h.t, final)
 	h.verifySequence(within(h.t), h.directURL)
 	found := violations{}
 	positions := h.storedPositions(found)
@@ -57,7 +59,7 @@ func (h *history) violations() violations {
 		for i, client := range f.report() {
 			resumed, fresh = resumed+client.Recovered, fresh+client.Fresh
 			for _, run := range client.Runs {
-				found.checkRun(fmt.Sprint(name, " client ", i), run, positions.numbered)
+				found.checkRun(fmt.Sprint(name, " client ", i), run, positions.numbered, !slices.Contains(run.numbers, final[run.channel]))
 			}
 		}
 		h.t.Logf("%s clients resumed %d sessions and got %d new ones", name, resumed, fresh)
@@ -110,9 +112,13 @@ func (h *history) storedPositions(found violations) storedPositions {
 	return positions
 }
 
-// checkRun checks that a run is a part of the stored messages, without gaps. Only its end may have messages that are not
-// stored, because the client then fetches the channel again.
-func (v violations) checkRun(client string, run messageRun, positions map[channelMessage]int) {
+// maxLateMessages is how many messages a client may receive after a gap, before it is told to fetch the channel again. A node
+// that has lost events aborts its sessions at most every 15 seconds.
+const maxLateMessages = int(16 * time.Second / sendInterval)
+
+// checkRun checks that a run is a part of the stored messages, without gaps. Its end may have a gap or messages that are not
+// stored, if the client was then told to fetch the channel again.
+func (v violations) checkRun(client string, run messageRun, positions map[channelMessage]int, endsWithReload bool) {
 	last, unstored := 0, 0
 	for i, n := range run.numbers {
 		position := positions[numbered(run.channel, n)]
@@ -128,7 +134,7 @@ func (v violations) checkRun(client string, run messageRun, positions map[channe
 			kind = receivedTwice
 		case position < last:
 			kind = wrongOrder
-		case last != 0 && position > last+1:
+		case last != 0 && position > last+1 && (!endsWithReload || len(run.numbers)-i > maxLateMessages):
 			kind = silentGap
 		}
 		if kind != "" {

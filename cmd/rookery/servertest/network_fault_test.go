@@ -123,6 +123,33 @@ func (h *history) expectReturn(excluded host) {
 	}
 }
 
+// TestNetworkBriefFault breaks a link for long enough that events get lost, but repairs it before the nodes decide. Clients
+// must not miss a message without notice, whether they stay or move to another node meanwhile.
+func TestNetworkBriefFault(t *testing.T) {
+	t.Parallel()
+	for name, clientsMove := range map[string]bool{"clients stay": false, "clients move": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			nw := startNetwork(t, binary, pgtest.URL(t), 3)
+			h := nw.recordHistory()
+			rules := between([]host{0}, []host{2}, dropAll)
+			nw.block(rules...)
+			pause(t.Context(), 1500*time.Millisecond)
+			if clientsMove {
+				for _, f := range h.receivers.fleets {
+					f.cut(0, len(nw.nodes))
+				}
+			}
+			pause(t.Context(), 2700*time.Millisecond) // the connections between nodes time out after about 3 s
+			nw.unblock(rules...)
+			awaitCluster(t, nw.nodes)
+			h.awaitService(nw.hosts)
+			h.awaitDelivery()
+			h.violations().report(t.Errorf)
+		})
+	}
+}
+
 // TestNetworkOfTwo splits two nodes with rules that reject packets, so that each seems to have crashed. Only one may stay.
 func TestNetworkOfTwo(t *testing.T) {
 	t.Parallel()

@@ -51,6 +51,8 @@ const (
 
 const attemptText = "attempt %d"
 
+const sendInterval = 400 * time.Millisecond // of each numbered sender
+
 // attemptTimeout is short, because a socket doesn't acknowledge a message that it refuses.
 const attemptTimeout = 2 * time.Second
 
@@ -68,7 +70,7 @@ func (nw *network) recordHistory() *history {
 		f.start(len(nodes), nodes, []string{h.owner.Token})
 	}
 	h.witness = h.pin(t.Context(), "the owner", h.owner.Token, h.channels)
-	h.senders = startNumberedSenders(t, h.apis(nodes), h.channels, 400*time.Millisecond)
+	h.senders = startNumberedSenders(t, h.apis(nodes), h.channels, sendInterval)
 	h.awaitDelivery()
 	return h
 }

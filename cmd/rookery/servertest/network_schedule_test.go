@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"strings"
 	"syscall"
 	"testing"
 	"time"
@@ -109,8 +108,8 @@ func (s *schedule) run(episode []faultKind) {
 	awaitCluster(s.t, s.nodes)
 	s.history.awaitService(s.hosts)
 	elapsed("all nodes serve every channel")
-	s.history.dismiss(early, late)
 	s.cutClients()
+	s.history.dismiss(early, late)
 }
 
 // cutClients breaks the connections of some clients, which then resume at their next node.
@@ -135,10 +134,8 @@ func (s *schedule) startStopped() {
 func (s *schedule) restartPenalized() {
 	s.t.Helper()
 	for i, n := range s.nodes {
-		log := strings.Join(n.logLines(""), "\n")
-		sinceStart := log[strings.LastIndex(log, `"msg":"listening"`):]
-		if reason := n.mustStats().Cluster.Out; reason != "" && strings.Count(sinceStart, logsExclusion) > 1 {
-			s.logf("restart %v, which is out: %s", host(i), reason)
+		if stats := n.mustStats().Cluster; stats.Out != "" && stats.Rejoins > 1 {
+			s.logf("restart %v, which is out: %s", host(i), stats.Out)
 			if err := n.stop(); err != nil {
 				s.t.Errorf("%v, which was out, ended with %v", host(i), err)
 			}
