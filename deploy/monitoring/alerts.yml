@@ -40,7 +40,7 @@ groups:
         expr: max_over_time(rookery_cluster_out[2m]) == 1
         for: 3m
         labels: {severity: critical}
-        annotations: {summary: "{{ $labels.instance }} is out of its cluster, because it can't reach Postgres or another node"}
+        annotations: {summary: "{{ $labels.instance }} is or was just out of its cluster"}
       - alert: RookeryClusterSplit
         expr: count by (job, namespace) (rookery_cluster_nodes unless rookery_cluster_out == 1)
           > min by (job, namespace) (rookery_cluster_nodes unless rookery_cluster_out == 1)

@@ -39,7 +39,7 @@ tests:
         alertname: RookeryNodeOut
         exp_alerts:
           - exp_labels: {severity: critical, job: rookery, instance: c}
-            exp_annotations: {summary: "c is out of its cluster, because it can't reach Postgres or another node"}
+            exp_annotations: {summary: "c is or was just out of its cluster"}
 
   - name: a second job is watched, and a busy server with the same instance label does not hide its errors
     interval: 1m
