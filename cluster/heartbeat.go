@@ -47,7 +47,7 @@ func (g *membership) ownRecord(t *term) *protocol.NodeRecord {
 		self.Problem = t.problem
 	}
 	for p := range t.members() {
-		if p.missedTicks >= unreachableTicks {
+		if p.missedTicks >= unreachableTicks || p.missedTicks >= troubledTicks && !t.isAdmitted {
 			self.Unreachable = append(self.Unreachable, p.record.ID)
 		}
 	}

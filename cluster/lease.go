@@ -97,7 +97,7 @@ func (g *membership) renewLease(t *term) {
 // rival returns a node that is out because it can't reach members. It takes over if they stop sending heartbeats.
 func (t *term) rival() *row {
 	for i := range t.rows {
-		if r := &t.rows[i]; !r.IsMember && len(r.Unreachable) > 0 && r.silence < maxSilence {
+		if r := &t.rows[i]; !r.IsMember && len(r.Unreachable) > 0 && max(r.silence, r.Age) < maxSilence && !hasSuccessor(r, t.rows) {
 			return r
 		}
 	}
@@ -126,7 +126,7 @@ func (g *membership) tick() {
 	if t.servingSince.IsZero() || g.node.IsServing() || unreached == nil {
 		t.lapsedTicks = 0
 	} else if t.lapsedTicks++; t.lapsedTicks >= maxLapsedTicks {
-		g.endTerm(t, problemNoReferee+", and "+cantReach(unreached, unreached.Address))
+		g.endTerm(t, problemNoReferee+", and "+cantReachNode(unreached))
 	}
 }
 

@@ -17,6 +17,11 @@ func (h protoactorLog) Enabled(ctx context.Context, l slog.Level) bool {
 
 // Handle logs errors as warnings: most are lost connections, after which this package tries again.
 func (h protoactorLog) Handle(ctx context.Context, r slog.Record) error {
+	if r.Message == "EndpointWriter lost connection" { // every two seconds during a fault, which this package reports
+		if r.Level = slog.LevelDebug; !h.Handler.Enabled(ctx, r.Level) {
+			return nil
+		}
+	}
 	out := slog.NewRecord(r.Time, min(r.Level, slog.LevelWarn), r.Message, r.PC)
 	r.Attrs(func(a slog.Attr) bool {
 		if a.Key != "message" {

@@ -244,7 +244,7 @@ func (g *membership) handlePing(env *wirepb.Envelope) *wirepb.Envelope {
 // problemWith names the address at which a peer doesn't answer. The caller holds mu.
 func (g *membership) problemWith(p *peer) string {
 	if !g.delegate.isAlive(p.record.ID) {
-		return cantReach(&p.record, p.record.GossipAddress) + " (TCP and UDP)"
+		return cantReach(&p.record, p.record.GossipAddress) + " (TCP and UDP), or has another cluster secret"
 	}
 	return cantReach(&p.record, p.record.Address) + ", or that node can't reach it at " + g.selfMember().Address() + " (TCP)"
 }

@@ -40,6 +40,10 @@ func cantReach(node *protocol.NodeRecord, address string) string {
 	return "it can't reach " + cmp.Or(node.Name, "the node") + " at " + address
 }
 
+func cantReachNode(node *protocol.NodeRecord) string {
+	return cantReach(node, node.GossipAddress+" or "+node.Address)
+}
+
 // situation is what a node knows when it decides about members.
 type situation struct {
 	nodes        []row
@@ -119,7 +123,7 @@ func (s *situation) resolveBrokenLinks(members []*row) (out []protocol.NodeRecor
 		if worst == nil {
 			return out
 		}
-		problem := cantReach(&unreached.NodeRecord, unreached.Address)
+		problem := cantReachNode(&unreached.NodeRecord)
 		if s.silence(worst) >= deadSilence {
 			problem = problemDead
 		}
@@ -129,13 +133,14 @@ func (s *situation) resolveBrokenLinks(members []*row) (out []protocol.NodeRecor
 }
 
 func (s *situation) haveReportsSettled(members []*row) bool {
-	var ages []time.Duration
+	newest, oldest := s.connectedFor, time.Duration(0)
 	for _, m := range members {
+		newest = min(newest, m.reportAge) // also of a report that was withdrawn, because the link may have healed
 		if len(m.Unreachable) > 0 {
-			ages = append(ages, min(m.reportAge, s.connectedFor))
+			oldest = max(oldest, min(m.reportAge, s.connectedFor))
 		}
 	}
-	return len(ages) > 0 && (slices.Min(ages) >= reportsSettle || slices.Max(ages) >= maxReportAge)
+	return newest >= reportsSettle || oldest >= maxReportAge
 }
 
 // decideAfterCrash returns all members if none of them runs anymore. It is for a node that waits to become a member.
@@ -152,7 +157,7 @@ func (s *situation) decideAfterCrash() (out []protocol.NodeRecord) {
 // hasSuccessor reports whether a node has restarted or taken a new id.
 func hasSuccessor(n *row, nodes []row) bool {
 	return slices.ContainsFunc(nodes, func(other row) bool {
-		return other.GossipAddress == n.GossipAddress && other.silence < n.silence
+		return other.GossipAddress == n.GossipAddress && cmp.Or(cmp.Compare(other.silence, n.silence), cmp.Compare(other.Age, n.Age)) < 0
 	})
 }
 

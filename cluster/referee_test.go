@@ -50,9 +50,9 @@ func TestWhoIsPutOut(t *testing.T) {
 		{name: "without Postgres", members: "a b c", silent: "c", want: "c", problem: problemNoReferee},
 		{name: "paused", members: "a b>a c>a", late: "a", want: "a", problem: problemDead},
 		{name: "Postgres has just returned", members: "a b>a c", silent: "ac", lost: "a", connectedFor: time.Second},
-		{name: "the oldest node is cut off", members: "a>bc b>a c>a", want: "a", problem: "it can't reach b at b:2"},
+		{name: "the oldest node is cut off", members: "a>bc b>a c>a", want: "a", problem: "it can't reach b at b:1 or b:2"},
 		{name: "only the smaller side has reported", members: "a>bc b c", want: "a"},
-		{name: "one link", members: "a>c b c", want: "c", problem: "it can't reach a at a:2"},
+		{name: "one link", members: "a>c b c", want: "c", problem: "it can't reach a at a:1 or a:2"},
 		{name: "two nodes", members: "a>b b>a", want: "b"},
 		{name: "two nodes, the older one drained", members: "a>b b>a", draining: "a", want: "a"},
 		{name: "two against three", members: "a>cde b>cde c d e", want: "ab"},
@@ -60,6 +60,7 @@ func TestWhoIsPutOut(t *testing.T) {
 		{name: "the larger side has no Postgres", members: "a b c>ab", late: "ab", want: "ab"},
 		{name: "everyone is alone", members: "a>bc b>ac c>ab", want: "bc"},
 		{name: "reports are still coming in", members: "a>d b c d>a e", newReport: "d"},
+		{name: "a link is healing", members: "a b>c c", newReport: "a"},
 	} {
 		s := situationOf(c.members)
 		s.connectedFor = cmp.Or(c.connectedFor, s.connectedFor)

@@ -123,3 +123,21 @@ func TestConfirmAfterLoss(t *testing.T) {
 		t.Error("Confirm waits for a node that has left")
 	}
 }
+
+// Only a node that runs and can't reach the members keeps them from serving without the referee.
+func TestRival(t *testing.T) {
+	member := row{NodeRecord: protocol.NodeRecord{ID: "member", GossipAddress: "a", IsMember: true}}
+	for name, c := range map[string]struct {
+		out  protocol.NodeRecord
+		want bool
+	}{
+		"cut off":          {protocol.NodeRecord{GossipAddress: "b", Unreachable: []string{"member"}}, true},
+		"on probation":     {protocol.NodeRecord{GossipAddress: "b"}, false},
+		"long gone":        {protocol.NodeRecord{GossipAddress: "b", Unreachable: []string{"member"}, Age: time.Minute}, false},
+		"before a restart": {protocol.NodeRecord{GossipAddress: "a", Unreachable: []string{"other"}, Age: time.Second}, false},
+	} {
+		if got := (&term{rows: []row{member, {NodeRecord: c.out}}}).rival() != nil; got != c.want {
+			t.Errorf("%s: %t, want %t", name, got, c.want)
+		}
+	}
+}

@@ -40,6 +40,7 @@ const (
 	ResumeSucceeded                     // Events contains what the client has missed
 	ResumeOverflow                      // the client has missed too many events
 	ResumeExpired                       // the client has reconnected too late
+	ResumeHasGaps                       // events were lost between nodes, perhaps before those that the client has received
 )
 
 // SocketSessionTaken answers TakeSocketSession. It contains the missed events and what the new node needs to continue the session.

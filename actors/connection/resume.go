@@ -51,7 +51,7 @@ func (l *loginAttempt) resumeSession(ctx context.Context) {
 	if taken != nil { // a node knows why the session has ended
 		l.toResume.resetReason = taken.Fate
 	}
-	if len(l.toResume.positions) > 0 {
+	if len(l.toResume.positions) > 0 && l.toResume.resetReason != protocol.ResumeHasGaps {
 		l.resumed = l.rebuildSession(ctx)
 	}
 }

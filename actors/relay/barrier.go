@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/socket"
@@ -26,8 +27,8 @@ type barrier struct {
 	sockets map[*socket.Socket]bool // old sockets of the waiting sessions; the front ignores requests to unsubscribe them
 }
 
-// barrierLimit is how long a round waits for confirmations. A node that takes longer counts as failed or disconnected.
-const barrierLimit = time.Second
+// barrierLimit is how long a round waits for confirmations. If a member takes longer, the sessions can't be resumed.
+const barrierLimit = 3 * time.Second
 
 // barrierTimeout is the message that ends a round that still waits for confirmations.
 type barrierTimeout struct{ round uint64 }
@@ -72,10 +73,17 @@ func (f *front) recordConfirmation(m *protocol.Flushed) {
 }
 
 func (f *front) barrierTimedOut(m *barrierTimeout) {
-	if m.round == f.barrier.round {
-		clear(f.barrier.unconfirmed)
-		f.endBarrierRoundIfConfirmed()
+	b := &f.barrier
+	if m.round != b.round || b.unconfirmed == nil {
+		return
 	}
+	if slices.ContainsFunc(f.relay.node.View().IDs(), func(id string) bool { return b.unconfirmed[id] }) {
+		for _, request := range b.thisRound {
+			request.isUnconfirmed = true
+		}
+	}
+	clear(b.unconfirmed)
+	f.endBarrierRoundIfConfirmed()
 }
 
 func (f *front) endBarrierRoundIfConfirmed() {
@@ -105,9 +113,9 @@ func (f *front) forwardSessionRequests() {
 	}
 }
 
-// abandon answers all waiting requests with "unknown session", because the relay is reset.
+// abandon answers all waiting requests at once, because the relay is reset.
 func (b *barrier) abandon() {
 	for _, m := range append(b.thisRound, b.nextRound...) {
-		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown})
+		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeHasGaps})
 	}
 }

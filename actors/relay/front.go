@@ -139,7 +139,7 @@ func refuse(msg any) {
 	case *subscribe:
 		m.onJoined(protocol.ErrUnavailable)
 	case *takeSession:
-		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown})
+		m.onTaken(&protocol.SocketSessionTaken{Fate: protocol.ResumeHasGaps})
 	}
 }
 

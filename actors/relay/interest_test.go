@@ -64,7 +64,7 @@ func TestLateInterestEndsOnlyItsSessions(t *testing.T) {
 		<-c.ended
 		taken := make(chan *protocol.SocketSessionTaken, 1)
 		n.relay.TakeSocketSession(c.socket, c.caller, &protocol.TakeSocketSession{}, func(s *protocol.SocketSessionTaken) { taken <- s })
-		if fate := (<-taken).Fate; fate != protocol.ResumeUnknown {
+		if fate := (<-taken).Fate; fate != protocol.ResumeHasGaps {
 			t.Errorf("a session that may lack events: %v", fate)
 		}
 	}

@@ -200,5 +200,7 @@ type (
 		user    protocol.UserID
 		request *protocol.TakeSocketSession
 		onTaken func(*protocol.SocketSessionTaken)
+
+		isUnconfirmed bool // the last events of a member may be missing; see barrier
 	}
 )

@@ -193,7 +193,7 @@ func TestResetAnswersWaitingRequests(t *testing.T) {
 	}
 	select {
 	case m := <-taken:
-		if m.Fate != protocol.ResumeUnknown {
+		if m.Fate != protocol.ResumeHasGaps {
 			t.Errorf("taken %+v", m)
 		}
 	case <-timeout:

@@ -104,11 +104,18 @@ func (s *shard) removeFromStats(sub *subscriber) {
 
 // takeSession removes a subscriber and answers with the events that its client has missed.
 func (s *shard) takeSession(m *takeSession) {
-	taken := &protocol.SocketSessionTaken{Fate: protocol.ResumeUnknown}
-	if sub := s.audiences.subscribers[m.socket]; sub != nil {
-		if sub.greeted { // without the greeting, the client does not know of the session
-			taken = s.collectMissed(sub, m.request)
-		}
+	taken, sub := &protocol.SocketSessionTaken{}, s.audiences.subscribers[m.socket]
+	switch {
+	case sub == nil, s.relay.node.Recovering(): // the relay has aborted the socket, or is about to
+		taken.Fate = protocol.ResumeHasGaps
+	case !sub.greeted: // the client does not know of the session
+		taken.Fate = protocol.ResumeUnknown
+	case m.isUnconfirmed:
+		taken.Fate = protocol.ResumeOverflow
+	default:
+		taken = s.collectMissed(sub, m.request)
+	}
+	if sub != nil {
 		s.remove(sub)
 	}
 	m.onTaken(taken)
@@ -136,8 +143,7 @@ func (s *shard) collectMissed(sub *subscriber, request *protocol.TakeSocketSessi
 	for i := range taken.Events {
 		bytes += len(taken.Events[i].Payload)
 	}
-	mayLackEvents := !complete || s.relay.node.Recovering() // Recovering: messages between nodes may have been lost
-	if mayLackEvents || len(taken.Events) > maxMissedEvents || bytes > maxMissedBytes {
+	if !complete || len(taken.Events) > maxMissedEvents || bytes > maxMissedBytes {
 		return &protocol.SocketSessionTaken{Fate: protocol.ResumeOverflow}
 	}
 	taken.LastEvent = request.LastEvent + int64(len(taken.Events)) // reuses the numbers of missed typing indicators

@@ -125,7 +125,7 @@ func TestNoResumeAfterLoss(t *testing.T) {
 	c := n.connect(socket.SocketIO)
 	c.open()
 	reportLoss()
-	if taken := c.take(""); taken.Fate != protocol.ResumeOverflow {
+	if taken := c.take(""); taken.Fate != protocol.ResumeHasGaps {
 		t.Errorf("fate %v, missed %v", taken.Fate, names(taken))
 	}
 }

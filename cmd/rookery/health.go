@@ -21,7 +21,11 @@ func (s *server) healthParts() []httpapi.HealthPart {
 	if s.redis != nil {
 		checkRedis = func(ctx context.Context) error { return s.redis.Ping(ctx).Err() }
 	}
-	return []httpapi.HealthPart{{Name: "database", Check: s.checkDatabase}, {Name: "redis", Check: checkRedis}}
+	parts := []httpapi.HealthPart{{Name: "database", Check: s.checkDatabase}, {Name: "redis", Check: checkRedis}}
+	if s.node.IsClustered() {
+		parts = append(parts, httpapi.HealthPart{Name: "cluster", Check: s.node.AwaitServing})
+	}
+	return parts
 }
 
 // checkReady returns nil if this node is ready for requests, and otherwise an error with the reason.
