@@ -97,8 +97,24 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 			}
 		}
 		audience.repairedUpTo = s.audiences.lastPosition // withdraw each message only once, because its author may resend it
+		s.abortHoldersOfUnseen(audience, m.event)
 	}
 	ctx.Send(s.front, report)
+}
+
+// abortHoldersOfUnseen aborts the resumed sessions that got an unstored message from their earlier node. This shard can't
+// withdraw a message that it has not seen.
+func (s *shard) abortHoldersOfUnseen(a *audience, replaced *protocol.Fanout) {
+	stream := a.topic.String()
+	s.abortSubscribers([]protocol.Topic{a.topic}, func(sub *subscriber) bool {
+		if sub.resumption == nil {
+			return false
+		}
+		newest := sub.resumption.newestMessages[stream]
+		return newest.Epoch < replaced.Epoch && newest.Seq > replaced.Seq && !slices.ContainsFunc(a.recent, func(d *delivery) bool {
+			return d.frame.Event().Epoch == newest.Epoch && d.frame.Event().Seq == newest.Seq
+		})
+	})
 }
 
 // handleFailoverReport withdraws the unstored messages of a shard. After the last report it ends the failover, or first

@@ -187,3 +187,22 @@ func TestSessionMovesAfterFailover(t *testing.T) {
 		t.Errorf("%v with %v, want %v", m.Fate, got, want)
 	}
 }
+
+// A session moves with a message that its new node has not seen, and that turns out to be unstored.
+func TestFailoverAbortsSessionWithUnseenMessage(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	channel := newChannel()
+	moved := n.connect(socket.Native)
+	moved.join(channel)
+	moved.resume(&protocol.SocketSessionTaken{
+		Fate: protocol.ResumeSucceeded, LastEvent: 1, Newest: map[string]protocol.SeqMark{channel.String(): {Epoch: 3, Seq: 2}},
+	})
+	moved.expect("hello")
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 1, "null"))
+	select {
+	case <-moved.ended:
+	case <-time.After(testTimeout):
+		t.Fatal("the session keeps the message")
+	}
+}

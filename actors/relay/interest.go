@@ -32,9 +32,16 @@ func (s *shard) abortSubscribersOf(keys []cluster.Key) {
 	for _, k := range keys {
 		topics = append(topics, protocol.UserTopic(k), protocol.CommunityTopic(k))
 	}
+	s.abortSubscribers(topics, func(sub *subscriber) bool {
+		isStillWaiting := sub.toResume && !sub.greeted
+		return !isStillWaiting
+	})
+}
+
+func (s *shard) abortSubscribers(topics []protocol.Topic, isAffected func(*subscriber) bool) {
 	var affected []*subscriber
 	s.audiences.eachSubscriber(topics, func(sub *subscriber) {
-		if isStillWaiting := sub.toResume && !sub.greeted; !isStillWaiting {
+		if isAffected(sub) {
 			affected = append(affected, sub)
 		}
 	})

@@ -30,7 +30,12 @@ func (d *NodeDirectory) EndPresenceAfterDeaths(db *persistence.DB) {
 			if first < 0 || view.Members[first].ID != d.node.ID() || view.LowestRevision() < 2 {
 				return
 			}
-			if err := d.endPresenceOfAbsent(db); err != nil {
+			err := d.endPresenceOfAbsent(db)
+			if err != nil { // another node or Postgres may have had a short fault too
+				time.Sleep(reconnectTime)
+				err = d.endPresenceOfAbsent(db)
+			}
+			if err != nil {
 				d.log.Warn("users of a dead node appear online for some more minutes", "error", err)
 			}
 		})
