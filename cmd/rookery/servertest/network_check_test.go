@@ -59,7 +59,7 @@ func (h *history) violations() violations {
 		for i, client := range f.report() {
 			resumed, fresh = resumed+client.Recovered, fresh+client.Fresh
 			for _, run := range client.Runs {
-				found.checkRun(fmt.Sprint(name, " client ", i), run, positions.numbered, !slices.Contains(run.numbers, final[run.channel]))
+				found.checkRun(fmt.Sprint(name, " client ", i), run, positions, !slices.Contains(run.numbers, final[run.channel]))
 			}
 		}
 		h.t.Logf("%s clients resumed %d sessions and got %d new ones", name, resumed, fresh)
@@ -85,21 +85,25 @@ func (a *attempt) message(number int) channelMessage {
 
 // storedPositions has the position of each stored message in its channel, from 1: among all messages, and among those of
 // the numbered senders.
-type storedPositions struct{ all, numbered map[channelMessage]int }
+type storedPositions struct {
+	all, numbered map[channelMessage]int
+	sentAt        map[channelMessage]time.Time // to find a violation in the logs
+}
 
 func (h *history) storedPositions(found violations) storedPositions {
 	h.t.Helper()
-	positions := storedPositions{map[channelMessage]int{}, map[channelMessage]int{}}
+	positions := storedPositions{map[channelMessage]int{}, map[channelMessage]int{}, map[channelMessage]time.Time{}}
 	counts := map[string]int{}
 	var m channelMessage
 	var seq int
+	var sentAt time.Time
 	rows, _ := connectDatabase(h.t, h.directURL).Query(within(h.t),
-		`SELECT channel_id::text, spans->0->>'text', seq FROM message WHERE deleted_at IS NULL ORDER BY seq`)
-	_, err := pgx.ForEachRow(rows, []any{&m.channel, &m.text, &seq}, func() error {
+		`SELECT channel_id::text, spans->0->>'text', seq, sent_at FROM message WHERE deleted_at IS NULL ORDER BY seq`)
+	_, err := pgx.ForEachRow(rows, []any{&m.channel, &m.text, &seq, &sentAt}, func() error {
 		if positions.all[m] != 0 {
 			found.add(storedTwice, "%v", m)
 		}
-		positions.all[m] = seq
+		positions.all[m], positions.sentAt[m] = seq, sentAt
 		if m.text[0] == '#' {
 			counts[m.channel]++
 			positions.numbered[m] = counts[m.channel]
@@ -118,10 +122,10 @@ const maxLateMessages = int(16 * time.Second / sendInterval)
 
 // checkRun checks that a run is a part of the stored messages, without gaps. Its end may have a gap or messages that are not
 // stored, if the client was then told to fetch the channel again.
-func (v violations) checkRun(client string, run messageRun, positions map[channelMessage]int, endsWithReload bool) {
+func (v violations) checkRun(client string, run messageRun, positions storedPositions, endsWithReload bool) {
 	last, unstored := 0, 0
 	for i, n := range run.numbers {
-		position := positions[numbered(run.channel, n)]
+		position := positions.numbered[numbered(run.channel, n)]
 		if position == 0 {
 			unstored = n
 			continue
@@ -138,7 +142,9 @@ func (v violations) checkRun(client string, run messageRun, positions map[channe
 			kind = silentGap
 		}
 		if kind != "" {
-			v.add(kind, "%s in channel %s: %v", client, run.channel, run.numbers[max(i-3, 0):i+1])
+			excerpt := run.numbers[max(i-2, 0) : i+1]
+			sentAt := func(n int) string { return positions.sentAt[numbered(run.channel, n)].Format("15:04:05.000") }
+			v.add(kind, "%s in channel %s: %v, sent from %s to %s", client, run.channel, excerpt, sentAt(excerpt[0]), sentAt(n))
 		}
 		last, unstored = max(last, position), 0
 	}
