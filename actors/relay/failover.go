@@ -192,7 +192,7 @@ func (f *front) fetchMissed(stream protocol.Topic, running *failover) {
 	root, self, place := f.ctx.ActorSystem().Root, f.ctx.Self(), stream.Place()
 	f.relay.node.AskAsync(string(place.Kind()), place.ID().String(), ask, missedTimeout, func(reply any, err error) {
 		if err != nil {
-			f.relay.cfg.Log.Warn("relay could not fetch messages of a failed owner: some clients may miss them until they reload",
+			f.relay.cfg.Log.Warn("relay could not fetch messages of a failed owner: some clients must reconnect",
 				"conversation", stream.String(), "error", err)
 		}
 		missed, _ := reply.(*protocol.Missed) // nil after an error
@@ -204,10 +204,14 @@ func (f *front) deliverMissed(m *missedMessages) {
 	if f.failovers[m.stream] != m.failover { // front.reset has replaced the shards, and with them all failovers
 		return
 	}
-	if m.missed != nil {
-		for _, report := range m.failover.behind {
+	for _, report := range m.failover.behind {
+		if m.missed != nil && m.missed.HasAllMessages {
 			f.sendMissed(report, m.stream, m.missed.Events)
+			continue
 		}
+		f.ctx.Send(report.shard.pid, &shardTask{run: func(s *shard) {
+			s.abortSubscribers([]protocol.Topic{m.stream}, func(*subscriber) bool { return true })
+		}})
 	}
 	f.endFailover(m.stream, m.failover)
 }

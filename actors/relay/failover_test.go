@@ -206,3 +206,43 @@ func TestFailoverAbortsSessionWithUnseenMessage(t *testing.T) {
 		t.Fatal("the session keeps the message")
 	}
 }
+
+// A session moves during a failover. Its old node has withdrawn a message and delivered it again, and its new node must not
+// withdraw it a second time.
+func TestFailoverWithdrawsOnceFromMovedSession(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute, Shards: 1})
+	channel := newChannel()
+	n.connect(socket.Native).open(channel)
+	payload := fmt.Sprintf(`{"message":{"id":"%s"}}`, protocol.NewID[protocol.AnyID]())
+	n.publish(ofStream("newMessage", channel, 3, 2, payload))
+	moved := n.connect(socket.Native)
+	moved.join(channel)
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 1, "null"))
+	again := ofStream("newMessage", channel, 4, 2, payload)
+	again.Serial = protocol.Serial{From: 2, N: 1}
+	n.publish(again)
+	n.connect(socket.Native).join() // the relay has processed the failover
+	moved.resume(&protocol.SocketSessionTaken{
+		Fate: protocol.ResumeSucceeded, LastEvent: 3, Newest: map[string]protocol.SeqMark{channel.String(): {Epoch: 4, Seq: 2}},
+		Marks: []protocol.SerialMark{{From: 2, N: 1, Topic: channel}},
+	})
+	n.publish(ofStream("newMessage", channel, 4, 3, "{}"))
+	moved.expect("hello")
+	moved.expect(fmt.Sprintf(`{"n":4,"ev":"newMessage","ch":"%s","ep":4,"seq":3,"d":{}}`, channel))
+}
+
+func TestFailoverAbortsSessionsThatCannotCatchUp(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	channel := newChannel()
+	c := n.connect(socket.Native)
+	c.open(channel)
+	n.publish(ofStream("newMessage", channel, 1, 2, "{}"))
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "null"))
+	select {
+	case <-c.ended:
+	case <-time.After(testTimeout):
+		t.Fatal("the session goes on without two messages")
+	}
+}

@@ -68,7 +68,7 @@ func startNode(t testing.TB, cfg Config) *testNode {
 	return n
 }
 
-// actor plays the actor of every topic. To AskMissed it answers with messages up to seq 4.
+// actor plays the actor of every topic. To AskMissed it answers with messages up to seq 4, unless they are of epoch 1.
 func (n *testNode) owner(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	case *cluster.Release:
@@ -76,7 +76,7 @@ func (n *testNode) owner(ctx actor.Context) {
 	case *protocol.Typing:
 		n.typed <- *m
 	case *protocol.AskMissed:
-		answer := &protocol.Missed{HasAllMessages: true}
+		answer := &protocol.Missed{HasAllMessages: m.LastMessage.Epoch != 1}
 		for seq := m.LastMessage.Seq + 1; seq <= 4; seq++ {
 			answer.Events = append(answer.Events, protocol.MissedEvent{Name: "newMessage", Payload: []byte("{}"), Epoch: 4, Seq: seq})
 		}

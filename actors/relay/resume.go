@@ -40,7 +40,9 @@ func (r *resumption) received(d *delivery) bool {
 	ev := d.frame.Event()
 	if d.repairEpoch != 0 { // after a failover, d resends or withdraws a message; repairEpoch is the next activation's epoch
 		stream := d.topics[0].String()
-		needsNoRepair := r.lastSeqs[stream].Epoch >= d.repairEpoch // the session got its missed events from the next activation
+		// The session got its missed events from the next activation, or its earlier node has repaired it. A second withdrawal
+		// would delete a message that its author has sent again.
+		needsNoRepair := max(r.lastSeqs[stream].Epoch, r.newestMessages[stream].Epoch) >= d.repairEpoch
 		hasMessage := ev.Seq != 0 && ev.Seq <= r.newestMessages[stream].Seq
 		return needsNoRepair || hasMessage
 	}
