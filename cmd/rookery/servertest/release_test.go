@@ -100,6 +100,10 @@ func (r release) restore(t *testing.T, age time.Duration) *stage {
 	// The server can't execute commands of psql. The setting would hide the tables from later users of the
 	// connection.
 	dump = regexp.MustCompile(`(?m)^\\.*$|^SELECT pg_catalog.set_config\('search_path'.*$`).ReplaceAllString(dump, "")
+	if strings.Contains(dump, "CREATE TABLE public.snowflake ") {
+		// A new server soon deletes the IDs of deleted things. It would derive them again from UUIDs, which aren't shifted.
+		dump += "\nCREATE RULE keep_shifted_ids AS ON DELETE TO public.snowflake DO INSTEAD NOTHING;"
+	}
 	if _, err := db.Pool().Exec(within(t), dump); err != nil {
 		t.Fatalf("restore the database: %v", err)
 	}
