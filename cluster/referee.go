@@ -12,7 +12,7 @@ import (
 // Referee stores the table of members, so that all nodes agree on it although they can't reach each other.
 type Referee interface {
 	// Heartbeat stores that a node is alive, with its record except for IsMember, and returns the table. If the table has
-	// the node as a member, whoever puts it out afterward must see this heartbeat.
+	// the node as a member, any node that puts it out afterward must see this heartbeat.
 	Heartbeat(ctx context.Context, self *protocol.NodeRecord) (protocol.NodeTable, error)
 	// ChangeMembers sets IsMember and Problem of nodes, unless the table has another version by now.
 	ChangeMembers(ctx context.Context, version int64, changes []protocol.NodeRecord) error

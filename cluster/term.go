@@ -23,7 +23,7 @@ type term struct {
 	id     string
 	ctx    context.Context // canceled at the end
 	cancel context.CancelFunc
-	joined chan struct{} // closed when the other nodes were told that this one serves
+	joined chan struct{} // closed when gossip has announced that this node serves
 	wake   wakeSignal    // for a heartbeat before its time
 
 	cause      string // why the previous term has ended; empty for the first one

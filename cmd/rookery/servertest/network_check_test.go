@@ -116,12 +116,12 @@ func (h *history) storedPositions(found violations) storedPositions {
 	return positions
 }
 
-// maxLateMessages is how many messages a client may receive after a gap, before it is told to fetch the channel again. A node
+// maxLateMessages is how many messages a client may receive after a gap, before it is notified to fetch the channel again. A node
 // that has lost events aborts its sessions at most every 15 seconds.
 const maxLateMessages = int(16 * time.Second / sendInterval)
 
 // checkRun checks that a run is a part of the stored messages, without gaps. Its end may have a gap or messages that are not
-// stored, if the client was then told to fetch the channel again.
+// stored, if the client was then notified to fetch the channel again.
 func (v violations) checkRun(client string, run messageRun, positions storedPositions, endsWithReload bool) {
 	last, unstored := 0, 0
 	for i, n := range run.numbers {
