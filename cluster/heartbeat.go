@@ -18,6 +18,7 @@ const (
 // sendHeartbeats keeps the table of a term current, and decides about members. Every node decides by the same rules, and the
 // version of the table lets only one of them succeed.
 func (g *membership) sendHeartbeats(t *term) {
+	hasFailed := false
 	for t.ctx.Err() == nil {
 		ctx, cancel := context.WithTimeout(t.ctx, refereeTimeout)
 		sentAt := time.Now()
@@ -29,9 +30,10 @@ func (g *membership) sendHeartbeats(t *term) {
 			}
 		}
 		cancel()
-		if err != nil && t.ctx.Err() == nil {
-			g.node.log.Debug("cannot reach the referee of the cluster; trying again", "error", err)
+		if err != nil && !hasFailed && t.ctx.Err() == nil {
+			g.node.log.Warn("cannot write this node's heartbeat to Postgres; trying again", "error", err)
 		}
+		hasFailed = err != nil
 		t.wake.wait(t.ctx, interval-time.Since(sentAt))
 	}
 }
