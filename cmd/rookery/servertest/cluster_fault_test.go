@@ -87,6 +87,10 @@ func TestClusterCrash(t *testing.T) {
 		await(t, "the user is online", func() bool { return isOnline(id) && observer.hasReceived("userOnline", id) })
 		users = append(users, id)
 	}
+	db := connectDatabase(t, database)
+	await(t, "the presence, which is written behind, is stored", func() (isStored bool) {
+		return db.QueryRow(t.Context(), `SELECT bool_and(still_online) FROM app_user WHERE id = ANY ($1)`, users).Scan(&isStored) == nil && isStored
+	})
 
 	nodes[2].crash()
 	elapsed := stopwatch(t, "the kill")
