@@ -69,9 +69,20 @@ func (n *Node) compareCounts(selected func(*Member) bool) {
 
 func (n *Node) compareCountWith(ctx context.Context, m *Member) {
 	count := m.sent.count.Load()
-	signal := &wirepb.Envelope{Type: signalSentCount, Body: binary.AppendVarint(nil, count), Tally: m.sent.pair}
-	if result := n.requestSignal(ctx, m, signal); result.status == statusDone {
+	if result := n.requestSignal(ctx, m, sentCountSignal(m, count)); result.status == statusDone {
 		m.sent.confirmed.Store(count)
+	}
+}
+
+func sentCountSignal(to *Member, count int64) *wirepb.Envelope {
+	return &wirepb.Envelope{Type: signalSentCount, Body: binary.AppendVarint(nil, count), Tally: to.sent.pair, Node: to.idHash}
+}
+
+// sendUnconfirmedCount precedes a pong. Its receiver considers the link healed, so it must also learn what it has missed:
+// this node may be put out before the next comparison.
+func (n *Node) sendUnconfirmedCount(id string) {
+	if m := n.topology.Load().view.find(id); m != nil && m.sent.count.Load() != m.sent.confirmed.Load() {
+		_ = n.enqueue(m.endpoint, sentCountSignal(m, m.sent.count.Load()), nil /* replyTo */, true /* urgent */) // or the pong fails too
 	}
 }
 

@@ -218,6 +218,7 @@ func (g *membership) handlePing(env *wirepb.Envelope) *wirepb.Envelope {
 		n.log.Error("cannot decode the ping of another node; this is a defect of the program", "error", err)
 	}
 	n.checkSentCount(env.Tally, request.Sent)
+	n.sendUnconfirmedCount(request.From)
 	g.mu.Lock()
 	t := g.term
 	answer := pong{Version: g.viewVersion, IsSettled: !n.Recovering() && t.haveLeasesEnded()}

@@ -6,6 +6,11 @@ package protocol
 // reuse their seqs.
 const ActivationReplaced = "succeeded" // as in "the old activation was succeeded by a new one"
 
+// Replacement is the payload of ActivationReplaced. Nodes of revision 1 send none.
+type Replacement struct {
+	LastSentAt Instant `json:"t,omitzero"` // of the last stored message
+}
+
 // Fanout carries one event to the relay of a node.
 type Fanout struct {
 	Event

@@ -188,6 +188,7 @@ func (s *State) Start(t turn.Turn) turn.Outcome {
 	}
 	return turn.Outcome{Events: []protocol.Event{{
 		Name: protocol.ActivationReplaced, Topics: []protocol.Topic{s.topic()}, Stream: s.topic(), Epoch: t.Lease.Epoch, Seq: s.lastSeq,
+		Payload: encode(protocol.Replacement{LastSentAt: s.lastLoadedSentAt}),
 	}}}
 }
 

@@ -34,6 +34,8 @@ type State struct {
 	changes   changeLog                     // the latest changes, for clients that reconnect
 	polls     *tallyCache                   // the polls that were used last, with their votes
 
+	lastLoadedSentAt protocol.Instant // of the newest message of earlier activations
+
 	// Users.
 	recentSends     recentSends                                       // to recognize repeated requests
 	lastSent        *simplelru.LRU[protocol.UserID, protocol.Instant] // for slow mode, which may be turned on at any time
@@ -105,6 +107,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	}
 	for _, m := range stored.Messages { // m is a copy: a pointer into the list would keep the whole list in memory
 		s.addEntry(&entry{msg: &m.Message, reactions: m.UserReactions})
+		s.lastLoadedSentAt = m.SentAt
 	}
 	if stored.HasOlderMessages && len(stored.Messages) > 0 {
 		s.recent.evictedSeq = stored.Messages[0].Seq - 1 // treat older messages as if they had been dropped from recent
@@ -118,6 +121,7 @@ func newState(place protocol.Place, rules Rules, stored *persistence.Log, st sto
 	s.changes.evictedReplySeq = highestMissingSeq
 	for _, sent := range stored.RecentSends {
 		s.recentSends.add(sentMessage{id: sent.ID, author: sent.Author, nonce: sent.Nonce, at: sent.SentAt})
+		s.lastLoadedSentAt = max(s.lastLoadedSentAt, sent.SentAt) // includes thread replies
 	}
 	for _, last := range stored.LastSends {
 		s.lastSent.Add(last.User, last.At)

@@ -3,6 +3,7 @@ package relay
 import (
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
@@ -15,6 +16,8 @@ type audience struct {
 	sectionEnds [sectionSilent]uint32 // index after the last member of each section but the last
 	stamp       uint64                // see audiences.newStamp
 
+	lastDelivered      protocol.SeqMark // the last message
+	createdAt          protocol.Instant
 	recent             []*delivery      // latest events of the topic, oldest first, see recent.go
 	expiredUpTo        uint64           // position of the last event that was removed from recent
 	newestBeforeRecent protocol.SeqMark // epoch and seq of the newest message that is too old to be in recent; zero: not known
@@ -134,7 +137,7 @@ func (r *audience) swap(from, to uint32) uint32 {
 func (rs *audiences) audience(t protocol.Topic) *audience {
 	r := rs.byTopic[t]
 	if r == nil {
-		r = &audience{topic: t}
+		r = &audience{topic: t, createdAt: protocol.InstantOf(time.Now())}
 		rs.mu.Lock()
 		rs.byTopic[t] = r
 		rs.mu.Unlock()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/asynkron/protoactor-go/actor"
 
+	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -64,7 +65,22 @@ func (f *front) queueForFailover(msg any, topics []protocol.Topic) bool {
 	return false
 }
 
+// fence keeps out the messages of replaced activations. A node publishes until it learns that it is out, and a link that heals
+// delivers what was on its way. The failover has already delivered those of these messages that are stored.
+type fence struct {
+	epoch int64 // of the next activation
+	end   int64 // as socket.Now()
+}
+
+// fenceTime is far longer than a lease, and than a broken connection between nodes stays open.
+const fenceTime = time.Minute
+
+func (f *front) isFenced(m *protocol.Fanout) bool {
+	return m.Seq != 0 && m.Epoch < f.fences[m.Stream].epoch
+}
+
 func (f *front) startFailover(activationReplaced *protocol.Fanout) {
+	f.fences[activationReplaced.Stream] = fence{activationReplaced.Epoch, socket.Now() + int64(fenceTime)}
 	request := &failoverRequest{event: activationReplaced, failover: &failover{}}
 	for _, s := range f.shards {
 		if s.mayHaveSubscribers(activationReplaced.Topics...) {
@@ -98,8 +114,22 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 		}
 		audience.repairedUpTo = s.audiences.lastPosition // withdraw each message only once, because its author may resend it
 		s.abortHoldersOfUnseen(audience, m.event)
+		if audience.hasMissedFirstMessage(m.event) {
+			s.abortAudience(audience.topic)
+		}
 	}
 	ctx.Send(s.front, report)
+}
+
+// hasMissedFirstMessage reports whether the audience has received no message, although one was stored in its lifetime.
+// There is no seq to catch up from then.
+func (r *audience) hasMissedFirstMessage(replaced *protocol.Fanout) bool {
+	var stored protocol.Replacement
+	return r.newestMessage().Seq == 0 && json.Unmarshal(replaced.Payload, &stored) == nil && stored.LastSentAt >= r.createdAt
+}
+
+func (s *shard) abortAudience(t protocol.Topic) {
+	s.abortSubscribers([]protocol.Topic{t}, func(*subscriber) bool { return true })
 }
 
 // abortHoldersOfUnseen aborts the resumed sessions that got an unstored message from their earlier node. This shard can't
@@ -209,9 +239,7 @@ func (f *front) deliverMissed(m *missedMessages) {
 			f.sendMissed(report, m.stream, m.missed.Events)
 			continue
 		}
-		f.ctx.Send(report.shard.pid, &shardTask{run: func(s *shard) {
-			s.abortSubscribers([]protocol.Topic{m.stream}, func(*subscriber) bool { return true })
-		}})
+		f.ctx.Send(report.shard.pid, &shardTask{run: func(s *shard) { s.abortAudience(m.stream) }})
 	}
 	f.endFailover(m.stream, m.failover)
 }

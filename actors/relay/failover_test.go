@@ -1,6 +1,7 @@
 package relay
 
 import (
+	"encoding/json"
 	"fmt"
 	"slices"
 	"testing"
@@ -244,5 +245,61 @@ func TestFailoverAbortsSessionsThatCannotCatchUp(t *testing.T) {
 	case <-c.ended:
 	case <-time.After(testTimeout):
 		t.Fatal("the session goes on without two messages")
+	}
+}
+
+// A node that is out may not know it yet, or its events may have been stuck in a broken link.
+func TestFailoverDropsLateMessages(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	channel := newChannel()
+	c := n.connect(socket.Native)
+	c.open(channel)
+	n.publish(ofStream("newMessage", channel, 3, 3, "{}"))
+	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "null"))
+	n.publish(ofStream("newMessage", channel, 3, 4, `"stored"`))
+	n.publish(ofStream("newMessage", channel, 3, 5, `"unstored"`))
+	n.publish(ofStream("newMessage", channel, 4, 5, "{}"))
+	for i, epoch := range []int{3, 4, 4} {
+		c.expect(fmt.Sprintf(`{"n":%d,"ev":"newMessage","ch":"%s","ep":%d,"seq":%d,"d":{}}`, i+1, channel, epoch, i+3))
+	}
+}
+
+func TestFailoverOfSessionWithoutMessages(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	quiet, active := newChannel(), newChannel()
+	c := n.connect(socket.Native)
+	c.open(quiet, active)
+	replace := func(channel protocol.Topic, lastSent time.Time) {
+		payload, _ := json.Marshal(protocol.Replacement{LastSentAt: protocol.InstantOf(lastSent)})
+		n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, string(payload)))
+	}
+	replace(quiet, time.Now().Add(-time.Hour))
+	n.publish(ofStream("newMessage", quiet, 4, 5, "{}"))
+	c.expect(fmt.Sprintf(`{"n":1,"ev":"newMessage","ch":"%s","ep":4,"seq":5,"d":{}}`, quiet))
+	replace(active, time.Now())
+	select {
+	case <-c.ended:
+	case <-time.After(testTimeout):
+		t.Fatal("the session goes on without the message that was stored after it began")
+	}
+}
+
+func TestGapAbortsSession(t *testing.T) {
+	t.Parallel()
+	n := startNode(t, Config{ResumeWindow: time.Minute})
+	channel := newChannel()
+	c := n.connect(socket.Native)
+	c.open(channel)
+	n.publish(ofStream("newMessage", channel, 3, 9, "{}"))
+	n.publish(ofStream("newMessage", channel, 3, 20, "{}"))
+	select {
+	case <-c.ended:
+	case <-time.After(testTimeout):
+		t.Fatal("the session goes on without ten messages")
+	}
+	if got := n.relay.deliveries.Load(); got != 1 {
+		t.Errorf("%d messages were delivered, want only the one before the gap", got)
 	}
 }

@@ -21,6 +21,7 @@ type front struct {
 	shards             []*shardRef
 	history            history
 	failovers          map[protocol.Topic]*failover // by stream
+	fences             map[protocol.Topic]fence     // by stream; a reset keeps them
 	queuedForFailovers int                          // messages in the queues of all failovers
 	nodeTag            string                       // names this node in the offsets of events
 	barrier            barrier                      // delays the move of a session until its last events have arrived
@@ -52,6 +53,7 @@ func (f *front) Receive(ctx actor.Context) {
 	f.ctx = ctx
 	switch m := ctx.Message().(type) {
 	case *actor.Started:
+		f.fences = map[protocol.Topic]fence{}
 		f.start()
 		f.startSweepTimer()
 	case *reset:
@@ -161,12 +163,12 @@ func (f *front) onAllShards(run func(*shard)) {
 func (f *front) handlePublished(msg any) {
 	switch m := msg.(type) {
 	case *protocol.Fanout:
-		if f.queueForFailover(m, m.Topics) {
-			return // m is handled after the failover
-		}
-		if m.Name == protocol.ActivationReplaced {
+		switch {
+		case f.isFenced(m):
+		case f.queueForFailover(m, m.Topics): // m is handled after the failover
+		case m.Name == protocol.ActivationReplaced:
 			f.startFailover(m)
-		} else {
+		default:
 			f.fanout(m)
 		}
 	case *protocol.MoveSockets:

@@ -134,11 +134,9 @@ func (f *front) limitHistory() {
 type sweepTimer struct{}
 
 func (f *front) startSweepTimer() {
-	if window := f.relay.cfg.ResumeWindow; window >= 0 {
-		root, self := f.ctx.ActorSystem().Root, f.ctx.Self()
-		interval := max(window/8, time.Second) // an event can outlive the window by this much
-		time.AfterFunc(interval, func() { root.Send(self, &sweepTimer{}) })
-	}
+	root, self := f.ctx.ActorSystem().Root, f.ctx.Self()
+	interval := max(f.relay.cfg.ResumeWindow/8, time.Second) // an event can outlive the window by this much
+	time.AfterFunc(interval, func() { root.Send(self, &sweepTimer{}) })
 }
 
 // sweep expires the events that are older than Config.ResumeWindow.
@@ -149,5 +147,6 @@ func (f *front) sweep() {
 		s.audiences.expire(expired)
 		s.sweep(oldest)
 	})
+	maps.DeleteFunc(f.fences, func(_ protocol.Topic, old fence) bool { return old.end < socket.Now() })
 	f.startSweepTimer()
 }

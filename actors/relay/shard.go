@@ -82,7 +82,9 @@ func (s *shard) handle(ctx actor.Context) {
 	switch m := ctx.Message().(type) {
 	// Published by the actors of topics.
 	case *delivery:
-		s.deliver(m)
+		if s.checkSequence(m) {
+			s.deliver(m)
+		}
 	case *protocol.MoveSockets:
 		defer s.ref.joinsHandled.Add(1) // until sockets have joined their audiences, the front sends this shard every event
 		s.audiences.move(m)
@@ -111,6 +113,23 @@ func (s *shard) handle(ctx actor.Context) {
 	case *shardTask: // also from timers
 		m.run(s)
 	}
+}
+
+// checkSequence reports whether d may be delivered. A message that follows lost ones may not: if this node failed before its
+// recovery, clients would resume elsewhere from beyond the gap.
+func (s *shard) checkSequence(d *delivery) bool {
+	ev, r := d.frame.Event(), s.audiences.byTopic[d.stream]
+	if ev.Seq == 0 || r == nil {
+		return true
+	}
+	if ev.Epoch != r.lastDelivered.Epoch || ev.Seq <= r.lastDelivered.Seq+1 {
+		r.lastDelivered = newerMessage(r.lastDelivered, ev)
+		return true
+	}
+	if !s.relay.node.Recovering() { // otherwise all sockets are aborted soon, at a rate that an overloaded node can bear
+		s.abortAudience(d.stream)
+	}
+	return false
 }
 
 // deliver sends an event once to every subscriber of its topics. Most processor time of the server is spent here, so it
