@@ -52,6 +52,11 @@ func (n *Node) IsServing() bool {
 	return end == endless || int64(time.Since(clockStart)) < end
 }
 
+// LeaseLeft returns how long IsServing stays true at least, unless the node learns that it is out.
+func (n *Node) LeaseLeft() time.Duration {
+	return min(time.Duration(n.lease.end.Load())-time.Since(clockStart), leaseDuration)
+}
+
 // OutReason returns why this node is out of the cluster, or "" if it is a member as far as it knows.
 func (n *Node) OutReason() string {
 	if reason := n.lease.outReason.Load(); reason != nil {

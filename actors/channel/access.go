@@ -167,7 +167,8 @@ func (s *State) accessChanged(t turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	return s.replyWhenEnforced(t)
 }
 
-// replyWhenEnforced replies when the voice room has checked the participants. If it fails, its next reconciliation does that.
+// replyWhenEnforced replies when the voice room has checked the participants. If the media server fails, the next
+// reconciliation does that. But a room that can't be reached is an error, because it doesn't know of the change.
 func (s *State) replyWhenEnforced(turn.Turn) (turn.Outcome, error) {
 	done := turn.Outcome{Reply: &protocol.Done{}}
 	if !s.call.MayBeRunning {
@@ -175,7 +176,14 @@ func (s *State) replyWhenEnforced(turn.Turn) (turn.Outcome, error) {
 	}
 	hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
 	check := turn.Ask{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint, Timeout: callCheckTimeout}
-	return turn.AskThen([]turn.Ask{check}, done), nil
+	probe := check
+	probe.Msg = &protocol.Activate{}
+	return turn.Outcome{Asks: []turn.Ask{check, probe}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+		if answers[0].Err != nil && answers[1].Err != nil {
+			return turn.Outcome{}, protocol.ErrNotConfirmed
+		}
+		return done, nil
+	}}, nil
 }
 
 func (s *State) markDeleted() {

@@ -76,7 +76,7 @@ func (s *server) joinCluster(ctx context.Context, keys *secrets) error {
 			env.Node, s.node = n, n // actors can receive messages before cluster.Start returns
 			// A view is the list of cluster members. Record the nodes that leave it, so that instance owners can see them.
 			n.OnView(func(v cluster.View) { s.monitor.activity.ViewChanged(n.ID(), v) })
-			n.OnLoss(s.dropOutdated)
+			n.OnLoss(s.db.DropCachedPages)
 			return s.startNodeServices(n, keys)
 		},
 	})
@@ -106,14 +106,6 @@ func (s *server) startNodeServices(n *cluster.Node, keys *secrets) (err error) {
 	}
 	s.relay, err = relay.Start(n, relay.Config{Log: s.log, ResumeWindow: s.cfg.eventWindow(), MaxHistoryBytes: s.cfg.resumeMemory << 20})
 	return err
-}
-
-// dropOutdated runs when this node has missed messages of other nodes.
-func (s *server) dropOutdated() {
-	s.db.DropCachedPages()
-	if own := s.media.OwnServer(); own != nil && s.node.OutReason() != "" {
-		own.DisconnectAll() // the calls move to other nodes, and nobody could be removed from them here
-	}
 }
 
 // refuseRunningCluster returns an error if a server without --cluster-listen would run beside the nodes of a cluster.

@@ -86,7 +86,10 @@ func (s *server) mediaConfig(keys *secrets, addr net.Addr) (sfu.Config, error) {
 	if media.URL != "" { // an external media server
 		return media, nil
 	}
-	media.Node = s.node.ID()
+	media.Node = s.node.ID
+	if s.node.IsClustered() {
+		media.Lease = s.node.LeaseLeft
+	}
 	s.cfg.applyMediaPaths(&media)
 	if host, _, err := net.SplitHostPort(s.node.GossipAddr()); err == nil { // a single server has no gossip address
 		media.SignalAddress = net.ParseIP(host) // other nodes forward the signalling of their clients to this address

@@ -33,6 +33,7 @@ func (s *Server) supervise(ctx context.Context) {
 	}
 	delay := minRestartDelay
 	for {
+		s.awaitLease(ctx)
 		began := time.Now()
 		err := s.runChild(ctx)
 		s.setAPIURL("") // no child is running
@@ -79,9 +80,6 @@ func (s *Server) runChild(ctx context.Context) error {
 	}
 	running, stop := context.WithCancel(ctx) // ends when the child exits or must exit
 	defer stop()
-	s.mu.Lock()
-	s.stopChild = stop
-	s.mu.Unlock()
 	cmd := exec.CommandContext(running, s.cfg.Command[0], s.cfg.Command[1:]...)
 	cmd.Env = append(os.Environ(), "NO_PROXY=*") // the child sends requests only to this node
 	stdin, err := cmd.StdinPipe()
@@ -107,6 +105,7 @@ func (s *Server) runChild(ctx context.Context) error {
 	if _, err := stdin.Write(config); err != nil { // the child has exited
 		s.log.Debug("LiveKit did not read its configuration", "error", err)
 	}
+	go s.sendLeases(stdin)
 	bypassProxy(url) // LiveKit's client library must not use an HTTP proxy for this URL
 	err = awaitReachable(running, url)
 	if err == nil {

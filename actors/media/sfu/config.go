@@ -9,6 +9,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/turnrelay"
 )
@@ -34,7 +35,10 @@ type Config struct {
 	HTTPSHost   string
 	HTTPSPort   int
 	DisableTURN bool
-	Node        string // ID of this node, from which the child's TURN credentials are derived
+	// Node returns the ID of this node, from which the child's TURN credentials are derived. It changes when the node rejoins.
+	Node func() string
+	// Lease returns how much longer this node is sure to be a member of its cluster; nil: there is no cluster.
+	Lease func() time.Duration
 	// SignalAddress is where nodes reach the child for signalling and its API; nil: loopback. The system chooses the port.
 	SignalAddress net.IP
 }
@@ -116,7 +120,7 @@ func (c *Config) childConfig(paths Paths, signalPort, turnPort int) ([]byte, err
 		if strings.Contains(host, ":") { // IPv6
 			host = "[" + host + "]"
 		}
-		rtc["turn_servers"] = []object{{"protocol": "tls", "host": host, "port": paths.TURNPort, "secret": turnrelay.NodeSecret(c.Secret, c.Node)}}
+		rtc["turn_servers"] = []object{{"protocol": "tls", "host": host, "port": paths.TURNPort, "secret": turnrelay.NodeSecret(c.Secret, c.Node())}}
 		conf["turn"] = object{"enabled": false, "tls_port": turnPort} // startTURN listens there in place of LiveKit
 	}
 	if c.Webhook != "" {

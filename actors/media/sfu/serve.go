@@ -27,7 +27,8 @@ import (
 // Embedded reports whether this binary contains LiveKit.
 const Embedded = true
 
-// Serve reads a configuration from the first line of stdin, and runs a LiveKit server until stdin is closed.
+// Serve reads a configuration from the first line of stdin, and runs a LiveKit server until stdin is closed or the
+// lease ends.
 //
 // The process must exit when Serve returns. Serve does not shut LiveKit down, because a shutdown asks all clients to
 // disconnect for good. Clients that merely lose their connection reconnect to the next server.
@@ -46,10 +47,7 @@ func Serve(stdin io.Reader) error {
 	}
 	ended := make(chan error, 2)
 	go func() { ended <- server.Start() }()
-	go func() {
-		_, _ = io.Copy(io.Discard, input) // returns when stdin is closed
-		ended <- nil
-	}()
+	go func() { ended <- watchLease(input) }()
 	return <-ended
 }
 

@@ -26,7 +26,6 @@ type Server struct {
 	childChanged chan struct{} // closed and replaced when api changes
 	paths        Paths
 	turnAddress  string
-	stopChild    context.CancelFunc // nil before the first child
 }
 
 // Start uses the external server at cfg.URL, or else cfg.Command as a child. If neither is set, there is no server.
@@ -128,15 +127,6 @@ func Reachable(ctx context.Context, api string) bool {
 func (s *Server) Stop() {
 	s.cancel()
 	<-s.stopped
-}
-
-// DisconnectAll ends the calls on the child by restarting it.
-func (s *Server) DisconnectAll() {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.stopChild != nil {
-		s.stopChild()
-	}
 }
 
 // setAPIURL sets the URL of the child's API, and wakes AwaitReady.

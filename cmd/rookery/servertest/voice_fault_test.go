@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"encoding/json"
 	"fmt"
 	"os"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
+	"github.com/rookery-chat/rookery/actors/media/sfu"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -148,4 +150,33 @@ func (s *callScene) mediaServerRestarts(n *node, room string, bob, carol voiceUs
 	})
 	bobRoom.Disconnect()
 	s.awaitInCall("bob left", room)
+}
+
+// TestClusterEndsCallsOfHangingNode pauses a node, but not its media server. Once a ban is confirmed, the call must have
+// ended, because nobody can remove the user from it.
+func TestClusterEndsCallsOfHangingNode(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	nodes := startCluster(t, database, 2, "--livekit-url", "", "--voice", "on")
+	s := newCallScene(t, nodes)
+	room := s.roomOnEachNode(database)[1]
+	alice := s.addUser("alice", 0)
+	alice.enterCall(t, "/api/livekit/token", room)
+	var started struct{ Signalling string }
+	if err := json.Unmarshal([]byte(nodes[1].logLines("LiveKit is running")[0]), &started); err != nil || !sfu.Reachable(t.Context(), started.Signalling) {
+		t.Fatalf("no media server at %q: %v", started.Signalling, err)
+	}
+
+	nodes[1].signal(syscall.SIGSTOP)
+	awaitMembers(t, nodes[0], 1)
+	s.callAsOwner("POST", "/api/moderation/ban/"+s.owner.Community+"/"+alice.id, struct{}{}, nil)
+	if sfu.Reachable(t.Context(), started.Signalling) {
+		t.Error("the media server of the hanging node still runs")
+	}
+
+	nodes[1].signal(syscall.SIGCONT)
+	await(t, "the node has returned", func() bool { return len(nodes[1].logLines(logsReturn)) > 0 })
+	awaitCluster(t, nodes)
+	s.owner.Community = s.newCommunity("Another")
+	s.ownerUser.enterCall(t, "/api/livekit/token", s.roomOnEachNode(database)[1])
 }
