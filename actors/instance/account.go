@@ -31,16 +31,28 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 }
 
 // closeSockets returns an Outcome that sends closeRequest to the user's actor, which closes all sockets of the user. Then
-// all nodes drop the account from their auth caches, the caller gets the reply, and the timers start.
-func closeSockets(user protocol.UserID, closeRequest, reply any, timers ...turn.Timer) turn.Outcome {
-	ask := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}
-	return turn.Outcome{Asks: []turn.Ask{ask}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-		out := turn.Outcome{Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: timers}
-		if answers[0].Err != nil { // the node of the user's actor may be cut off
-			out.CloseSockets = []protocol.CloseSockets{{User: user, Reason: protocol.EndRevoked}}
-		}
-		return out, nil
-	}}
+// all nodes drop the account from their auth caches, and close the sockets again: the user's actor may be cut off, or its
+// answer may have taken long enough for a client to reconnect. The rest of next follows.
+func closeSockets(user protocol.UserID, closeRequest any, reason string, next turn.Outcome) turn.Outcome {
+	next.InvalidateAccounts = []protocol.UserID{user}
+	next.CloseSockets = append(next.CloseSockets, protocol.CloseSockets{User: user, Reason: reason})
+	return turn.AskThen([]turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}}, next)
+}
+
+// endLogins is closeSockets for an account that can log in again.
+func endLogins(user protocol.UserID, reason string, reply any) turn.Outcome {
+	return closeSockets(user, &protocol.EndSessions{Reason: reason}, reason, turn.Outcome{Reply: reply})
+}
+
+// lockOut is closeSockets for an account that was banned or closed. It also disconnects the user's bots, which package auth
+// refuses as soon as it refuses their owner.
+func lockOut(user protocol.UserID, bots []protocol.UserID, closeRequest any, reason string, reply any) turn.Outcome {
+	next := turn.Outcome{Reply: reply, Timers: []turn.Timer{closeReconnectedLater(user, reason)}}
+	for _, bot := range bots {
+		next.CloseSockets = append(next.CloseSockets, protocol.CloseSockets{User: bot, Reason: reason})
+		next.Timers = append(next.Timers, closeReconnectedLater(bot, reason))
+	}
+	return closeSockets(user, closeRequest, reason, next)
 }
 
 // banUser bans an account or ends its ban. A ban ends the logins of the account and closes its sockets. When the caller
@@ -60,22 +72,18 @@ func (s *State) banUser(t turn.Turn, req protocol.SetUserBan) (turn.Outcome, err
 		if !u.Banned {
 			return turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}, nil
 		}
-		closeRequest, reply := &protocol.EndSessions{Reason: protocol.EndAccountBanned}, &u
-		timers := append(closeSocketsOfBots(bots, protocol.EndAccountBanned), closeReconnectedLater(u.ID, protocol.EndAccountBanned))
-		return closeSockets(u.ID, closeRequest, reply, timers...), nil
+		return lockOut(u.ID, bots, &protocol.EndSessions{Reason: protocol.EndAccountBanned}, protocol.EndAccountBanned, &u), nil
 	})
 }
 
 // setUserRole makes a user an instance owner, or an ordinary user again. When the caller gets the reply, all nodes use
-// the new role. The user's communities learn of it later, from the user's actor.
+// the new role, and so do the user's communities.
 func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) (protocol.AdminUser, error) {
 		return s.db.SetUserRole(ctx, t.Lease, t.Caller.UserID, req.ID, req.Role)
 	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
-		return turn.Outcome{
-			Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID},
-			Messages: []turn.Message{{Kind: protocol.KindUser, ID: u.ID.String(), Msg: &protocol.ProfileChanged{}}},
-		}, nil
+		reload := turn.Ask{Kind: protocol.KindUser, ID: u.ID.String(), Msg: &protocol.ProfileChanged{}}
+		return turn.ConfirmThen([]turn.Ask{reload}, turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}), nil
 	})
 }
 
@@ -88,7 +96,7 @@ func (s *State) revokeSessions(t turn.Turn, req protocol.RevokeUserSessions) (tu
 		return s.db.EndOtherSessions(ctx, req.ID, protocol.SessionID{}, t.Now) // zero id: no session is kept
 	}, func(_ turn.Turn, ended int) (turn.Outcome, error) {
 		reply := &protocol.RevokedSessions{Message: "Sessions revoked successfully", RevokedCount: ended}
-		return closeSockets(req.ID, &protocol.EndSessions{Reason: protocol.EndRevoked}, reply), nil
+		return endLogins(req.ID, protocol.EndRevoked, reply), nil
 	})
 }
 
@@ -121,7 +129,7 @@ func (s *State) resetPassword(t turn.Turn, req protocol.ResetPassword) (turn.Out
 	return turn.AwaitResult(func(ctx context.Context) (protocol.UserID, error) {
 		return s.db.ResetPassword(ctx, t.Lease, req.TokenHash, change)
 	}, func(_ turn.Turn, user protocol.UserID) (turn.Outcome, error) {
-		return closeSockets(user, &protocol.EndSessions{Reason: protocol.EndPasswordReset}, &protocol.Success{Success: true}), nil
+		return endLogins(user, protocol.EndPasswordReset, &protocol.Success{Success: true}), nil
 	})
 }
 

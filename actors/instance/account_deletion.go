@@ -67,9 +67,15 @@ func (s *State) deleteAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, 
 		out := s.deleteClosedAccount(t, user, &protocol.Success{Success: true})
 		for _, bot := range bots {
 			out.Timers = append(out.Timers, turn.Timer{Msg: &continueDeletion{bot}})
+			out.CloseSockets = append(out.CloseSockets, socketsOfDeleted(bot)...)
 		}
 		return out, nil
 	})
+}
+
+// socketsOfDeleted doesn't rely on the user's actor, whose node may be cut off.
+func socketsOfDeleted(user protocol.UserID) []protocol.CloseSockets {
+	return []protocol.CloseSockets{{User: user, Reason: protocol.EndAccountDeleted}}
 }
 
 // closeAccount checks that the caller may delete the account, calls begin to end all its logins, and continues with
@@ -127,8 +133,7 @@ func (s *State) eraseOwnAccount(t turn.Turn, _ protocol.EraseOwnAccount) (turn.O
 func (s *State) eraseAccount(t turn.Turn, user protocol.UserID) (turn.Outcome, error) {
 	return s.closeAccount(t, user, s.db.BeginAccountErasure, func(_ turn.Turn, bots []protocol.UserID) (turn.Outcome, error) {
 		toUserActor, reply := &protocol.AccountDeleted{Reason: protocol.EndAccountDeleted}, &protocol.Success{Success: true}
-		timers := append(closeSocketsOfBots(bots, protocol.EndAccountDeleted), closeReconnectedLater(user, protocol.EndAccountDeleted))
-		return closeSockets(user, toUserActor, reply, timers...), nil
+		return lockOut(user, bots, toUserActor, protocol.EndAccountDeleted, reply), nil
 	})
 }
 
@@ -157,6 +162,7 @@ func (s *State) removeTraces(t turn.Turn, user protocol.UserID, reply any) (turn
 		}
 		return turn.Outcome{
 			Reply: reply, InvalidateAccounts: []protocol.UserID{user}, Timers: []turn.Timer{{Msg: &continueDeletion{user}}},
+			CloseSockets: socketsOfDeleted(user),
 		}, nil
 	})
 }
@@ -170,7 +176,7 @@ func (s *State) continueDeletion(t turn.Turn, m *continueDeletion) (turn.Outcome
 // acknowledgement. If that message is lost, the conversation shows the account until it is loaded again.
 func (s *State) notifyOfDeletion(user protocol.UserID, memberOf persistence.FormerMemberships, clips []persistence.ShownClip, reply any) (turn.Outcome, error) {
 	final := turn.Outcome{
-		Reply: reply, InvalidateAccounts: []protocol.UserID{user},
+		Reply: reply, InvalidateAccounts: []protocol.UserID{user}, CloseSockets: socketsOfDeleted(user),
 		InvalidatePages: true, // cached pages of messages may show the account
 		Timers:          []turn.Timer{closeReconnectedLater(user, protocol.EndAccountDeleted)},
 	}

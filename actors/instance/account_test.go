@@ -105,8 +105,8 @@ func TestRole(t *testing.T) {
 	if r.err != nil || r.reply.(*protocol.AdminUser).Role != protocol.RoleOwner || len(r.invalidated) != 1 || r.invalidated[0] != mia.ID {
 		t.Fatalf("result = %+v", r)
 	}
-	if len(r.messages) != 1 || r.messages[0].ID != mia.ID.String() {
-		t.Errorf("messages = %+v", r.messages)
+	if len(r.asks) != 1 || r.asks[0].ID != mia.ID.String() {
+		t.Errorf("asks = %+v", r.asks)
 	}
 	w.exec(`UPDATE app_user SET banned = true WHERE id = $1`, mia.ID)
 	wantError(t, set(owner.UserID, owner.UserID, protocol.RoleUser).err, last)
@@ -121,5 +121,16 @@ func TestRole(t *testing.T) {
 	}
 	if n := w.count(`SELECT count(*) FROM app_user WHERE role = 'OWNER'`); n != 1 {
 		t.Errorf("%d owners remain, want 1", n)
+	}
+}
+
+// The actor of a banned user may be on a node that is cut off, while the sockets are on another.
+func TestLockOutWithoutUserActor(t *testing.T) {
+	t.Parallel()
+	user, bot := protocol.NewID[protocol.UserID](), protocol.NewID[protocol.UserID]()
+	asking := lockOut(user, []protocol.UserID{bot}, &protocol.EndSessions{}, protocol.EndAccountBanned, &protocol.Success{})
+	out, err := asking.OnAnswers(turn.Turn{}, []turn.Answer{{Err: protocol.ErrUnavailable}})
+	if err != nil || len(out.CloseSockets) != 2 || out.CloseSockets[0].User != bot || out.CloseSockets[1].User != user {
+		t.Errorf("closes %+v, %v", out.CloseSockets, err)
 	}
 }

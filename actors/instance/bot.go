@@ -20,12 +20,3 @@ func (s *State) deleteBot(t turn.Turn, req protocol.DeleteBot) (turn.Outcome, er
 		return s.deleteClosedAccount(t, req.BotID, &protocol.Success{Success: true}), nil
 	})
 }
-
-// closeSocketsOfBots returns the timers that disconnect the bots of an account that was banned or closed. Package auth
-// refuses them as soon as it refuses their owner.
-func closeSocketsOfBots(bots []protocol.UserID, reason string) (timers []turn.Timer) {
-	for _, bot := range bots {
-		timers = append(timers, turn.Timer{Msg: &closeReconnectedSockets{bot, reason}}, closeReconnectedLater(bot, reason))
-	}
-	return timers
-}

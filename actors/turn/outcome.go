@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster"
@@ -132,6 +133,19 @@ func AskThen(asks []Ask, next Outcome) Outcome {
 		return next
 	}
 	return Outcome{Asks: asks, OnAnswers: func(Turn, []Answer) (Outcome, error) { return next, nil }}
+}
+
+// ConfirmThen is like AskThen, but fails with protocol.ErrNotConfirmed unless all asks succeed.
+func ConfirmThen(asks []Ask, next Outcome) Outcome {
+	if len(asks) == 0 {
+		return next
+	}
+	return Outcome{Asks: asks, OnAnswers: func(_ Turn, answers []Answer) (Outcome, error) {
+		if slices.ContainsFunc(answers, func(a Answer) bool { return a.Err != nil }) {
+			return Outcome{}, protocol.ErrNotConfirmed
+		}
+		return next, nil
+	}}
 }
 
 // RefuseAfter returns an outcome that fails with refusal once other actors have handled the messages, or have failed to.

@@ -3,7 +3,6 @@ package user
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -65,19 +64,9 @@ func (s *State) setGroupClosed(change protocol.DirectClosed) (turn.Outcome, erro
 
 // notifyGroups reports to two-person groups that one user has blocked or unblocked the other. It replies after they answer.
 func (s *State) notifyGroups(groups []protocol.GroupID, blocked bool) turn.Outcome {
-	success := &protocol.Success{Success: true}
-	if len(groups) == 0 {
-		return turn.Outcome{Reply: success}
-	}
-	var out turn.Outcome
-	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-		if slices.ContainsFunc(answers, func(a turn.Answer) bool { return a.Err != nil }) {
-			return turn.Outcome{}, protocol.ErrNotConfirmed
-		}
-		return turn.Outcome{Reply: success, Revokes: blocked}, nil
-	}
+	var asks []turn.Ask
 	for _, id := range groups {
-		out.Asks = append(out.Asks, turn.Ask{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.PairBlocked{Blocked: blocked}})
+		asks = append(asks, turn.Ask{Kind: protocol.KindDM, ID: id.String(), Msg: &protocol.PairBlocked{Blocked: blocked}})
 	}
-	return out
+	return turn.ConfirmThen(asks, turn.Outcome{Reply: &protocol.Success{Success: true}, Revokes: blocked && len(asks) > 0})
 }

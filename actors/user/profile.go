@@ -68,12 +68,12 @@ func (s *State) reloadProfile(turn.Turn, *protocol.ProfileChanged) (turn.Outcome
 			return turn.Outcome{}, nil
 		}
 		s.setUser(*rows.User)
-		out := turn.Outcome{Messages: make([]turn.Message, len(rows.Communities))}
+		asks := make([]turn.Ask, len(rows.Communities))
 		for i, c := range rows.Communities {
 			changed := &protocol.OwnerChanged{User: s.id, Owner: s.user.Role == protocol.RoleOwner}
-			out.Messages[i] = turn.Message{Kind: protocol.KindCommunity, ID: c.String(), Msg: changed}
+			asks[i] = turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: changed}
 		}
-		return out, nil
+		return turn.ConfirmThen(asks, turn.Outcome{}), nil
 	})
 }
 

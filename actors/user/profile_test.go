@@ -139,7 +139,7 @@ func TestProfileChangedElsewhere(t *testing.T) {
 		t.Errorf("user = %+v, %v", w.s.user, r.err)
 	}
 	want := protocol.OwnerChanged{User: w.s.user.ID, Owner: true}
-	if len(r.messages) != 1 || r.messages[0].ID != nest.String() || *r.messages[0].Msg.(*protocol.OwnerChanged) != want {
-		t.Errorf("messages to the communities = %+v", r.messages)
+	if len(r.asks) != 1 || r.asks[0].ID != nest.String() || *r.asks[0].Msg.(*protocol.OwnerChanged) != want {
+		t.Errorf("asks to the communities = %+v", r.asks)
 	}
 }
