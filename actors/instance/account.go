@@ -31,7 +31,7 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 }
 
 // closeSockets returns an Outcome that sends closeRequest to the user's actor, which closes all sockets of the user. Then
-// all nodes drop the account from their auth caches, and close the sockets again: the user's actor may be cut off, or its
+// all nodes close them again as they drop the account from their auth caches: the user's actor may be cut off, or its
 // answer may have taken long enough for a client to reconnect. The rest of next follows.
 func closeSockets(user protocol.UserID, closeRequest any, reason string, next turn.Outcome) turn.Outcome {
 	next.InvalidateAccounts = []protocol.UserID{user}
@@ -83,8 +83,14 @@ func (s *State) setUserRole(t turn.Turn, req protocol.SetUserRole) (turn.Outcome
 		return s.db.SetUserRole(ctx, t.Lease, t.Caller.UserID, req.ID, req.Role)
 	}, func(_ turn.Turn, u protocol.AdminUser) (turn.Outcome, error) {
 		reload := turn.Ask{Kind: protocol.KindUser, ID: u.ID.String(), Msg: &protocol.ProfileChanged{}}
-		return turn.ConfirmThen([]turn.Ask{reload}, turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}}), nil
+		out := turn.ConfirmThen([]turn.Ask{reload}, turn.Outcome{Reply: &u, InvalidateAccounts: []protocol.UserID{u.ID}})
+		out.Timers = []turn.Timer{{Msg: &protocol.AccountChanged{User: u.ID}}} // in case the confirmation fails
+		return out, nil
 	})
+}
+
+func (s *State) invalidateAccount(_ turn.Turn, m *protocol.AccountChanged) (turn.Outcome, error) {
+	return turn.Outcome{InvalidateAccounts: []protocol.UserID{m.User}}, nil
 }
 
 // revokeSessions ends all logins of a user and closes the user's sockets, before the caller gets the reply.

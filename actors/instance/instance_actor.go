@@ -63,6 +63,7 @@ func New() *turn.Kind[State] {
 
 	// Timers that finish a ban, a deletion of an account, or a merge.
 	turn.OnMessage(k, (*State).closeReconnectedSockets)
+	turn.OnMessage(k, (*State).invalidateAccount)
 	turn.OnMessage(k, (*State).findDeletions)
 	turn.OnMessage(k, (*State).notifyOfDeletionAgain)
 	turn.OnMessage(k, (*State).continueDeletion)

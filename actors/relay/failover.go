@@ -125,7 +125,8 @@ func (s *shard) reportFailover(ctx actor.Context, m *failoverRequest) {
 // There is no seq to catch up from then.
 func (r *audience) hasMissedFirstMessage(replaced *protocol.Fanout) bool {
 	var stored protocol.Replacement
-	return r.newestMessage().Seq == 0 && json.Unmarshal(replaced.Payload, &stored) == nil && stored.LastSentAt >= r.createdAt
+	hasNone := r.newestMessage().Seq == 0 && r.lastDelivered.Seq != replaced.Seq // without resumption, no message is kept
+	return hasNone && json.Unmarshal(replaced.Payload, &stored) == nil && stored.LastSentAt >= r.createdAt
 }
 
 func (s *shard) abortAudience(t protocol.Topic) {

@@ -293,7 +293,7 @@ func TestGapAbortsSession(t *testing.T) {
 	c := n.connect(socket.Native)
 	c.open(channel)
 	n.publish(ofStream("newMessage", channel, 3, 9, "{}"))
-	n.publish(ofStream("newMessage", channel, 3, 20, "{}"))
+	n.publish(ofStream("newMessage", channel, 4, 20, "{}"))
 	select {
 	case <-c.ended:
 	case <-time.After(testTimeout):

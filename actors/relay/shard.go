@@ -122,7 +122,7 @@ func (s *shard) checkSequence(d *delivery) bool {
 	if ev.Seq == 0 || r == nil {
 		return true
 	}
-	if ev.Epoch != r.lastDelivered.Epoch || ev.Seq <= r.lastDelivered.Seq+1 {
+	if r.lastDelivered.Seq == 0 || ev.Seq <= r.lastDelivered.Seq+1 {
 		r.lastDelivered = newerMessage(r.lastDelivered, ev)
 		return true
 	}
