@@ -43,9 +43,14 @@ func parseSchedule(task ScheduledTask) (schedule, error) {
 
 // lastDue returns the latest due time that is not after now, or the zero time if there was none for more than a day.
 func (s schedule) lastDue(now time.Time) (last time.Time) {
-	const lookBack = 26 * time.Hour // more than a day, even if the clocks go back
-	for due := s.Next(now.Add(-lookBack)); !due.IsZero() && !due.After(now); due = s.Next(due) {
-		last = due
+	// 26 hours are more than a day, even if the clocks go back. Most tasks are frequent, and would take 1,560 steps.
+	for _, lookBack := range []time.Duration{5 * time.Minute, 26 * time.Hour} {
+		for due := s.Next(now.Add(-lookBack)); !due.IsZero() && !due.After(now); due = s.Next(due) {
+			last = due
+		}
+		if !last.IsZero() {
+			break
+		}
 	}
 	return last
 }
