@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -39,7 +40,7 @@ type openAPI struct {
 
 func readDocument(t *testing.T) (raw []byte, doc openAPI) {
 	t.Helper()
-	raw = newAPIDocs(Config{Version: "1.2.3", Operations: protocol.Operations()}).document
+	raw = apiDocument()
 	if err := json.Unmarshal(raw, &doc); err != nil {
 		t.Fatal(err)
 	}
@@ -258,3 +259,7 @@ func TestPageNamesTheTransport(t *testing.T) {
 		t.Error("the page does not say how to connect")
 	}
 }
+
+var apiDocument = sync.OnceValue(func() []byte {
+	return newAPIDocs(Config{Version: "1.2.3", Operations: protocol.Operations()}).document
+})

@@ -14,6 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -29,7 +30,7 @@ func TestMutatedRequestsAreNeverInternal(t *testing.T) {
 		stub.Reply = reflect.New(op.Reply()).Interface()
 		bodies := replaced(dispatchtest.Sample(op))
 		replacements := len(bodies)
-		for range min(100, 10+100*op.Request().NumField()) { // few for a request without fields
+		for range min(pgtest.Size(20, 100), 10+100*op.Request().NumField()) { // few for a request without fields
 			bodies = append(bodies, mutate(rnd, dispatchtest.Sample(op)))
 		}
 		for i, body := range bodies {

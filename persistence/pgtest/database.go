@@ -17,6 +17,8 @@ import (
 
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
+	"github.com/jackc/pgx/v5/pgxpool"
+
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -133,10 +135,11 @@ var migratedTemplate = sync.OnceValues(func() (string, error) {
 		return "", err
 	}
 	name := "template_" + sum
-	return name, withAdmin(func(ctx context.Context, c *pgx.Conn) error { // closing c releases the advisory lock below
+	return name, withAdmin(func(ctx context.Context, c *pgx.Conn) error {
 		if _, err := c.Exec(ctx, "SELECT pg_advisory_lock($1)", int64(templateLock)); err != nil {
 			return err
 		}
+		defer func() { _ = c.Close(ctx) }() // releases the lock
 		const query = "SELECT exists(SELECT FROM pg_database WHERE datname = $1)"
 		var exists bool
 		if err := c.QueryRow(ctx, query, name).Scan(&exists); err != nil || exists {
@@ -145,6 +148,9 @@ var migratedTemplate = sync.OnceValues(func() (string, error) {
 		return makeTemplate(ctx, c, name)
 	})
 })
+
+// compactCatalogs removes the dead rows that the migrations leave, which every clone would copy and clean up again.
+const compactCatalogs = `VACUUM (FULL, ANALYZE) pg_attribute, pg_class, pg_constraint, pg_depend, pg_index, pg_proc, pg_trigger, pg_type`
 
 // makeTemplate migrates a database under a temporary name and renames it when it is complete.
 func makeTemplate(ctx context.Context, c *pgx.Conn, name string) error {
@@ -160,7 +166,9 @@ func makeTemplate(ctx context.Context, c *pgx.Conn, name string) error {
 	if err != nil {
 		return err
 	}
-	err = db.Migrate(ctx)
+	if err = db.Migrate(ctx); err == nil {
+		_, err = db.Pool().Exec(ctx, compactCatalogs)
+	}
 	db.Close()
 	if err != nil {
 		return err
@@ -185,19 +193,23 @@ func migrationsChecksum() (string, error) {
 	return hex.EncodeToString(h.Sum(nil)[:8]), err
 }
 
-// withAdmin runs f on a new connection to the shared server, for creating and dropping databases.
+var adminPool = sync.OnceValues(func() (*pgxpool.Pool, error) {
+	dsn, err := sharedServer()
+	if err != nil {
+		return nil, err
+	}
+	return pgxpool.New(context.Background(), dsn)
+})
+
+// withAdmin runs f on a connection to the shared server, for creating and dropping databases.
 func withAdmin(f func(context.Context, *pgx.Conn) error) error {
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
-	dsn, err := sharedServer()
+	pool, err := adminPool()
 	if err != nil {
 		return err
 	}
-	c, err := pgx.Connect(ctx, dsn)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f(ctx, c), c.Close(ctx))
+	return pool.AcquireFunc(ctx, func(c *pgxpool.Conn) error { return f(ctx, c.Conn()) })
 }
 
 // databaseURL returns the URL of another database on the shared server.

@@ -124,13 +124,14 @@ func (r row) kindApplies(field, kind string) bool {
 }
 
 // accessAttempts returns the attempts for a row: each id field with each kind of wrong id, and all
-// id fields with foreign ids together.
+// id fields with foreign ids together. Except in soak tests, only the admin sends ids that never named an object.
 func (r row) accessAttempts() (list []accessAttempt) {
 	fields := r.idFields()
 	for _, caller := range slices.Sorted(maps.Keys(accessPersonas)) {
 		for _, field := range slices.Sorted(maps.Keys(fields)) {
 			for _, kind := range wrongIDKinds {
-				if (caller != "owner" || kind != "foreign") && r.kindApplies(field, kind) {
+				isRepetition := caller != "admin" && kind != "foreign" && kind != "deleted" && !pgtest.IsSoak()
+				if !isRepetition && (caller != "owner" || kind != "foreign") && r.kindApplies(field, kind) {
 					list = append(list, accessAttempt{r, field, kind, caller})
 				}
 			}
@@ -271,7 +272,7 @@ func TestObjectAccess(t *testing.T) {
 	}
 	expectNoChange()
 	for _, e := range exceptions {
-		if !e.used {
+		if !e.used && pgtest.IsSoak() {
 			t.Errorf("%s: the exception for %s of %s is not needed", accessFile, e.field, e.row)
 		}
 	}

@@ -120,14 +120,12 @@ func TestEmail(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })
-	// This changes the whole server, so it ends before the parallel parts start.
 	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
 		"reset": testEmailReset, "change": testEmailChange, "expiry": testEmailExpiry, "limits": testEmailLimits, "factor": testEmailResetKeepsFactor,
 		"device": testEmailNewDevice, "registration": testEmailAtRegistration, "failures": testEmailFailures,
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Parallel()
 			u := s.newUser(t, name)
 			u.confirm("", u.confirmationToken(u.address))
 			test(u)

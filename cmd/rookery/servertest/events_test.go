@@ -141,22 +141,21 @@ func TestEvents(t *testing.T) {
 	nodes := startCluster(t, url, 2)
 	stage := newStage(t, url, nodes...)
 	outsiders := newAudience(t, stage.newCommunity(t, personaOf('n')), "me", "stranger")
-	t.Run("rows", func(t *testing.T) {
-		for i, r := range rows {
-			if !stale.usesRow(r) {
-				continue
-			}
-			actors := r.allowed()
-			actor := actors[0]
-			if slices.Contains(actors, personaOf('A')) {
-				actor = personaOf('A')
-			}
-			t.Run(r.name, func(t *testing.T) {
-				t.Parallel()
-				newAudience(t, stage.newScene(t, actor), r.viewerNames()...).verify(t, nodes[i%2], r, stale)
-			})
+	parts := newSubtests(t)
+	for i, r := range rows {
+		if !stale.usesRow(r) {
+			continue
 		}
-	})
+		actors := r.allowed()
+		actor := actors[0]
+		if slices.Contains(actors, personaOf('A')) {
+			actor = personaOf('A')
+		}
+		parts.run(r.name, func(t *testing.T) {
+			newAudience(t, stage.newScene(t, actor), r.viewerNames()...).verify(t, nodes[i%2], r, stale)
+		})
+	}
+	parts.wait()
 	outsiders.awaitDelivery(t, nodes[0])
 	for _, v := range outsiders.viewers {
 		if v.isDisconnected() {

@@ -236,26 +236,23 @@ func TestMatrix(t *testing.T) {
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	var performed []row // fewer than all if subtests are selected
-	t.Run("rows", func(t *testing.T) {
-		for _, r := range rows {
-			t.Run(r.name, func(t *testing.T) {
-				performed = append(performed, r)
-				t.Parallel()
-				var all sync.WaitGroup
-				for i := range personas {
-					all.Go(func() { r.checkPersona(t, scenes, i) })
-				}
-				all.Wait()
-			})
-		}
-	})
+	for _, r := range rows {
+		t.Run(r.name, func(t *testing.T) {
+			performed = append(performed, r)
+			var all sync.WaitGroup
+			for i := range personas {
+				all.Go(func() { r.checkPersona(t, scenes, i) })
+			}
+			all.Wait()
+		})
+	}
 	scenes.checkAuditLog(t, performed)
 	expectCleanLogs(t, n)
 }
 
 // TestMatrixNative performs the rows over the native websocket, as the six personas whose permissions
-// differ most. The outcome has to be the same as over REST. Of the personas who may make a change, only one does so,
-// except in soak tests.
+// differ most. The outcome has to be the same as over REST. Only soak tests make the changes that are allowed,
+// because TestNativeMatchesREST makes one with each operation.
 func TestMatrixNative(t *testing.T) {
 	t.Parallel()
 	rows := readMatrix(t)
@@ -263,37 +260,33 @@ func TestMatrixNative(t *testing.T) {
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
 	isLeftOut := func(p persona) bool { return strings.IndexByte("OAmntB", p.letter) < 0 }
-	t.Run("personas", func(t *testing.T) {
-		for i, p := range personas {
-			if isLeftOut(p) {
-				continue
-			}
-			t.Run(p.name, func(t *testing.T) {
-				t.Parallel()
-				// Requests that change nothing share a connection.
-				shared := dialNative(t, n, scenes.byLetter[p.letter].token)
-				shared.awaitEvent("ready")
-				for id, r := range rows {
-					allowed := slices.DeleteFunc(r.allowed(), isLeftOut)
-					if r.noNativeForm() || r.changesData(i) && !pgtest.IsSoak() && allowed[id%len(allowed)] != p {
-						continue
-					}
-					scene := scenes.forAttempt(t, r, i)
-					request := call{r.op, scene.fill(t, r.request)}
-					got := func() answer {
-						defer scenes.stage.awaitCapacity(r)()
-						if r.changesData(i) {
-							return request.native(t, n, scene.token)
-						}
-						return request.on(t, shared, int64(id+1))
-					}()
-					if wrong := r.mismatch(i, got); wrong != "" {
-						t.Errorf("%s as %s %s: %s", r.name, p.name, wrong, got)
-					}
-				}
-			})
+	for i, p := range personas {
+		if isLeftOut(p) {
+			continue
 		}
-	})
+		t.Run(p.name, func(t *testing.T) {
+			// Requests that change nothing share a connection.
+			shared := dialNative(t, n, scenes.byLetter[p.letter].token)
+			shared.awaitEvent("ready")
+			for id, r := range rows {
+				if r.noNativeForm() || r.changesData(i) && !pgtest.IsSoak() {
+					continue
+				}
+				scene := scenes.forAttempt(t, r, i)
+				request := call{r.op, scene.fill(t, r.request)}
+				got := func() answer {
+					defer scenes.stage.awaitCapacity(r)()
+					if r.changesData(i) {
+						return request.native(t, n, scene.token)
+					}
+					return request.on(t, shared, int64(id+1))
+				}()
+				if wrong := r.mismatch(i, got); wrong != "" {
+					t.Errorf("%s as %s %s: %s", r.name, p.name, wrong, got)
+				}
+			}
+		})
+	}
 	expectCleanLogs(t, n)
 }
 
@@ -312,25 +305,22 @@ func TestMatrixOnTwoNodes(t *testing.T) {
 	nodes := startCluster(t, url, 2)
 	scenes := newPersonaScenes(t, newStage(t, url, nodes...))
 	events := readStaleViews(t, rows)
-	t.Run("rows", func(t *testing.T) {
-		for rowIndex, r := range rows {
-			allowed := r.allowed()
-			if len(allowed) == 0 {
-				continue
-			}
-			t.Run(r.name, func(t *testing.T) {
-				t.Parallel()
-				i := slices.Index(personas, allowed[rowIndex%len(allowed)])
-				for nodeIndex, n := range nodes {
-					if events.usesRow(r) && nodeIndex == rowIndex%2 {
-						continue // TestEvents sends such requests through this node
-					}
-					if got := r.perform(t, n, scenes.forAttempt(t, r, i)); got.status != r.status {
-						t.Errorf("%s as %s through node %d: got %s, want %d", r.name, personas[i].name, nodeIndex, got, r.status)
-					}
-				}
-			})
+	for rowIndex, r := range rows {
+		allowed := r.allowed()
+		if len(allowed) == 0 {
+			continue
 		}
-	})
+		t.Run(r.name, func(t *testing.T) {
+			i := slices.Index(personas, allowed[rowIndex%len(allowed)])
+			for nodeIndex, n := range nodes {
+				if events.usesRow(r) && (nodeIndex == rowIndex%2 || !pgtest.IsSoak()) {
+					continue // TestEvents sends such requests through one of two nodes
+				}
+				if got := r.perform(t, n, scenes.forAttempt(t, r, i)); got.status != r.status {
+					t.Errorf("%s as %s through node %d: got %s, want %d", r.name, personas[i].name, nodeIndex, got, r.status)
+				}
+			}
+		})
+	}
 	expectCleanLogs(t, nodes...)
 }

@@ -50,15 +50,12 @@ func TestNativeMatchesREST(t *testing.T) {
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url, "--debug-panel")
 	scenes := newPersonaScenes(t, newStage(t, url, n))
-	t.Run("rows", func(t *testing.T) {
-		for _, op := range protocol.Operations() {
-			r, p := successfulAttempt(t, rows, op)
-			t.Run(op.Name, func(t *testing.T) {
-				t.Parallel()
-				r.compareWithREST(t, scenes, slices.Index(personas, p))
-			})
-		}
-	})
+	for _, op := range protocol.Operations() {
+		r, p := successfulAttempt(t, rows, op)
+		t.Run(op.Name, func(t *testing.T) {
+			r.compareWithREST(t, scenes, slices.Index(personas, p))
+		})
+	}
 	expectCleanLogs(t, n)
 }
 

@@ -2,6 +2,7 @@ package servertest
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"strings"
@@ -123,12 +124,16 @@ func (h *history) expectReturn(excluded host) {
 	}
 }
 
-// TestNetworkBriefFault breaks a link for long enough that events get lost, but repairs it before the nodes decide. Clients
+// TestNetworkBriefFault breaks a link for long enough that events get lost, but repairs it before or while the nodes decide. Clients
 // must not miss a message without notice, whether they stay or move to another node meanwhile.
 func TestNetworkBriefFault(t *testing.T) {
 	t.Parallel()
-	for name, clientsMove := range map[string]bool{"clients stay": false, "clients move": true} {
-		t.Run(name, func(t *testing.T) {
+	random := rand.New(rand.NewPCG(testSeed(t), 0))
+	for round := range pgtest.Size(2, 10) {
+		clientsMove := round%2 == 1
+		// The connections between nodes time out after about 3 s, and a node is out after about 7 s.
+		duration := 4*time.Second + time.Duration(random.IntN(3000))*time.Millisecond
+		t.Run(fmt.Sprintf("%v, clients move: %t", duration, clientsMove), func(t *testing.T) {
 			t.Parallel()
 			nw := startNetwork(t, binary, pgtest.URL(t), 3)
 			h := nw.recordHistory()
@@ -140,7 +145,7 @@ func TestNetworkBriefFault(t *testing.T) {
 					f.cut(0, len(nw.nodes))
 				}
 			}
-			pause(t.Context(), 2700*time.Millisecond) // the connections between nodes time out after about 3 s
+			pause(t.Context(), duration-1500*time.Millisecond)
 			nw.unblock(rules...)
 			awaitCluster(t, nw.nodes)
 			h.awaitService(nw.hosts)

@@ -131,6 +131,26 @@ func (s *stage) newOwner(t *testing.T) *load.Owner {
 	return o
 }
 
+// subtests runs subtests a few at a time. With t.Parallel they would queue behind all other tests, while the idle servers of
+// their parent use CPU time for minutes.
+type subtests struct {
+	t       *testing.T
+	slots   chan struct{}
+	running sync.WaitGroup
+}
+
+func newSubtests(t *testing.T) *subtests { return &subtests{t: t, slots: make(chan struct{}, 3)} }
+
+func (s *subtests) run(name string, test func(*testing.T)) {
+	s.slots <- struct{}{}
+	s.running.Go(func() {
+		defer func() { <-s.slots }()
+		s.t.Run(name, test)
+	})
+}
+
+func (s *subtests) wait() { s.running.Wait() }
+
 // unique adds a random suffix to a name, so that no other test uses it.
 func unique(name string) string { return name + "-" + newID().String()[:8] }
 

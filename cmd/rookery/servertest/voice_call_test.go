@@ -156,23 +156,22 @@ func TestVoiceCalls(t *testing.T) {
 	t.Parallel()
 	nodes := startCluster(t, pgtest.URL(t), 2, "--livekit-url", "", "--voice", "on", "--voice-reconcile-interval", "1h")
 	s := newCallScene(t, nodes)
-	t.Run("parts", func(t *testing.T) {
-		for name, part := range map[string]func(*callScene){
-			"diagnostic": (*callScene).testConnectionTest,
+	parts := newSubtests(t)
+	for name, part := range map[string]func(*callScene){
+		"diagnostic": (*callScene).testConnectionTest,
 
-			"tracks": (*callScene).testTracks, "messages": (*callScene).testCallMessages,
-			"killed": (*callScene).testKilledParticipant, "tabs": (*callScene).testSecondTab, "direct": (*callScene).testDirectCall,
-			"access": (*callScene).testLostAccess, "muted": (*callScene).testMute, "timeout": (*callScene).testTimeout,
-			"logout": (*callScene).testLogout, "group": (*callScene).testLeftGroup, "unread": (*callScene).testSpeakWithoutRead,
-			"move": (*callScene).testMove, "limit": (*callScene).testUserLimit, "deafen": (*callScene).testDeafen,
-			"sources": (*callScene).testSources, "disguise": (*callScene).testDisguisedAudio, "stage": (*callScene).testStage,
-		} {
-			t.Run(name, func(t *testing.T) {
-				t.Parallel()
-				part(s.forSubtest(t))
-			})
-		}
-	})
+		"tracks": (*callScene).testTracks, "messages": (*callScene).testCallMessages,
+		"killed": (*callScene).testKilledParticipant, "tabs": (*callScene).testSecondTab, "direct": (*callScene).testDirectCall,
+		"access": (*callScene).testLostAccess, "muted": (*callScene).testMute, "timeout": (*callScene).testTimeout,
+		"logout": (*callScene).testLogout, "group": (*callScene).testLeftGroup, "unread": (*callScene).testSpeakWithoutRead,
+		"move": (*callScene).testMove, "limit": (*callScene).testUserLimit, "deafen": (*callScene).testDeafen,
+		"sources": (*callScene).testSources, "disguise": (*callScene).testDisguisedAudio, "stage": (*callScene).testStage,
+	} {
+		parts.run(name, func(t *testing.T) {
+			part(s.forSubtest(t))
+		})
+	}
+	parts.wait()
 	expectCleanLogs(t, nodes...)
 }
 
