@@ -138,7 +138,7 @@ func (g *membership) setProblem(t *term, problem string) {
 
 // onProbation is the problem of a node that reaches all others again.
 func (t *term) onProbation() string {
-	return fmt.Sprintf("it returns once its connections have been stable for %v; before, %s", t.probation(), t.cause)
+	return fmt.Sprintf("it returns once its connections have been stable for %v (original problem: %s)", t.probation(), t.cause)
 }
 
 // wakeSignal wakes a goroutine, or makes it skip its next wait.
