@@ -161,6 +161,7 @@ func TestModerateNamedThread(t *testing.T) {
 		t.Errorf("a reply in a locked thread: %v, want a refusal", err)
 	}
 	conv.reply(moderator, first.ID, "closed")
+	conv.flush() // DetachDeletedUser skips rows that are being written
 
 	if _, err := conv.db.DetachDeletedUser(conv.ctx, bob, 1<<40); err != nil {
 		t.Fatal(err)
