@@ -283,6 +283,9 @@ func (db *DB) DeleteUserRow(ctx context.Context, lease Lease, user protocol.User
 		b.Queue(disableTableScans)
 		queueList(b, &former.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, user)
 		queueList(b, &former.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, user)
+		b.Queue(lockThreadsOfUser, user) // no foreign key handles those that DetachDeletedUser has skipped
+		b.Queue(removeThreadCreator, user, nil /* no limit */)
+		b.Queue(removeThreadNamer, user, nil)
 		b.Queue(markUserFilesDeleted, user, at)
 		b.Queue(deleteUserRow, user)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {

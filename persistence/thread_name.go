@@ -113,6 +113,11 @@ var (
 	moveThreadCreator   = replaceThreadCreator("creator_id", `old || jsonb_build_object('creatorId', $3::uuid)`)
 	removeThreadNamer   = replaceThreadCreator("namer_id", `old - 'namedBy'`)
 
+	// lockThreadsOfUser waits for the threads that the statements above would skip.
+	lockThreadsOfUser = query(`
+		SELECT FROM message WHERE id = ANY (ARRAY (SELECT message_id FROM thread_listing WHERE creator_id = $1 OR namer_id = $1))
+		FOR NO KEY UPDATE`)
+
 	selectThreadNamesToErase = query(`
 		SELECT m.channel_id, m.id, $1::uuid, '' FROM message m JOIN channel c ON c.id = m.channel_id AND c.deleted_at IS NULL
 		WHERE ` + isNamedBy(`$1`) + ` LIMIT $2`)

@@ -198,3 +198,23 @@ func TestAutomaticTitleFollowsTheText(t *testing.T) {
 		}
 	}
 }
+
+// DetachDeletedUser skips messages that are being written, so DeleteUserRow must clean up those.
+func TestDeleteUserOfSkippedThread(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	alice, bob := env.users[0], env.users[1]
+	first := conv.send(alice, "Plank 3")
+	if _, err := do(conv, (*State).updateThread, by(bob), protocol.UpdateThread{ParentMessageID: first.ID, Name: new("Bevel")}); err != nil {
+		t.Fatal(err)
+	}
+	conv.flush()
+	if _, err := conv.db.DeleteUserRow(conv.ctx, conv.lease, bob, 1); err != nil {
+		t.Fatal(err)
+	}
+	conv.restart()
+	if thread := conv.storedMessage(first.ID).Thread(); thread.CreatorID != nil || thread.NamedBy != nil {
+		t.Errorf("the thread still names the deleted user: %+v", thread)
+	}
+}
