@@ -65,9 +65,9 @@ export function diagnoseMedia(endpoints: Endpoint[], signalingHost: string): Con
 export async function diagnoseSignaling(url: string, token: string): Promise<ConnectFailure> {
   const { host } = new URL(url);
   const validateUrl = `${url.replace(/^ws/, "http").replace(/\/$/, "")}/rtc/validate?access_token=${token}`;
-  const problem = await fetch(validateUrl, { signal: AbortSignal.timeout(5000) }).then(
+  const problem = await fetch(validateUrl, { signal: AbortSignal.timeout(20_000) }).then(
     ({ status }) => problemOfStatus(status),
-    // Our server holds the request while it waits for its media server to start.
+    // Our server holds the request while it waits for its media server to start, which may take 20 seconds.
     ({ name }: Error) => (name !== "TypeError" && host === location.host ? "mediaServerDown" : "unreachable"),
   );
   return new ConnectFailure(problem as SignalingProblem, host);
