@@ -42,7 +42,7 @@
 // Recent events stay in memory, once per node (history.go). A session moves to another node only when its
 // last events have arrived (barrier.go). After the failure of an activation the relay withdraws messages that the activation
 // published but did not store (failover.go). A relay that may have lost events aborts all its sockets: the clients
-// reconnect and fetch the current state.
+// reconnect and fetch the current state. A message that skips a seq aborts the sockets of its conversation in the same way.
 //
 // Other nodes send only the events of the users and communities that have subscribers here, parked ones included
 // (interest.go). So Subscribe waits until they know about a user or community that is new on this node.

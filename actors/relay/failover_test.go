@@ -201,11 +201,7 @@ func TestFailoverAbortsSessionWithUnseenMessage(t *testing.T) {
 	})
 	moved.expect("hello")
 	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 1, "null"))
-	select {
-	case <-moved.ended:
-	case <-time.After(testTimeout):
-		t.Fatal("the session keeps the message")
-	}
+	expectAbort(t, moved, "the session keeps the message")
 }
 
 // A session moves during a failover. Its old node has withdrawn a message and delivered it again, and its new node must not
@@ -241,11 +237,7 @@ func TestFailoverAbortsSessionsThatCannotCatchUp(t *testing.T) {
 	c.open(channel)
 	n.publish(ofStream("newMessage", channel, 1, 2, "{}"))
 	n.publish(ofStream(protocol.ActivationReplaced, channel, 4, 4, "null"))
-	select {
-	case <-c.ended:
-	case <-time.After(testTimeout):
-		t.Fatal("the session goes on without two messages")
-	}
+	expectAbort(t, c, "the session goes on without two messages")
 }
 
 // A node that is out may not know it yet, or its events may have been stuck in a broken link.
@@ -279,11 +271,7 @@ func TestFailoverOfSessionWithoutMessages(t *testing.T) {
 	n.publish(ofStream("newMessage", quiet, 4, 5, "{}"))
 	c.expect(fmt.Sprintf(`{"n":1,"ev":"newMessage","ch":"%s","ep":4,"seq":5,"d":{}}`, quiet))
 	replace(active, time.Now())
-	select {
-	case <-c.ended:
-	case <-time.After(testTimeout):
-		t.Fatal("the session goes on without the message that was stored after it began")
-	}
+	expectAbort(t, c, "the session goes on without the message that was stored after it began")
 }
 
 func TestGapAbortsSession(t *testing.T) {
@@ -294,12 +282,17 @@ func TestGapAbortsSession(t *testing.T) {
 	c.open(channel)
 	n.publish(ofStream("newMessage", channel, 3, 9, "{}"))
 	n.publish(ofStream("newMessage", channel, 4, 20, "{}"))
+	expectAbort(t, c, "the session goes on without ten messages")
+	if got := n.relay.deliveries.Load(); got != 1 {
+		t.Errorf("%d messages were delivered, want only the one before the gap", got)
+	}
+}
+
+func expectAbort(t *testing.T, c *client, otherwise string) {
+	t.Helper()
 	select {
 	case <-c.ended:
 	case <-time.After(testTimeout):
-		t.Fatal("the session goes on without ten messages")
-	}
-	if got := n.relay.deliveries.Load(); got != 1 {
-		t.Errorf("%d messages were delivered, want only the one before the gap", got)
+		t.Fatal(otherwise)
 	}
 }

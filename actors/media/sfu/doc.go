@@ -12,6 +12,7 @@
 // The child reads its configuration from its standard input, and exits when the input is closed. So it never outlives its
 // parent, even after a crash. A child that exits is restarted, after a delay that grows with each failure. All participants
 // of a room use the child of one node. Server.Forwarder forwards the signalling of browsers to that node.
+// In a cluster, the child also exits when its node's lease ends (lease.go).
 //
 // # Paths
 //

@@ -10,8 +10,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// Nobody can be removed from the calls of a node that hangs or is cut off. So the parent keeps writing to the child when its
-// lease in the cluster ends, and the child exits at that time.
+// Nobody can be removed from the calls of a node that hangs or is cut off. So the parent keeps sending the child the end of
+// its lease in the cluster, and the child exits at that time.
 const leaseInterval = 250 * time.Millisecond
 
 var errLeaseEnded = errors.New("its node may be out of the cluster")

@@ -89,7 +89,10 @@ func TestClusterCrash(t *testing.T) {
 	}
 	db := connectDatabase(t, database)
 	await(t, "the presence, which is written behind, is stored", func() (isStored bool) {
-		return db.QueryRow(t.Context(), `SELECT bool_and(still_online) FROM app_user WHERE id = ANY ($1)`, users).Scan(&isStored) == nil && isStored
+		if err := db.QueryRow(t.Context(), `SELECT bool_and(still_online) FROM app_user WHERE id = ANY ($1)`, users).Scan(&isStored); err != nil {
+			t.Fatal(err)
+		}
+		return isStored
 	})
 
 	nodes[2].crash()
