@@ -118,11 +118,13 @@ func TestNewcomerOnPhone(t *testing.T) {
 
 	// Browsers in tests deny notifications without asking.
 	webtest.Eval[bool](oskar, `!!Object.defineProperty(Notification, "permission", { value: "default" })`)
+	oskar.Go(bea.PathOf("announcements")) // a mention that he reads quickly enough doesn't notify him
 	mention(bea, "oskar", "the second one")
 	oskar.See("Get notified next time?")
 	oskar.Screenshot("offer-phone")
 	oskar.Click("Not now")
 	oskar.SeeNot("Get notified next time?")
+	oskar.Go(general)
 
 	webtest.Ask[any](bea, "POST", "/api/messages", map[string]any{
 		"channelId": path.Base(general), "spans": []any{map[string]string{"type": "PLAINTEXT", "text": "Both plans"}},

@@ -302,10 +302,10 @@ func (v *viewer) applyUnreportedChanges(event string, m messageEvent) {
 	}
 }
 
-// withoutEditedOut returns a page of notifications without those whose message was edited and no longer
-// mentions the user. The server deletes them some time after the edit, and sends no event if the user has
-// read them.
-func withoutEditedOut(view string, body any) any {
+// withoutWithdrawn returns a page of notifications without those whose message no longer mentions the user, or is
+// hidden from them. The server deletes these a moment after the change, so a client that fetches the page at once may
+// still get them. It then learns only that they are not unread any more.
+func withoutWithdrawn(view string, body any) any {
 	page, ok := body.(map[string]any)
 	if view != "notices" || !ok {
 		return body
@@ -314,7 +314,10 @@ func withoutEditedOut(view string, body any) any {
 	list, _ := page["notifications"].([]any)
 	for _, entry := range list {
 		n, _ := entry.(map[string]any)
-		if quoted, _ := n["message"].(map[string]any); n["type"] == "USER_MENTION" && quoted != nil && !mentionsUser(quoted["spans"], n["userId"]) {
+		quoted, _ := n["message"].(map[string]any)
+		isEditedOut := n["type"] == "USER_MENTION" && quoted != nil && !mentionsUser(quoted["spans"], n["userId"])
+		isHidden := n["messageId"] != nil && quoted == nil
+		if isEditedOut || isHidden && n["read"] == true {
 			continue
 		}
 		kept = append(kept, entry)
@@ -494,7 +497,7 @@ func (v *viewer) awaitFreshModel(t *testing.T, mayDiffer func(view string) bool)
 		fresh := v.fetchViews(t, "all")
 		var different []string
 		for name := range fresh {
-			if !mayDiffer(name) && !reflect.DeepEqual(withoutEditedOut(name, v.model[name]), withoutEditedOut(name, fresh[name])) {
+			if !mayDiffer(name) && !reflect.DeepEqual(withoutWithdrawn(name, v.model[name]), withoutWithdrawn(name, fresh[name])) {
 				different = append(different, name)
 			}
 		}
