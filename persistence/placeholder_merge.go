@@ -33,6 +33,7 @@ var (
 			SELECT id FROM message WHERE author_id = $1
 			UNION ALL SELECT id FROM message WHERE pinned_by = $1
 			UNION ALL SELECT message_id FROM message_mention WHERE user_id = $1
+			UNION ALL SELECT message_id FROM thread_listing WHERE creator_id = $1
 			LIMIT 1
 		)) FOR NO KEY UPDATE`)
 

@@ -266,3 +266,34 @@ func TestPlaceholderHasNoPassword(t *testing.T) {
 		t.Errorf("the list of members has %+v, %v, want a marked placeholder", members, err)
 	}
 }
+
+func TestMergeWaitsForLockedThread(t *testing.T) {
+	t.Parallel()
+	s := newClaimScene(t)
+	run(t, s.db, `INSERT INTO message (id, channel_id, seq, author_id, spans, extra)
+		VALUES (gen_random_uuid(), $1, 1, $2, '[]', json_build_object('thread', json_build_object('creatorId', $3::uuid)))`,
+		s.community.Channels[0].ID, s.ada, s.ghost)
+	replying, err := s.db.Pool().Begin(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer func() { _ = replying.Rollback(context.Background()) }()
+	if _, err := replying.Exec(t.Context(), `SELECT FROM message FOR UPDATE`); err != nil {
+		t.Fatal(err)
+	}
+	merged := make(chan error, 1)
+	go func() {
+		var err error
+		for more := true; more && err == nil; {
+			more, err = s.db.MoveTraces(t.Context(), persistence.Merge{Placeholder: s.ghost, Into: s.ada}, time.Minute)
+		}
+		merged <- err
+	}()
+	pgtest.AwaitBlocked(t, s.db, replying.Conn())
+	if err := errors.Join(replying.Commit(t.Context()), <-merged); err != nil {
+		t.Fatal(err)
+	}
+	if n := s.count(`SELECT count(*) FROM thread_listing WHERE creator_id = $1`, s.ada); n != 1 {
+		t.Errorf("the account has created %d threads, want 1", n)
+	}
+}
