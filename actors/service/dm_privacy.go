@@ -14,7 +14,7 @@ import (
 const (
 	maxGroupsClosed    = 200
 	groupsClosedAtOnce = 8
-	closeGroupsTimeout = 3 * time.Second
+	closeGroupsTimeout = 10 * time.Second
 )
 
 func init() {
@@ -34,21 +34,20 @@ func (s *Service) getPrivacySettings(c command[protocol.None]) (protocol.Privacy
 func (s *Service) setPrivacySettings(c command[protocol.PrivacySettings]) (protocol.PrivacySettings, error) {
 	err := s.cfg.DB.SetPrivacySettings(c, c.Caller.UserID, c.Req)
 	if err == nil {
-		s.closeRefusingGroups(c, c.Caller.UserID)
+		err = s.closeRefusingGroups(c, c.Caller.UserID)
 	}
 	return c.Req, err
 }
 
 func thenCloseRefusingGroups[Req, Rep any](op *protocol.Op[Req, Rep], userOf func(*protocol.Command[Req]) protocol.UserID) {
 	afterActorUntyped(op, func(s *Service, c anyCommand, reply any) (any, error) {
-		s.closeRefusingGroups(c, userOf(c.AnyCommand.(*protocol.Command[Req])))
-		return reply, nil
+		return reply, s.closeRefusingGroups(c, userOf(c.AnyCommand.(*protocol.Command[Req])))
 	})
 }
 
-// closeRefusingGroups makes the users' groups of two read again who may write, where somebody no longer may. It does not
-// fail the request: a group that it misses reads that on its own within minutes (see package dm).
-func (s *Service) closeRefusingGroups(ctx context.Context, users ...protocol.UserID) {
+// closeRefusingGroups makes the users' groups of two read again who may write, where somebody no longer may. A group that
+// it can't reach, or that is over the limit, reads that on its own within minutes (see package dm).
+func (s *Service) closeRefusingGroups(ctx context.Context, users ...protocol.UserID) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), closeGroupsTimeout)
 	defer cancel()
 	groups, err := s.cfg.DB.RefusingGroups(ctx, users, maxGroupsClosed)
@@ -65,5 +64,7 @@ func (s *Service) closeRefusingGroups(ctx context.Context, users ...protocol.Use
 	}
 	if err != nil {
 		s.cfg.Log.Debug("some direct messages stay open for a few more minutes", "users", len(users), "error", err)
+		return protocol.ErrNotConfirmed
 	}
+	return nil
 }

@@ -21,20 +21,20 @@ func init() {
 }
 
 func (s *Service) afterBan(c command[protocol.BanMember], reply *protocol.Moderated) (*protocol.Moderated, error) {
-	s.beginBanCleanup(c, persistence.BanCleanup{
+	return reply, s.beginBanCleanup(c, persistence.BanCleanup{
 		Community: c.Req.CommunityID, Users: []protocol.UserID{c.Req.UserID}, Moderator: c.Caller.UserID,
 		Reason: rules.TruncateReason(c.Req.Reason), Since: c.Req.DeleteMessagesSince(now()),
 	})
-	return reply, nil
 }
 
 // beginBanCleanup stops the direct messages of banned users to the members, and begins to delete their messages unless
 // cleanup.Since is 0.
-func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCleanup) {
-	s.closeRefusingGroups(ctx, cleanup.Users...)
+func (s *Service) beginBanCleanup(ctx context.Context, cleanup persistence.BanCleanup) error {
+	err := s.closeRefusingGroups(ctx, cleanup.Users...)
 	if cleanup.Since != 0 {
 		job.BanCleanups{DB: s.cfg.DB, Cluster: s.cfg.Cluster, Log: s.cfg.Log}.Begin(ctx, cleanup)
 	}
+	return err
 }
 
 // sanctionPage translates a request for a list. As in readPage, a malformed token selects nothing.

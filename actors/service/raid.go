@@ -16,9 +16,8 @@ func (s *Service) reviewNewcomers(c command[protocol.ReviewNewcomers], g *protoc
 }
 
 func (s *Service) afterRaidBan(c command[protocol.BanRaiders], banned *protocol.BannedRaiders) (*protocol.BannedRaiders, error) {
-	s.beginBanCleanup(c, persistence.BanCleanup{
+	return banned, s.beginBanCleanup(c, persistence.BanCleanup{
 		Community: c.Req.CommunityID, Users: banned.UserIDs, Moderator: c.Caller.UserID,
 		Reason: rules.TruncateReason(c.Req.Reason), Since: c.Req.CleanupSince(now()),
 	})
-	return banned, nil
 }
