@@ -24,6 +24,7 @@ func init() {
 	thenCloseRefusingGroups(protocol.FriendRemove, func(c *protocol.Command[protocol.RemoveFriend]) protocol.UserID { return c.Caller.UserID })
 	thenCloseRefusingGroups(protocol.MemberLeave, func(c *protocol.Command[protocol.LeaveCommunity]) protocol.UserID { return c.Caller.UserID })
 	thenCloseRefusingGroups(protocol.MemberRemove, func(c *protocol.Command[protocol.RemoveMember]) protocol.UserID { return c.Req.UserID })
+	thenCloseRefusingGroups(protocol.BotRemove, func(c *protocol.Command[protocol.RemoveBot]) protocol.UserID { return c.Req.BotID })
 	thenCloseRefusingGroups(protocol.ModerationKick, func(c *protocol.Command[protocol.KickMember]) protocol.UserID { return c.Req.UserID })
 }
 
@@ -63,7 +64,7 @@ func (s *Service) closeRefusingGroups(ctx context.Context, users ...protocol.Use
 		err = asks.Wait()
 	}
 	if err != nil {
-		s.cfg.Log.Debug("some direct messages stay open for a few more minutes", "users", len(users), "error", err)
+		s.cfg.Log.Info("some direct messages stay open for a few more minutes", "users", len(users), "error", err)
 		return protocol.ErrNotConfirmed
 	}
 	return nil

@@ -151,9 +151,10 @@ func TestBotAccount(t *testing.T) {
 		t.Errorf("the DM has the members %+v", dm.Members)
 	}
 	s.bob.call("POST", "/api/users/block/"+id, nil, nil)
-	expectReason(t, bot.api, protocol.ReasonDMBlocked, "POST", "/api/messages", object{
-		"directMessageGroupId": dm.ID, "attachments": []string{}, "spans": []object{{"type": "PLAINTEXT", "text": "hi"}},
-	})
+	toBob := object{"directMessageGroupId": dm.ID, "attachments": []string{}, "spans": []object{{"type": "PLAINTEXT", "text": "hi"}}}
+	expectReason(t, bot.api, protocol.ReasonDMBlocked, "POST", "/api/messages", toBob)
+	s.bob.call("DELETE", "/api/users/block/"+id, nil, nil)
+	bot.call("POST", "/api/messages", toBob, nil)
 
 	var roles protocol.CommunityRoles
 	s.owner.call("GET", "/api/roles/community/"+s.community, nil, &roles)
@@ -164,6 +165,7 @@ func TestBotAccount(t *testing.T) {
 	s.owner.call("DELETE", "/api/community/"+s.community+"/bots/"+id, nil, nil)
 	s.bob.awaitEvent("roleDeleted", role)
 	expectReason(t, bot.api, protocol.ReasonForbidden, "POST", "/api/messages", load.MessageBody(s.general, "too late"))
+	expectReason(t, bot.api, protocol.ReasonDMNotAccepted, "POST", "/api/messages", toBob)
 
 	for n := range protocol.MaxBotsOfUser - 1 {
 		createBot(t, s.alice.api, "Bot "+strconv.Itoa(n%2))
