@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // choose has a person choose an option of a list with the keyboard. option is how its text begins. The arrow keys lead there: letters
@@ -127,6 +128,11 @@ func deleteKeepingMessages(t *testing.T, victor, bea, oskar *webtest.Person) {
 	direct := openTab(dm)
 	direct.See("Tea at five?")
 	direct.Until(`find("control", "Call")`)
+	// No event would add notifications of messages that she has read already.
+	pgtest.Eventually(t, "bea has both notifications", func() bool {
+		return webtest.Eval[bool](direct, `ask("GET", "/api/notifications").then(({ notifications }) =>
+			["DIRECT_MESSAGE", "USER_MENTION"].every((type) => notifications.some((notice) => notice.type === type)))`)
+	})
 	inbox := openTab("/inbox")
 	inbox.See("victor messaged you")
 	inbox.See("@victor")

@@ -41,6 +41,13 @@ func TestMessageWithMentionAndFiles(t *testing.T) {
 		row.querySelector("button")?.innerText === "@oskar" && row.querySelector("img[alt='plan.png']")?.naturalWidth === 30)`)
 	bea.SeeNot("ready")
 
+	// A picture that fails is loaded again. If it fails again, it becomes a download.
+	const plan = `document.querySelector("main img[alt='plan.png']")`
+	const fail = plan + `.dispatchEvent(new Event("error"))`
+	webtest.Eval[bool](oskar, `"retried" in `+plan+`.dataset || new Promise((done) => { `+plan+`.onload = () => done(true); `+fail+` })`)
+	webtest.Eval[bool](oskar, fail)
+	oskar.Until(`find("control", "Download plan.png")`)
+
 	// Pasted names are highlighted and resolved, but not in a link. Enter doesn't send an open code block.
 	oskar.Fill("Message #general", "@BEA see https://example.org/@channel :+1: ```go")
 	oskar.Until(`[...document.querySelectorAll("form mark")].map((mark) => mark.dataset.text).join() === "@BEA"`)

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { freezeForLessMotion } from "../parts/freeze";
 import { Icon } from "../parts/icon";
+import { retryOnce } from "../parts/retry-image";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import * as css from "./attachments.module.css";
@@ -40,6 +41,9 @@ export function Attachments({ files }: { files: ShownFile[] }) {
  */
 const scaled = ({ id }: ShownFile) => previewUrl(id, 960);
 
+/** A busy server refuses a new message's picture until it has stored the message. */
+const retryDelay = 3000;
+
 function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: string) => void }) {
   const [only] = files.length === 1 ? files : [];
   return (
@@ -60,7 +64,7 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: stri
             alt={file.filename}
             loading="lazy"
             onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
-            onError={() => onBroken(file.id)}
+            onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay) || onBroken(file.id)}
           />
         </a>
       ))}

@@ -1,4 +1,5 @@
 import { freezeForLessMotion } from "../parts/freeze";
+import { retryOnce } from "../parts/retry-image";
 import { customEmoji, isCustomReaction, typedAs } from "../state/emoji";
 import { text } from "../text";
 import type { CustomEmoji } from "../wire/types";
@@ -15,14 +16,12 @@ export const EmojiImage = ({ emoji }: { emoji: CustomEmoji }) => (
     loading="lazy"
     draggable={false}
     onLoad={({ currentTarget }) => freezeForLessMotion(currentTarget, 96)}
-    onError={({ currentTarget }) => retryOnce(currentTarget)}
+    onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay)}
   />
 );
 
 /** Scrolling fast through hundreds of emoji can exceed the server's rate limit, which lasts for up to ten seconds. */
-function retryOnce(image: HTMLImageElement) {
-  image.dataset.retry ??= `${setTimeout(() => image.setAttribute("src", image.src), 10_000)}`;
-}
+const retryDelay = 10_000;
 
 /**
  * An emoji as reactions name it: a character or a custom emoji. `fallback` is shown for a custom emoji that is deleted or

@@ -16,7 +16,8 @@ export const failure = signal<Failure | undefined>(undefined);
 const pageSize = 50;
 /** The inbox goes back this far. For older messages, the search is faster. */
 const maxLoaded = 1000;
-let busy = false;
+/** While a page loads: the notifications that arrive in the meantime, which the page may lack. */
+let arrivals: NewNotification[] | undefined;
 
 /** Loads the newest notifications. */
 export const loadNewest = () => fetchFrom(0);
@@ -39,8 +40,8 @@ export async function loadMore() {
 }
 
 async function fetchFrom(offset: number) {
-  if (busy) return;
-  busy = true;
+  if (arrivals) return;
+  arrivals = [];
   try {
     const { notifications: page } = await read("notification.list", { limit: pageSize, offset });
     keepUsers(page.map(({ author }) => author));
@@ -48,13 +49,14 @@ async function fetchFrom(offset: number) {
     const known = new Set(before.map(({ id }) => id));
     batch(() => {
       notifications.value = [...before, ...page.filter(({ id }) => !known.has(id))];
+      arrivals?.forEach(addNotification);
       complete.value = page.length < pageSize || offset + pageSize >= maxLoaded;
       failure.value = undefined;
     });
   } catch (reason) {
     failure.value = reason as Failure;
   } finally {
-    busy = false;
+    arrivals = undefined;
   }
 }
 
@@ -105,11 +107,15 @@ async function removeDeleted() {
 }
 const removeDeletedSoon = throttled(() => void removeDeleted(), 250, 2000);
 
-on("newNotification", addNotification);
+on("newNotification", (notice) => {
+  arrivals?.push(notice);
+  addNotification(notice);
+});
 // The event doesn't say whether the notification was read or deleted.
 on("notificationRead", ({ notificationId }) => {
   if (isShown && notifications.peek()?.some(({ id, read }) => id === notificationId && !read)) removeDeletedSoon();
   markAsRead((id) => id === notificationId);
+  arrivals = arrivals?.filter((notice) => notice.notificationId !== notificationId);
 });
 
 // For notifications that were read already, the server sends no event when it deletes them.

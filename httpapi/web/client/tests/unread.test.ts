@@ -173,6 +173,17 @@ test("an open inbox drops the mentions of a lost channel, and of a deleted messa
   stop();
 });
 
+test("the inbox keeps a notification that arrives while it loads", async () => {
+  const stop = followInbox();
+  const notice = { type: "USER_MENTION", channelId: "shed", author: { id: "oskar" } };
+  for (const id of ["listed", "late", "withdrawn"]) emit("newNotification", { ...notice, notificationId: id });
+  emit("notificationRead", { notificationId: "withdrawn" });
+  await answer("notification.list", { notifications: [{ ...notice, id: "listed" }] });
+  const shown = notifications.value?.map(({ id }) => id);
+  assert.deepEqual(shown, ["late", "listed"]);
+  stop();
+});
+
 test("a mute ends at its time", async () => {
   await start("hut");
   const until = (ms: number) => new Date(Date.now() + ms).toISOString();
