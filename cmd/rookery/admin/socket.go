@@ -50,6 +50,9 @@ func listen(ctx context.Context, dir string) (l net.Listener, remove func(), err
 	if l, err = (&net.ListenConfig{}).Listen(ctx, "unix", filepath.Join(short, socketName)); err != nil {
 		return nil, nil, err
 	}
+	if unix, ok := l.(*net.UnixListener); ok {
+		unix.SetUnlinkOnClose(false) // by then, the short path may lead to another directory
+	}
 	privatePath, path := filepath.Join(private, socketName), filepath.Join(dir, socketName)
 	ownSocket, err := os.Lstat(privatePath) // to check later that the file at path is still this socket
 	if err == nil {

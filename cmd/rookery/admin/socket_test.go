@@ -60,3 +60,25 @@ func TestSocket(t *testing.T) {
 		}
 	}
 }
+
+// The number of a file descriptor in a short path is reused, so closing must not remove what that path leads to by then.
+func TestClosingKeepsOtherSockets(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), strings.Repeat("long/", 50))
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	listener, remove, err := listen(t.Context(), dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer remove()
+	_, release, err := shortPath(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer release()
+	_ = listener.Close()
+	if _, err := os.Lstat(filepath.Join(dir, socketName)); err != nil {
+		t.Error(err)
+	}
+}
