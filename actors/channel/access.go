@@ -1,8 +1,6 @@
 package channel
 
 import (
-	"time"
-
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/rules/automod"
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -13,8 +11,6 @@ const (
 	maxCachedAccess     = 8192   // users
 	refusalExpiryMillis = 10_000 // how long the answer that a user has no permission stays in the cache
 	holdRecheckMillis   = 250    // the least time between two questions about a hold, in case the community's clock is slower
-
-	callCheckTimeout = 4 * time.Second // a media server that does not answer must not make a moderator's request fail
 )
 
 type cachedAccess struct {
@@ -167,23 +163,8 @@ func (s *State) accessChanged(t turn.Turn, m *protocol.AccessChanged) (turn.Outc
 	return s.replyWhenEnforced(t)
 }
 
-// replyWhenEnforced replies when the voice room has checked the participants. If the media server fails, the next
-// reconciliation does that. But a room that can't be reached is an error, because it doesn't know of the change.
 func (s *State) replyWhenEnforced(turn.Turn) (turn.Outcome, error) {
-	done := turn.Outcome{Reply: &protocol.Done{}}
-	if !s.call.MayBeRunning {
-		return done, nil
-	}
-	hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
-	check := turn.Ask{Kind: protocol.KindVoiceRoom, ID: s.id.String(), Msg: hint, Timeout: callCheckTimeout}
-	probe := check
-	probe.Msg = &protocol.Activate{}
-	return turn.Outcome{Asks: []turn.Ask{check, probe}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-		if answers[0].Err != nil && answers[1].Err != nil {
-			return turn.Outcome{}, protocol.ErrNotConfirmed
-		}
-		return done, nil
-	}}, nil
+	return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}}), nil
 }
 
 func (s *State) markDeleted() {

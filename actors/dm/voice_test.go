@@ -33,3 +33,12 @@ func TestDeclineCall(t *testing.T) {
 		t.Errorf("payload = %+v, %v", got, err)
 	}
 }
+
+func TestLeavingWaitsForTheCall(t *testing.T) {
+	s := &State{id: protocol.GroupID{3}, group: &persistence.Group{Members: []protocol.UserID{alice, bob}}}
+	s.call.MayBeRunning = true
+	out := s.removeMember(bob)
+	if err := out.Check(nil); err != nil || len(out.MoveSockets) != 1 || len(out.Asks) == 0 || out.Asks[0].Kind != protocol.KindVoiceRoom {
+		t.Errorf("outcome = %+v, %v", out, err)
+	}
+}

@@ -36,7 +36,12 @@ func (s *State) closeReconnectedSockets(_ turn.Turn, m *closeReconnectedSockets)
 func closeSockets(user protocol.UserID, closeRequest any, reason string, next turn.Outcome) turn.Outcome {
 	next.InvalidateAccounts = []protocol.UserID{user}
 	next.CloseSockets = append(next.CloseSockets, protocol.CloseSockets{User: user, Reason: reason})
-	return turn.AskThen([]turn.Ask{{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}}, next)
+	sockets := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}
+	calls := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.LeaveCalls{OnlyOfEndedLogins: true}}
+	return turn.Outcome{Asks: []turn.Ask{sockets, calls}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+		next.Unconfirmed = answers[1].Err != nil // the user may still be in a call
+		return next, nil
+	}}
 }
 
 // endLogins is closeSockets for an account that can log in again.

@@ -28,7 +28,7 @@ func TestBan(t *testing.T) {
 	if !u.Banned || u.BannedAt == nil || *u.BannedByID != owner.UserID || u.Username != "mia" || u.StorageQuotaBytes == 0 || u.CreatedAt == 0 {
 		t.Errorf("reply = %+v", u)
 	}
-	if len(r.asks) != 1 || r.asks[0].ID != mia.ID.String() || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: protocol.EndAccountBanned}) {
+	if len(r.asks) != 2 || r.asks[0].ID != mia.ID.String() || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: protocol.EndAccountBanned}) {
 		t.Errorf("asks = %+v", r.asks)
 	}
 	if len(r.invalidated) != 1 || r.invalidated[0] != mia.ID || len(r.timers) != 1 {
@@ -129,8 +129,8 @@ func TestLockOutWithoutUserActor(t *testing.T) {
 	t.Parallel()
 	user, bot := protocol.NewID[protocol.UserID](), protocol.NewID[protocol.UserID]()
 	asking := lockOut(user, []protocol.UserID{bot}, &protocol.EndSessions{}, protocol.EndAccountBanned, &protocol.Success{})
-	out, err := asking.OnAnswers(turn.Turn{}, []turn.Answer{{Err: protocol.ErrUnavailable}})
-	if err != nil || len(out.CloseSockets) != 2 || out.CloseSockets[0].User != bot || out.CloseSockets[1].User != user {
+	out, err := asking.OnAnswers(turn.Turn{}, []turn.Answer{{Err: protocol.ErrUnavailable}, {Err: protocol.ErrUnavailable}})
+	if err != nil || !out.Unconfirmed || len(out.CloseSockets) != 2 || out.CloseSockets[0].User != bot || out.CloseSockets[1].User != user {
 		t.Errorf("closes %+v, %v", out.CloseSockets, err)
 	}
 }

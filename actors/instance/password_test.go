@@ -85,7 +85,7 @@ func TestResetPassword(t *testing.T) {
 	}
 
 	r := w.run(reset(link("again", true, 1e6)), nil)
-	if r.err != nil || len(r.asks) != 1 || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: protocol.EndPasswordReset}) ||
+	if r.err != nil || len(r.asks) != 2 || !reflect.DeepEqual(r.asks[0].Msg, &protocol.EndSessions{Reason: protocol.EndPasswordReset}) ||
 		len(r.invalidated) != 1 || r.invalidated[0] != mia.ID {
 		t.Errorf("closed sockets and dropped accounts: %+v", r)
 	}

@@ -44,6 +44,8 @@ type Outcome struct {
 	InvalidateAccounts []protocol.UserID
 	// True delays the reply until no node that was put out of the cluster serves anymore. CloseSockets implies it.
 	Revokes bool
+	// True replaces the reply by protocol.ErrNotConfirmed. Unlike with an error, the other fields take effect.
+	Unconfirmed bool
 	// True makes every node drop its cached pages of messages, which may mention something deleted, such as a user.
 	InvalidatePages bool
 
@@ -102,7 +104,7 @@ func (o *Outcome) publishes() bool {
 // endsRequest reports whether the outcome has a field, besides Reply, that only the last outcome of a request may have.
 func (o *Outcome) endsRequest() bool {
 	return len(o.InvalidateAccounts)+len(o.Rows)+len(o.MessagesWhenStored) > 0 ||
-		o.OnRefused != nil || o.OnStored != nil || o.ReplyWhenStored || o.Revokes || o.Stop
+		o.OnRefused != nil || o.OnStored != nil || o.ReplyWhenStored || o.Revokes || o.Unconfirmed || o.Stop
 }
 
 // Continuation runs as a turn after a Task, and changes the state.

@@ -34,6 +34,7 @@ var allowedModes = map[string][]mode{
 	"Messages":        {last, withAsks},
 
 	"InvalidateAccounts": {last},
+	"Unconfirmed":        {last},
 	"Rows":               {last},
 	"OnRefused":          {last},
 	"OnStored":           {last},

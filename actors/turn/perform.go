@@ -35,6 +35,10 @@ func (a *activation[S]) perform(out Outcome, err error, isStructural bool, reply
 		a.startTask(out, isStructural, reply)
 		return
 	}
+	if out.Unconfirmed {
+		send := reply
+		reply = func(any, error) { send(nil, protocol.ErrNotConfirmed) }
+	}
 	if movesSockets := len(out.MoveSockets)+len(out.RemoveSockets) > 0; movesSockets && len(a.env.Node.View().Members) > 1 {
 		reply = a.flushBeforeReply(reply)
 	}

@@ -71,6 +71,15 @@ func TestTimersOfFailedRequest(t *testing.T) {
 	}
 }
 
+func TestUnconfirmedOutcomeFails(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t)
+	w.onCommit = func() {}
+	if _, err := w.ask("a", &shelve{"unconfirmed"}); !protocol.HasReason(err, protocol.ReasonNotConfirmed) {
+		t.Errorf("error = %v", err)
+	}
+}
+
 func TestStructuralTurnsRunOneByOne(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t)

@@ -224,7 +224,7 @@ func (w *world) registerStructural(k *turn.Kind[book]) {
 			}
 			return func(turn.Turn) (turn.Outcome, error) {
 				b.lines = append(b.lines, fmt.Sprintf("%s after %d", m.Text, before))
-				return turn.Outcome{InvalidateAccounts: []protocol.UserID{{1}}}, nil
+				return turn.Outcome{InvalidateAccounts: []protocol.UserID{{1}}, Unconfirmed: m.Text == "unconfirmed"}, nil
 			}, nil
 		}}, nil
 	}, turn.Structural)

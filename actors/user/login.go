@@ -3,6 +3,7 @@ package user
 import (
 	"context"
 
+	"github.com/rookery-chat/rookery/actors/conversation"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -67,17 +68,17 @@ func (s *State) closeDeletedAccount(t turn.Turn, m *protocol.AccountDeleted) (tu
 }
 
 // leaveCalls removes the user from all calls. With OnlyOfEndedLogins, the user leaves only the calls that were joined
-// with a login that has ended. The actors of the calls find out which calls these are.
+// with a login that has ended. The actors of the calls find out which calls these are, and the reply waits for them.
 func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, error) {
 	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AnyID, error) {
 		return s.db.CallsOf(ctx, s.id)
 	}, func(_ turn.Turn, calls []protocol.AnyID) (turn.Outcome, error) {
 		var out turn.Outcome
+		if m.OnlyOfEndedLogins {
+			return conversation.CheckCalls(out, calls...), nil
+		}
 		for _, call := range calls {
-			var msg any = &protocol.RemoveFromCall{User: s.id}
-			if m.OnlyOfEndedLogins {
-				msg = &protocol.VoiceHint{AskAtOnce: true} // makes the actor check the logins of all users in the call
-			}
+			msg := &protocol.RemoveFromCall{User: s.id}
 			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindVoiceRoom, ID: call.String(), Msg: msg})
 		}
 		return out, nil

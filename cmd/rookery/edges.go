@@ -81,8 +81,11 @@ func (s *server) newOperationService() *operation.Service {
 		DoWith: s.dispatcher.DoWith, PublicURL: s.cfg.publicURL,
 		IdentifyBySSO: s.service.IdentifyBySSO, PublishDesktopSignIn: s.service.PublishDesktopSignIn,
 		EndSockets: func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error {
-			// The user's actor closes the sockets of the ended logins.
+			// The user's actor closes the sockets of the ended logins, but doesn't wait for their calls unless it's asked to.
 			_, err := s.node.Ask(ctx, string(protocol.KindUser), user.String(), &end)
+			if err == nil {
+				_, err = s.node.Ask(ctx, string(protocol.KindUser), user.String(), &protocol.LeaveCalls{OnlyOfEndedLogins: true})
+			}
 			return err
 		},
 	})

@@ -18,7 +18,7 @@ type Config struct {
 	Do func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
 	// DoWith is Do for an operation of this package: the dispatcher checks the request, and passes its *protocol.Command to run.
 	DoWith func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input, run func(context.Context, any) error) error
-	// EndSockets closes the sockets of ended sessions.
+	// EndSockets closes the sockets of ended sessions, and ends their calls.
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
 	// IdentifyBySSO returns the account of the user whom an identity provider has sent back. It may create the account.
 	IdentifyBySSO func(ctx context.Context, req protocol.FinishSSO) (user protocol.UserID, isNew bool, err error)
