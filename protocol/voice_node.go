@@ -103,7 +103,7 @@ type (
 	ReserveSeat struct {
 		User UserID `json:"u"`
 	}
-	// LeaveCalls is a message of a user actor to itself: remove the user from all calls.
+	// LeaveCalls makes a user actor remove the user from all calls.
 	LeaveCalls struct {
 		OnlyOfEndedLogins bool `json:"e"` // the user stays in calls that were joined with a login that is still valid
 	}

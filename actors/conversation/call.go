@@ -1,14 +1,9 @@
 package conversation
 
 import (
-	"slices"
-	"time"
-
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-const callCheckTimeout = 4 * time.Second // a media server that does not answer must not make the request fail
 
 // Call is the voice call of a conversation. Its methods contact the voice room, the actor that knows who is in the call.
 // They do not check the caller's permissions.
@@ -50,37 +45,10 @@ func (c *Call) AskVoiceRoom(msg any, convert func(answer any) any) turn.Outcome 
 	}
 }
 
-// WithPermissionCheck is CheckCalls for this call, if it may be running.
+// WithPermissionCheck is turn.CheckCalls for this call, if it may be running.
 func (c *Call) WithPermissionCheck(out turn.Outcome) turn.Outcome {
 	if !c.MayBeRunning {
 		return out
 	}
-	return CheckCalls(out, c.VoiceRoom)
-}
-
-// CheckCalls delays the reply of out until the voice rooms have checked their participants' logins and permissions. If a
-// media server fails, the next reconciliation does that. But a room that can't be reached is an error, because it doesn't
-// know of the change. Besides its reply, out may only have the fields that turn.Outcome allows with Asks.
-func CheckCalls(out turn.Outcome, rooms ...protocol.AnyID) turn.Outcome {
-	if len(rooms) == 0 {
-		return out
-	}
-	for _, room := range rooms {
-		hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
-		check := turn.Ask{Kind: protocol.KindVoiceRoom, ID: room.String(), Msg: hint, Timeout: callCheckTimeout}
-		probe := check
-		probe.Msg = &protocol.Activate{}
-		out.Asks = append(out.Asks, check, probe)
-	}
-	done := turn.Outcome{Reply: out.Reply}
-	out.Reply = nil
-	out.OnAnswers = func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-		for room := range slices.Chunk(answers, 2) {
-			if check, probe := room[0], room[1]; check.Err != nil && probe.Err != nil {
-				return turn.Outcome{}, protocol.ErrNotConfirmed
-			}
-		}
-		return done, nil
-	}
-	return out
+	return turn.CheckCalls(out, c.VoiceRoom)
 }

@@ -135,6 +135,9 @@ func (s *State) updateBlock(_ turn.Turn, m *protocol.PairBlocked) (turn.Outcome,
 		return s.db.IsGroupBlocked(ctx, s.id)
 	}, func(t turn.Turn, blocked bool) (turn.Outcome, error) {
 		s.group.Blocked, s.group.Refusals, s.refusalsReadAt = blocked, refusals, t.Now
+		if !blocked && len(refusals.NotAccepted)+len(refusals.ByOwnSetting) == 0 {
+			return turn.Outcome{}, nil
+		}
 		return s.call.WithPermissionCheck(turn.Outcome{}), nil // the voice room rechecks who may stay in the call
 	})
 }

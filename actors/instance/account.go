@@ -38,10 +38,14 @@ func closeSockets(user protocol.UserID, closeRequest any, reason string, next tu
 	next.CloseSockets = append(next.CloseSockets, protocol.CloseSockets{User: user, Reason: reason})
 	sockets := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: closeRequest}
 	calls := turn.Ask{Kind: protocol.KindUser, ID: user.String(), Msg: &protocol.LeaveCalls{OnlyOfEndedLogins: true}}
-	return turn.Outcome{Asks: []turn.Ask{sockets, calls}, OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
-		next.Unconfirmed = answers[1].Err != nil // the user may still be in a call
-		return next, nil
-	}}
+	return turn.Outcome{
+		Timers: []turn.Timer{{Msg: &protocol.AccountChanged{User: user}}}, // so that a slow call doesn't keep tokens valid
+		Asks:   []turn.Ask{sockets, calls},
+		OnAnswers: func(_ turn.Turn, answers []turn.Answer) (turn.Outcome, error) {
+			next.Unconfirmed = answers[1].Err != nil // the user may still be in a call
+			return next, nil
+		},
+	}
 }
 
 // endLogins is closeSockets for an account that can log in again.

@@ -3,7 +3,6 @@ package user
 import (
 	"context"
 
-	"github.com/rookery-chat/rookery/actors/conversation"
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -75,7 +74,7 @@ func (s *State) leaveCalls(_ turn.Turn, m *protocol.LeaveCalls) (turn.Outcome, e
 	}, func(_ turn.Turn, calls []protocol.AnyID) (turn.Outcome, error) {
 		var out turn.Outcome
 		if m.OnlyOfEndedLogins {
-			return conversation.CheckCalls(out, calls...), nil
+			return turn.CheckCalls(out, calls...), nil
 		}
 		for _, call := range calls {
 			msg := &protocol.RemoveFromCall{User: s.id}

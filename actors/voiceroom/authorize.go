@@ -47,12 +47,17 @@ func (s *State) grantFor(u allowedUser, now protocol.Instant) *protocol.VoiceGra
 // checked. authorize reads only fields of the state that never change, so any goroutine may call it.
 func (s *State) authorize(ctx context.Context, users []protocol.UserID,
 	tickets []protocol.AnyID) ([]allowedUser, error) {
-	if len(users) == 0 {
-		return nil, nil
-	}
 	profiles, err := s.db.VoiceUsers(ctx, s.id, users, tickets)
-	if err != nil || len(profiles) == 0 {
+	if err != nil {
 		return nil, err
+	}
+	return s.checkPermissions(ctx, profiles)
+}
+
+// checkPermissions is the part of authorize that asks the channel or group.
+func (s *State) checkPermissions(ctx context.Context, profiles []persistence.VoiceProfile) ([]allowedUser, error) {
+	if len(profiles) == 0 {
+		return nil, nil
 	}
 	check := &protocol.CheckVoice{}
 	for _, p := range profiles {

@@ -3,9 +3,12 @@ package voiceroom
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
+	"sync"
 
 	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -40,6 +43,32 @@ func (r *reconciliation) enforceOnly(ctx context.Context) {
 	if allowed, err := r.authorize(ctx, users); err == nil {
 		r.enforceAll(ctx, users, allowed)
 	}
+}
+
+// checkParticipants is like State.authorize, but at once starts to remove those whose login has ended. That must not
+// depend on the channel or group, which may be cut off.
+func (r *reconciliation) checkParticipants(ctx context.Context, users []protocol.UserID, tickets []protocol.AnyID) ([]allowedUser, error) {
+	if len(users) == 0 {
+		return nil, nil
+	}
+	profiles, err := r.room.db.VoiceUsers(ctx, r.room.id, users, tickets)
+	if err != nil {
+		return nil, err
+	}
+	r.removals = map[protocol.UserID]func() error{}
+	var removing sync.WaitGroup
+	for _, id := range users {
+		if !r.noParticipants && !slices.ContainsFunc(profiles, func(p persistence.VoiceProfile) bool { return p.User.ID == id }) {
+			removal := sync.OnceValue(func() error { return r.enforce(ctx, id, false /* stays */) })
+			r.removals[id] = removal
+			removing.Go(func() { _ = removal() }) // enforceAll reports the error
+		}
+	}
+	allowed, err := r.room.checkPermissions(ctx, profiles)
+	if err != nil {
+		removing.Wait() // enforceAll won't run
+	}
+	return allowed, err
 }
 
 // isExtraConnection reports whether an identity is "<user>#<name>". LiveKit lets any token open such further connections

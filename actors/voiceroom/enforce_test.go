@@ -23,3 +23,15 @@ func TestRemovalPrecedesAnswer(t *testing.T) {
 		}
 	}
 }
+
+func TestLoginEndsWhileChannelIsCutOff(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
+	loggedOut, other := w.participant(alice, "PA_1", 1), w.participant(bob, "PA_2", 1)
+	loggedOut.Ticket = "revoked"
+	w.isChannelCutOff.Store(true)
+	defer w.isChannelCutOff.Store(false)
+	w.setParticipants(loggedOut, other)
+	w.node.Send(string(protocol.KindVoiceRoom), lounge.String(), &protocol.VoiceHint{AskAtOnce: true, Await: true})
+	w.wantRemoved(alice)
+}

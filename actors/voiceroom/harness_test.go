@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -47,6 +48,8 @@ type world struct {
 	removed       chan string         // identities of removed participants
 	setMutedCalls chan setMutedCall
 	announced     chan *protocol.AnnounceCall
+
+	isChannelCutOff atomic.Bool
 }
 
 // mediaServer says which requests the media server does not answer.
@@ -152,7 +155,7 @@ func (w *world) allowingKind(kind protocol.Kind) cluster.Kind {
 				w.announced <- m
 				cluster.Reply(ctx, &protocol.Done{})
 			}
-			if m, ok := ctx.Message().(*protocol.CheckVoice); ok {
+			if m, ok := ctx.Message().(*protocol.CheckVoice); ok && !w.isChannelCutOff.Load() {
 				w.mu.Lock()
 				defer w.mu.Unlock()
 				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked, UserLimit: w.userLimit, Audience: w.audience})

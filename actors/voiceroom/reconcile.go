@@ -59,6 +59,8 @@ type reconciliation struct {
 	enforceErr error             // a participant could not be removed, muted or unmuted
 	messageErr error             // the message about the call of a group is out of date
 	notRemoved []protocol.UserID // users of toRemove who may still be connected
+
+	removals map[protocol.UserID]func() error // started by checkParticipants; a call waits for the result
 }
 
 // reconcile starts a reconciliation, which also disconnects the users in toRemove. If one is in progress, the new one waits.
@@ -178,7 +180,7 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 			tickets = append(tickets, parseTicket(r.listed[u].Ticket))
 		}
 	}
-	list, err := r.room.authorize(ctx, users, tickets)
+	list, err := r.checkParticipants(ctx, users, tickets)
 	allowed := map[protocol.UserID]protocol.VoiceUser{}
 	r.blocked = map[protocol.UserID]protocol.ActionSet{}
 	for _, p := range r.withinLimit(list) {
@@ -206,7 +208,11 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 			continue
 		}
 		all.Go(func() error {
-			errs[i] = r.enforce(ctx, id, stays)
+			if removal, isStarted := r.removals[id]; isStarted {
+				errs[i] = removal()
+			} else {
+				errs[i] = r.enforce(ctx, id, stays)
+			}
 			return nil
 		})
 	}
