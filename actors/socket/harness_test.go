@@ -220,6 +220,10 @@ func openOn(t testing.TB, p *Poller, framing Framing, wrap func(net.Conn) net.Co
 	t.Helper()
 	server, peer := pair(t)
 	if wrap != nil {
+		// The poller sets this only for epoll. By default, the kernel takes megabytes that tests expect in the queue.
+		if err := server.(*net.TCPConn).SetWriteBuffer(p.cfg.SendBuffer); err != nil {
+			t.Fatal(err)
+		}
 		server = wrap(server)
 	}
 	s, err := p.Add(server, Options{Framing: framing, Handler: r})
