@@ -171,9 +171,11 @@ func (w *taskWorker) Work(ctx context.Context, _ *river.Job[taskJob]) error {
 		}
 		more, err := w.task.Do(ctx, protocol.InstantOf(time.Now()))
 		switch {
+		case err == nil && !more:
+			return nil
 		case errors.Is(ctx.Err(), context.Canceled): // the node is stopping
 			return river.JobSnooze(0) // returns the job to the queue without a delay
-		case err != nil || !more:
+		case err != nil:
 			return err
 		case time.Since(start) > taskTimeSlice:
 			return river.JobSnooze(0)

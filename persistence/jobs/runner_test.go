@@ -167,6 +167,19 @@ func TestTaskRunsOnce(t *testing.T) {
 	}
 }
 
+func TestLastStepCountsWhileStopping(t *testing.T) {
+	t.Parallel()
+	ctx, stop := context.WithCancel(t.Context())
+	defer stop()
+	w := taskWorker{task: ScheduledTask{Do: func(context.Context, protocol.Instant) (bool, error) {
+		stop()
+		return false, nil
+	}}}
+	if err := w.Work(ctx, nil); err != nil {
+		t.Errorf("the finished job returns to the queue: %v", err)
+	}
+}
+
 // When a node stops during a task, another node continues the task at once.
 func TestStopReturnsJob(t *testing.T) {
 	t.Parallel()
