@@ -206,16 +206,15 @@ func TestTimeoutAndSlowMode(t *testing.T) {
 func TestLostAccessMustReachTheCall(t *testing.T) {
 	var s State
 	s.call.MayBeRunning = true
-	for name, tt := range map[string]struct{ check, probe, want error }{
+	for name, tt := range map[string]struct{ check, want error }{
 		"the room has checked":      {},
-		"the media server hangs":    {check: protocol.ErrUnavailable},
-		"the room can't be reached": {protocol.ErrUnavailable, protocol.ErrUnavailable, protocol.ErrNotConfirmed},
+		"the room can't be reached": {protocol.ErrUnavailable, protocol.ErrNotConfirmed},
 	} {
 		out, err := s.replyWhenEnforced(turn.Turn{})
 		if err != nil || out.Reply != nil {
 			t.Fatalf("%s: before the room answers, the reply is %v, %v", name, out.Reply, err)
 		}
-		if _, err := out.OnAnswers(turn.Turn{}, []turn.Answer{{Err: tt.check}, {Err: tt.probe}}); !errors.Is(err, tt.want) {
+		if _, err := out.OnAnswers(turn.Turn{}, []turn.Answer{{Err: tt.check}}); !errors.Is(err, tt.want) {
 			t.Errorf("%s: error = %v, want %v", name, err, tt.want)
 		}
 	}

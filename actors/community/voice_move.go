@@ -86,7 +86,7 @@ func (s *State) removeFromCall(user protocol.UserID, from protocol.ChannelID, to
 		return s.db.RevokeVoiceTickets(ctx, from, user)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		hint := &protocol.VoiceHint{User: user, HasLeft: true, Await: true}
-		out := turn.AskThen([]turn.Ask{{Kind: protocol.KindVoiceRoom, ID: from.String(), Msg: hint}}, turn.Outcome{})
+		out := turn.ConfirmThen([]turn.Ask{{Kind: protocol.KindVoiceRoom, ID: from.String(), Msg: hint}}, turn.Outcome{})
 		moved := protocol.VoiceMoved{CommunityID: s.id, ChannelID: from, ToChannelID: to}
 		out.Events = []protocol.Event{protocol.EventVoiceMoved.With(moved).To(protocol.UserTopic(user))}
 		return out, nil

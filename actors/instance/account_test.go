@@ -129,6 +129,9 @@ func TestLockOutWithoutUserActor(t *testing.T) {
 	t.Parallel()
 	user, bot := protocol.NewID[protocol.UserID](), protocol.NewID[protocol.UserID]()
 	asking := lockOut(user, []protocol.UserID{bot}, &protocol.EndSessions{}, protocol.EndAccountBanned, &protocol.Success{})
+	if len(asking.Timers) != 1 || asking.Timers[0].After != 0 || asking.Timers[0].Msg.(*protocol.AccountChanged).User != user {
+		t.Errorf("tokens stay valid until the answers arrive: %+v", asking.Timers)
+	}
 	out, err := asking.OnAnswers(turn.Turn{}, []turn.Answer{{Err: protocol.ErrUnavailable}, {Err: protocol.ErrUnavailable}})
 	if err != nil || !out.Unconfirmed || len(out.CloseSockets) != 2 || out.CloseSockets[0].User != bot || out.CloseSockets[1].User != user {
 		t.Errorf("closes %+v, %v", out.CloseSockets, err)

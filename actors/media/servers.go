@@ -136,7 +136,7 @@ func (s *Servers) apiURL(ctx context.Context, node string, stayIdle bool) (url s
 		address, askErr := cluster.ReplyAs[protocol.MediaServerAddress](s.node.AskNode(ctx, node, actorName, ask))
 		switch {
 		case askErr != nil:
-			return "", askErr
+			return "", fmt.Errorf("%w: %w", voiceroom.ErrNodeUnreachable, askErr)
 		case address.Idle:
 			return "", errIdle
 		}

@@ -66,7 +66,7 @@ func TestWithoutTicket(t *testing.T) {
 }
 
 // TestConnectWithToken checks that the rights of a user with a token are checked again before the
-// user connects, and that users can connect while Postgres does not answer.
+// user connects, and that only participants can reconnect while Postgres does not answer.
 func TestConnectWithToken(t *testing.T) {
 	t.Parallel()
 	w, srv := newWorldWithServer(t, voiceroom.Config{ReconcileInterval: time.Hour})
@@ -92,10 +92,16 @@ func TestConnectWithToken(t *testing.T) {
 	if err := connect(alice, ticket); !errors.Is(err, protocol.ErrForbidden) {
 		t.Errorf("after the end of the login: %v", err)
 	}
-	ticket = w.prepareToken(lounge, bob).Ticket.String()
+	inCall := w.participant(bob, "PA_1", 1)
+	w.showParticipants([]protocol.VoiceParticipant{inCall})
 	srv.Stop()
-	if err := connect(bob, ticket); err != nil {
-		t.Errorf("without Postgres: %v", err)
+	if err := connect(bob, inCall.Ticket); err != nil {
+		t.Errorf("a participant, without Postgres: %v", err)
+	}
+	for name, err := range map[string]error{"an ended login": connect(alice, ticket), "another ticket": connect(bob, ticket)} {
+		if !errors.Is(err, protocol.ErrUnavailable) {
+			t.Errorf("%s, without Postgres: %v", name, err)
+		}
 	}
 	srv.Start()
 }

@@ -3,6 +3,7 @@ package voiceroom
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -17,31 +18,38 @@ import (
 // reconciliation publishes the result.
 func (s *State) enforceNow(t turn.Turn) turn.Outcome {
 	wasRunning := s.reconciling
-	out := s.reconcile(t)
+	out := s.reconcileThen(t, func(t turn.Turn, r *reconciliation) turn.Outcome {
+		finished := s.finishReconciliation(t, r)
+		finished.Unconfirmed = !r.confirms()
+		return finished
+	})
 	if !wasRunning {
 		return out
 	}
-	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now}
+	r := s.newReconciliation(t)
 	out.Task = func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
 		r.enforceOnly(ctx)
 		return func(t turn.Turn) (turn.Outcome, error) { // a reconciliation that started in between may have been undone
-			return turn.Outcome{Timers: s.schedule(t.Now, repeatDelay)}, nil
+			s.admitted.record(r)
+			return turn.Outcome{Timers: s.schedule(t.Now, repeatDelay), Unconfirmed: !r.confirms()}, nil
 		}, nil
 	}
 	return out
 }
 
+// confirms forgives only the failure of a media server, whose outage would otherwise stop all moderation.
+func (r *reconciliation) confirms() bool {
+	return r.allowed != nil && !errors.Is(errors.Join(r.outage, r.enforceErr), ErrNodeUnreachable)
+}
+
 // enforceOnly is the part of run that acts on the media server. The next reconciliation repeats what fails.
 func (r *reconciliation) enforceOnly(ctx context.Context) {
-	participants, err := r.participants(ctx)
-	if err != nil {
-		return
-	}
-	users := r.identify(participants)
-	if allowed, err := r.authorize(ctx, users); err == nil {
-		r.enforceAll(ctx, users, allowed)
+	var participants []protocol.VoiceParticipant
+	participants, r.outage = r.participants(ctx)
+	if users := r.identify(participants); r.authorize(ctx, users) == nil {
+		r.enforceAll(ctx, users)
 	}
 }
 

@@ -1,6 +1,8 @@
 package voiceroom_test
 
 import (
+	"context"
+	"errors"
 	"testing"
 	"time"
 
@@ -34,4 +36,31 @@ func TestLoginEndsWhileChannelIsCutOff(t *testing.T) {
 	w.setParticipants(loggedOut, other)
 	w.node.Send(string(protocol.KindVoiceRoom), lounge.String(), &protocol.VoiceHint{AskAtOnce: true, Await: true})
 	w.wantRemoved(alice)
+}
+
+func TestConfirmationForgivesOnlyTheMediaServer(t *testing.T) {
+	t.Parallel()
+	w, srv := newWorldWithServer(t, voiceroom.Config{ReconcileInterval: time.Hour})
+	w.setParticipants(w.participant(alice, "PA_1", 1))
+	check := func(fault string, want error) {
+		t.Helper()
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		for _, whileReconciling := range []bool{false, true} {
+			if whileReconciling {
+				w.node.Send(string(protocol.KindVoiceRoom), lounge.String(), &protocol.VoiceHint{AskAtOnce: true})
+			}
+			_, err := w.node.Ask(ctx, string(protocol.KindVoiceRoom), lounge.String(), &protocol.VoiceHint{AskAtOnce: true, Await: true})
+			if !errors.Is(err, want) {
+				t.Errorf("%s, while reconciling %v: error = %v, want %v", fault, whileReconciling, err, want)
+			}
+		}
+	}
+	w.setMedia(notResponding)
+	check("the media server fails", nil)
+	w.setMedia(mediaServer{isNodeCutOff: true})
+	check("its node is cut off", protocol.ErrNotConfirmed)
+	srv.Stop()
+	w.setMedia(working)
+	check("Postgres is down", protocol.ErrNotConfirmed)
 }

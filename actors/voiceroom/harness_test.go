@@ -53,7 +53,7 @@ type world struct {
 }
 
 // mediaServer says which requests the media server does not answer.
-type mediaServer struct{ cannotList, cannotMute bool }
+type mediaServer struct{ cannotList, cannotMute, isNodeCutOff bool }
 
 var (
 	working       = mediaServer{}
@@ -187,6 +187,8 @@ func (w *world) Participants(_ context.Context, _, room string) ([]protocol.Voic
 	switch {
 	case w.nodeLeft:
 		return nil, voiceroom.ErrNodeLost
+	case w.media.isNodeCutOff:
+		return nil, voiceroom.ErrNodeUnreachable
 	case w.media.cannotList:
 		return nil, errNoAnswer
 	}

@@ -24,7 +24,8 @@ const (
 	missingTolerance = time.Second            // how long a user whom the media server does not list is still shown
 
 	reconcileTimeout   = 8 * time.Second // of a whole reconciliation
-	participantTimeout = 5 * time.Second // for listing the participants, or for checking the rights of one user
+	listTimeout        = 3 * time.Second // of listing the participants; turn.CheckCalls must wait longer
+	participantTimeout = 5 * time.Second // of checking the rights of one user
 	enforceTimeout     = 2 * time.Second // of removing or muting one participant
 	maxEnforcing       = 16              // participants that are removed or muted at the same time
 )
@@ -41,6 +42,7 @@ type reconciliation struct {
 	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
 
 	listed  map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
+	allowed map[protocol.UserID]protocol.VoiceUser        // who may stay; nil if that could not be checked
 	blocked map[protocol.UserID]protocol.ActionSet        // what each user may not publish, by permissions or because of a mute
 	extras  []string                                      // the identities for which isExtraConnection is true
 
@@ -65,6 +67,10 @@ type reconciliation struct {
 
 // reconcile starts a reconciliation, which also disconnects the users in toRemove. If one is in progress, the new one waits.
 func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome {
+	return s.reconcileThen(t, s.finishReconciliation, toRemove...)
+}
+
+func (s *State) reconcileThen(t turn.Turn, finish func(turn.Turn, *reconciliation) turn.Outcome, toRemove ...protocol.UserID) turn.Outcome {
 	if s.place.IsZero() || !s.cfg.Media.Configured() { // there can be no call
 		return turn.Outcome{}
 	}
@@ -74,15 +80,20 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 		return turn.Outcome{}
 	}
 	maps.DeleteFunc(s.claims, func(_ protocol.UserID, c claim) bool { return elapsed(t.Now, c.at) > claimLifetime })
-	r := &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now, toRemove: s.toRemove}
-	r.notRemoved = r.toRemove // nobody is removed yet; stays so if the reconciliation fails early
+	r := s.newReconciliation(t)
+	r.toRemove, r.notRemoved = s.toRemove, s.toRemove // nobody is removed yet; stays so if the reconciliation fails early
 	s.reconciling, s.repeat, s.toRemove = true, false, nil
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
 		r.err = r.run(ctx)
-		return func(t turn.Turn) (turn.Outcome, error) { return s.finishReconciliation(t, r), nil }, nil
+		return func(t turn.Turn) (turn.Outcome, error) { return finish(t, r), nil }, nil
 	}}
+}
+
+func (s *State) newReconciliation(t turn.Turn) *reconciliation {
+	s.checks++
+	return &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now}
 }
 
 // snapshot returns a copy of the state that is safe to read while the actor changes its state.
@@ -119,14 +130,13 @@ func (r *reconciliation) run(ctx context.Context) error {
 		r.assignedHere = true
 	}
 	listedUsers := r.identify(participants)
-	allowed, err := r.authorize(ctx, listedUsers)
-	if err != nil {
+	if err := r.authorize(ctx, listedUsers); err != nil {
 		return err
 	}
 	if r.outage == nil {
-		r.enforceAll(ctx, listedUsers, allowed)
+		r.enforceAll(ctx, listedUsers)
 	}
-	joined := r.addUsers(listedUsers, allowed)
+	joined := r.addUsers(listedUsers)
 	r.keepMissing()
 	slices.SortFunc(r.users, func(a, b protocol.VoiceUser) int {
 		return cmp.Or(cmp.Compare(a.JoinedAt, b.JoinedAt), slices.Compare(a.ID[:], b.ID[:]))
@@ -140,7 +150,7 @@ func (r *reconciliation) run(ctx context.Context) error {
 
 // participants lists the people in the room. It asks the media server of the room's node, or of this node if there is none.
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
-	ctx, cancel := context.WithTimeout(ctx, participantTimeout)
+	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
 	return r.room.cfg.Media.Participants(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String())
 }
@@ -172,8 +182,8 @@ func (r *reconciliation) identify(participants []protocol.VoiceParticipant) (use
 	return users
 }
 
-// authorize returns the profiles of the users who may stay in the call, and reads until when they are timed out or muted.
-func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID) (map[protocol.UserID]protocol.VoiceUser, error) {
+// authorize finds the users who may stay in the call, and reads until when they are timed out or muted.
+func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID) error {
 	var tickets []protocol.AnyID // nil: not checked
 	if !r.noParticipants {       // otherwise the users have claims, which have no tickets
 		for _, u := range users {
@@ -181,7 +191,10 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 		}
 	}
 	list, err := r.checkParticipants(ctx, users, tickets)
-	allowed := map[protocol.UserID]protocol.VoiceUser{}
+	if err != nil {
+		return err
+	}
+	r.allowed = map[protocol.UserID]protocol.VoiceUser{}
 	r.blocked = map[protocol.UserID]protocol.ActionSet{}
 	for _, p := range r.withinLimit(list) {
 		r.room.timeouts[p.User.ID] = p.SilencedUntil
@@ -189,20 +202,20 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 		disguised := r.listed[p.User.ID].Disguised // the media server checks only the source that a track claims
 		evades := disguised.Without(r.blocked[p.User.ID]) != disguised
 		if !evades && !slices.Contains(r.toRemove, p.User.ID) {
-			allowed[p.User.ID] = p.User
+			r.allowed[p.User.ID] = p.User
 		}
 	}
-	return allowed, err
+	return nil
 }
 
 // enforceAll removes the participants who are not allowed, and corrects what the others may publish. It
 // handles several at a time, so that a participant who cannot be reached does not delay the others.
-func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) {
+func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID) {
 	errs := make([]error, len(users))
 	var all errgroup.Group
 	all.SetLimit(maxEnforcing)
 	for i, id := range users {
-		_, stays := allowed[id]
+		_, stays := r.allowed[id]
 		isCorrect := r.blocked[id] == protocol.BlockedSources(r.listed[id].Blocked, r.listed[id].Muted)
 		if stays && (isCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
 			continue
@@ -244,10 +257,10 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 }
 
 // addUsers adds the allowed users to the result, and returns the users who have newly joined and so must leave any other call.
-func (r *reconciliation) addUsers(users []protocol.UserID, allowed map[protocol.UserID]protocol.VoiceUser) (joined []protocol.UserID) {
+func (r *reconciliation) addUsers(users []protocol.UserID) (joined []protocol.UserID) {
 	r.connections, r.deafened = map[protocol.UserID]string{}, map[protocol.UserID]bool{}
 	for _, id := range users {
-		u, isAllowed := allowed[id]
+		u, isAllowed := r.allowed[id]
 		if !isAllowed {
 			continue
 		}
@@ -307,6 +320,7 @@ func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (e
 // finishReconciliation applies the result of a reconciliation, publishes the difference and schedules the next one.
 func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) turn.Outcome {
 	s.reconciling = false
+	s.admitted.record(completed)
 	if completed.outage == nil {
 		s.outageSince = 0
 	} else {

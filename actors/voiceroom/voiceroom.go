@@ -57,7 +57,7 @@ func (s *State) prepareToken(t turn.Turn, m *protocol.PrepareVoiceRoom) (turn.Ou
 }
 
 // findNode replies with the node whose media server has the room. If the message names a connecting user, that user needs a
-// valid ticket, a seat and the right to join. If the check itself fails, the user is let in, and the next reconciliation checks again.
+// valid ticket, a seat and the right to join. If the check itself fails, only a user who is in the call may reconnect.
 func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, error) {
 	var allowed []allowedUser
 	return s.assignNode(t, func(ctx context.Context) (err error) {
@@ -73,8 +73,13 @@ func (s *State) findNode(t turn.Turn, m *protocol.AskVoiceNode) (turn.Outcome, e
 		return nil
 	}, func(t turn.Turn) (any, error) {
 		switch {
-		case len(allowed) == 0:
+		case m.User.IsZero():
 			return &protocol.VoiceNode{ID: s.node}, nil
+		case len(allowed) == 0:
+			if blocked, ok := s.admitted.blocked[ticketHolder{m.User, m.Ticket}]; ok {
+				return &protocol.VoiceNode{ID: s.node, Refused: &blocked}, nil
+			}
+			return nil, protocol.ErrUnavailable
 		case !s.seated(t.Now).admits(allowed[0]):
 			return nil, protocol.ErrForbidden
 		}
@@ -89,12 +94,12 @@ func (s *State) handleHint(t turn.Turn, hint *protocol.VoiceHint) (turn.Outcome,
 	sid, connected := s.connections[hint.User] // sid is "" if the user has no connection
 	if hint.HasLeft {
 		delete(s.seats, hint.User)
-		if _, claimed := s.claims[hint.User]; !connected && !claimed { // the user was not in the call
-			return turn.Outcome{}, nil
-		}
 		if isByModerator := hint.Await; isByModerator {
 			s.markLeaving(t, hint.User)
 			return s.enforceNow(t), nil
+		}
+		if _, claimed := s.claims[hint.User]; !connected && !claimed { // the user was not in the call
+			return turn.Outcome{}, nil
 		}
 		if s.hiddenOnce[hint.User] != sid || s.isUnconfirmed(hint.User) { // repeating it must not let a user listen unseen
 			s.markLeaving(t, hint.User)

@@ -31,6 +31,9 @@ type Media interface {
 // ErrNodeLost means that a node has left the cluster, or is about to, and that the rooms of its media server must move.
 var ErrNodeLost = errors.New("the node of the media server has left the cluster")
 
+// ErrNodeUnreachable means that a media server may well be running, but its node doesn't answer.
+var ErrNodeUnreachable = errors.New("the node of the media server can't be reached")
+
 // DefaultReconcileInterval is the default of Config.ReconcileInterval.
 const DefaultReconcileInterval = 15 * time.Second
 
@@ -87,9 +90,11 @@ type State struct {
 	missingSince map[protocol.UserID]protocol.Instant // users whom the media server does not list but who are still shown
 	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
+	admitted    admissions
 	tracks      trackCheck
 	callMessage persistence.CallMessage
 
+	checks      int               // reconciliations started so far
 	reconciling bool              // a reconciliation is in progress
 	repeat      bool              // another reconciliation must follow soon
 	toRemove    []protocol.UserID // users whom the next reconciliation removes from the call
