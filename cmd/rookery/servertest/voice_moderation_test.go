@@ -60,7 +60,7 @@ func (s *callScene) publish(room *lksdk.Room, source livekit.TrackSource) string
 	})
 	track, err := publishAudio(s.t, room, source)
 	if err != nil {
-		s.t.Fatalf("publish %v: %v", source, err)
+		s.t.Fatalf("publish %v, while %v with %v: %v", source, room.ConnectionState(), room.LocalParticipant.Permissions(), err)
 	}
 	return track.SID()
 }
@@ -208,9 +208,11 @@ func (s *callScene) testSources() {
 	voice := s.publish(room, livekit.TrackSource_MICROPHONE)
 	listener.receives("with SPEAK again", voice, s.publish(room, livekit.TrackSource_SCREEN_SHARE))
 	s.denyEveryone(lounge, "SCREEN_SHARE")
-	listener.receives("without SCREEN_SHARE", voice, s.publish(room, livekit.TrackSource_CAMERA))
+	listener.receives("without SCREEN_SHARE", voice) // a track published while LiveKit removes another may get no answer
+	listener.receives("with VIDEO again", voice, s.publish(room, livekit.TrackSource_CAMERA))
 	s.denyEveryone(lounge, "VIDEO")
-	listener.receives("without VIDEO", voice, s.publish(room, livekit.TrackSource_SCREEN_SHARE))
+	listener.receives("without VIDEO", voice)
+	listener.receives("with SCREEN_SHARE again", voice, s.publish(room, livekit.TrackSource_SCREEN_SHARE))
 }
 
 // testDisguisedAudio has a muted user send audio as a camera, and ask for a second connection.
