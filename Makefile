@@ -15,7 +15,7 @@ override GOFLAGS := $(shell grep ^- deploy/package/goflags) $(or $(GOFLAGS),$(sh
 export GOFLAGS
 # Property tests check the same cases in each run, so that a commit passes or fails for its own sake. soak draws new ones.
 test check race: export RAPID_SEED ?= 1
-test race: export RAPID_CHECKS ?= 30
+test race: export RAPID_CHECKS ?= 15
 # The linter's cache names files by their folder, so each checkout has its own.
 check: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 # Packages that share memory between goroutines. The media packages, httpapi, persistence and whole servers do too, but

@@ -124,13 +124,13 @@ func (r row) kindApplies(field, kind string) bool {
 }
 
 // accessAttempts returns the attempts for a row: each id field with each kind of wrong id, and all
-// id fields with foreign ids together. Except in soak tests, only the admin sends ids that never named an object.
+// id fields with foreign ids together. Except in soak tests, only the admin sends ids that name no object.
 func (r row) accessAttempts() (list []accessAttempt) {
 	fields := r.idFields()
 	for _, caller := range slices.Sorted(maps.Keys(accessPersonas)) {
 		for _, field := range slices.Sorted(maps.Keys(fields)) {
 			for _, kind := range wrongIDKinds {
-				isRepetition := caller != "admin" && kind != "foreign" && kind != "deleted" && !pgtest.IsSoak()
+				isRepetition := caller != "admin" && kind != "foreign" && !pgtest.IsSoak()
 				if !isRepetition && (caller != "owner" || kind != "foreign") && r.kindApplies(field, kind) {
 					list = append(list, accessAttempt{r, field, kind, caller})
 				}

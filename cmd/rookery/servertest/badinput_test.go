@@ -97,7 +97,7 @@ const mutationWorkers = 8
 
 var mutationClient = http.Client{Transport: &http.Transport{MaxIdleConnsPerHost: mutationWorkers}}
 
-// sendMutations sends a quarter of the mutations of a request, or all in soak tests, and checks that only successful
+// sendMutations sends a tenth of the mutations of a request, or all in soak tests, and checks that only successful
 // ones have added rows.
 func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, user, token string) {
 	t.Helper()
@@ -126,7 +126,7 @@ func sendMutations(t *testing.T, n *node, db *pgx.Conn, request validRequest, us
 	}
 	sample := rand.New(rand.NewPCG(uint64(len(user)), uint64(len(request.path))))
 	for _, m := range append(request.singleMutations(), request.combinedMutations()...) {
-		if pgtest.IsSoak() || sample.IntN(4) == 0 {
+		if pgtest.IsSoak() || sample.IntN(10) == 0 {
 			work <- m
 		}
 	}

@@ -26,8 +26,9 @@ func readStaleViews(t *testing.T, rows []row) staleViews {
 	return stale
 }
 
-// permissionVariants are the variants of rows that differ from their operation's first row only in who may perform them.
-var permissionVariants = []string{"above", "admin", "more"}
+// permissionVariants are the variants of rows that differ from their operation's first row only in who may perform
+// or see them.
+var permissionVariants = []string{"above", "admin", "more", "hidden", "toHidden"}
 
 // usesRow reports whether TestEvents performs this row. Only soak tests perform the permissionVariants.
 func (l staleViews) usesRow(r row) bool {

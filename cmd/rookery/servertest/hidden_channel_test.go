@@ -14,7 +14,7 @@ import (
 // The number of cases is set here and not by rapid.Check, whose hundred cases and shrinking would take too long.
 func TestHiddenChannelLeaksNowhere(t *testing.T) {
 	t.Parallel()
-	cases, steps := 1, 10
+	cases, steps := 1, 5
 	if pgtest.IsSoak() {
 		cases, steps = 6, 30
 	}

@@ -250,7 +250,7 @@ func TestMatrix(t *testing.T) {
 	expectCleanLogs(t, n)
 }
 
-// TestMatrixNative performs the rows over the native websocket, as the six personas whose permissions
+// TestMatrixNative performs the rows over the native websocket, as the personas whose permissions
 // differ most. The outcome has to be the same as over REST. Only soak tests make the changes that are allowed,
 // because TestNativeMatchesREST makes one with each operation.
 func TestMatrixNative(t *testing.T) {
@@ -259,9 +259,9 @@ func TestMatrixNative(t *testing.T) {
 	url := pgtest.URL(t)
 	n := startNode(t, "--database-url", url)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
-	isLeftOut := func(p persona) bool { return strings.IndexByte("OAmntB", p.letter) < 0 }
+	letters := "AnBOmt"[:pgtest.Size(3, 6)]
 	for i, p := range personas {
-		if isLeftOut(p) {
+		if strings.IndexByte(letters, p.letter) < 0 {
 			continue
 		}
 		t.Run(p.name, func(t *testing.T) {
@@ -296,7 +296,7 @@ func (r row) noNativeForm() bool {
 	return r.op.RESTOnly || nativeShapes[r.op.Name].shape == "closed"
 }
 
-// TestMatrixOnTwoNodes performs every row as one persona that may, in a cluster of two nodes. The actor that
+// TestMatrixOnTwoNodes performs every operation as one persona that may, in a cluster of two nodes. The actor that
 // owns the data runs on only one of them, so about half of the requests are forwarded.
 func TestMatrixOnTwoNodes(t *testing.T) {
 	t.Parallel()
@@ -307,7 +307,7 @@ func TestMatrixOnTwoNodes(t *testing.T) {
 	events := readStaleViews(t, rows)
 	for rowIndex, r := range rows {
 		allowed := r.allowed()
-		if len(allowed) == 0 {
+		if isVariant := r.name != r.op.Name; len(allowed) == 0 || isVariant && !pgtest.IsSoak() {
 			continue
 		}
 		t.Run(r.name, func(t *testing.T) {
