@@ -94,7 +94,7 @@ func (s *Servers) OwnServer() *sfu.Server { return s.own.Load() }
 // Configured reports whether calls are possible: operators may have switched voice off.
 func (s *Servers) Configured() bool {
 	own := s.OwnServer()
-	return own != nil && own.Configured()
+	return own == nil || own.Configured() // a call can move here before Start, and must not go unchecked
 }
 
 func (s *Servers) isExternal() bool {
@@ -150,6 +150,9 @@ func (s *Servers) apiURL(ctx context.Context, node string, stayIdle bool) (url s
 
 // unlessIdle calls request with the API URL of a node's media server. It does nothing if that server is idle.
 func (s *Servers) unlessIdle(ctx context.Context, node string, request func(api string) error) error {
+	if s.OwnServer() == nil { // Start has not finished yet
+		return voiceroom.ErrNodeUnreachable
+	}
 	api, err := s.apiURL(ctx, node, true /* stayIdle */)
 	switch {
 	case errors.Is(err, errIdle):

@@ -2,10 +2,10 @@ package voiceroom
 
 import "github.com/rookery-chat/rookery/protocol"
 
-// admissions are the participants whom the newest successful check allowed. Only they can reconnect while Postgres or
-// the channel doesn't answer.
+// admissions are the participants whom a check has allowed since permissions last changed. Only they can reconnect while
+// Postgres or the channel doesn't answer.
 type admissions struct {
-	check   int // State.checks at its start
+	check   int // State.checks at the start of the oldest check that still counts
 	blocked map[ticketHolder]protocol.ActionSet
 }
 
@@ -14,15 +14,21 @@ type ticketHolder struct {
 	ticket string
 }
 
-// record ignores a check that a later one has overtaken.
-func (a *admissions) record(r *reconciliation) {
+// record keeps those who are still shown in the call but have lost their connection, as when the media server restarts.
+func (a *admissions) record(r *reconciliation, shown []protocol.VoiceUser) {
 	if r.allowed == nil || r.room.checks < a.check {
 		return
 	}
-	*a = admissions{check: r.room.checks, blocked: map[ticketHolder]protocol.ActionSet{}}
-	for user := range r.allowed {
-		if !r.noParticipants { // claims have no tickets
-			a.blocked[ticketHolder{user, r.listed[user].Ticket}] = r.blocked[user]
+	blocked := map[ticketHolder]protocol.ActionSet{}
+	for holder, actions := range a.blocked {
+		if _, isListed := r.listed[holder.user]; (!isListed || r.noParticipants) && indexOf(shown, holder.user) >= 0 {
+			blocked[holder] = actions
 		}
 	}
+	for user := range r.allowed {
+		if !r.noParticipants { // claims have no tickets
+			blocked[ticketHolder{user, r.listed[user].Ticket}] = r.blocked[user]
+		}
+	}
+	*a = admissions{check: r.room.checks, blocked: blocked}
 }

@@ -56,7 +56,7 @@ func (s *State) authorize(ctx context.Context, users []protocol.UserID,
 
 // checkPermissions is the part of authorize that asks the channel or group.
 func (s *State) checkPermissions(ctx context.Context, profiles []persistence.VoiceProfile) ([]allowedUser, error) {
-	if len(profiles) == 0 {
+	if len(profiles) == 0 || s.place.IsZero() {
 		return nil, nil
 	}
 	check := &protocol.CheckVoice{}

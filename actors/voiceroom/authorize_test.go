@@ -95,6 +95,11 @@ func TestConnectWithToken(t *testing.T) {
 	inCall := w.participant(bob, "PA_1", 1)
 	w.showParticipants([]protocol.VoiceParticipant{inCall})
 	srv.Stop()
+	for range 2 { // the media server has restarted; the second check starts when the first has ended
+		w.setParticipants()
+		w.reconcile()
+		w.awaitReconciliation()
+	}
 	if err := connect(bob, inCall.Ticket); err != nil {
 		t.Errorf("a participant, without Postgres: %v", err)
 	}

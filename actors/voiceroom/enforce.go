@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/persistence"
@@ -17,6 +19,7 @@ import (
 // running already: it may have read the old permissions. Then the participants are checked beside it, and the next
 // reconciliation publishes the result.
 func (s *State) enforceNow(t turn.Turn) turn.Outcome {
+	s.admitted = admissions{check: s.checks + 1}
 	wasRunning := s.reconciling
 	out := s.reconcileThen(t, func(t turn.Turn, r *reconciliation) turn.Outcome {
 		finished := s.finishReconciliation(t, r)
@@ -31,12 +34,30 @@ func (s *State) enforceNow(t turn.Turn) turn.Outcome {
 		ctx, cancel := context.WithTimeout(ctx, reconcileTimeout)
 		defer cancel()
 		r.enforceOnly(ctx)
-		return func(t turn.Turn) (turn.Outcome, error) { // a reconciliation that started in between may have been undone
-			s.admitted.record(r)
+		return func(t turn.Turn) (turn.Outcome, error) {
+			s.admitted.record(r, s.users)
 			return turn.Outcome{Timers: s.schedule(t.Now, repeatDelay), Unconfirmed: !r.confirms()}, nil
 		}, nil
 	}
 	return out
+}
+
+// enforcement orders what overlapping checks tell the media server, so that an older check never undoes a newer one.
+type enforcement struct {
+	sync.Mutex
+	newest  int                                    // State.checks at the start of the newest check that got here
+	blocked map[protocol.UserID]protocol.ActionSet // its result
+	setAt   map[protocol.UserID]time.Time          // a list of participants from before this time is outdated for the user
+}
+
+// merge gives r the result of a newer check, if there is one. The caller holds the lock.
+func (e *enforcement) merge(r *reconciliation) {
+	if r.room.checks < e.newest {
+		maps.Copy(r.blocked, e.blocked)
+	} else {
+		e.newest, e.blocked = r.room.checks, r.blocked
+	}
+	maps.DeleteFunc(e.setAt, func(_ protocol.UserID, at time.Time) bool { return time.Since(at) > reconcileTimeout })
 }
 
 // confirms forgives only the failure of a media server, whose outage would otherwise stop all moderation.
@@ -48,7 +69,7 @@ func (r *reconciliation) confirms() bool {
 func (r *reconciliation) enforceOnly(ctx context.Context) {
 	var participants []protocol.VoiceParticipant
 	participants, r.outage = r.participants(ctx)
-	if users := r.identify(participants); r.authorize(ctx, users) == nil {
+	if users := r.identify(participants); r.authorize(ctx, users) == nil && r.outage == nil {
 		r.enforceAll(ctx, users)
 	}
 }

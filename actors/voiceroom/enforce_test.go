@@ -58,9 +58,48 @@ func TestConfirmationForgivesOnlyTheMediaServer(t *testing.T) {
 	}
 	w.setMedia(notResponding)
 	check("the media server fails", nil)
+	w.setMedia(mediaServer{hangs: true})
+	check("it hangs", nil)
 	w.setMedia(mediaServer{isNodeCutOff: true})
 	check("its node is cut off", protocol.ErrNotConfirmed)
 	srv.Stop()
 	w.setMedia(working)
 	check("Postgres is down", protocol.ErrNotConfirmed)
+}
+
+func TestOlderCheckDoesNotUnmute(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
+	muted := w.earlyParticipant(alice, "PA_1", 1)
+	muted.Muted = true
+	w.setParticipants(muted)
+	held := make(chan func(), 1)
+	w.heldAnswer.Store(&held)
+	w.users() // starts the actor and its first check
+	allowSpeaking := <-held
+	w.mu.Lock()
+	w.blocked = []protocol.ActionSet{protocol.NewActionSet(protocol.ActionSpeak)}
+	w.mu.Unlock()
+	w.ask(&protocol.VoiceHint{AskAtOnce: true, Await: true})
+	allowSpeaking()
+	w.wantEvent("voiceChannelUserJoined")
+	if len(w.setMutedCalls) > 0 {
+		t.Errorf("after the confirmed mute: %+v", <-w.setMutedCalls)
+	}
+}
+
+func TestRoomLoadsAfterChannelWasDeleted(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
+	w.setParticipants(w.earlyParticipant(alice, "PA_1", 1))
+	if err := w.db.SetVoiceRoomNode(t.Context(), protocol.AnyID(lounge), w.node.ID()); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := w.db.Pool().Exec(t.Context(), `UPDATE channel SET deleted_at = now()`); err != nil {
+		t.Fatal(err)
+	}
+	w.ask(&protocol.VoiceHint{AskAtOnce: true, Await: true})
+	if len(w.removed) == 0 {
+		t.Error("the call goes on")
+	}
 }

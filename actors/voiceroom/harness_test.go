@@ -50,10 +50,11 @@ type world struct {
 	announced     chan *protocol.AnnounceCall
 
 	isChannelCutOff atomic.Bool
+	heldAnswer      atomic.Pointer[chan func()] // receives the channel's next answer, for the test to send
 }
 
 // mediaServer says which requests the media server does not answer.
-type mediaServer struct{ cannotList, cannotMute, isNodeCutOff bool }
+type mediaServer struct{ cannotList, cannotMute, isNodeCutOff, hangs bool }
 
 var (
 	working       = mediaServer{}
@@ -158,7 +159,13 @@ func (w *world) allowingKind(kind protocol.Kind) cluster.Kind {
 			if m, ok := ctx.Message().(*protocol.CheckVoice); ok && !w.isChannelCutOff.Load() {
 				w.mu.Lock()
 				defer w.mu.Unlock()
-				cluster.Reply(ctx, &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked, UserLimit: w.userLimit, Audience: w.audience})
+				reply := cluster.Replier(ctx)
+				answer := &protocol.VoiceAllowed{Users: m.Users, Blocked: w.blocked, UserLimit: w.userLimit, Audience: w.audience}
+				if held := w.heldAnswer.Swap(nil); held != nil {
+					*held <- func() { reply(answer, nil) }
+				} else {
+					reply(answer, nil)
+				}
 			}
 		})
 	}}
@@ -180,7 +187,7 @@ func (w *world) IsUsable(string) bool {
 	return !w.nodeLeft
 }
 
-func (w *world) Participants(_ context.Context, _, room string) ([]protocol.VoiceParticipant, error) {
+func (w *world) Participants(ctx context.Context, _, room string) ([]protocol.VoiceParticipant, error) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	w.listed <- struct{}{}
@@ -189,6 +196,11 @@ func (w *world) Participants(_ context.Context, _, room string) ([]protocol.Voic
 		return nil, voiceroom.ErrNodeLost
 	case w.media.isNodeCutOff:
 		return nil, voiceroom.ErrNodeUnreachable
+	case w.media.hangs:
+		w.mu.Unlock()
+		defer w.mu.Lock()
+		<-ctx.Done()
+		return nil, ctx.Err()
 	case w.media.cannotList:
 		return nil, errNoAnswer
 	}

@@ -39,6 +39,7 @@ type reconciliation struct {
 	room      State // a copy of the actor's state at the start; the method authorize updates room.timeouts, and announceCall room.callMessage
 	thisNode  string
 	startedAt protocol.Instant
+	listedAt  time.Time
 	toRemove  []protocol.UserID // users to disconnect, even if they have the right to stay
 
 	listed  map[protocol.UserID]protocol.VoiceParticipant // each user's newest connection; a made-up one for a claim
@@ -71,7 +72,7 @@ func (s *State) reconcile(t turn.Turn, toRemove ...protocol.UserID) turn.Outcome
 }
 
 func (s *State) reconcileThen(t turn.Turn, finish func(turn.Turn, *reconciliation) turn.Outcome, toRemove ...protocol.UserID) turn.Outcome {
-	if s.place.IsZero() || !s.cfg.Media.Configured() { // there can be no call
+	if s.place.IsZero() && s.node == "" || !s.cfg.Media.Configured() { // there can be no call
 		return turn.Outcome{}
 	}
 	s.toRemove = append(s.toRemove, toRemove...)
@@ -152,6 +153,7 @@ func (r *reconciliation) run(ctx context.Context) error {
 func (r *reconciliation) participants(ctx context.Context) ([]protocol.VoiceParticipant, error) {
 	ctx, cancel := context.WithTimeout(ctx, listTimeout)
 	defer cancel()
+	r.listedAt = time.Now()
 	return r.room.cfg.Media.Participants(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String())
 }
 
@@ -211,15 +213,21 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 // enforceAll removes the participants who are not allowed, and corrects what the others may publish. It
 // handles several at a time, so that a participant who cannot be reached does not delay the others.
 func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID) {
+	shared := r.room.enforcement
+	shared.Lock()
+	defer shared.Unlock()
+	shared.merge(r)
+	var corrected []protocol.UserID
 	errs := make([]error, len(users))
 	var all errgroup.Group
 	all.SetLimit(maxEnforcing)
 	for i, id := range users {
 		_, stays := r.allowed[id]
-		isCorrect := r.blocked[id] == protocol.BlockedSources(r.listed[id].Blocked, r.listed[id].Muted)
+		isCorrect := r.blocked[id] == protocol.BlockedSources(r.listed[id].Blocked, r.listed[id].Muted) && shared.setAt[id].Before(r.listedAt)
 		if stays && (isCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
 			continue
 		}
+		corrected = append(corrected, id)
 		all.Go(func() error {
 			if removal, isStarted := r.removals[id]; isStarted {
 				errs[i] = removal()
@@ -230,6 +238,9 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 		})
 	}
 	_ = all.Wait() // the errors are in errs
+	for _, id := range corrected {
+		shared.setAt[id] = time.Now()
+	}
 	r.notRemoved = nil
 	for i, err := range errs {
 		if err != nil && slices.Contains(r.toRemove, users[i]) {
@@ -320,7 +331,6 @@ func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (e
 // finishReconciliation applies the result of a reconciliation, publishes the difference and schedules the next one.
 func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) turn.Outcome {
 	s.reconciling = false
-	s.admitted.record(completed)
 	if completed.outage == nil {
 		s.outageSince = 0
 	} else {
@@ -332,6 +342,7 @@ func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) tur
 		users = s.applyResult(t, completed)
 		s.updateSeats(users, t.Now)
 	}
+	s.admitted.record(completed, users)
 	out := s.publish(users)
 	for _, other := range completed.otherCalls {
 		leave := &protocol.RemoveFromCall{User: other.User}

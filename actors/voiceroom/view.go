@@ -103,6 +103,9 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	s.users = users
 	s.cfg.Calls.countChange(len(before), len(users))
 	var out turn.Outcome
+	if s.place.IsZero() { // clients have dropped the call with its channel
+		return out
+	}
 	isChannel := s.place.Group.IsZero()
 	topics := s.topics(before)
 	add := func(e protocol.Event) { out.Events = append(out.Events, e.To(topics...)) }

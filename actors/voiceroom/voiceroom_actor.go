@@ -74,7 +74,7 @@ type State struct {
 	db        *persistence.DB
 	ask       func(ctx context.Context, kind, id string, msg any) (any, error) // sends a request to another actor
 	id        protocol.AnyID
-	place     protocol.Place       // the channel or group with this id; zero: there is none, so there can be no call
+	place     protocol.Place       // the channel or group with this id; zero: there is none, so nobody may be in the call
 	community protocol.CommunityID // of the channel
 	node      string               // the node whose media server has the room; empty: not assigned
 
@@ -91,6 +91,7 @@ type State struct {
 	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
 	admitted    admissions
+	enforcement *enforcement
 	tracks      trackCheck
 	callMessage persistence.CallMessage
 
@@ -146,6 +147,7 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 		seats: map[protocol.UserID]protocol.Instant{}, hiddenOnce: map[protocol.UserID]string{},
+		enforcement: &enforcement{setAt: map[protocol.UserID]time.Time{}},
 	}
 	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {
