@@ -1,7 +1,9 @@
 package cluster
 
 import (
+	"context"
 	"errors"
+	"net"
 	"maps"
 	"sync"
 	"sync/atomic"
@@ -77,10 +79,14 @@ func (a *receivedAsk) reply(value any, err error) {
 	}
 }
 
-// publicError returns the *protocol.Error in err. It logs any other error and returns ErrInternal instead.
+// publicError returns the *protocol.Error in err. It logs any other error and hides its text.
 func (a *receivedAsk) publicError(err error) error {
 	if public, ok := errors.AsType[*protocol.Error](err); ok {
 		return public
+	}
+	if _, isNetwork := errors.AsType[*net.OpError](err); isNetwork || errors.Is(err, context.DeadlineExceeded) {
+		a.actor.node.log.Warn("an actor got no answer; the request fails and can be repeated", "actor", a.actor.name(), "error", err)
+		return protocol.ErrUnavailable
 	}
 	a.actor.node.log.Error("an actor replied with an internal error; the request fails",
 		"actor", a.actor.name(), "error", err)
@@ -94,8 +100,8 @@ func Reply(ctx actor.Context, value any) { Replier(ctx)(value, nil) }
 // Replier returns a function that answers the ask that the actor is handling, now or later, from any goroutine. Only
 // the first answer counts. If the current message needs no answer, the function does nothing.
 //
-// The asking side gets a *protocol.Error unchanged, and protocol.ErrInternal for any other error, which is logged here.
-// With ErrMoving, the message is sent to the next node.
+// The asking side gets a *protocol.Error unchanged, protocol.ErrUnavailable for a timeout or network error, and
+// protocol.ErrInternal for any other error, which is logged here. With ErrMoving, the message is sent to the next node.
 func Replier(ctx actor.Context) func(value any, err error) {
 	if h := hostedActorOf(ctx); h != nil && h.currentAsk != nil {
 		return h.currentAsk.reply

@@ -309,3 +309,15 @@ func TestIdentityWithSharedProps(t *testing.T) {
 		t.Errorf("the named actor has the id %v, %v", got, err)
 	}
 }
+
+func TestActorsTimeoutIsNoInternalError(t *testing.T) {
+	n := startNode(t, cluster.Config{})
+	if _, err := n.Spawn("slow", actor.PropsFromFunc(func(ctx actor.Context) {
+		cluster.Replier(ctx)(nil, fmt.Errorf("query: %w", context.DeadlineExceeded))
+	})); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := n.AskNode(t.Context(), n.ID(), "slow", add{1}); !errors.Is(err, protocol.ErrUnavailable) {
+		t.Fatal(err)
+	}
+}
