@@ -61,7 +61,7 @@ run: go programs-server build ## install what is missing, build and start the se
 
 .PHONY: test
 test: test-tools $(WEB)/node_modules ## install what is missing and run the tests
-	deploy/dev/report.sh deploy/dev/test.sh $(TEST_FLAGS) -timeout 20m
+	deploy/dev/report.sh deploy/dev/test.sh $(TEST_FLAGS) -timeout 40m
 
 .PHONY: test-client
 test-client: $(WEB)/node_modules ## run the unit tests of the web client

@@ -16,6 +16,8 @@ if [ -z "${ROOKERY_TEST_POSTGRES_URL:-}" ]; then
 fi
 
 export GOGC=400
+# Go's scheduler polls every 20 µs in each of a dozen servers, and timers are costly in a virtual machine. Children inherit this.
+[ ! -w /proc/$$/timerslack_ns ] || echo 1000000 >/proc/$$/timerslack_ns
 servers=./cmd/rookery/servertest
 browsers=./httpapi/web
 # These wait for timeouts, so they start first.
@@ -42,7 +44,7 @@ flags=("$@" -o bin/tests/)
 # shellcheck disable=SC2086
 round -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others
 # Servers and browsers have deadlines, so they don't share the machine.
-round -parallel 6 $servers
+round -parallel 5 $servers
 round -parallel 5 $browsers
 wait $patient_tests || status=1
 cat "$logs/patient"

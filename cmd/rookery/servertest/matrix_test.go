@@ -240,8 +240,13 @@ func TestMatrix(t *testing.T) {
 		t.Run(r.name, func(t *testing.T) {
 			performed = append(performed, r)
 			var all sync.WaitGroup
-			for i := range personas {
-				all.Go(func() { r.checkPersona(t, scenes, i) })
+			const workers = 3 // more would starve the servers of other tests
+			for first := range workers {
+				all.Go(func() {
+					for i := first; i < len(personas); i += workers {
+						r.checkPersona(t, scenes, i)
+					}
+				})
 			}
 			all.Wait()
 		})
