@@ -3,8 +3,8 @@ package cluster
 import (
 	"context"
 	"errors"
-	"net"
 	"maps"
+	"net"
 	"sync"
 	"sync/atomic"
 	"time"

@@ -201,7 +201,7 @@ func (s *Servers) StartRoomActors(ctx context.Context) {
 }
 
 // SignalURL returns the URL for the signalling of clients: the external media server, or else a path below Config.PublicURL.
-// Without either it is empty, and clients use their own URL of Rookery. Call it only if Configured returns true.
+// Without either it is empty, and clients use their own URL of Rookery. Call it only after Start.
 func (s *Servers) SignalURL() string {
 	return cmp.Or(s.OwnServer().ExternalURL(), protocol.SignalURL(s.cfg.PublicURL))
 }

@@ -93,7 +93,7 @@ func TestConnectWithToken(t *testing.T) {
 		t.Errorf("after the end of the login: %v", err)
 	}
 	inCall := w.participant(bob, "PA_1", 1)
-	w.showParticipants([]protocol.VoiceParticipant{inCall})
+	w.showParticipants([]protocol.VoiceParticipant{inCall}, "Joined")
 	srv.Stop()
 	for range 2 { // the media server has restarted; the second check starts when the first has ended
 		w.setParticipants()
@@ -107,6 +107,10 @@ func TestConnectWithToken(t *testing.T) {
 		if !errors.Is(err, protocol.ErrUnavailable) {
 			t.Errorf("%s, without Postgres: %v", name, err)
 		}
+	}
+	_, _ = w.node.Ask(t.Context(), string(protocol.KindVoiceRoom), lounge.String(), &protocol.VoiceHint{AskAtOnce: true, Await: true})
+	if err := connect(bob, inCall.Ticket); !errors.Is(err, protocol.ErrUnavailable) {
+		t.Errorf("after a change of permissions, without Postgres: %v", err)
 	}
 	srv.Start()
 }

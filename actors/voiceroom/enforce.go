@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -35,6 +34,7 @@ func (s *State) enforceNow(t turn.Turn) turn.Outcome {
 		defer cancel()
 		r.enforceOnly(ctx)
 		return func(t turn.Turn) (turn.Outcome, error) {
+			s.finishedChecks++
 			s.admitted.record(r, s.users)
 			return turn.Outcome{Timers: s.schedule(t.Now, repeatDelay), Unconfirmed: !r.confirms()}, nil
 		}, nil
@@ -42,22 +42,28 @@ func (s *State) enforceNow(t turn.Turn) turn.Outcome {
 	return out
 }
 
-// enforcement orders what overlapping checks tell the media server, so that an older check never undoes a newer one.
-type enforcement struct {
+// correction orders what overlapping checks tell the media server about one user.
+type correction struct {
 	sync.Mutex
-	newest  int                                    // State.checks at the start of the newest check that got here
-	blocked map[protocol.UserID]protocol.ActionSet // its result
-	setAt   map[protocol.UserID]time.Time          // a list of participants from before this time is outdated for the user
+	newest  int                // State.checks at the start of the newest check that got here
+	blocked protocol.ActionSet // its result
+	setAt   time.Time          // a list of participants from before this time is outdated
 }
 
-// merge gives r the result of a newer check, if there is one. The caller holds the lock.
-func (e *enforcement) merge(r *reconciliation) {
-	if r.room.checks < e.newest {
-		maps.Copy(r.blocked, e.blocked)
-	} else {
-		e.newest, e.blocked = r.room.checks, r.blocked
+// correct sets what a user may not publish, by the result of this check or of a newer one.
+func (r *reconciliation) correct(ctx context.Context, user protocol.UserID) error {
+	entry, _ := r.room.corrections.LoadOrStore(user, &correction{})
+	c, _ := entry.(*correction)
+	c.Lock()
+	defer c.Unlock()
+	if r.room.checks > c.newest {
+		c.newest, c.blocked = r.room.checks, r.blocked[user]
 	}
-	maps.DeleteFunc(e.setAt, func(_ protocol.UserID, at time.Time) bool { return time.Since(at) > reconcileTimeout })
+	if p := r.listed[user]; c.blocked == protocol.BlockedSources(p.Blocked, p.Muted) && c.setAt.Before(r.listedAt) {
+		return nil
+	}
+	defer func() { c.setAt = time.Now() }()
+	return r.room.cfg.Media.SetBlocked(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), user.String(), c.blocked)
 }
 
 // confirms forgives only the failure of a media server, whose outage would otherwise stop all moderation.

@@ -103,3 +103,22 @@ func TestRoomLoadsAfterChannelWasDeleted(t *testing.T) {
 		t.Error("the call goes on")
 	}
 }
+
+func TestUserStaysStoredUntilRemoved(t *testing.T) {
+	t.Parallel()
+	w := newWorld(t, voiceroom.Config{ReconcileInterval: time.Hour})
+	p := w.participant(alice, "PA_1", 1)
+	w.showParticipants([]protocol.VoiceParticipant{p}, "Joined")
+	w.setMedia(mediaServer{isNodeCutOff: true})
+	w.ask(&protocol.RemoveFromCall{User: alice})
+	for range 2 { // the second check starts when the first has ended
+		w.setParticipants(p)
+		w.reconcile()
+		w.awaitReconciliation()
+	}
+	if calls, err := w.db.CallsOf(t.Context(), alice); len(calls) != 1 {
+		t.Errorf("calls = %v, %v; want one", calls, err)
+	}
+	w.setMedia(working)
+	w.wantRemoved(alice)
+}

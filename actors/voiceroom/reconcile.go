@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -93,6 +94,9 @@ func (s *State) reconcileThen(t turn.Turn, finish func(turn.Turn, *reconciliatio
 }
 
 func (s *State) newReconciliation(t turn.Turn) *reconciliation {
+	if s.checks == s.finishedChecks {
+		s.corrections = &sync.Map{}
+	}
 	s.checks++
 	return &reconciliation{room: s.snapshot(), thisNode: t.Node, startedAt: t.Now}
 }
@@ -133,6 +137,9 @@ func (r *reconciliation) run(ctx context.Context) error {
 	listedUsers := r.identify(participants)
 	if err := r.authorize(ctx, listedUsers); err != nil {
 		return err
+	}
+	if len(r.toRemove) > 0 && errors.Is(r.outage, ErrNodeUnreachable) { // they must stay stored, or a ban finds no call to wait for
+		return r.outage
 	}
 	if r.outage == nil {
 		r.enforceAll(ctx, listedUsers)
@@ -213,21 +220,14 @@ func (r *reconciliation) authorize(ctx context.Context, users []protocol.UserID)
 // enforceAll removes the participants who are not allowed, and corrects what the others may publish. It
 // handles several at a time, so that a participant who cannot be reached does not delay the others.
 func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID) {
-	shared := r.room.enforcement
-	shared.Lock()
-	defer shared.Unlock()
-	shared.merge(r)
-	var corrected []protocol.UserID
 	errs := make([]error, len(users))
 	var all errgroup.Group
 	all.SetLimit(maxEnforcing)
 	for i, id := range users {
 		_, stays := r.allowed[id]
-		isCorrect := r.blocked[id] == protocol.BlockedSources(r.listed[id].Blocked, r.listed[id].Muted) && shared.setAt[id].Before(r.listedAt)
-		if stays && (isCorrect || r.noParticipants) { // a user who only has a claim has no connection to mute
+		if stays && r.noParticipants { // a user who only has a claim has no connection to mute
 			continue
 		}
-		corrected = append(corrected, id)
 		all.Go(func() error {
 			if removal, isStarted := r.removals[id]; isStarted {
 				errs[i] = removal()
@@ -238,9 +238,6 @@ func (r *reconciliation) enforceAll(ctx context.Context, users []protocol.UserID
 		})
 	}
 	_ = all.Wait() // the errors are in errs
-	for _, id := range corrected {
-		shared.setAt[id] = time.Now()
-	}
 	r.notRemoved = nil
 	for i, err := range errs {
 		if err != nil && slices.Contains(r.toRemove, users[i]) {
@@ -255,11 +252,10 @@ func (r *reconciliation) enforce(ctx context.Context, user protocol.UserID, stay
 	defer panics.Recover(&err)
 	ctx, cancel := context.WithTimeout(ctx, enforceTimeout)
 	defer cancel()
-	media, node, room := r.room.cfg.Media, cmp.Or(r.room.node, r.thisNode), r.room.id.String()
 	if stays {
-		err = media.SetBlocked(ctx, node, room, user.String(), r.blocked[user])
+		err = r.correct(ctx, user)
 	} else {
-		err = media.Remove(ctx, node, room, user.String())
+		err = r.room.cfg.Media.Remove(ctx, cmp.Or(r.room.node, r.thisNode), r.room.id.String(), user.String())
 	}
 	if err != nil {
 		return fmt.Errorf("remove, mute or unmute participant %s: %w", user, err)
@@ -331,6 +327,7 @@ func (r *reconciliation) store(ctx context.Context, joined []protocol.UserID) (e
 // finishReconciliation applies the result of a reconciliation, publishes the difference and schedules the next one.
 func (s *State) finishReconciliation(t turn.Turn, completed *reconciliation) turn.Outcome {
 	s.reconciling = false
+	s.finishedChecks++
 	if completed.outage == nil {
 		s.outageSince = 0
 	} else {

@@ -103,19 +103,20 @@ func (s *State) publish(users []protocol.VoiceUser) turn.Outcome {
 	s.users = users
 	s.cfg.Calls.countChange(len(before), len(users))
 	var out turn.Outcome
-	if s.place.IsZero() { // clients have dropped the call with its channel
-		return out
-	}
 	isChannel := s.place.Group.IsZero()
 	topics := s.topics(before)
-	add := func(e protocol.Event) { out.Events = append(out.Events, e.To(topics...)) }
+	add := func(e protocol.Event) {
+		if !s.place.IsZero() { // or clients have dropped the call with its channel
+			out.Events = append(out.Events, e.To(topics...))
+		}
+	}
 	for _, u := range before {
 		if indexOf(users, u.ID) >= 0 { // still in the call
 			continue
 		}
 		add(s.leftEvent(u))
 		if isChannel { // if the user was recording a shared screen there, end the recording
-			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindReplay, ID: u.ID.String(), Msg: &protocol.UserLeftCall{Channel: s.place.Channel}})
+			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindReplay, ID: u.ID.String(), Msg: &protocol.UserLeftCall{Channel: protocol.ChannelID(s.id)}})
 		}
 	}
 	for i, u := range users {

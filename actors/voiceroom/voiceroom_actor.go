@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"log/slog"
+	"sync"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/turn"
@@ -91,11 +92,13 @@ type State struct {
 	seats        map[protocol.UserID]protocol.Instant // until when a seat is held for a user who is expected
 
 	admitted    admissions
-	enforcement *enforcement
 	tracks      trackCheck
 	callMessage persistence.CallMessage
 
-	checks      int               // reconciliations started so far
+	checks         int // reconciliations started so far
+	finishedChecks int
+	corrections    *sync.Map // a *correction by user, shared by the checks in progress
+
 	reconciling bool              // a reconciliation is in progress
 	repeat      bool              // another reconciliation must follow soon
 	toRemove    []protocol.UserID // users whom the next reconciliation removes from the call
@@ -147,7 +150,6 @@ func load(ctx context.Context, cfg *Config, env *turn.Env, t turn.Turn) (*State,
 		connections: map[protocol.UserID]string{}, leaving: map[string]protocol.Instant{}, deafened: map[protocol.UserID]deafening{},
 		muted: map[protocol.UserID]bool{}, timeouts: map[protocol.UserID]protocol.Instant{}, claims: map[protocol.UserID]claim{},
 		seats: map[protocol.UserID]protocol.Instant{}, hiddenOnce: map[protocol.UserID]string{},
-		enforcement: &enforcement{setAt: map[protocol.UserID]time.Time{}},
 	}
 	id, err := protocol.ParseID[protocol.AnyID](t.Self.ID)
 	if err != nil {

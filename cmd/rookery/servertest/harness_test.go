@@ -180,7 +180,7 @@ func (n *node) start() {
 	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)
 	n.cmd.Env = env
-	n.cmd.SysProcAttr = endWithTests(syscall.SIGTERM)
+	n.cmd.SysProcAttr = endWithTests(syscall.SIGKILL) // a paused node would ignore any other
 	stderr, err := n.cmd.StderrPipe()
 	if err != nil {
 		n.t.Fatal(err)
