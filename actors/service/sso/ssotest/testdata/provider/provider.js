@@ -3,7 +3,7 @@
 //     node provider.js [PORT]
 //
 // Its login page accepts any username without a password, and lets you choose the claims.
-import { generateKeyPairSync, randomUUID } from "node:crypto";
+import { createPrivateKey, generateKeyPairSync, randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
@@ -16,6 +16,8 @@ const issuer = `http://127.0.0.1:${port}`;
 const secret = "test secret+/=";
 const redirect_uris = ["http://127.0.0.1/sso/test"];
 const claimsOf = new Map();
+// Node.js deadlocks if it collects garbage while it exports a generated key as JWK. A copy made from PEM is safe.
+const { privateKey } = generateKeyPairSync("rsa", { modulusLength: 2048, privateKeyEncoding: { type: "pkcs8", format: "pem" } });
 
 // The library's own pages load fonts from the internet, so they are all replaced or turned off.
 const provider = new Provider(issuer, {
@@ -26,7 +28,7 @@ const provider = new Provider(issuer, {
   claims: { email: ["email", "email_verified"], profile: ["preferred_username", "name", "groups", "realm_access", "hd"] },
   cookies: { keys: [randomUUID()], names: { session: `session${port}` }, long: { sameSite: "lax" } },
   features: { devInteractions: { enabled: false }, rpInitiatedLogout: { enabled: false } },
-  jwks: { keys: [generateKeyPairSync("rsa", { modulusLength: 2048 }).privateKey.export({ format: "jwk" })] },
+  jwks: { keys: [createPrivateKey(privateKey).export({ format: "jwk" })] },
   pkce: { required: () => true },
   ttl: { AccessToken: 600, AuthorizationCode: 600, Grant: 3600, IdToken: 600, Interaction: 3600, Session: 3600 },
   findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ preferred_username: sub, ...claimsOf.get(sub), sub }) }),
