@@ -12,6 +12,7 @@ import (
 	"github.com/cespare/xxhash/v2"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/wirepb"
 )
 
 // actorKey identifies a virtual actor. In a message to another node, a key without a kind addresses a named actor, and
@@ -71,6 +72,9 @@ func (a *activations) deliver(key actorKey, message any) status {
 		if !topo.owns(key) || !a.node.IsServing() {
 			return statusNotHere
 		}
+		if a.runsNowhere(key, topo) && a.answerInPlace(key, kind, message) {
+			return statusDone
+		}
 		h, created := a.findOrCreate(key, kind)
 		if h == nil { // another node must start it
 			return statusNotHere
@@ -84,6 +88,34 @@ func (a *activations) deliver(key actorKey, message any) status {
 		}
 		a.remove(h) // h has stopped, so the next attempt must create a new activation
 	}
+}
+
+// runsNowhere reports whether an actor of this node has no activation, here or on a node that had it a moment ago.
+func (a *activations) runsNowhere(key actorKey, topo *topology) bool {
+	shard := a.shard(key)
+	shard.mu.Lock()
+	isKnown := shard.actors[key] != nil || shard.handedOver[key]
+	shard.mu.Unlock()
+	return !isKnown && !a.closed.Load() && topo.lastOtherNode(key) == nil && len(topo.previousNodes(key)) == 0
+}
+
+// answerInPlace handles a protocol.ForRunningActor that needs no start, and reports whether the message was one.
+func (a *activations) answerInPlace(key actorKey, kind *hostedKind, message any) bool {
+	ask, isAsk := message.(*receivedAsk)
+	if isAsk {
+		message = ask.message
+	}
+	if encoded, isEncoded := message.(*wirepb.Envelope); isEncoded {
+		message, _ = decode(encoded) // the actor reports an error
+	}
+	if m, ok := message.(protocol.ForRunningActor); !ok || !m.NeedsNoStart() {
+		return false
+	}
+	if isAsk {
+		ask.actor = &hostedActor{node: a.node, kind: kind, id: key.id, state: stateStopped}
+		ask.reply(&protocol.Done{}, nil)
+	}
+	return true
 }
 
 // findOrCreate returns the activation of an actor. If there is none, it creates one, which the caller must start, or

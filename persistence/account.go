@@ -16,7 +16,7 @@ var (
 	// selectAccountStates reads the account of each user $1[i], with its revoked tokens that expire after the time $2[i].
 	// Both arrays are wrapped in subqueries (usersArg wraps $1). That hides their length, so Postgres reuses one plan.
 	selectAccountStates = query(`
-		SELECT k.user_id, k.now, u.username, u.role, u.banned, ` + instanceActions("u.id") + `,
+		SELECT k.user_id, k.now, u.username, u.display_name, u.avatar_file_id, u.role, u.banned, ` + instanceActions("u.id") + `,
 			ARRAY (SELECT t.id FROM revoked_token t WHERE t.user_id = u.id AND t.expires_at > k.now), b.owner_id, b.token_hash,
 			` + lacksFactor("u.id") + `
 		FROM unnest(` + usersArg + `, (SELECT $2::timestamptz[])) AS k (user_id, now) JOIN app_user u ON u.id = k.user_id
@@ -74,6 +74,7 @@ type AccountState struct {
 	Actions  protocol.ActionSet // what the user's instance roles allow; these roles are unrelated to the field Role
 	Revoked  []protocol.AnyID   // access tokens (jti) and sessions (sid) that were ended and have not expired yet
 
+	Profile     *protocol.SenderProfile
 	LacksFactor bool // see lacksFactor
 
 	BotOwner     protocol.UserID // zero for people
@@ -110,9 +111,15 @@ func (db *DB) readAccountStates(ctx context.Context, keys []accountAt) (map[acco
 	var key accountAt
 	var s AccountState
 	var actions []string
-	columns := []any{&key.user, &key.now, &s.Username, &s.Role, &s.Banned, &actions, &s.Revoked, &s.BotOwner, &s.BotTokenHash, &s.LacksFactor}
+	var author protocol.Author
+	columns := []any{
+		&key.user, &key.now, &s.Username, &author.DisplayName, &author.AvatarID, &s.Role, &s.Banned, &actions, &s.Revoked,
+		&s.BotOwner, &s.BotTokenHash, &s.LacksFactor,
+	}
 	err := db.forEachJoinedRow(ctx, selectAccountStates, []any{users, times}, columns, func() { // runs after each row is scanned
 		s.Actions = protocol.ParseActionSet(actions)
+		author.ID, author.Username = key.user, s.Username
+		s.Profile = &protocol.SenderProfile{Author: author, Role: s.Role, Bot: !s.BotOwner.IsZero()}
 		states[key] = s
 		s.Revoked, s.BotTokenHash = nil, nil // so that the next row gets its own arrays
 	})

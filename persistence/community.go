@@ -21,6 +21,8 @@ const communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner
 	c.message_retention_days, c.file_retention_days, c.log_retention_days`
 
 var (
+	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)
+
 	selectExistingCommunity = query(`SELECT id FROM community WHERE id = $1 AND deleted_at IS NULL`)
 
 	selectCommunity = query(`SELECT ` + communityColumns + ` FROM community c WHERE c.id = $1 AND c.deleted_at IS NULL`)
@@ -68,11 +70,12 @@ type CommunityRows struct {
 	Order           MemberOrder // for sorting the members: by name, and by who was online recently
 	PrivateChannels []PrivateChannel
 	Overrides       []OverrideList
-	Roles           []protocol.Role   // oldest first
-	Owners          []protocol.UserID // members who are owners of the instance
-	Timeouts        []Timeout         // that have not expired
-	Protection      *RaidProtection   // nil: never changed
-	Newcomers       []Newcomer        // who are still members, the earliest first
+	Roles           []protocol.Role      // oldest first
+	Owners          []protocol.UserID    // members who are owners of the instance
+	Timeouts        []Timeout            // that have not expired
+	Protection      *RaidProtection      // nil: never changed
+	Newcomers       []Newcomer           // who are still members, the earliest first
+	Calls           []protocol.ChannelID // in which a call is running
 	Joining         JoiningRows
 	Emoji           []protocol.CustomEmoji
 	AutoMod         []protocol.AutoModRule // oldest first
@@ -113,6 +116,7 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	queueList(b, &r.Timeouts, scanStruct[Timeout], selectTimeouts, id, now)
 	queueRowOrNil(b, &r.Protection, scanStruct[RaidProtection], selectRaidProtection, id)
 	queueList(b, &r.Newcomers, scanStruct[Newcomer], selectNewcomers, id, protocol.NewcomersSince(now))
+	queueList(b, &r.Calls, pgx.RowTo[protocol.ChannelID], selectChannelsWithCall, id)
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
 	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)

@@ -57,6 +57,7 @@ type DB struct {
 	users             joinedRead[protocol.UserID, UserRows]
 	topics            joinedRead[protocol.UserID, []protocol.Topic]
 	presenceAudiences joinedRead[protocol.UserID, PresenceAudience]
+	behind            joinedRead[protocol.UserID, struct{}]          // users who have missed a broadcast
 	overviews         joinedRead[protocol.UserID, protocol.Overview] // a user's communities and unread counts
 
 	searchSlots       chan struct{} // has an element for each running search
@@ -100,6 +101,7 @@ func Open(ctx context.Context, cfg Config) (*DB, error) {
 func (db *DB) setJoinedReads() {
 	db.accounts.read = db.readAccountStates
 	db.users.read = db.readUsers
+	db.behind.read = db.readBehind
 	db.topics.read = db.readTopics
 	db.overviews.read = db.readOverviews
 	db.presenceAudiences.read = db.readPresenceAudiences

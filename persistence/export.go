@@ -225,6 +225,9 @@ func (db *DB) ReleaseExport(ctx context.Context, user protocol.UserID, export pr
 // file of the export, and then writes the rows as they arrive from Postgres, so that a large export needs little memory.
 func (db *DB) ExportAccount(ctx context.Context, user protocol.UserID,
 	create func(file string) (io.Writer, error)) error {
+	if err := db.catchUp(ctx, user); err != nil {
+		return err
+	}
 	for _, part := range exportParts {
 		w, err := create(part.file)
 		if err != nil {

@@ -237,6 +237,9 @@ func (db *DB) BlockUser(ctx context.Context, blocker, blocked protocol.UserID,
 
 // UnblockUser deletes a block, if there is one.
 func (db *DB) UnblockUser(ctx context.Context, blocker, blocked protocol.UserID) error {
+	if err := db.catchUp(ctx, blocker); err != nil {
+		return err
+	}
 	return db.exec(ctx, "unblock user", deleteBlock, blocker, blocked)
 }
 

@@ -74,7 +74,9 @@ var messageQueries = forChannelsAndGroups(func(column string) *logQueries {
 		recentSends: query(`
 			SELECT id, author_id, coalesce(nonce, ''), sent_at FROM (
 				SELECT id, author_id, nonce, sent_at, seq FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT $2
-			) AS newest WHERE sent_at >= $3 ORDER BY seq`),
+			) AS newest WHERE sent_at >= $3
+				AND (SELECT coalesce(position_at, sent_at) FROM message WHERE ` + column + ` = $1 ORDER BY seq DESC LIMIT 1) >= $3
+			ORDER BY seq`),
 
 		removed: query(`SELECT EXISTS (SELECT FROM message WHERE id = $2 AND ` + column + ` = $1 AND deleted_at IS NOT NULL)`),
 	}

@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -18,6 +19,7 @@ const NoticeBatch = 1000
 type Notice struct {
 	Message protocol.MessageID
 	After   *protocol.UserID // the last user of the previous batch; nil: this is the first batch
+	Pass    broadcastPass
 	In      protocol.Place
 	Parent  *protocol.MessageID // the message to which this one replies; nil: it is not a reply
 	Author  *protocol.UserID    // nil: a webhook, or the account was deleted
@@ -54,7 +56,7 @@ var (
 	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
 	// That level is ignored for replies, and in public channels of communities with over $1 members (LIMIT ends the count).
 	claimNotice = query(`
-		SELECT n.message_id, n.after_user, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
+		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
 			c.community_id, c.name, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),
@@ -69,7 +71,7 @@ var (
 						WHERE s.default_channel_level = 'all'))
 				AND (` + isGated + ` OR (SELECT count(*) FROM (SELECT FROM membership h WHERE h.community_id = c.community_id LIMIT $1 + 1) AS h) <= $1)
 		FROM (
-			SELECT message_id, after_user FROM notice WHERE queued_at <= now() + interval '1 millisecond'
+			SELECT message_id, after_user, broadcast_pass FROM notice WHERE queued_at <= now() + interval '1 millisecond'
 			ORDER BY queued_at, message_id LIMIT 1 FOR UPDATE SKIP LOCKED
 		) AS n
 		JOIN message m ON m.id = n.message_id
@@ -105,6 +107,23 @@ var (
 // With EXISTS, Postgres would read all members of the community for each batch of users.
 func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1) IS NOT NULL)` }
 
+// newNotificationID is an SQL expression: a random ID that begins with the time. So the notifications of one message share
+// the pages of two indexes, each of which would otherwise go to the WAL whole.
+const newNotificationID = `overlay(gen_random_uuid()::text PLACING to_hex(extract(epoch FROM now())::bigint) FROM 1)::uuid`
+
+// takesNotifications returns an SQL condition: the user is an active person, is not the author, and has not blocked them.
+func takesNotifications(user, author string) string {
+	return user + ` IS DISTINCT FROM ` + author + `
+		AND ` + RowExists(`FROM app_user u WHERE u.id = `+user+` AND NOT u.banned AND u.leaving_at IS NULL AND NOT u.bot`) + `
+		AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = `+user+` AND b.blocked_id = `+author)
+}
+
+// levelOf returns an SQL expression: a user's notification level in a channel.
+func levelOf(user, channel string) string {
+	return `coalesce((SELECT o.level FROM channel_notification_override o WHERE o.user_id = ` + user + ` AND o.channel_id = ` + channel + `),
+		(SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = ` + user + `), 'mentions')`
+}
+
 // notifyStatement returns the statement that makes the notifications of one message for the next batch of users.
 // candidates selects the users, and the statement decides which of them to notify. The arguments are:
 //
@@ -114,6 +133,7 @@ func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1)
 //	$11 whether users with the level "all" are notified
 //	$12 last user of the previous batch   $13 size of a batch   $14 now   $15 seq of the message
 //	$16 whether overrides decide who sees the channel   $17 mentioned roles
+//	$18 whether this is the first pass of a broadcast   $19 connected users, only for a broadcast
 //
 // The statement has these steps. OFFSET 0 in a subquery makes Postgres do one index lookup for each user.
 //
@@ -121,7 +141,7 @@ func RowExists(from string) string { return `((SELECT true ` + from + ` LIMIT 1)
 //	decided    the type of notification (NULL: none) for each of them who may be notified of the message
 //	added      inserts the notifications, marked as read if the user's read receipt covers the message (never for replies)
 //	handled    the number of users in the batch, and the last of them
-//	finished   deletes the notice if the batch was not full
+//	finished   deletes the notice if the batch was not full, and no pass follows
 //	continued  otherwise moves the notice to the end of the queue, so that other messages have their turn
 //
 // The result has a row for each new unread notification: its ID, user and type, whether the user has push
@@ -144,18 +164,17 @@ func notifyStatement(candidates string) string {
 				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
 			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all'
 				AND NOT ` + hasMutedCommunity("p.user_id", "$6::uuid") + ` THEN 'CHANNEL_MESSAGE' END AS type
-		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch) AS p
-		CROSS JOIN LATERAL (SELECT FROM app_user WHERE id = p.user_id AND NOT banned AND leaving_at IS NULL AND NOT bot OFFSET 0) AS u
+		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch
+			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
-		WHERE p.user_id IS DISTINCT FROM $5::uuid -- the user is not the author, has not blocked the author, and may read the place
-			AND NOT ` + RowExists(`FROM user_block b WHERE b.blocker_id = p.user_id AND b.blocked_id = $5::uuid`) + `
+		WHERE ` + takesNotifications("p.user_id", "$5::uuid") + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
 				ELSE ` + RowExists(`FROM channel_permission(p.user_id, 'READ_MESSAGE', $6::uuid, $2::uuid, $7::boolean, $16::boolean)`) + ` END
 	), added AS (
 		INSERT INTO notification (id, user_id, type, message_id, channel_id, direct_message_group_id, author_id, parent_message_id, created_at, read)
-		SELECT gen_random_uuid(), user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
+		SELECT ` + newNotificationID + `, user_id, type, $1::uuid, $2::uuid, $3::uuid, $5::uuid, $4::uuid, $14::timestamptz,
 			$4::uuid IS NULL AND $15::bigint <= coalesce(
 				(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = decided.user_id AND r.channel_id = $2::uuid),
 				(SELECT r.last_read_seq FROM read_receipt r WHERE r.user_id = decided.user_id AND r.direct_message_group_id = $3::uuid), 0)
@@ -165,7 +184,7 @@ func notifyStatement(candidates string) string {
 	), handled AS (
 		SELECT count(*) AS n, (SELECT user_id FROM batch ORDER BY user_id DESC LIMIT 1) AS last FROM batch
 	), finished AS (
-		DELETE FROM notice WHERE message_id = $1::uuid AND (SELECT n FROM handled) < $13
+		DELETE FROM notice WHERE message_id = $1::uuid AND (SELECT n FROM handled) < $13 AND NOT $18::boolean
 	), continued AS (
 		UPDATE notice SET after_user = h.last, queued_at = greatest(queued_at, now()) FROM handled h WHERE message_id = $1::uuid AND h.n >= $13
 	)
@@ -183,17 +202,13 @@ var (
 	notifyCommunity = query(notifyStatement(nextBatch(`user_id`, `membership WHERE community_id = $6`)))
 	notifyChannel   = query(notifyStatement(nextBatch(`user_id`, `channel_membership WHERE channel_id = $2`)))
 	notifyGroup     = query(notifyStatement(nextBatch(`user_id`, `direct_message_group_member WHERE group_id = $3`)))
-	// notifyMentioned checks only the mentioned users, the members of mentioned alias groups and roles, and a thread's subscribers.
-	notifyMentioned = query(notifyStatement(nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
-		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
-		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m
-		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)))
 
-	// nextMembers and nextChannelMembers return the users whom notifyCommunity and notifyChannel will handle next.
-	nextMembers = query(`SELECT user_id FROM membership WHERE community_id = $1 AND user_id > coalesce($2::uuid, '00000000-0000-0000-0000-000000000000')
-		ORDER BY user_id LIMIT $3`)
-	nextChannelMembers = query(`SELECT user_id FROM channel_membership WHERE channel_id = $1 AND user_id > coalesce($2::uuid, '00000000-0000-0000-0000-000000000000')
-		ORDER BY user_id LIMIT $3`)
+	// namedCandidates are the mentioned users, the members of mentioned alias groups, and a thread's subscribers.
+	namedCandidates = nextBatch(`id`, `unnest($8::uuid[]) AS n (id) WHERE true`) + `
+		UNION SELECT m.user_id FROM unnest($9::uuid[]) AS a (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `alias_group_member WHERE alias_group_id = a.id`) + ` AS m
+		UNION ` + nextBatch(`user_id`, `thread_subscriber WHERE parent_message_id = $4`)
+	notifyMentioned = query(notifyStatement(namedCandidates + `
+		UNION SELECT m.user_id FROM unnest($17::uuid[]) AS r (id) CROSS JOIN LATERAL ` + nextBatch(`user_id`, `role_assignment WHERE role_id = r.id`) + ` AS m`))
 )
 
 // statement returns the fastest statement that finds all users whom the message notifies.
@@ -201,13 +216,24 @@ func (n *Notice) statement() string {
 	switch {
 	case !n.In.Group.IsZero():
 		return notifyGroup
-	case !n.MentionsChannel && !n.MentionsHere && !n.HasLevelAllUsers:
+	case n.Pass != noBroadcast:
+		return notifyPresent
+	case !n.MentionsChannel && !n.HasLevelAllUsers:
 		return notifyMentioned
 	case n.Private:
 		return notifyChannel
 	default:
 		return notifyCommunity
 	}
+}
+
+// nextOf returns those of some users who can be in the next batch, if they are all candidates. It reorders the list.
+func (n *Notice) nextOf(users []protocol.UserID) []protocol.UserID {
+	compare := func(a, b protocol.UserID) int { return bytes.Compare(a[:], b[:]) }
+	users = slices.DeleteFunc(users, func(u protocol.UserID) bool { return n.After != nil && compare(u, *n.After) <= 0 })
+	slices.SortFunc(users, compare)
+	users = slices.Compact(users)
+	return users[:min(len(users), NoticeBatch)]
 }
 
 // NotifyStepResult is the result of NotifyStep.
@@ -218,16 +244,22 @@ type NotifyStepResult struct {
 	More   bool                         // the message has more users to notify
 }
 
-// FindOnline returns those of the given members of a community who are online.
-type FindOnline func(ctx context.Context, community protocol.CommunityID, members []protocol.UserID) ([]protocol.UserID, error)
+// Attendance says who is there for a message in a channel. The lists are in any order, and may repeat users.
+type Attendance struct {
+	// Online lists the members who appear online, whom @here mentions.
+	Online func(context.Context, *Notice) ([]protocol.UserID, error)
+	// Connected lists the users whose clients count on events, even if they are invisible or about to resume. Without it, no
+	// message becomes a broadcast.
+	Connected func(context.Context, *Notice) ([]protocol.UserID, error)
+}
 
 // EnqueuePushes adds pushes to the queue for push services, as a part of the transaction.
 type EnqueuePushes func(ctx context.Context, tx pgx.Tx, pushes []Push) error
 
 // NotifyStep takes the oldest notice and makes its notifications for up to NoticeBatch users, in one transaction. found is
-// false if there is no notice. After an error, the result's Notice.Message says which message failed. The callbacks online
-// and enqueue run inside the transaction. If enqueue is nil, no push notifications are sent.
-func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindOnline, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
+// false if there is no notice. After an error, the result's Notice.Message says which message failed. The callbacks
+// run inside the transaction. If enqueue is nil, no push notifications are sent.
+func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendance, enqueue EnqueuePushes) (_ NotifyStepResult, found bool, err error) {
 	r := NotifyStepResult{At: now}
 	var isDue bool // usually no notice is, and planning claimNotice takes milliseconds
 	if err := db.pool.QueryRow(ctx, selectAnyDueNotice).Scan(&isDue); err != nil || !isDue {
@@ -244,15 +276,15 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 			_, err := tx.Exec(ctx, deleteNotice, n.Message)
 			return err
 		}
-		mentioned := n.MentionedUsers
-		if n.MentionsHere && !n.MentionsChannel && n.In.Group.IsZero() { // in groups all members are notified anyway
-			onlineMembers, err := onlineInBatch(ctx, tx, n, online)
-			if err != nil {
-				return fmt.Errorf("find members who are online: %w", err)
+		if who.Connected != nil {
+			if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
+				return err
 			}
-			mentioned = slices.Concat(mentioned, onlineMembers)
 		}
-		toPush, err := notifyBatch(ctx, tx, &r, mentioned)
+		toPush, err := notifyBatch(ctx, tx, &r, who)
+		if err == nil && !r.More && r.Notice.Pass == firstPass {
+			err = storeBroadcast(ctx, tx, &r.Notice)
+		}
 		if err != nil {
 			return err
 		}
@@ -267,27 +299,42 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, online FindO
 	return r, found, TranslateError(err, "make notifications")
 }
 
-// onlineInBatch returns which members of the next batch are online, for the mention @here.
-func onlineInBatch(ctx context.Context, tx pgx.Tx, n *Notice, online FindOnline) ([]protocol.UserID, error) {
-	sql, scope := nextMembers, protocol.AnyID(n.Community)
-	if n.Private {
-		sql, scope = nextChannelMembers, protocol.AnyID(n.In.Channel)
+// args returns the arguments of n.statement for the next batch.
+func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance) ([]any, error) {
+	mentioned := n.MentionedUsers
+	if n.MentionsHere && !n.MentionsChannel && n.In.Group.IsZero() { // in groups all members are notified anyway
+		online, err := who.Online(ctx, n)
+		if err != nil {
+			return nil, fmt.Errorf("find members who are online: %w", err)
+		}
+		if mentioned = slices.Concat(mentioned, online); n.statement() != notifyChannel {
+			mentioned = n.nextOf(mentioned)
+		}
 	}
-	members, err := Collect(ctx, tx, pgx.RowTo[protocol.UserID], sql, scope, n.After, NoticeBatch)
-	if err != nil || len(members) == 0 {
-		return nil, err
+	args := []any{
+		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7
+		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, now, n.Seq, n.ViewOverridden, // $8 to $16
+		n.MentionedRoles, n.Pass == firstPass,
 	}
-	return online(ctx, n.Community, members)
+	if n.Pass == noBroadcast {
+		return args, nil
+	}
+	findConnected := who.Connected
+	if findConnected == nil { // an older node has joined since the broadcast began
+		findConnected = who.Online
+	}
+	connected, err := findConnected(ctx, n)
+	return append(args, n.nextOf(connected)), err
 }
 
 // notifyBatch makes the notifications of r.Notice for the next batch of users, and sets r.Items and r.More. It returns the
-// notifications whose users have push subscriptions. The list mentioned must include the users whom @here mentions.
-func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, mentioned []protocol.UserID) (toPush []protocol.AnyID, err error) {
-	n := &r.Notice
-	rows, _ := tx.Query(ctx, n.statement(), // ForEachRow returns the error
-		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7 of notifyStatement
-		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, r.At, n.Seq, n.ViewOverridden, // $8 to $16
-		n.MentionedRoles)
+// notifications whose users have push subscriptions.
+func notifyBatch(ctx context.Context, tx pgx.Tx, r *NotifyStepResult, who Attendance) (toPush []protocol.AnyID, err error) {
+	args, err := r.Notice.args(ctx, r.At, who)
+	if err != nil {
+		return nil, err
+	}
+	rows, _ := tx.Query(ctx, r.Notice.statement(), args...) // ForEachRow returns the error
 	var added protocol.AddedNotification
 	var hasPush bool
 	_, err = pgx.ForEachRow(rows, []any{&added.ID, &added.User, &added.Type, &hasPush, &r.More}, func() error {

@@ -45,7 +45,7 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 				r.await(`SELECT EXISTS (SELECT FROM pg_stat_activity WHERE datname = current_database() AND wait_event_type = 'Lock')
 					OR NOT EXISTS (SELECT FROM message WHERE id = $1 AND deleted_at IS NULL)`, m.ID)
 			}
-			online := func(context.Context, protocol.CommunityID, []protocol.UserID) ([]protocol.UserID, error) {
+			online := func(context.Context, *persistence.Notice) ([]protocol.UserID, error) {
 				if !tt.later {
 					remove()
 				}
@@ -57,7 +57,7 @@ func TestNotifyOfWhatIsDeleted(t *testing.T) {
 				}
 				return nil
 			}
-			if _, found, err := r.db.NotifyStep(t.Context(), farFuture, online, push); err != nil || !found {
+			if _, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{Online: online}, push); err != nil || !found {
 				t.Errorf("found %v, %v", found, err)
 			}
 			for _, err := range <-removed {
@@ -82,7 +82,7 @@ func TestNotifyAtOnce(t *testing.T) {
 	m := r.message(1, "all")
 	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
 	behind := protocol.InstantOf(time.Now().Add(-time.Minute))
-	if n, found, err := r.db.NotifyStep(t.Context(), behind, nil, nil); err != nil || !found || n.Notice.Message != m.ID {
+	if n, found, err := r.db.NotifyStep(t.Context(), behind, persistence.Attendance{}, nil); err != nil || !found || n.Notice.Message != m.ID {
 		t.Errorf("found %v %v, %v", found, n.Notice.Message, err)
 	}
 }
@@ -98,11 +98,11 @@ func TestNotifyHereInGroup(t *testing.T) {
 	m.ChannelID, m.DirectMessageGroupID = nil, &group
 	m.Spans[0].Type, m.Spans[0].SpecialKind = protocol.SpanSpecial, &here
 	r.mustStore(&persistence.MessageRow{Message: m}, &persistence.NoticeRow{Message: m.ID})
-	online := func(_ context.Context, c protocol.CommunityID, _ []protocol.UserID) ([]protocol.UserID, error) {
-		t.Errorf("asked who is online in community %s", c)
+	online := func(_ context.Context, n *persistence.Notice) ([]protocol.UserID, error) {
+		t.Errorf("asked who is online in community %s", n.Community)
 		return nil, nil
 	}
-	n, _, err := r.db.NotifyStep(t.Context(), farFuture, online, nil)
+	n, _, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{Online: online}, nil)
 	if err != nil || len(n.Items) != 1 || n.Items[0].Type != protocol.NoticeDirectMessage {
 		t.Errorf("notified %+v, %v", n.Items, err)
 	}
@@ -160,7 +160,7 @@ func TestSweepNotices(t *testing.T) {
 	if more, err := r.db.SweepNotices(t.Context(), now); more || err != nil {
 		t.Errorf("more %v, %v", more, err)
 	}
-	if n, found, err := r.db.NotifyStep(t.Context(), now, nil, nil); err != nil || !found || n.Notice.Message != waited.ID {
+	if n, found, err := r.db.NotifyStep(t.Context(), now, persistence.Attendance{}, nil); err != nil || !found || n.Notice.Message != waited.ID {
 		t.Errorf("found %v %v, %v", found, n.Notice.Message, err)
 	}
 	if n := r.count(`SELECT count(*) FROM notice`); n != 0 {
@@ -254,7 +254,7 @@ func TestNotifyOfWhatWasRead(t *testing.T) {
 				}
 				return nil
 			}
-			n, found, err := r.db.NotifyStep(t.Context(), farFuture, nil, push)
+			n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, push)
 			if err != nil || !found || len(n.Items) != tt.added {
 				t.Errorf("found %v, new notifications %+v, %v", found, n.Items, err)
 			}

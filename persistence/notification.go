@@ -105,6 +105,9 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 func (db *DB) Notifications(
 	ctx context.Context, user protocol.UserID, unreadOnly, withDismissed bool, limit, offset int,
 ) (p protocol.NotificationPage, err error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return p, err
+	}
 	b := &pgx.Batch{}
 	queueList(b, &p.Notifications, scanShownNotification, selectNotifications, user, unreadOnly, limit, offset, withDismissed)
 	b.Queue(countNotifications, user, unreadOnly, withDismissed).QueryRow(func(row pgx.Row) error { return row.Scan(&p.Total, &p.UnreadCount) })
@@ -114,6 +117,9 @@ func (db *DB) Notifications(
 
 // UnreadNotifications counts the notifications of a user that are neither read nor dismissed.
 func (db *DB) UnreadNotifications(ctx context.Context, user protocol.UserID) (int, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return 0, err
+	}
 	return readValueOrZero[int](ctx, db, "count notifications", countUnreadNotifications, user)
 }
 
@@ -135,18 +141,27 @@ func (db *DB) changeNotification(ctx context.Context, sql string, user protocol.
 
 // ReadNotifications marks all notifications of a user as read and returns how many were unread.
 func (db *DB) ReadNotifications(ctx context.Context, user protocol.UserID) (int, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return 0, err
+	}
 	defer db.wakeNotificationWorkers()
 	return readValueOrZero[int](ctx, db, "read notifications", readNotifications, user)
 }
 
 // ReadThreadNotifications is ReadNotifications for the replies to one message.
 func (db *DB) ReadThreadNotifications(ctx context.Context, user protocol.UserID, parent protocol.MessageID) (int, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return 0, err
+	}
 	defer db.wakeNotificationWorkers()
 	return readValueOrZero[int](ctx, db, "read notifications of a thread", readThreadNotifications, user, parent)
 }
 
 // DeleteNotification deletes a notification. It returns NotFound if the user has no such notification.
 func (db *DB) DeleteNotification(ctx context.Context, user protocol.UserID, id protocol.AnyID) error {
+	if err := db.catchUp(ctx, user); err != nil {
+		return err
+	}
 	defer db.wakeNotificationWorkers()
 	return TranslateError(execExpectingChange(ctx, db.pool, errNoNotification, deleteNotification, id, user), "delete notification")
 }
@@ -159,6 +174,9 @@ func (db *DB) InsertTestNotification(ctx context.Context, user protocol.UserID, 
 
 // ClearNotifications deletes all notifications and notification settings of a user.
 func (db *DB) ClearNotifications(ctx context.Context, user protocol.UserID) (protocol.ClearedNotifications, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return protocol.ClearedNotifications{}, err
+	}
 	c := protocol.ClearedNotifications{Success: true, Message: "All notification data cleared"}
 	err := db.pool.QueryRow(ctx, clearNotifications, user).Scan(&c.NotificationsDeleted, &c.SettingsDeleted, &c.OverridesDeleted)
 	db.wakeNotificationWorkers()
@@ -214,6 +232,9 @@ func (db *DB) NotificationSettings(ctx context.Context, user protocol.UserID, at
 func (db *DB) ChangeNotificationSettings(
 	ctx context.Context, user protocol.UserID, c protocol.UpdateNotificationSettings, at protocol.Instant,
 ) (protocol.NotificationSettings, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return protocol.NotificationSettings{}, err
+	}
 	return readRowOrZero(ctx, db, "change notification settings", scanStruct[protocol.NotificationSettings], changeNotificationSettings,
 		protocol.NewRandomID[protocol.AnyID](), user, at, c.DesktopEnabled, c.PlaySound, c.SoundType, c.DoNotDisturb, // $1 to $7
 		c.DNDStartTime.Given, c.DNDStartTime.Value, c.DNDEndTime.Given, c.DNDEndTime.Value, // $8 to $11
@@ -229,12 +250,18 @@ func (db *DB) ChannelOverride(ctx context.Context, user protocol.UserID, channel
 func (db *DB) SetChannelOverride(
 	ctx context.Context, user protocol.UserID, channel protocol.ChannelID, level string, at protocol.Instant,
 ) (protocol.ChannelOverride, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return protocol.ChannelOverride{}, err
+	}
 	return readRowOrZero(ctx, db, "set level of channel", scanStruct[protocol.ChannelOverride], upsertOverride,
 		protocol.NewRandomID[protocol.AnyID](), user, channel, level, at)
 }
 
 // DeleteChannelOverride makes the user's default level apply to a channel again.
 func (db *DB) DeleteChannelOverride(ctx context.Context, user protocol.UserID, channel protocol.ChannelID) error {
+	if err := db.catchUp(ctx, user); err != nil {
+		return err
+	}
 	return db.exec(ctx, "delete level of channel", deleteOverride, user, channel)
 }
 
@@ -258,6 +285,9 @@ var (
 // SweepOldNotifications deletes up to sweepBatch notifications that are older than notificationRetention. more reports whether
 // there may be others. The call may read much of the table, so make it less often than SweepExcessNotifications.
 func (db *DB) SweepOldNotifications(ctx context.Context, now protocol.Instant) (more bool, err error) {
+	if err := db.exec(ctx, "sweep old broadcasts", sweepBroadcasts, now-notificationRetention); err != nil {
+		return false, err
+	}
 	tag, err := db.pool.Exec(ctx, sweepOldNotifications, now-notificationRetention, sweepBatch)
 	return tag.RowsAffected() == sweepBatch, TranslateError(err, "sweep old notifications")
 }

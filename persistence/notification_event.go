@@ -55,7 +55,7 @@ func withdrawBatch(selectIDs string) string {
 var (
 	insertAddedEvent = query(`INSERT INTO notification_event (added, users) VALUES ($1, $2)`)
 	selectAnyEvent   = query(`SELECT EXISTS (SELECT FROM notification_event)`)
-	lockEvents       = query(`SELECT pg_advisory_xact_lock($1)`)
+	lockUntilCommit  = query(`SELECT pg_advisory_xact_lock($1)`)
 
 	// selectEvents returns the oldest events: at most $1, and no more once they concern $2 users in total. The column
 	// "users" says how many users an event concerns.
@@ -112,7 +112,7 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 		return false, TranslateError(err, "look for notification events")
 	}
 	err = db.InTx(ctx, func(tx pgx.Tx) error {
-		if _, err := tx.Exec(ctx, lockEvents, int64(eventLock)); err != nil {
+		if _, err := tx.Exec(ctx, lockUntilCommit, int64(eventLock)); err != nil {
 			return err
 		}
 		events, err := Collect(ctx, tx, db.scanEvent, selectEvents, maxEventsPerTx, maxUsersPerTx)
@@ -134,13 +134,18 @@ func (db *DB) SendNotificationEvents(ctx context.Context, send func(context.Cont
 		b := &pgx.Batch{}
 		b.Queue(deleteEvents, sent)
 		if len(added) > 0 {
-			b.Queue(disableTableScans)
-			b.Queue(markAlreadyRead, added)
-			b.Queue(deleteUnreadable, added)
+			queueRecheck(b, added)
 		}
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return more && err == nil, TranslateError(err, "send notification events")
+}
+
+// queueRecheck corrects committed notifications whose users have read the message or lost the channel while they were made.
+func queueRecheck(b *pgx.Batch, added []protocol.AnyID) {
+	b.Queue(disableTableScans)
+	b.Queue(markAlreadyRead, added)
+	b.Queue(deleteUnreadable, added)
 }
 
 func (db *DB) scanEvent(row pgx.CollectableRow) (e NotificationEvent, err error) {
@@ -255,7 +260,10 @@ var (
 	reviewUsers = query(`
 	WITH due AS (
 		SELECT id, user_id FROM notification_review WHERE user_id IS NOT NULL ORDER BY id LIMIT $1 FOR UPDATE SKIP LOCKED
-	), ` + withdrawnAs(`SELECT n.id FROM notification n WHERE n.user_id = ANY (ARRAY (SELECT user_id FROM due)) AND NOT `+conversationReadable) + `, finished AS (
+	), by_place AS MATERIALIZED (
+		SELECT user_id, channel_id, direct_message_group_id, array_agg(id) AS ids FROM notification
+		WHERE user_id = ANY (ARRAY (SELECT user_id FROM due)) GROUP BY 1, 2, 3
+	), ` + withdrawnAs(`SELECT unnest(ids) FROM by_place n WHERE NOT `+conversationReadable) + `, finished AS (
 		DELETE FROM notification_review WHERE id = ANY (ARRAY (SELECT id FROM due))
 	)
 	SELECT count(*) FROM due`)

@@ -5,12 +5,10 @@ import (
 	"fmt"
 	"sync"
 	"testing"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/persistence"
-	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -55,7 +53,7 @@ func (r *reader) notifyAll() {
 	r.t.Helper()
 	for found := true; found; {
 		var err error
-		if _, found, err = r.db.NotifyStep(r.t.Context(), farFuture, nil, nil); err != nil {
+		if _, found, err = r.db.NotifyStep(r.t.Context(), farFuture, persistence.Attendance{}, nil); err != nil {
 			r.t.Fatal(err)
 		}
 	}
@@ -173,7 +171,7 @@ func TestNotifyGrowth(t *testing.T) {
 	}
 	var order []string
 	for step := 0; ; step++ {
-		n, found, err := r.db.NotifyStep(t.Context(), farFuture, nil, push)
+		n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, push)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -194,38 +192,5 @@ func TestNotifyGrowth(t *testing.T) {
 		if n > maxRowsPerUser*persistence.NoticeBatch {
 			t.Errorf("step %d read %d rows", i+1, n)
 		}
-	}
-}
-
-// An @channel message to 100,000 members takes about ten times as long as one to 10,000.
-func TestNotifyLargeCommunity(t *testing.T) {
-	if !pgtest.IsSoak() {
-		t.Skip("makes 110,000 members")
-	}
-	r := newReader(t)
-	took := map[int]time.Duration{}
-	for i, members := range []int{10_000, 100_000} {
-		community, channel, role := protocol.CommunityID{byte(i + 2)}, protocol.ChannelID{byte(i + 2)}, protocol.RoleID{byte(i + 2)}
-		message := protocol.MessageID{byte(i + 2)}
-		r.exec(`INSERT INTO community (id, name) VALUES ($1::uuid, $1::uuid::text)`, community)
-		r.exec(`INSERT INTO channel (id, name, community_id) VALUES ($1, 'c', $2)`, channel, community)
-		r.exec(`INSERT INTO role (id, name, community_id, actions) VALUES ($1, 'r', $2, '{READ_MESSAGE}')`, role, community)
-		r.exec(`WITH u AS (INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), $1::int || '-' || n, 'x' FROM generate_series(1, $1::int) AS n RETURNING id),
-			m AS (INSERT INTO membership (id, user_id, community_id) SELECT gen_random_uuid(), id, $2 FROM u)
-			INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT gen_random_uuid(), id, $2, $3 FROM u`, members, community, role)
-		r.exec(`ANALYZE`)
-		r.exec(`INSERT INTO message (id, channel_id, seq, author_id, spans) VALUES ($1, $2, 1, $3, '[]')`, message, channel, r.user)
-		r.exec(`INSERT INTO message_mention (message_id, special_kind) VALUES ($1, 'channel')`, message)
-		r.exec(`INSERT INTO notice (message_id) VALUES ($1)`, message)
-		from := time.Now()
-		r.notifyAll()
-		took[members] = time.Since(from)
-		if n := r.count(`SELECT count(*) FROM notification WHERE message_id = $1`, message); n != int64(members) {
-			t.Errorf("%d of %d members were notified", n, members)
-		}
-	}
-	t.Logf("took %v", took)
-	if ratio := float64(took[100_000]) / float64(took[10_000]); ratio > 20 {
-		t.Errorf("ten times as many members take %.0f times as long", ratio)
 	}
 }

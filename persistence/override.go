@@ -85,6 +85,7 @@ type OverrideChange struct {
 	Overrides   []protocol.Override
 	Synced      bool // the channels follow their category from now on
 	ViewChanged bool // somebody may gain or lose sight of the channels
+	Lost        *LostSight
 }
 
 // ChangeOverrides stores a change in one transaction.
@@ -101,6 +102,7 @@ func QueueOverrides(b *pgx.Batch, change OverrideChange) {
 		allowsView = allowsView || slices.Contains(o.Allow, protocol.ActionReadChannel.String())
 		deniesView = deniesView || slices.Contains(o.Deny, protocol.ActionReadChannel.String())
 	}
+	change.Lost.queue(b)
 	b.Queue(deleteOverrides, change.Channels, change.Category)
 	if len(change.Overrides) > 0 {
 		b.Queue(insertOverrides, change.Channels, change.Category, change.Overrides)
@@ -109,7 +111,7 @@ func QueueOverrides(b *pgx.Batch, change OverrideChange) {
 	if deniesView {
 		b.Queue(deleteUngatedMembers, change.Channels)
 	}
-	if change.ViewChanged {
+	if change.ViewChanged && change.Lost == nil {
 		b.Queue(reviewChannels, change.Channels)
 	}
 	if change.Category != nil {

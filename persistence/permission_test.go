@@ -346,14 +346,14 @@ func (r *reader) whatUserSees(user protocol.UserID, channels []channelModel) map
 	}
 	topics, err := r.db.Topics(ctx, user)
 	check(err)
-	unread, err := r.db.Unread(ctx, user, nil)
+	unread, err := r.db.Unread(ctx, user, protocol.MaxUnread, nil)
 	check(err)
 	for _, u := range unread {
 		seen["unread"+u.ChannelID.String()] = true
 	}
 	overview, err := r.db.Overview(ctx, user, &protocol.AskOverview{Unread: true}, nil)
 	check(err)
-	start, err := r.db.FirstScreen(ctx, user, protocol.CommunityID{}, nil, farFuture)
+	start, err := r.db.FirstScreen(ctx, user, protocol.CommunityID{}, protocol.MaxOverviewUnread, nil, farFuture)
 	check(err)
 	for _, community := range start.Communities {
 		for _, c := range community.Channels {

@@ -29,10 +29,10 @@ var (
 	// selectVisibleUsers reads a VisibleUser for each of the users $2 who shares a community with $1, or is an acquaintance.
 	selectVisibleUsers = query(`
 		SELECT id, community_id FROM (
-			SELECT u.id, (SELECT m.community_id FROM membership m JOIN membership own ON own.community_id = m.community_id
-				JOIN community c ON c.id = m.community_id
-				WHERE m.user_id = u.id AND own.user_id = $1 AND c.deleted_at IS NULL LIMIT 1) AS community_id
-			FROM app_user u WHERE u.id = ANY ($2)
+			SELECT u.id, (SELECT m.community_id FROM membership m WHERE m.user_id = u.id AND array_position(ARRAY (
+				SELECT c.id FROM membership own JOIN community c ON c.id = own.community_id WHERE own.user_id = $1 AND c.deleted_at IS NULL
+			), m.community_id) > 0 LIMIT 1) AS community_id
+			FROM (SELECT DISTINCT unnest($2::uuid[])) AS u (id) OFFSET 0
 		) AS wanted WHERE community_id IS NOT NULL OR id IN (` + acquaintances + `)`)
 
 	selectAcquaintances = query(acquaintances + ` LIMIT $2`)

@@ -78,9 +78,7 @@ var upsertReceipt = forChannelsAndGroups(func(column string) string {
 // selectReceipt must run after upsertReceipt: then it also returns a newer receipt that another transaction has just stored.
 var selectReceipt = forChannelsAndGroups(func(column string) string {
 	return query(`
-	SELECT r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at, coalesce(
-		(SELECT o.level FROM channel_notification_override o WHERE o.user_id = $1 AND o.channel_id = r.channel_id),
-		(SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = $1), '') = 'all'
+	SELECT r.id, ` + receiptMessage + `, r.last_read_seq, r.last_read_at, ` + levelOf("$1", "r.channel_id") + ` = 'all'
 	FROM read_receipt r WHERE r.user_id = $1 AND r.` + column + ` = $2`)
 })
 

@@ -20,10 +20,12 @@ var (
 		FROM readable_channels($1) AS readable JOIN channel c ON c.id = readable.id AND c.community_id = $2
 		LEFT JOIN read_receipt r ON r.user_id = $1 AND r.channel_id = c.id
 		CROSS JOIN LATERAL (
-			SELECT id, seq, sent_at FROM (
+			(SELECT id, seq, sent_at FROM (
 				SELECT id, seq, sent_at, parent_message_id IS NULL AND deleted_at IS NULL AS is_listed FROM message m
 				WHERE m.channel_id = c.id ORDER BY seq DESC LIMIT $3
-			) AS newest ORDER BY is_listed DESC, seq DESC LIMIT 1
+			) AS newest WHERE is_listed LIMIT 1)
+			UNION ALL (SELECT id, seq, sent_at FROM message m WHERE m.channel_id = c.id ORDER BY seq DESC LIMIT 1)
+			LIMIT 1
 		) AS last
 		WHERE CASE WHEN r.id IS NULL OR ` + hasUnreadMark + ` THEN true ELSE last.seq > r.last_read_seq END
 			OR c.id IN (SELECT channel_id FROM notification WHERE user_id = $1 AND NOT read AND NOT dismissed)`)

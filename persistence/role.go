@@ -67,8 +67,9 @@ func selectRolesOf(community string) string {
 }
 
 // UpdateRoles stores changed and new roles of a community in one transaction.
-func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.CommunityID, changed, added []protocol.Role) error {
+func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.CommunityID, changed, added []protocol.Role, lost *LostSight) error {
 	b := &pgx.Batch{}
+	lost.queue(b)
 	for _, r := range changed {
 		b.Queue(updateRole, roleArgs(community, r)...)
 	}
@@ -79,8 +80,11 @@ func (db *DB) UpdateRoles(ctx context.Context, lease Lease, community protocol.C
 }
 
 // DeleteRole deletes a role. The foreign key deletes its assignments.
-func (db *DB) DeleteRole(ctx context.Context, lease Lease, id protocol.RoleID) error {
-	return db.fencedExec(ctx, lease, "delete role", deleteRole, id)
+func (db *DB) DeleteRole(ctx context.Context, lease Lease, id protocol.RoleID, lost *LostSight) error {
+	b := &pgx.Batch{}
+	lost.queue(b)
+	b.Queue(deleteRole, id)
+	return db.fencedBatch(ctx, lease, "delete role", b)
 }
 
 // AssignRole gives a member a role of the community.

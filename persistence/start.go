@@ -58,24 +58,28 @@ var (
 // FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
 // protocol.MaxStartChannels channels are listed, beginning with those of that community. unstored has the user's read
 // receipts that may not be in the database yet. The caller must add the members of the calls, the time and the version.
+// Counting stops at maxUnread in each channel.
 func (db *DB) FirstScreen(
-	ctx context.Context, user protocol.UserID, shown protocol.CommunityID, unstored []UnstoredReceipt, now protocol.Instant,
+	ctx context.Context, user protocol.UserID, shown protocol.CommunityID, maxUnread int, unstored []UnstoredReceipt, now protocol.Instant,
 ) (*protocol.Start, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return nil, err
+	}
 	s := &protocol.Start{Communities: []protocol.StartCommunity{}, DirectMessages: []protocol.StartGroup{}, Calls: []protocol.StartCall{}}
 	var communities []protocol.Community
 	var channels []protocol.StartChannel
 	var categories []startCategory
 	var groups []protocol.DirectGroup
 	var channelUnreads, groupUnreads []protocol.Unread
-	countArgs := unreadArgs(user, unstored, protocol.MaxOverviewUnread)
 	b := &pgx.Batch{}
+	b.Queue(useGenericPlan) // planning takes several times as long as reading
 	queueRowOrZero(b, &s.User, selectPublicUser, user)
 	queueList(b, &communities, scanStruct[protocol.Community], selectCommunitiesOf, user)
 	queueList(b, &channels, scanStruct[protocol.StartChannel], selectStartChannels, user, shown, protocol.MaxStartChannels+1)
 	queueList(b, &categories, scanStruct[startCategory], selectStartCategories, user)
-	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, countArgs...)
+	queueList(b, &channelUnreads, scanStruct[protocol.Unread], selectUnreadChannels, unreadArgs(user, unstored, maxUnread)...)
 	queueList(b, &groups, scanDirectGroup, selectDirectGroups, user, protocol.MaxStartGroups)
-	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, countArgs...)
+	queueList(b, &groupUnreads, scanStruct[protocol.Unread], selectUnreadGroups, unreadArgs(user, unstored, protocol.MaxOverviewUnread)...)
 	queueList(b, &s.Calls, scanLeadingFields[protocol.StartCall], selectStartCalls, user, protocol.MaxStartCalls)
 	b.Queue(selectLastLinkEvent, user).QueryRow(func(row pgx.Row) error { return row.Scan(&s.LastLinkEventAt) })
 	queueRowOrZero(b, &s.Notifications.Unread, countUnreadNotifications, user)

@@ -27,7 +27,7 @@ func TestFirstScreenIsBounded(t *testing.T) {
 		t.Fatal(err)
 	}
 	began := time.Now()
-	s, err := db.FirstScreen(t.Context(), me, last, nil, protocol.InstantOf(began))
+	s, err := db.FirstScreen(t.Context(), me, last, protocol.MaxOverviewUnread, nil, protocol.InstantOf(began))
 	if err != nil {
 		t.Fatal(err)
 	}

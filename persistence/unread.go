@@ -18,7 +18,7 @@ const scannedPerUnread = 4
 // All arguments are SQL text. "column" is channel_id or direct_message_group_id.
 func lastReadMessage(message, seq, column, place, limit string) string {
 	return `CASE WHEN ` + message + ` IS NOT NULL AND EXISTS (SELECT FROM message d WHERE d.id = ` + message + ` AND d.deleted_at IS NULL)
-		THEN ` + message + ` ELSE (
+		THEN ` + message + ` WHEN ` + seq + ` > 0 THEN (
 			SELECT b.id FROM (
 				SELECT id, seq, parent_message_id, deleted_at FROM message m
 				WHERE m.` + column + ` = ` + place + ` AND m.seq <= ` + seq + ` ORDER BY m.seq DESC LIMIT ` + limit + `
@@ -30,14 +30,17 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 // it. For a public channel, that is when the user joined the community. For a private one, it is when the user entered the
 // channel. If a private channel has become public (opened_at), users who had not entered it can read it only since then.
 // A user who has never read a channel may have got sight of it with the last change of its overrides, or with a role.
-func channelsSince(from string) string {
+func channelsSince(from string) string { return channelsSinceChange(from, `c.view_changed_at`) }
+
+// channelsSinceChange is channelsSince with an SQL expression for the time of that change.
+func channelsSinceChange(from, changedAt string) string {
 	return `
 	SELECT c.id, greatest(joined.joined_at, CASE
 		WHEN ` + isGated + ` THEN entered.joined_at
 		WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END,
 		CASE WHEN (c.view_overridden OR c.view_changed_at IS NOT NULL)
 			AND NOT ` + RowExists(`FROM read_receipt seen WHERE seen.user_id = $1 AND seen.channel_id = c.id`) + `
-		THEN greatest(c.view_changed_at, (
+		THEN greatest(` + changedAt + `, (
 			SELECT min(coalesce(a.assigned_at, '-infinity')) FROM role_assignment a
 			JOIN permission_override o ON o.channel_id = c.id AND o.target_id = a.role_id
 			WHERE a.user_id = $1 AND a.community_id = c.community_id AND 'READ_CHANNEL' = ANY (o.allow))) END) AS since
@@ -70,14 +73,14 @@ type UnstoredReceipt struct {
 
 // unreadArgs returns the arguments for the statement of countUnreadIn. user ($1) is a protocol.UserID, or a list of them for
 // a query about many users. $2 to $5 are the unstored receipts. In each place, Postgres scans at most $6 messages, and
-// stops counting at maxCount ($7).
+// stops counting at maxCount ($7). With a maxCount of 1, the last read message may be a deleted one.
 func unreadArgs(user any, unstored []UnstoredReceipt, maxCount int) []any {
 	places, seqs := make([]protocol.AnyID, len(unstored)), make([]int64, len(unstored))
 	messages, at := make([]protocol.MessageID, len(unstored)), make([]protocol.Instant, len(unstored))
 	for i, r := range unstored {
 		places[i], seqs[i], messages[i], at[i] = r.In.ID(), r.Seq, r.Message, r.At
 	}
-	return []any{user, places, seqs, messages, at, scannedPerUnread * maxCount, maxCount}
+	return []any{user, places, seqs, messages, at, scannedPerUnread * max(maxCount, protocol.MaxOverviewUnread), maxCount}
 }
 
 // countUnreadIn returns the statement that counts unread messages and mentions in channels or groups. column is
@@ -89,7 +92,8 @@ func unreadArgs(user any, unstored []UnstoredReceipt, maxCount int) []any {
 //	last_read  the unread mark, or else the newer of the stored and the unstored receipt; messages after its seq are unread
 //	counting   the time since which the user can read the place; older messages do not count. It is null if the user
 //	           has read something since then and has an unread mark, which may include such old messages
-//	messages   the number of unread messages, without replies, own messages and messages of blocked users
+//	messages   the number of unread messages, without replies, own messages and messages of blocked users. Early
+//	           messages, from before that time, use up the limit, so that the scan ends soon after the first of them
 //	mentions   the number of unread notifications of mentions and of direct messages, which count as mentions, too
 //
 // Messages from before the user could read a place are found by their times. A stored seq would be more exact, but each
@@ -99,9 +103,12 @@ func countUnreadIn(column, places string) string {
 	if column == "direct_message_group_id" {
 		ids = `NULL::uuid, place.id`
 	}
+	newestFirst := `coalesce(position_at, sent_at) < counting.since AS is_early FROM message m
+		WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC`
 	return `
 	SELECT ` + ids + `, greatest(messages.unread, CASE WHEN marked.unread THEN 1 ELSE 0 END), coalesce(mentions.unread, 0),
-		` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", "$6") + `, last_read.at
+		coalesce(CASE WHEN $7::int = 1 THEN last_read.message_id END,
+			` + lastReadMessage("last_read.message_id", "last_read.seq", column, "place.id", "$6") + `), last_read.at
 	FROM (` + places + `) AS place
 	LEFT JOIN read_receipt r ON r.user_id = $1 AND r.` + column + ` = place.id
 	LEFT JOIN unnest($2::uuid[], $3::bigint[], $4::uuid[], $5::timestamptz[]) AS unstored (place_id, seq, message_id, at) ON unstored.place_id = place.id
@@ -115,14 +122,12 @@ func countUnreadIn(column, places string) string {
 		SELECT CASE WHEN marked.unread IS NOT TRUE OR place.since > last_read.at THEN place.since END AS since
 	) AS counting
 	CROSS JOIN LATERAL (
-		SELECT count(*)::int AS unread FROM (
-			SELECT FROM (
-				SELECT author_id, parent_message_id, deleted_at, sent_at FROM message m
-				WHERE m.` + column + ` = place.id AND m.seq > last_read.seq ORDER BY m.seq DESC LIMIT $6
-			) AS newest
-			WHERE parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM $1
+		SELECT count(*) FILTER (WHERE is_early IS NOT TRUE)::int AS unread FROM (
+			SELECT is_early FROM (SELECT author_id, parent_message_id, deleted_at, sent_at, ` + newestFirst + ` LIMIT $6) AS newest
+			WHERE is_early OR parent_message_id IS NULL AND deleted_at IS NULL AND author_id IS DISTINCT FROM $1
 				AND sent_at >= coalesce(counting.since, '-infinity')
-				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1))) LIMIT $7
+				AND (author_id IS NULL OR author_id <> ALL (ARRAY (SELECT blocked_id FROM user_block WHERE blocker_id = $1)))
+			LIMIT CASE WHEN $7 > 1 AND last_read.seq = 0 AND (SELECT ` + newestFirst + ` LIMIT 1) THEN 0 ELSE $7 END
 		) AS counted
 	) AS messages
 	LEFT JOIN (
@@ -146,13 +151,16 @@ var (
 )
 
 // Unread counts the unread messages of a user in all channels and groups that the user may read. It leaves out places
-// without a read receipt in which nothing is unread.
-func (db *DB) Unread(ctx context.Context, user protocol.UserID, unstored []UnstoredReceipt) ([]protocol.Unread, error) {
+// without a read receipt in which nothing is unread. Counting stops at maxUnread in each channel.
+func (db *DB) Unread(ctx context.Context, user protocol.UserID, maxUnread int, unstored []UnstoredReceipt) ([]protocol.Unread, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return nil, err
+	}
 	var channels, groups []protocol.Unread
-	args := unreadArgs(user, unstored, protocol.MaxUnread)
 	b := &pgx.Batch{}
-	queueList(b, &channels, scanStruct[protocol.Unread], selectUnreadChannels, args...)
-	queueList(b, &groups, scanStruct[protocol.Unread], selectUnreadGroups, args...)
+	b.Queue(useGenericPlan)
+	queueList(b, &channels, scanStruct[protocol.Unread], selectUnreadChannels, unreadArgs(user, unstored, maxUnread)...)
+	queueList(b, &groups, scanStruct[protocol.Unread], selectUnreadGroups, unreadArgs(user, unstored, protocol.MaxUnread)...)
 	err := db.pool.SendBatch(ctx, b).Close()
 	return append(channels, groups...), TranslateError(err, "count unread messages of "+user.String())
 }
@@ -160,13 +168,19 @@ func (db *DB) Unread(ctx context.Context, user protocol.UserID, unstored []Unsto
 // UnreadIn counts the unread messages of a user in one place, which the user must be allowed to read. unstored is the
 // user's newest read receipt if it may not be in the database yet.
 func (db *DB) UnreadIn(ctx context.Context, user protocol.UserID, in protocol.Place, unstored protocol.ReadPosition) (protocol.Unread, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return protocol.Unread{}, err
+	}
 	var receipts []UnstoredReceipt
 	if unstored.Seq > 0 {
 		receipts = []UnstoredReceipt{{in, unstored}}
 	}
 	args := append(unreadArgs(user, receipts, protocol.MaxUnread), in.ID())
-	u, err := readRowOrZero(ctx, db, "count unread messages of "+user.String(), scanStruct[protocol.Unread],
-		selectUnreadPlace.forPlace(in), args...)
+	var u protocol.Unread
+	b := &pgx.Batch{}
+	b.Queue(useGenericPlan)
+	queueRowOrZero(b, &u, selectUnreadPlace.forPlace(in), args...)
+	err := TranslateError(db.pool.SendBatch(ctx, b).Close(), "count unread messages of "+user.String())
 	u.ChannelID, u.DirectMessageGroupID = in.Channel.Ptr(), in.Group.Ptr() // there is no row if nothing is unread
 	return u, err
 }
@@ -241,6 +255,11 @@ var (
 func (db *DB) Overview(
 	ctx context.Context, user protocol.UserID, ask *protocol.AskOverview, unstored []UnstoredReceipt,
 ) (*protocol.Overview, error) {
+	if ask.Unread {
+		if err := db.catchUp(ctx, user); err != nil {
+			return nil, err
+		}
+	}
 	var o protocol.Overview
 	var err error
 	switch {

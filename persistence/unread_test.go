@@ -34,9 +34,19 @@ func newReader(t *testing.T) *reader {
 // unread returns the unread counts of the user me.
 func (r *reader) unread(unstored ...persistence.UnstoredReceipt) []protocol.Unread {
 	r.t.Helper()
-	list, err := r.db.Unread(r.t.Context(), r.me, unstored)
+	list, err := r.db.Unread(r.t.Context(), r.me, protocol.MaxUnread, unstored)
 	if err != nil {
 		r.t.Fatal(err)
+	}
+	flags, err := r.db.Unread(r.t.Context(), r.me, 1, unstored)
+	isUnread := map[protocol.ChannelID]int{}
+	for _, u := range flags {
+		isUnread[protocol.ValueOr(u.ChannelID, protocol.ChannelID{})] = u.UnreadCount
+	}
+	for _, u := range list {
+		if u.ChannelID != nil && isUnread[*u.ChannelID] != min(u.UnreadCount, 1) {
+			r.t.Errorf("counting to 1 disagrees with %+v: %v", u, err)
+		}
 	}
 	return list
 }

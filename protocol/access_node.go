@@ -19,7 +19,8 @@ type Access struct {
 	WatchedUntil Instant         `json:"w"`  // until this time, the channel sends MessageSeen for the user's messages
 	Screened     bool            `json:"am"` // the community has AutoMod rules; see AskScreening
 	Settings     ChannelSettings `json:"s"`
-	Version      int64           `json:"v"` // the version of the community's data; it grows with each change
+	Version      int64           `json:"v"`            // the version of the community's data; it grows with each change
+	Sender       *SenderMember   `json:"sm,omitempty"` // nil: not a member
 
 	// Why Actions lacks something, so that a refusal can say it.
 	Denied  ActionSet `json:"d"`          // by overrides
@@ -48,4 +49,9 @@ type AccessChanged struct {
 	Deleted bool     `json:"g"` // the channel was deleted
 
 	Settings *ChannelSettings `json:"s"` // the channel's new settings; nil: unchanged
+
+	IfRunning bool `json:"r,omitempty"` // the channel has no call to check, so it need not start
 }
+
+// NeedsNoStart implements ForRunningActor.
+func (m *AccessChanged) NeedsNoStart() bool { return m.IfRunning }

@@ -21,6 +21,12 @@ type Caller struct {
 	// UsesFlags is true for current clients of Semaphore Chat, which write and read the flags of spans instead of Markdown.
 	UsesFlags bool `cbor:",omitempty"`
 
+	// CountsReactions is true for a client that doesn't need all users of a reaction in a reply.
+	CountsReactions bool `cbor:",omitempty"`
+
+	// Profile is shared by all requests of the user, so don't change it. It is nil for webhooks, and from nodes of revision 1.
+	Profile *SenderProfile `cbor:",omitempty"`
+
 	// Bot is true for a bot. Its token is its only login, so Session and Token are the same.
 	Bot bool `cbor:",omitempty"`
 

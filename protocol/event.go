@@ -66,6 +66,7 @@ type Event struct {
 	Message      MessageID `json:"m,omitzero"` // id of a new message
 
 	BotsOnly bool `json:"b,omitempty"` // the sockets of people do not get the event; see ToBots
+	Implied  bool `json:"i,omitempty"` // a typing indicator ends with a message; see Focus.MessageEndsTyping
 }
 
 // To returns the event with the sockets of these topics as its receivers.

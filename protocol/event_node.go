@@ -41,6 +41,12 @@ type RemoveSockets struct {
 // Activate starts an actor that is not running, and has no other effect. The answer is *Done.
 type Activate struct{}
 
+// ForRunningActor is implemented by messages that may only concern what an actor has in memory.
+type ForRunningActor interface {
+	// NeedsNoStart reports whether the node may answer with *Done if the actor isn't running.
+	NeedsNoStart() bool
+}
+
 // Done is an answer without content.
 type Done struct{}
 

@@ -216,6 +216,7 @@ var (
 	EventDeleteMessage    = DefineEvent[MessageDeleted]("deleteMessage")
 	EventReactionAdded    = DefineEvent[ReactionAdded]("reactionAdded")
 	EventReactionRemoved  = DefineEvent[ReactionRemoved]("reactionRemoved")
+	EventReactionsCounted = DefineEvent[ReactionsCounted]("reactionsCounted")
 	EventUserTyping       = DefineEvent[UserTyping]("userTyping")
 )
 
@@ -223,7 +224,8 @@ var (
 type (
 	// NewMessage is the payload of newMessage, newDirectMessage and updateMessage.
 	NewMessage struct {
-		Message json.RawMessage `json:"message"` // a Message
+		Message json.RawMessage `json:"message"`          // a Message
+		Sender  *Sender         `json:"sender,omitempty"` // only in newMessage
 	}
 	// MessageDeleted is the payload of deleteMessage.
 	MessageDeleted struct {
@@ -252,6 +254,20 @@ type (
 		ParentMessageID      *MessageID `json:"parentMessageId"`
 		UserID               *UserID    `json:"userId"` // who removed the reaction; null: several users
 	}
+	// ReactionsCounted is the payload of reactionsCounted, which fills the long pauses between the events of a message with
+	// hundreds of reactions.
+	ReactionsCounted struct {
+		MessageID            MessageID       `json:"messageId"`
+		Counts               []ReactionCount `json:"counts"` // of all emoji that the message has, in their order
+		ChannelID            *ChannelID      `json:"channelId"`
+		DirectMessageGroupID *GroupID        `json:"directMessageGroupId"`
+		ParentMessageID      *MessageID      `json:"parentMessageId"`
+	}
+	// ReactionCount is how many users have chosen an emoji.
+	ReactionCount struct {
+		Emoji string `json:"emoji"`
+		Count int    `json:"count"`
+	}
 )
 
 // UserTyping is the payload of userTyping.
@@ -260,6 +276,7 @@ type UserTyping struct {
 	ChannelID            *ChannelID `json:"channelId,omitempty"`
 	DirectMessageGroupID *GroupID   `json:"directMessageGroupId,omitempty"`
 	IsTyping             bool       `json:"isTyping"`
+	Sender               *Sender    `json:"sender,omitempty"` // only with IsTyping
 }
 
 // CountCharacters returns the length of a string as the limits of the API count it: in code points, without

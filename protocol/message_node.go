@@ -24,6 +24,9 @@ type Typing struct {
 	User   UserID `json:"u"`
 	Conn   ConnID `json:"c"` // the socket on which the user types; it does not get the event userTyping
 	Active bool   `json:"a"` // the user has started typing; false: the user has stopped
+
+	Sent    bool           `json:"s,omitempty"` // the user has stopped by sending a message
+	Profile *SenderProfile `json:"p,omitempty"`
 }
 
 // SeqGrant lets the edge read messages of a conversation from Postgres.

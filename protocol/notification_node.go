@@ -70,6 +70,7 @@ type AskOnlineMembers struct {
 type OnlineMembers struct {
 	Users       []UserID         `json:"u"`
 	Unavailable []MemberPresence `json:"v,omitempty"` // those of Users who are idle or don't want to be disturbed
+	Members     int              `json:"n,omitempty"` // online or not; 0 from nodes of revision 1
 }
 
 // OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only
@@ -78,4 +79,9 @@ type OnlyMentionsNotify struct{}
 
 // AllMessagesMayNotify reverts OnlyMentionsNotify, because a user may have LevelAll now. A community that receives it
 // passes it on to its channels.
-type AllMessagesMayNotify struct{}
+type AllMessagesMayNotify struct {
+	IsPassedOn bool `json:"p,omitempty"`
+}
+
+// NeedsNoStart implements ForRunningActor.
+func (m *AllMessagesMayNotify) NeedsNoStart() bool { return m.IsPassedOn }

@@ -59,6 +59,16 @@ func GroupReactions(reactions []Reacted) []Reaction {
 // NamedReactions is how many users of each emoji CountReactions lists by their ids. It only counts the others.
 const NamedReactions = 10
 
+// CountedReactions is CountReactions for a list that isn't encoded yet.
+func CountedReactions(list []Reaction, me UserID) []Reaction {
+	counted := make([]Reaction, len(list))
+	for i, r := range list {
+		n := len(r.UserIDs)
+		counted[i] = Reaction{Emoji: r.Emoji, UserIDs: r.UserIDs[:min(n, NamedReactions)], Count: n, Me: slices.Contains(r.UserIDs, me)}
+	}
+	return counted
+}
+
 // userListStart begins the JSON list of the users who chose an emoji, unless that list is empty. The text of a message
 // cannot contain these bytes, because quotes inside a JSON string are escaped.
 var userListStart = []byte(`"userIds":["`)
@@ -89,6 +99,10 @@ func CountReactions(text []byte, me UserID) []byte {
 		end := bytes.IndexByte(list, ']')
 		if !hasList || end < 0 {
 			return append(out, text...)
+		}
+		if isCounted := bytes.HasPrefix(list[end:], []byte(`],"count":`)); isCounted {
+			out, text = append(out, text[:len(text)-len(list)]...), list
+			continue
 		}
 		// Three whole entries are  "ID","ID","ID",
 		// but users has only        ID","ID","ID"

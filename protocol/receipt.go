@@ -30,7 +30,9 @@ type (
 		CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	}
 	// ListUnread returns how many messages the caller has not read, for each conversation.
-	ListUnread struct{}
+	ListUnread struct {
+		Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"` // as in GetStart
+	}
 	// GetUnread returns how many messages of one conversation the caller has not read.
 	GetUnread struct {
 		ChannelID            *ChannelID `query:"channelId" json:"channelId" rule:"queryUUID"`

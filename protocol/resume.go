@@ -54,6 +54,8 @@ type Focus struct {
 	Repeat    bool        // with Passive: the client gets that event again, also for channels that have had it
 	Channels  []Topic     // the channels that the client shows
 	Community CommunityID // the community that the client shows; with Only, it receives the presence events of this one
+
+	MessageEndsTyping bool `cbor:",omitempty"` // with Only: the client needs no userTyping when a user has sent their message
 }
 
 // Gap is the payload of the event gap. It lists the streams that a client must load again, because it may not have

@@ -17,7 +17,12 @@ type NodeLost struct{}
 // AskConnectedUsers asks a node which users have a connection to it. The answer is *ConnectedUsers. Revision 2.
 type AskConnectedUsers struct{}
 
-// ConnectedUsers answers AskConnectedUsers.
+// AskSubscribers asks a relay for the user of each socket in a topic, also a parked one. The answer is *ConnectedUsers. Revision 2.
+type AskSubscribers struct {
+	Topic Topic `json:"t"`
+}
+
+// ConnectedUsers answers AskConnectedUsers and AskSubscribers.
 type ConnectedUsers struct {
 	Users []UserID `json:"u"`
 }

@@ -15,6 +15,8 @@ const (
 type GetStart struct {
 	// CommunityID is the community that the client shows. Start never omits the channels of this community.
 	CommunityID string `query:"communityId" json:"communityId"`
+	// With "any", a channel's unread count is 0 or 1, which is much faster, and its last read message may be a deleted one.
+	Unread string `query:"unread" json:"unread,omitempty" rule:"optionalBlank,enum=count;any"`
 }
 
 // Start is the answer to GetStart.

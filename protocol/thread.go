@@ -129,4 +129,5 @@ type (
 type ThreadReplied struct {
 	Reply           json.RawMessage `json:"reply"` // a Message
 	ParentMessageID MessageID       `json:"parentMessageId"`
+	Sender          *Sender         `json:"sender,omitempty"` // only in newThreadReply
 }

@@ -31,6 +31,7 @@ var wireTypes = typesOf(map[string]any{
 	"askReplayList":       AskReplayList{},
 	"askScreening":        AskScreening{},
 	"askStatistics":       AskStatistics{},
+	"askSubscribers":      AskSubscribers{},
 	"askConnectedUsers":   AskConnectedUsers{},
 	"connectedUsers":      ConnectedUsers{},
 	"askUnstored":         AskUnstored{},

@@ -97,6 +97,9 @@ func (a *Authenticator) authorize(ctx context.Context, caller protocol.Caller) (
 	if err != nil {
 		return protocol.Caller{}, err
 	}
+	if account != nil {
+		caller.Profile = account.Profile
+	}
 	if caller.Bot { // has no rights on the instance
 		owner, err := a.checkBot(ctx, account, caller.Session)
 		if err != nil {

@@ -74,7 +74,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 	switch {
 	case t.Caller.Owner && s.settings.Archived && rules.ArchiveForbids(op.Permission):
 		return turn.Verdict{Err: rules.ErrArchived}
-	case t.Caller.Owner:
+	case t.Caller.Owner && !s.lacksSender(t, op):
 		return turn.Allow
 	case s.settings.NotFound: // the channel is deleted or never existed
 		return turn.Deny
@@ -98,6 +98,12 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		Ask:         &ask,
 		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) },
 	}
+}
+
+// lacksSender reports whether a request may publish a protocol.Sender whose nickname and roles aren't cached.
+func (s *State) lacksSender(t turn.Turn, op *protocol.Operation) bool {
+	return op.Permission == protocol.ActionCreateMessage && t.Caller.Profile != nil && !s.settings.NotFound &&
+		s.access.get(t.Caller.UserID, t.Now) == nil
 }
 
 // changesOwnMessage reports whether an operation needs no permission to send, but is refused where an override denies
@@ -218,13 +224,21 @@ func (s *State) Forum() *protocol.Forum { return s.settings.Forum }
 // Members implements conversation.Rules.
 func (s *State) Members() []protocol.UserID { return nil }
 
+// MemberOf implements conversation.Rules.
+func (s *State) MemberOf(user protocol.UserID) *protocol.SenderMember {
+	if a := s.access.users[user]; a != nil {
+		return a.Sender
+	}
+	return nil
+}
+
 // HasBots implements conversation.Rules.
 func (s *State) HasBots() bool { return s.settings.HasBots }
 
 // IsWatched implements conversation.Rules.
 func (s *State) IsWatched(t turn.Turn) bool {
 	a := s.access.users[t.Caller.UserID]
-	return a != nil && t.Now < a.WatchedUntil
+	return a != nil && !t.Caller.Owner && t.Now < a.WatchedUntil
 }
 
 // ActionsOf returns the permissions of a caller whom authorize has allowed.

@@ -26,6 +26,9 @@ func (s *State) answerAccess(t turn.Turn, m *protocol.AskAccess) (turn.Outcome, 
 	access := s.access(t.Now, m)
 	if channelExists := !access.Settings.NotFound; channelExists {
 		s.cachingChannels[m.Channel] = access.Version // the channel now caches rights of this version
+		if access.Settings.Voice && !slices.Contains(s.mayHaveCall, m.Channel) {
+			s.mayHaveCall = append(s.mayHaveCall, m.Channel)
+		}
 	}
 	if !access.Member { // the channel will cache a refusal
 		s.refusedUsers.Add(m.User, struct{}{})
@@ -53,7 +56,21 @@ func (s *State) access(now protocol.Instant, m *protocol.AskAccess) protocol.Acc
 	access.Hold, access.WatchedUntil = s.holdOf(member, now), watchedUntil(s.protection, s.newcomers[m.User], now)
 	member.Held = access.Hold.Until != 0
 	access.Actions, access.Denied, access.Pending = rules.ChannelActions(member, channel), rules.DeniedByOverrides(member, channel), member.Pending
+	if access.Member {
+		roles := append([]protocol.RoleID{} /* not null */, member.Roles...)
+		access.Sender = &protocol.SenderMember{CommunityID: s.id, Nickname: s.nicknames[m.User], RoleIDs: roles}
+	}
 	return access
+}
+
+// outdateSender returns the messages after which channels show a member's new nickname or roles. No reply waits for them.
+func (s *State) outdateSender(user protocol.UserID) (list []turn.Message) {
+	s.accessVersion++
+	m := &protocol.AccessChanged{Users: []protocol.UserID{user}, Version: s.accessVersion, IfRunning: true}
+	for id := range s.cachingChannels {
+		list = append(list, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
+	}
+	return list
 }
 
 func (s *State) channelSettings(c protocol.Channel) *protocol.ChannelSettings {
@@ -99,7 +116,7 @@ func (s *State) invalidateAccessIn(
 	for i, id := range channels {
 		m := &protocol.AccessChanged{Users: users, Version: version}
 		if c, exists := s.channelByID(id); exists {
-			m.Settings = s.channelSettings(c)
+			m.Settings, m.IfRunning = s.channelSettings(c), !slices.Contains(s.mayHaveCall, id)
 		} else {
 			m.Deleted = true
 		}

@@ -45,7 +45,7 @@ func (w *world) flatList() string {
 func (w *world) categoriesOf(user protocol.Caller) (names []string) {
 	w.t.Helper()
 	listed := *w.mustSucceed(w.run(w.s.listCategories(w.turn(user), protocol.ListCategories{}))).reply.(*[]protocol.Category)
-	start, err := w.db.FirstScreen(w.t.Context(), user.UserID, w.s.id, nil, w.now)
+	start, err := w.db.FirstScreen(w.t.Context(), user.UserID, w.s.id, protocol.MaxOverviewUnread, nil, w.now)
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -193,6 +193,9 @@ func (s *State) memberReloaded(t turn.Turn, m *protocol.ReloadMember, rows persi
 	}
 	out, err := s.publishMemberAs(t, user, change, nil /* reply */)
 	out.Events = append(out.Events, renamed...)
+	if before.Joined && (len(renamed) > 0 || !slices.Equal(before.Roles, after.Roles)) {
+		out.Messages = append(out.Messages, s.outdateSender(user)...)
+	}
 	out.Messages = append(out.Messages, s.requestNameScreening(user)...)
 	if change == protocol.MemberChangeJoined {
 		out.Timers = append(out.Timers, s.recordNewcomer(rows.Newcomer, t.Now)...)

@@ -59,7 +59,10 @@ func (s *State) storeNickname(t turn.Turn, user protocol.UserID, nickname string
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.changeNickname(user, nickname)
 		// Also if it is unchanged: an earlier activation may have stored it, and failed before it published it.
-		return turn.Outcome{Reply: new(s.nicknameOf(user)), Events: s.withMemberUpdate(t.Now, user, s.nicknameEvent(user)), Messages: alerts}, nil
+		return turn.Outcome{
+			Reply: new(s.nicknameOf(user)), Events: s.withMemberUpdate(t.Now, user, s.nicknameEvent(user)),
+			Messages: append(s.outdateSender(user), alerts...),
+		}, nil
 	})
 }
 

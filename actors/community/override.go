@@ -191,6 +191,7 @@ func (s *State) moveAndSync(t turn.Turn, req protocol.MoveChannel, channels []pr
 	i := slices.IndexFunc(channels, func(c protocol.Channel) bool { return c.ID == req.ID })
 	channels[i].Preset, channels[i].PermissionsSynced = overrides.Preset, true
 	categories, change := s.planLayout(s.categories, channels)
+	overrides.Lost = s.lostSightByOverrides(overrides)
 	change.Overrides = []persistence.OverrideChange{overrides}
 	caller := t.Caller // the later turn has none
 	return turn.Await(func(ctx context.Context) error {
@@ -379,6 +380,7 @@ func (s *State) changeChannelOverrides(t turn.Turn, change persistence.OverrideC
 }
 
 func (s *State) changeOverrides(t turn.Turn, change persistence.OverrideChange, reply any) (turn.Outcome, error) {
+	change.Lost = s.lostSightByOverrides(change)
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.ChangeOverrides(ctx, t.Lease, change)
 	}, func(t turn.Turn) (turn.Outcome, error) {

@@ -68,7 +68,7 @@ func (s *State) answerOnlineCount(t turn.Turn, m *protocol.AskOnlineCount) (turn
 
 // answerOnlineMembers replies with those of m.Users who are online. If m.Users is nil, it replies with all online members.
 func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (turn.Outcome, error) {
-	reply := &protocol.OnlineMembers{}
+	reply := &protocol.OnlineMembers{Members: len(s.roster.members)}
 	for _, u := range m.Users {
 		if _, online := s.online[u]; online {
 			reply.Users = append(reply.Users, u)
@@ -87,8 +87,9 @@ func (s *State) answerOnlineMembers(_ turn.Turn, m *protocol.AskOnlineMembers) (
 
 // forwardToChannels notifies the channels that a user now wants notifications for all messages. While nobody wants that, a
 // channel may skip the notifications for messages without a mention.
-func (s *State) forwardToChannels(_ turn.Turn, m *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
+func (s *State) forwardToChannels(_ turn.Turn, _ *protocol.AllMessagesMayNotify) (turn.Outcome, error) {
 	var out turn.Outcome
+	m := &protocol.AllMessagesMayNotify{IsPassedOn: true}
 	for id := range s.cachingChannels { // the channels in use: those that have asked for rights
 		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindChannel, ID: id.String(), Msg: m})
 	}

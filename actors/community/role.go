@@ -110,7 +110,7 @@ func (s *State) createRole(t turn.Turn, req protocol.CreateRole) (turn.Outcome, 
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Lease, s.id, moved, []protocol.Role{role})
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, moved, []protocol.Role{role}, nil /* no lost sight */)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(moved...)
 		s.addRole(role)
@@ -202,8 +202,9 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	if role.Position != old.Position {
 		changed = append(changed, rules.MakeRoomFor(s.roles, role)...)
 	}
+	lostSight := s.lostSightByRoles(changed)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, nil /* no new roles */)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, nil /* no new roles */, lostSight)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		gainedOrLost := protocol.ParseActionSet(old.Actions).SymmetricDifference(protocol.ParseActionSet(role.Actions))
 		if role.Mentionable != old.Mentionable {
@@ -313,7 +314,7 @@ func (s *State) deleteRole(t turn.Turn, req protocol.DeleteRole) (turn.Outcome, 
 			`Cannot delete role "%s" because it is assigned to %d user(s). Remove all role assignments first.`, role.Name, n))
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteRole(ctx, t.Lease, role.ID)
+		return s.db.DeleteRole(ctx, t.Lease, role.ID, nil /* no lost sight */)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		return turn.Outcome{Events: []protocol.Event{s.forgetRole(role.ID)}}, nil
 	})
@@ -357,8 +358,9 @@ func (s *State) resetRoles(t turn.Turn, _ protocol.ResetRoles) (turn.Outcome, er
 	if err := s.checkSightEverywhere(t.Caller, func(draft *State) { draft.replaceRoles(changed...) }); err != nil {
 		return turn.Outcome{}, err
 	}
+	lostSight := s.lostSightByRoles(changed)
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, added)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, added, lostSight)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		return s.rolesChanged(t, changed, added, lost.Union(gained), func() any { return s.communityRoles() })
 	})
@@ -455,5 +457,8 @@ func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protoc
 	s.roster.put(user, roles)
 	changed := s.actionsAtStake(before, s.member(user))
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, s.withMemberUpdate(t.Now, user, events...)...)
+	if changed.IsEmpty() {
+		out.Messages = s.outdateSender(user)
+	}
 	return s.publishSight(out, sightChange()), err
 }

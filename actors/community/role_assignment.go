@@ -68,8 +68,9 @@ func (s *State) forceDeleteRole(t turn.Turn, req protocol.ForceDeleteRole) (turn
 	if err := cmp.Or(s.checkRoleDeletion(t, role), s.checkCallerHasActions(t, s.actionsGivenBy(role).Names())); err != nil {
 		return turn.Outcome{}, err
 	}
+	lostSight := s.lostSight(s.channels, func(draft *State) { draft.forgetRole(role.ID) })
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteRole(ctx, t.Lease, role.ID)
+		return s.db.DeleteRole(ctx, t.Lease, role.ID, lostSight)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		watch := s.watchSight(s.channelIDs()...)
 		deleted := s.forgetRole(role.ID)

@@ -85,7 +85,7 @@ func (s *State) reorderRoles(t turn.Turn, req protocol.ReorderRoles) (turn.Outco
 		return turn.Outcome{}, err
 	}
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.UpdateRoles(ctx, t.Lease, s.id, moved, nil /* no new roles */)
+		return s.db.UpdateRoles(ctx, t.Lease, s.id, moved, nil /* no new roles */, nil /* no lost sight */)
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.replaceRoles(moved...)
 		return turn.Outcome{Reply: new(rules.HighestFirst(s.roles)), Events: s.roleUpdatedEvents(moved)}, nil

@@ -97,21 +97,26 @@ func (s *State) superiorsLosingSight(caller protocol.Caller, before, after *Stat
 	isSuperior := func(set *roleSet) bool {
 		return set.rank > rank && (!caller.Bot || slices.Contains(set.roles, admin.ID))
 	}
-	factsOf := func(draft *State) sightFacts {
-		f := draft.sightFacts(before.channelIDs())
-		for _, set := range s.roster.sets {
-			if isSuperior(set) {
-				f.actions[set] = draft.viewActionsOf(set.roles)
-			}
-		}
-		return f
-	}
-	for _, g := range s.compareSight(factsOf(before), factsOf(after), isSuperior) {
+	for _, g := range s.compareDrafts(before, after, isSuperior) {
 		if exceeds(g.before, g.after) {
 			users = append(users, g.users...)
 		}
 	}
 	return users
+}
+
+// compareDrafts is compareSight for two drafts with the same channels.
+func (s *State) compareDrafts(before, after *State, matches func(*roleSet) bool) []*sightGroup {
+	factsOf := func(draft *State) sightFacts {
+		f := draft.sightFacts(before.channelIDs())
+		for _, set := range s.roster.sets {
+			if matches(set) {
+				f.actions[set] = draft.viewActionsOf(set.roles)
+			}
+		}
+		return f
+	}
+	return s.compareSight(factsOf(before), factsOf(after), matches)
 }
 
 // checkSightEverywhere is checkSight for a change of roles, which concerns all channels.

@@ -51,6 +51,7 @@ type State struct {
 	// to channels carry the version, so that a channel can ignore an answer from before the change.
 	accessVersion   int64
 	cachingChannels map[protocol.ChannelID]int64              // the accessVersion at which each channel last asked for rights
+	mayHaveCall     []protocol.ChannelID                      // voice channels that had a call at the load, or have asked for rights since
 	refusedUsers    *simplelru.LRU[protocol.UserID, struct{}] // non-members for whom a channel may have cached a refusal
 
 	// User actors report who is online. A new activation has no reports yet, so it counts recently online members as online.
@@ -75,6 +76,7 @@ func load(ctx context.Context, db *persistence.DB, extend extendInterest, id pro
 		accessVersion:   t.Lease.Epoch << 32, // above all versions of earlier activations, which add 1 for each change
 		cachingChannels: map[protocol.ChannelID]int64{},
 		refusedUsers:    refused,
+		mayHaveCall:     rows.Calls,
 		online:          map[protocol.UserID]protocol.Instant{},
 		loadedAt:        t.Now,
 		namesReadAt:     t.Now,

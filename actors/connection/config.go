@@ -42,7 +42,7 @@ type Relay interface {
 	// WatchMembers makes the relay notify the connection when members or their presence change in the given communities.
 	WatchMembers(s *socket.Socket, caller *protocol.Caller, topics []protocol.Topic)
 	// Typing publishes that the user is typing in a topic, or has stopped.
-	Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, active bool)
+	Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, m protocol.Typing)
 }
 
 // Authenticate returns the caller to whom a token belongs. After a retryable error, the token may still be valid.

@@ -99,9 +99,10 @@ func (c *conn) onHello(r *rookeryws.Request) {
 			return
 		}
 		c.focused = true
-		c.handshake.focus = &protocol.Focus{Only: true, Passive: hello.Passive, Channels: channels} // Only: no messages of other channels
+		c.handshake.focus = &protocol.Focus{Only: true, Passive: hello.Passive, Channels: channels, MessageEndsTyping: hello.MessageEndsTyping}
 	}
 	c.handshake.withoutUnread = hello.UnreadCounts != nil && !*hello.UnreadCounts // only an explicit false turns them off
+	c.wantsDittos = hello.Dittos
 	if hello.Reactions == rookeryws.ReactionCounts {
 		c.wantsReactionCounts = true
 		c.socket.UseReactionCounts() // for each emoji, the client gets a count and the first users instead of all users
@@ -131,7 +132,7 @@ func (c *conn) setFocus(r *rookeryws.Request) {
 	switch {
 	case !c.focused: // the client gets all events
 	case c.state == stateLoggingIn:
-		focus.Passive = c.handshake.focus.Passive
+		focus.Passive, focus.MessageEndsTyping = c.handshake.focus.Passive, c.handshake.focus.MessageEndsTyping
 		c.handshake.focus = focus // startSession applies it
 	default:
 		c.server.cfg.Relay.SetFocus(c.socket, c.caller, *focus)
@@ -239,6 +240,9 @@ func (native) sendResult(c *conn, r *request, result any) {
 	}
 	if c.wantsReactionCounts {
 		value = protocol.CountReactions(value, c.caller.UserID)
+	}
+	if c.wantsDittos {
+		value = rookeryws.WithDittos(value)
 	}
 	c.socket.SendReply(rookeryws.AppendOK(nil, r.id, value)) // not Send, because results may be large
 }

@@ -72,7 +72,9 @@ func (c *conn) startOperation(r *request) {
 	if len(body) == 0 {
 		body = json.RawMessage("{}")
 	}
-	waitAndSend := c.starterOf(r)(r.op, *c.caller, protocol.Input{Body: body}, func(result any, err error) {
+	caller := *c.caller
+	caller.CountsReactions = c.wantsReactionCounts || !r.wantsReply
+	waitAndSend := c.starterOf(r)(r.op, caller, protocol.Input{Body: body}, func(result any, err error) {
 		c.post(func(c *conn) { c.onRequestDone(r, result, err) })
 	})
 	if waitAndSend == nil {

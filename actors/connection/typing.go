@@ -27,6 +27,7 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 	var m struct {
 		Channel *string `json:"channelId"`
 		Group   *string `json:"directMessageGroupId"`
+		Sent    any     `json:"sent"`
 	}
 	if boundedjson.Unmarshal(payload, &m) != nil {
 		return
@@ -39,6 +40,10 @@ func (c *conn) publishTyping(payload json.RawMessage, active bool) {
 		return
 	}
 	if id, err := protocol.ParseID[protocol.AnyID](*idText); err == nil {
-		c.server.cfg.Relay.Typing(c.socket, c.caller, protocol.Topic{Kind: kind, ID: id}, active)
+		typing := protocol.Typing{Active: active, Sent: !active && m.Sent == true}
+		if active && c.server.cfg.Accounts.Revision(c.caller.UserID) == c.accountRevision { // otherwise the name may be old
+			typing.Profile = c.caller.Profile
+		}
+		c.server.cfg.Relay.Typing(c.socket, c.caller, protocol.Topic{Kind: kind, ID: id}, typing)
 	}
 }

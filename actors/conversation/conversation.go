@@ -32,6 +32,8 @@ type Rules interface {
 	Forum() *protocol.Forum
 	// Members returns the members of a group, and nil for a channel. Neither side may change the list.
 	Members() []protocol.UserID
+	// MemberOf describes a user as a member of the community. It returns nil if that is unknown.
+	MemberOf(user protocol.UserID) *protocol.SenderMember
 	// HasBots reports whether a bot may be among the readers.
 	HasBots() bool
 	// IsWatched reports whether the community wants a protocol.MessageSeen for the caller's messages.

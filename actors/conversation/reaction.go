@@ -34,8 +34,8 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 		added := protocol.Reacted{Emoji: shownForm(e, req.Emoji), User: t.Caller.UserID}
 		var rows []persistence.Row
 		var actions []turn.Message
-		if !slices.ContainsFunc(e.reactions, added.Same) { // e.reactions has one element per user and emoji
-			isNewEmoji := indexEmoji(e.msg.Reactions, req.Emoji) < 0 // e.msg.Reactions has one element per emoji
+		i := indexEmoji(e.msg.Reactions, req.Emoji)
+		if isNewEmoji := i < 0; isNewEmoji || !slices.Contains(e.msg.Reactions[i].UserIDs, added.User) {
 			if isNewEmoji && !emoji.mayReactWith(req.Emoji) {
 				return turn.Outcome{}, errUnknownEmoji
 			}
@@ -51,9 +51,9 @@ func (s *State) addReaction(t turn.Turn, req protocol.AddReaction) (turn.Outcome
 			rows = append(rows, &persistence.ReactionRow{
 				ID: newRowID(), Message: e.msg.ID, Emoji: added.Emoji, User: added.User, At: t.Now,
 			})
-			s.setReactions(e, append(slices.Clip(e.reactions), added)) // Clip forces a copy: the old list must not change
+			s.appendReaction(e, added)
 		}
-		out, isThrottled := s.reactionOutcome(e, rows, added.Emoji)
+		out, isThrottled := s.reactionOutcome(t, e, rows, added.Emoji)
 		out.MessagesWhenStored = actions
 		if !isThrottled { // recordEvent creates the event, and also keeps it for clients that reconnect
 			out.Events = []protocol.Event{s.recordEvent(t, protocol.EventReactionAdded.With(protocol.ReactionAdded{
@@ -85,7 +85,7 @@ func (s *State) removeReaction(t turn.Turn, req protocol.RemoveReaction) (turn.O
 		if len(rows) > 0 {
 			s.setReactions(e, slices.DeleteFunc(slices.Clone(e.reactions), removed.Same))
 		}
-		out, isThrottled := s.reactionOutcome(e, rows, removed.Emoji)
+		out, isThrottled := s.reactionOutcome(t, e, rows, removed.Emoji)
 		if !isThrottled {
 			out.Events = []protocol.Event{s.allReactionsEvent(t, e, removed.Emoji, &removed.User)}
 		}
@@ -109,17 +109,32 @@ func (s *State) setReactions(e *entry, reactions []protocol.Reacted) {
 	s.replaceMessage(e, &m, reactions)
 }
 
+// appendReaction doesn't copy the lists of users. Earlier versions of the message share their arrays, but end before the new user.
+func (s *State) appendReaction(e *entry, added protocol.Reacted) {
+	m := *e.msg
+	m.Reactions = slices.Clone(m.Reactions)
+	i := indexEmoji(m.Reactions, added.Emoji)
+	if i < 0 {
+		i, m.Reactions = len(m.Reactions), append(m.Reactions, protocol.Reaction{Emoji: added.Emoji})
+	}
+	m.Reactions[i].UserIDs = append(m.Reactions[i].UserIDs, added.User)
+	s.replaceMessage(e, &m, append(e.reactions, added))
+}
+
 // reactionOutcome returns the outcome for an added or removed reaction, without the event. During an interval, isThrottled
 // is true, and the event follows when the interval ends. Otherwise the handler adds the event, and an interval may start.
-func (s *State) reactionOutcome(e *entry, rows []persistence.Row, emoji string) (out turn.Outcome, isThrottled bool) {
-	m := e.msg
+func (s *State) reactionOutcome(t turn.Turn, e *entry, rows []persistence.Row, emoji string) (out turn.Outcome, isThrottled bool) {
+	m, reactions := e.msg, e.msg.Reactions
+	if t.Caller.CountsReactions {
+		reactions = protocol.CountedReactions(reactions, t.Caller.UserID)
+	}
 	out = turn.Outcome{
 		Reply: &protocol.ReactedMessage{ // the message without spans and attachments
 			ID: m.ID, ChannelID: m.ChannelID, DirectMessageGroupID: m.DirectMessageGroupID, AuthorID: m.AuthorID,
 			SentAt: m.SentAt, EditedAt: m.EditedAt, DeletedAt: m.DeletedAt, PendingAttachments: m.PendingAttachments,
 			SearchText: m.SearchText, Pinned: m.Pinned, PinnedAt: m.PinnedAt, PinnedBy: m.PinnedBy,
 			DeletedBy: m.DeletedBy, DeletedByReason: m.DeletedByReason, ParentMessageID: m.ParentMessageID,
-			ReplyCount: m.ReplyCount, LastReplyAt: m.LastReplyAt, Reactions: m.Reactions,
+			ReplyCount: m.ReplyCount, LastReplyAt: m.LastReplyAt, Reactions: reactions,
 		},
 		Rows: rows, ReplyWhenStored: true,
 		OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
@@ -131,7 +146,25 @@ func (s *State) reactionOutcome(e *entry, rows []persistence.Row, emoji string) 
 	if !isThrottled && len(e.reactions) > throttleThreshold {
 		out.Timers = s.throttleReactions(e)
 	}
+	publishCounts := func(turn.Turn) turn.Outcome { return s.publishReactionCounts(e) }
+	if isThrottled && len(e.reactions) >= 2*throttleThreshold && !s.deferEvent(throttleKey{m.ID, throttledReactionCounts}, publishCounts) {
+		counts := publishCounts(t)
+		out.Events, out.Timers = counts.Events, counts.Timers
+	}
 	return out, isThrottled
+}
+
+// publishReactionCounts returns the short event for the time between two lists of users. The change log doesn't need it.
+func (s *State) publishReactionCounts(e *entry) turn.Outcome {
+	counts := make([]protocol.ReactionCount, len(e.msg.Reactions))
+	for i, r := range e.msg.Reactions {
+		counts[i] = protocol.ReactionCount{Emoji: r.Emoji, Count: len(r.UserIDs)}
+	}
+	event := protocol.EventReactionsCounted.With(protocol.ReactionsCounted{
+		MessageID: e.msg.ID, Counts: counts, ChannelID: s.channel, DirectMessageGroupID: s.group, ParentMessageID: e.msg.ParentMessageID,
+	})
+	timers := s.startInterval(throttleKey{e.msg.ID, throttledReactionCounts}, throttleInterval)
+	return turn.Outcome{Events: []protocol.Event{event.To(s.topic())}, Timers: timers}
 }
 
 // throttleReactions starts an interval for the events of a message, and returns its timer.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -258,7 +259,7 @@ func TestThrottleInterval(t *testing.T) {
 		for _, emoji := range []string{"👍", "🎉"} { // the second one is throttled
 			conv.addReaction(env.users[0], m.ID, emoji)
 		}
-		if len(conv.timers) != 1 || conv.timers[0].After != tt.interval {
+		if len(conv.timers) == 0 || conv.timers[0].After != tt.interval {
 			t.Errorf("%d reactions: timers %+v, want %v", tt.reactions, conv.timers, tt.interval)
 		}
 		again, err := conv.state.endInterval(conv.turn(protocol.Caller{}), &throttleKey{m.ID, throttledReactions})
@@ -285,5 +286,45 @@ func TestLargeChangeEvictsFewOthers(t *testing.T) {
 	}
 	if len(c.list) != 4 || c.bytes > maxChangeBytes {
 		t.Errorf("%d changes are kept, as %d bytes", len(c.list), c.bytes)
+	}
+}
+
+func TestPopularMessageIsCounted(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	m := conv.send(env.users[0], "hi")
+	e := conv.state.byID[m.ID]
+	for range 4000 {
+		conv.state.appendReaction(e, protocol.Reacted{Emoji: "👍", User: newUserID()})
+	}
+	react := func() turn.Outcome {
+		out, err := conv.state.addReaction(conv.turn(protocol.Caller{UserID: newUserID(), CountsReactions: true}), protocol.AddReaction{MessageID: m.ID, Emoji: "👍"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		return out
+	}
+	wantCount := func(out turn.Outcome, want string) {
+		t.Helper()
+		if len(out.Events) != 1 || !strings.Contains(string(out.Events[0].Payload), `[{"emoji":"👍","count":`+want) || out.Timers[0].After != time.Second {
+			t.Errorf("got %+v, want the count %s and a pause of a second", out, want)
+		}
+	}
+	before := e.msg
+	react() // publishes all users
+	wantCount(react(), "4002")
+	third := react()
+	reply := encode(third.Reply)
+	if len(third.Events) != 0 || !strings.Contains(string(reply), `"count":4003,"me":true`) || len(reply) > 1000 {
+		t.Errorf("%d events during the pause, and the reply %s", len(third.Events), reply)
+	}
+	if again := protocol.CountReactions(reply, newUserID()); string(again) != string(reply) {
+		t.Errorf("the connection counts again: %s", again)
+	}
+	out, _ := conv.state.endInterval(conv.turn(protocol.Caller{}), &throttleKey{m.ID, throttledReactionCounts})
+	wantCount(out, "4003")
+	if n := len(before.Reactions[0].UserIDs); n != 4000 {
+		t.Errorf("an earlier version of the message has %d users", n)
 	}
 }

@@ -103,3 +103,5 @@ func stateWithoutDB() *State {
 	s.noticeFilter.onUntil = 1 << 50
 	return s
 }
+
+func (r *testRules) MemberOf(protocol.UserID) *protocol.SenderMember { return nil }

@@ -276,16 +276,16 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 			s.lastSent.Add(author, message.SentAt) // for slow mode
 		}
 		event := s.toStream(t, s.newMessageEvent().WithEncoded(e.payload()))
-		out.Events = []protocol.Event{asNewMessage(t, e, event)}
+		out.Events = []protocol.Event{s.asNewMessage(t, e, event)}
 	}
 	return out
 }
 
 // asNewMessage sets the fields by which relays recognize events of new messages and thread replies.
-func asNewMessage(t turn.Turn, e *entry, event protocol.Event) protocol.Event {
+func (s *State) asNewMessage(t turn.Turn, e *entry, event protocol.Event) protocol.Event {
 	event.Seq, event.Message = e.msg.Seq, e.msg.ID
 	event.AuthorSocket = t.Caller.Conn // this socket receives the event together with the reply to its request
-	return event
+	return s.withSender(t.Caller, e.msg, event)
 }
 
 // withdrawMessage makes the clients remove a message that Postgres has refused. Other parts of the state may be wrong,

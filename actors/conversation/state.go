@@ -170,6 +170,7 @@ func (s *State) removeEntry(id protocol.MessageID) {
 	delete(s.byID, id)
 	delete(s.lastUpload, id)
 	delete(s.throttled, throttleKey{id, throttledReactions})
+	delete(s.throttled, throttleKey{id, throttledReactionCounts})
 	s.storage.pageCache.Changed(e.msg.Seq)
 	if e.isRecent {
 		s.recent.remove(e)

@@ -52,7 +52,7 @@ func (s *State) addReply(t turn.Turn, reply, parent *entry, out *turn.Outcome) {
 		out.Rows = append(out.Rows, subscriptionRows(parent.msg, reply.msg, isFirst)...)
 	}
 	replyEvent := s.recordEvent(t, protocol.EventNewThreadReply.WithEncoded(replyPayload(reply))) // recorded for clients that reconnect
-	replyEvent = asNewMessage(t, reply, replyEvent)                                               // adds the seq and id, which relays need
+	replyEvent = s.asNewMessage(t, reply, replyEvent)                                             // adds the seq and id, which relays need
 	out.Events = []protocol.Event{replyEvent, s.replyCountEvent(t, parent.msg)}
 	if isFirst && parent.msg.Thread() == nil {
 		out.Events = append(s.threadChangedEvents(parent, true /* created */), out.Events...)

@@ -20,6 +20,7 @@ type throttleSubject uint8
 
 const (
 	throttledReactions throttleSubject = iota
+	throttledReactionCounts
 	throttledVotes
 )
 

@@ -36,7 +36,7 @@ func (s *State) showTyping(t turn.Turn, _ protocol.ShowTyping) (turn.Outcome, er
 	if err := s.rules.CheckChange(t); err != nil {
 		return turn.Outcome{}, err
 	}
-	out, err := s.publishTyping(t, &protocol.Typing{User: t.Caller.UserID, Active: true})
+	out, err := s.publishTyping(t, &protocol.Typing{User: t.Caller.UserID, Active: true, Profile: t.Caller.Profile})
 	out.Reply = &protocol.None{}
 	return out, err
 }
@@ -44,7 +44,7 @@ func (s *State) showTyping(t turn.Turn, _ protocol.ShowTyping) (turn.Outcome, er
 // publishTyping publishes that a user has started or stopped typing, to all sockets except the sender's. It ignores
 // users who may not write. The relay has already checked that the socket is subscribed to the conversation.
 func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, error) {
-	t.Caller.UserID = m.User // CheckChange checks whether the caller may write
+	t.Caller.UserID, t.Caller.Profile = m.User, m.Profile // CheckChange checks whether the caller may write
 	if s.isDeleted() || s.rules.CheckChange(t) != nil {
 		return turn.Outcome{}, nil //nolint:nilerr // nobody waits for a reply
 	}
@@ -58,8 +58,8 @@ func (s *State) publishTyping(t turn.Turn, m *protocol.Typing) (turn.Outcome, er
 	}
 	s.typing[m.User] = typingState{m.Active, t.Now}
 	event := protocol.EventUserTyping.With(protocol.UserTyping{
-		UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, IsTyping: m.Active,
+		UserID: m.User, ChannelID: s.channel, DirectMessageGroupID: s.group, IsTyping: m.Active, Sender: s.describeSender(t.Caller),
 	}).To(s.topic())
-	event.Except = m.Conn
+	event.Except, event.Implied = m.Conn, m.Sent
 	return turn.Outcome{Events: []protocol.Event{event}}, nil
 }

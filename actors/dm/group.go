@@ -102,6 +102,9 @@ func (s *State) HasBots() bool { return s.group != nil && s.group.HasBots }
 // IsWatched implements conversation.Rules.
 func (s *State) IsWatched(turn.Turn) bool { return false }
 
+// MemberOf implements conversation.Rules.
+func (s *State) MemberOf(protocol.UserID) *protocol.SenderMember { return nil }
+
 // Screen implements conversation.Rules. AutoMod doesn't read direct messages.
 func (s *State) Screen(protocol.Caller) (automod.Screen, error) { return automod.Screen{}, nil }
 

@@ -36,7 +36,8 @@ type focusState struct {
 	sent      []*socket.Frame // events that the client has not acknowledged, oldest first
 	sentBytes int             // size of their payloads
 
-	authorField []byte // `"authorId":"<the user's id>"`, to recognize the JSON of the user's own messages
+	messageEndsTyping bool
+	authorField       []byte // `"authorId":"<the user's id>"`, to recognize the JSON of the user's own messages
 }
 
 // unread is the state of a channel that is not in focus.
@@ -265,7 +266,7 @@ func (s *shard) setFocus(sock *socket.Socket, focus *protocol.Focus) {
 	}
 	if sub.focus == nil && focus.Only { // Only: the client wants no messages of other channels
 		authorField := []byte(`"authorId":"` + sub.caller.UserID.String() + `"`)
-		sub.focus = &focusState{passive: focus.Passive, unread: map[protocol.Topic]*unread{}, authorField: authorField}
+		sub.focus = &focusState{passive: focus.Passive, messageEndsTyping: focus.MessageEndsTyping, unread: map[protocol.Topic]*unread{}, authorField: authorField}
 	}
 	if sub.focus != nil {
 		sub.focus.setFocus(focus)

@@ -73,6 +73,8 @@ func (f *front) Receive(ctx actor.Context) {
 		f.sendNotifications(m)
 	case *protocol.NotificationsWithdrawn:
 		f.sendNotificationsRead(m)
+	case *protocol.AskSubscribers:
+		f.listSubscribers(m)
 	case *protocol.CloseSockets:
 		f.sendToShardOf(m.User, m)
 
@@ -264,7 +266,7 @@ func (f *front) newDelivery(m *protocol.Fanout) *delivery {
 	d := &delivery{
 		name: m.Name, topics: m.Topics, stream: m.Stream, exceptConn: m.Except, authorConn: m.AuthorSocket, exceptAudience: m.Without,
 		serial: m.Serial, position: f.relay.lastPosition.Add(1), at: socket.Now(), trace: m.Trace,
-		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: changesChannelList[m.Name], botsOnly: m.BotsOnly,
+		isTyping: m.Name == protocol.EventUserTyping.Name, changesList: changesChannelList[m.Name], botsOnly: m.BotsOnly, isImplied: m.Implied,
 	}
 	ev := socket.Event{Name: m.Name, Payload: m.Payload}
 	if hasStream := m.Stream.Kind != 0; hasStream && (m.Seq != 0 || m.Rev != 0) {

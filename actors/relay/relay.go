@@ -163,8 +163,8 @@ func (r *Relay) Unsubscribe(s *socket.Socket, caller *protocol.Caller) {
 }
 
 // Typing forwards a typing indicator to the actor of the topic, if the socket is in the topic's audience.
-func (r *Relay) Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, active bool) {
-	r.onShard(caller, func(sh *shard) { sh.typing(s, topic, active) })
+func (r *Relay) Typing(s *socket.Socket, caller *protocol.Caller, topic protocol.Topic, m protocol.Typing) {
+	r.onShard(caller, func(sh *shard) { sh.typing(s, topic, &m) })
 }
 
 func (r *Relay) post(msg any) { r.node.System().Root.Send(r.front, msg) }

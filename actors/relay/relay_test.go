@@ -142,8 +142,8 @@ func TestTypingNeedsTheAudience(t *testing.T) {
 	inside, outside := newChannel(), newChannel()
 	c := n.connect(socket.SocketIO)
 	c.open(inside)
-	n.relay.Typing(c.socket, c.caller, outside, true)
-	n.relay.Typing(c.socket, c.caller, inside, false)
+	n.relay.Typing(c.socket, c.caller, outside, protocol.Typing{Active: true})
+	n.relay.Typing(c.socket, c.caller, inside, protocol.Typing{Active: false})
 	if m := <-n.typed; m.User != c.caller.UserID || m.Conn != c.caller.Conn || m.Active {
 		t.Fatalf("typed %+v, want the indicator of the channel that the client is in", m)
 	}
@@ -206,7 +206,7 @@ func TestUnknownSocketsAreIgnored(t *testing.T) {
 	channel := newChannel()
 	unknown, c := n.connect(socket.SocketIO), n.connect(socket.SocketIO)
 	n.relay.Open(unknown.socket, unknown.caller, []byte("hello"), nil, nil)
-	n.relay.Typing(unknown.socket, unknown.caller, channel, true)
+	n.relay.Typing(unknown.socket, unknown.caller, channel, protocol.Typing{Active: true})
 	n.relay.Unsubscribe(unknown.socket, unknown.caller)
 	c.open(channel)
 	n.publish(event("one", channel))

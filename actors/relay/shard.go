@@ -32,6 +32,7 @@ type shard struct {
 type delivery struct {
 	name           string
 	isTyping       bool          // see typing.go
+	isImplied      bool          // see protocol.Event
 	changesList    bool          // the event changes the list of channels, so it does not depend on the focus
 	botsOnly       bool          // people do not receive the event
 	isKept         bool          // in the history, for sessions that resume
@@ -132,11 +133,15 @@ func (s *shard) checkSequence(d *delivery) bool {
 	return false
 }
 
+// behindAfter is how long an event must have waited for the shard to count as overloaded.
+const behindAfter = 20 * time.Millisecond
+
 // deliver sends an event once to every subscriber of its topics. Most processor time of the server is spent here, so it
 // allocates nothing per subscriber.
 func (s *shard) deliver(d *delivery) {
 	span := trace.Continue(d.trace, "deliver")
 	now := socket.Now()
+	s.sender.IsBehind = now-d.at > int64(behindAfter)
 	delivered, visits := uint64(0), s.announceToWaiting(d, now)
 	changesMembers := changesMemberList[d.name] // whether a member list may look different after this event
 	hasExceptAudience := d.exceptAudience.Kind != 0
@@ -147,7 +152,7 @@ func (s *shard) deliver(d *delivery) {
 			return
 		case sub.resumption.received(d): // an earlier socket of the session already got the event
 			return
-		case d.isTyping && (!sub.greeted || sub.parked):
+		case d.isTyping && (!sub.greeted || sub.parked), d.isImplied && sub.focus != nil && sub.focus.messageEndsTyping:
 			return
 		case !sub.greeted:
 			s.holdBack(sub, d)
@@ -167,6 +172,7 @@ func (s *shard) deliver(d *delivery) {
 			s.notifyWatcher(sub, d.topics, d.name, now)
 		}
 	})
+	s.sender.IsBehind = false
 	s.writePushed() // now, so that the span includes the writes
 	s.relay.deliveries.Add(delivered)
 	s.relay.visits.Add(visits)

@@ -6,10 +6,10 @@ import (
 )
 
 // typing forwards a typing indicator to the actor of the topic, which publishes it.
-func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, active bool) {
+func (s *shard) typing(sock *socket.Socket, topic protocol.Topic, m *protocol.Typing) {
 	sub := s.audiences.subscribers[sock]
 	if place := topic.Place(); !place.IsZero() && sub != nil && sub.isIn(topic) {
-		m := &protocol.Typing{User: sub.caller.UserID, Conn: sub.caller.Conn, Active: active}
+		m.User, m.Conn = sub.caller.UserID, sub.caller.Conn
 		s.relay.node.Send(string(place.Kind()), place.ID().String(), m)
 	}
 }

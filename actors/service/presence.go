@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -77,16 +78,15 @@ func (s *Service) communityPresence(c command[protocol.GetCommunityPresence]) (p
 	if _, err := s.dispatcher.Authorize(c, &protocol.MemberList.Operation, c.Caller, in); err != nil {
 		return p, err
 	}
-	found := &onlineUsers{}
-	if err := s.askMembers(c, c.Req.CommunityID, nil /* all members */, found); err != nil {
+	online, err := cluster.ReplyAs[protocol.OnlineMembers](
+		s.cfg.Cluster.Ask(c, string(protocol.KindCommunity), c.Req.CommunityID.String(), &protocol.AskOnlineMembers{}))
+	if err != nil {
 		return p, err
 	}
-	p.OnlineUserIDs = []protocol.UserID{}
-	for user := range found.Range {
-		p.OnlineUserIDs = append(p.OnlineUserIDs, user.(protocol.UserID))
+	p.OnlineUserIDs = append([]protocol.UserID{} /* not null */, online.Users...)
+	if p.OnlineCount, p.MemberCount = len(online.Users), online.Members; p.MemberCount == 0 {
+		p.MemberCount, err = s.cfg.DB.MemberCount(c, c.Req.CommunityID)
 	}
-	p.OnlineCount = len(p.OnlineUserIDs)
-	p.MemberCount, err = s.cfg.DB.MemberCount(c, c.Req.CommunityID)
 	return p, err
 }
 

@@ -10,6 +10,9 @@ import (
 // The caller calls Push for each receiver of an event, and then WriteQuiet. If that returns true, some frames still
 // wait, and the caller must call WriteRest after one tick.
 type Sender struct {
+	// IsBehind makes Push treat every socket as busy, because more events are already waiting.
+	IsBehind bool
+
 	quiet []*Socket // sockets that WriteQuiet will flush
 	busy  []*Socket // sockets that WriteRest will flush
 	now   int64     // when the last socket was added to quiet
@@ -23,7 +26,7 @@ func (w *Sender) Push(s *Socket, f *Frame, number, now int64) {
 	s.mu.Unlock()
 	switch {
 	case !mustFlush: // the socket is closing, blocked, or already waiting for a flush
-	case isQuiet && s.poller.budget.take(now):
+	case isQuiet && !w.IsBehind && s.poller.budget.take(now):
 		w.quiet, w.now = append(w.quiet, s), now
 		if len(w.quiet) == maxSocketsPerCall { // enough for one system call; writing now frees their queues early
 			w.WriteQuiet()

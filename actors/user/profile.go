@@ -46,6 +46,11 @@ func (s *State) updateProfile(t turn.Turn, req protocol.UpdateProfile) (turn.Out
 
 func (s *State) publishProfile(p persistence.Profile) turn.Outcome {
 	user := p.User
+	var outdated []protocol.UserID // in the nodes' copies of protocol.SenderProfile
+	if protocol.ValueOr(user.DisplayName, "") != protocol.ValueOr(s.user.DisplayName, "") ||
+		protocol.ValueOr(user.AvatarID, protocol.FileID{}) != protocol.ValueOr(s.user.AvatarID, protocol.FileID{}) {
+		outdated = []protocol.UserID{s.id}
+	}
 	s.setUser(user)
 	event := s.toDevices(protocol.EventUserProfileUpdated.With(protocol.ProfileUpdated{
 		UserID: user.ID, DisplayName: user.DisplayName, AvatarID: user.AvatarID, BannerID: user.BannerID, Bio: user.Bio, Status: user.Status,
@@ -56,7 +61,7 @@ func (s *State) publishProfile(p persistence.Profile) turn.Outcome {
 	for _, g := range p.Groups {
 		event.Topics = append(event.Topics, protocol.GroupTopic(g))
 	}
-	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers)}
+	return turn.Outcome{Reply: &user, Events: []protocol.Event{event}, Readers: cluster.KeysOf(p.GroupMembers), InvalidateAccounts: outdated}
 }
 
 // reloadProfile rereads the user's row after a change, and informs the communities whether the user is an instance owner.

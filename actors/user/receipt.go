@@ -25,11 +25,19 @@ func receiptEvent(place protocol.Place, message protocol.MessageID, at protocol.
 	}
 }
 
+// maxUnread returns at which number the counting in a channel stops, for the field "unread" of a request.
+func maxUnread(mode string, usual int) int {
+	if mode == "any" {
+		return 1
+	}
+	return usual
+}
+
 // countUnread counts unread messages in all conversations that the user may read.
-func (s *State) countUnread(t turn.Turn, _ protocol.ListUnread) (turn.Outcome, error) {
+func (s *State) countUnread(t turn.Turn, req protocol.ListUnread) (turn.Outcome, error) {
 	positions := s.unstoredPositions(t.Now)
 	return turn.AwaitReply(func(ctx context.Context) ([]protocol.Unread, error) {
-		return s.db.Unread(ctx, s.id, positions)
+		return s.db.Unread(ctx, s.id, maxUnread(req.Unread, protocol.MaxUnread), positions)
 	})
 }
 
@@ -139,6 +147,6 @@ func (s *State) getFirstScreen(t turn.Turn, req protocol.GetStart) (turn.Outcome
 	_ = shown.UnmarshalText([]byte(req.CommunityID)) // an invalid id leaves it zero, which means none
 	positions := s.unstoredPositions(t.Now)
 	return turn.AwaitResult(func(ctx context.Context) (*protocol.Start, error) {
-		return s.db.FirstScreen(ctx, s.id, shown, positions, t.Now)
+		return s.db.FirstScreen(ctx, s.id, shown, maxUnread(req.Unread, protocol.MaxOverviewUnread), positions, t.Now)
 	}, func(_ turn.Turn, start *protocol.Start) (turn.Outcome, error) { return turn.Outcome{Reply: start}, nil })
 }

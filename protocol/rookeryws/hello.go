@@ -26,6 +26,9 @@ type Hello struct {
 	Client       Client       `json:"client"`
 	Reactions    ReactionForm `json:"reactions,omitempty"`
 	UnreadCounts *bool        `json:"figures,omitempty"` // false omits the unread counts from the event ready; nil means true
+
+	Dittos            bool `json:"dittos,omitempty"`            // replies are shortened by WithDittos
+	MessageEndsTyping bool `json:"messageEndsTyping,omitempty"` // in ModeFocused: no userTyping when a user has sent their message
 }
 
 // ReactionForm is the form of reactions in replies and events. The default lists all users.

@@ -9,7 +9,8 @@
 //  4. A goroutine called the sender passes the event to the relays of the user's nodes, the actors that serve their sockets.
 //
 // For a message to many users, a worker creates at most 1,000 notifications in one step. The row stores which users are
-// done, and workers handle other messages between the steps.
+// done, and workers handle other messages between the steps. If it mentions more than that, absent members get their
+// notifications only when they return; see persistence/broadcast.go.
 //
 // When users may have lost the permission to read, or an edit may have removed a mention, Postgres stores a review: a
 // request to recheck notifications. When no message is waiting, workers handle the reviews and withdraw notifications.
@@ -35,7 +36,8 @@
 //   - The SQL looks up permissions user by user. Otherwise Postgres would read all members of the community in each step.
 //   - Events are rows in Postgres, so they survive a node failure. The next sender then repeats the last events, and
 //     relays drop the duplicates. A client that connects in between may count a notification twice.
-//   - Database triggers store the reviews, because there are many ways to lose the permission to read.
+//   - Database triggers store the reviews, because there are many ways to lose the permission to read. For changes of roles
+//     and overrides, the community names those who lose it (persistence.LostSight).
 //   - The type USER_MENTION is also used for @here, @channel, roles and groups, as existing clients expect.
 //   - Deleting a message waits for the worker that has locked its NoticeRow, so no notification appears after the deletion.
 //   - A user may read a message, or lose access to it, while the notification is being created. They then get both

@@ -22,7 +22,7 @@ const (
 	// have stored work and died before it woke its own workers.
 	pollInterval = 5 * time.Second
 	stepTimeout  = 30 * time.Second
-	askTimeout   = 3 * time.Second // timeout of a request to a community
+	askTimeout   = 3 * time.Second // timeout of a request to a community or a relay
 	stopTimeout  = 3 * time.Second // how long Stop waits for running steps
 )
 
@@ -138,7 +138,7 @@ func (s *Service) reviewNotifications(ctx context.Context) (more bool) {
 // notifyUsers creates a batch of notifications for one message. It reports whether the worker should continue at once.
 func (s *Service) notifyUsers(ctx context.Context) bool {
 	now := protocol.InstantOf(time.Now())
-	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.onlineMembers, s.cfg.EnqueuePushes)
+	result, found, err := s.cfg.DB.NotifyStep(ctx, now, s.attendance(), s.cfg.EnqueuePushes)
 	switch {
 	case err == nil:
 		if found {
@@ -173,20 +173,4 @@ func (s *Service) handleResult(r *persistence.NotifyStepResult) {
 	if len(r.Items) > 0 { // the new notifications
 		wakeUp(s.wakeSender)
 	}
-}
-
-// onlineMembers returns which of the given members of a community are online, for the mention @here. If the community's
-// actor does not answer, it returns all members of the community who may be online, judging by last_seen.
-func (s *Service) onlineMembers(
-	ctx context.Context, community protocol.CommunityID, members []protocol.UserID,
-) ([]protocol.UserID, error) {
-	askContext, cancel := context.WithTimeout(ctx, askTimeout)
-	defer cancel()
-	question := &protocol.AskOnlineMembers{Users: members}
-	online, err := cluster.ReplyAs[protocol.OnlineMembers](
-		s.cfg.Node.Ask(askContext, string(protocol.KindCommunity), community.String(), question))
-	if err == nil {
-		return online.Users, nil
-	}
-	return s.cfg.DB.RecentlyOnlineMembers(ctx, community, protocol.InstantOf(time.Now()))
 }

@@ -50,6 +50,7 @@ type crowd struct {
 	community, group, alias protocol.AnyID
 	channels                map[bool]protocol.AnyID // the private one has the key true
 	seq                     int
+	attendance              persistence.Attendance
 }
 
 // queue queues SQL until flush.
@@ -68,6 +69,7 @@ func newCrowd(t *testing.T) *crowd {
 	t.Helper()
 	c := &crowd{t: t, db: pgtest.New(t), batch: &pgx.Batch{}, channels: map[bool]protocol.AnyID{}}
 	c.author, c.community, c.group, c.alias = newID(), newID(), newID(), newID()
+	c.attendance.Online = c.online
 	role := newID()
 	c.queue(`INSERT INTO community (id, name) VALUES ($1, 'c')`, c.community)
 	c.queue(`INSERT INTO role (id, name, community_id, actions) VALUES ($1, 'r', $2, '{READ_MESSAGE}')`, role, c.community)
@@ -178,7 +180,7 @@ func (c *crowd) send(m testMessage) protocol.MessageID {
 }
 
 // online returns the named persons.
-func (c *crowd) online(context.Context, protocol.CommunityID, []protocol.UserID) (list []protocol.UserID, err error) {
+func (c *crowd) online(context.Context, *persistence.Notice) (list []protocol.UserID, err error) {
 	for _, p := range c.people {
 		if p.named {
 			list = append(list, protocol.UserID(p.id))
@@ -191,7 +193,7 @@ func (c *crowd) online(context.Context, protocol.CommunityID, []protocol.UserID)
 func (c *crowd) notifyAll() (items []protocol.AddedNotification, steps int) {
 	c.t.Helper()
 	for {
-		r, found, err := c.db.NotifyStep(c.t.Context(), now, c.online, nil)
+		r, found, err := c.db.NotifyStep(c.t.Context(), now, c.attendance, nil)
 		if err != nil {
 			c.t.Fatal(err)
 		}
@@ -267,7 +269,7 @@ func TestNotifyAgain(t *testing.T) {
 	t.Parallel()
 	c := newCrowd(t)
 	id := c.send(testMessage{special: "channel"})
-	r, found, err := c.db.NotifyStep(t.Context(), now, c.online, nil)
+	r, found, err := c.db.NotifyStep(t.Context(), now, c.attendance, nil)
 	if err != nil || !found {
 		t.Fatal(found, err)
 	}
@@ -277,7 +279,7 @@ func TestNotifyAgain(t *testing.T) {
 	}
 	if r.More {
 		// The second step fails after it has created notifications. The transaction must remove them.
-		_, _, err = c.db.NotifyStep(t.Context(), now, c.online, func(context.Context, pgx.Tx, []persistence.Push) error { return failed })
+		_, _, err = c.db.NotifyStep(t.Context(), now, c.attendance, func(context.Context, pgx.Tx, []persistence.Push) error { return failed })
 		if err == nil {
 			t.Error("the error of the push function was ignored")
 		}
@@ -300,5 +302,36 @@ func TestNotifyAgain(t *testing.T) {
 	c.flush()
 	if again, steps := c.notifyAll(); len(again) != 0 || steps != 1 {
 		t.Errorf("deleted message: %d notifications in %d steps", len(again), steps)
+	}
+}
+
+// Members who return after a broadcast have the same notifications as those who were connected.
+func TestBroadcastByTheRule(t *testing.T) {
+	t.Parallel()
+	c := newCrowd(t)
+	c.attendance.Connected = c.online
+	c.queue(`WITH u AS (INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), i, 'x' FROM generate_series(1, 500) AS i RETURNING id)
+		INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u`, c.community)
+	messages, sent := []testMessage{{special: "channel"}, {special: "channel", reply: true}}, []protocol.MessageID{}
+	for _, m := range messages {
+		sent = append(sent, c.send(m))
+	}
+	if _, steps := c.notifyAll(); steps != 2*len(messages) {
+		t.Errorf("%d steps, want two passes for each message", steps)
+	}
+	for _, p := range c.people {
+		if !p.dms { // makes no difference in channels
+			continue
+		}
+		page, err := c.db.Notifications(t.Context(), protocol.UserID(p.id), true, false, 10, 0)
+		got := map[protocol.MessageID]string{}
+		for _, n := range page.Notifications {
+			got[*n.MessageID] += n.Type
+		}
+		for i, m := range messages {
+			if want := m.wanted(p, c.author); got[sent[i]] != want || err != nil {
+				t.Fatalf("%+v: %+v got %q, want %q: %v", m, p, got[sent[i]], want, err)
+			}
+		}
 	}
 }

@@ -116,6 +116,7 @@ var eventRules = map[string]eventRule{
 	protocol.EventMessagePinned.Name:     hasEventForBots,
 	protocol.EventMessageUnpinned.Name:   hasEventForBots,
 	protocol.EventReactionAdded.Name:     hasEventForBots,
+	protocol.EventReactionsCounted.Name:  hasEventForBots,
 	protocol.EventReactionRemoved.Name:   hasEventForBots,
 	protocol.EventPollVoteUpdated.Name:   hasEventForBots,
 	protocol.EventRoleAssigned.Name:      hasEventForBots,

@@ -1,0 +1,55 @@
+package community
+
+import (
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// lostSight tries a change on a draft, and returns who could no longer read one of the channels.
+func (s *State) lostSight(channels []protocol.Channel, change func(draft *State)) *persistence.LostSight {
+	before, after := s.draft(protocol.Caller{}, channels...), s.draft(protocol.Caller{}, channels...)
+	change(after)
+	lost, isListed := &persistence.LostSight{Members: len(s.roster.members)}, make([]bool, len(channels))
+	for _, g := range s.compareDrafts(before, after, anyRoles) {
+		losesAny := false
+		for i, c := range channels {
+			loses := g.before[i]&^g.after[i]&reads != 0
+			if loses && !isListed[i] {
+				lost.Channels, isListed[i] = append(lost.Channels, c.ID), true
+			}
+			losesAny = losesAny || loses
+		}
+		if losesAny {
+			lost.Users = append(lost.Users, g.users...)
+		}
+	}
+	return lost
+}
+
+// lostSightByRoles is lostSight for replacing roles. It returns nil if none of them loses the permission to read.
+func (s *State) lostSightByRoles(changed []protocol.Role) *persistence.LostSight {
+	losesReading := func(r protocol.Role) bool {
+		return s.roster.rights[r.ID].actions.Without(protocol.ParseActionSet(r.Actions)).Has(protocol.ActionReadMessage)
+	}
+	if !slices.ContainsFunc(changed, losesReading) {
+		return nil
+	}
+	return s.lostSight(s.channels, func(draft *State) { draft.replaceRoles(changed...) })
+}
+
+// lostSightByOverrides is lostSight for replacing overrides. It returns nil if those about seeing stay the same.
+func (s *State) lostSightByOverrides(change persistence.OverrideChange) *persistence.LostSight {
+	if !change.ViewChanged {
+		return nil
+	}
+	channels := slices.DeleteFunc(slices.Clone(s.channels), func(c protocol.Channel) bool { return !slices.Contains(change.Channels, c.ID) })
+	next := rules.NewOverrides(change.Overrides)
+	return s.lostSight(channels, func(draft *State) {
+		for _, id := range change.Channels {
+			draft.putOverrides(protocol.AnyID(id), next)
+		}
+	})
+}

@@ -1,0 +1,128 @@
+package persistence_test
+
+import (
+	"context"
+	"testing"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// newReaderInCrowd returns a reader whose community and role have enough members for a broadcast.
+func newReaderInCrowd(t *testing.T) *reader {
+	t.Helper()
+	r := newReader(t)
+	r.exec(`WITH u AS (
+			INSERT INTO app_user (id, username, password_hash) SELECT gen_random_uuid(), 'crowd' || i, 'x' FROM generate_series(1, $3::int) AS i RETURNING id
+		), m AS (INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u)
+		INSERT INTO role_assignment (id, user_id, community_id, role_id) SELECT id, id, $1, $2 FROM u`,
+		protocol.CommunityID{1}, protocol.RoleID{1}, persistence.NoticeBatch)
+	return r
+}
+
+// broadcast sends a message that mentions kind. The user r.me is connected during the given passes.
+func (r *reader) broadcast(kind string, isConnected ...bool) (events, pushes int) {
+	r.t.Helper()
+	r.exec(`WITH m AS (
+			INSERT INTO message (id, channel_id, seq, author_id, sent_at) SELECT gen_random_uuid(), $1, count(*) + 1, $2, now() - interval '1 day' FROM message RETURNING id
+		), x AS (INSERT INTO message_mention (message_id, special_kind) SELECT id, $3 FROM m)
+		INSERT INTO notice (message_id) SELECT id FROM m`, r.channel, r.user, kind)
+	for pass := 0; ; pass++ {
+		who := persistence.Attendance{Connected: func(context.Context, *persistence.Notice) (users []protocol.UserID, _ error) {
+			if pass < len(isConnected) && isConnected[pass] {
+				users = append(users, r.me)
+			}
+			return users, nil
+		}}
+		step, found, err := r.db.NotifyStep(r.t.Context(), farFuture, who, func(_ context.Context, _ pgx.Tx, list []persistence.Push) error {
+			pushes += len(list)
+			return nil
+		})
+		if err != nil {
+			r.t.Fatal(err)
+		}
+		if !found {
+			return events, pushes
+		}
+		events += len(step.Items)
+	}
+}
+
+func (r *reader) inbox() protocol.NotificationPage {
+	r.t.Helper()
+	page, err := r.db.Notifications(r.t.Context(), r.me, false, false, 50, 0)
+	if err != nil {
+		r.t.Fatal(err)
+	}
+	return page
+}
+
+func TestBroadcastWhileAbsent(t *testing.T) {
+	t.Parallel()
+	r, role := newReaderInCrowd(t), protocol.RoleID{1}.String()
+	for _, c := range []struct {
+		name, kind, meanwhile string
+		listed, unread        int
+	}{
+		{"everyone", "channel", ``, 1, 1},
+		{"a role", role, ``, 1, 1},
+		{"overrides changed", "channel", `UPDATE channel SET view_changed_at = now()`, 1, 1},
+		{"joined later", "channel", `UPDATE membership SET joined_at = now()`, 0, 0},
+		{"got the role later", role, `UPDATE role_assignment SET assigned_at = now()`, 0, 0},
+		{"lost the channel", "channel", `UPDATE channel SET is_private = true`, 0, 0},
+		{"deleted", "channel", `DELETE FROM message`, 0, 0},
+		{"removed", "channel", `UPDATE message SET deleted_at = now()`, 0, 0},
+		{"author deleted", "channel", `UPDATE message SET author_id = NULL`, 0, 0},
+		{"edited out", "channel", `DELETE FROM message_mention`, 0, 0},
+		{"edited in", role, `UPDATE message_mention SET special_kind = 'channel'`, 0, 0},
+		{"read", "channel", `INSERT INTO read_receipt (id, user_id, channel_id, last_read_seq, last_read_sent_at)
+			SELECT m.id, u.id, channel_id, seq, sent_at FROM message m, app_user u WHERE username = 'me'`, 1, 0},
+	} {
+		r.exec(`DELETE FROM message; UPDATE channel SET is_private = false; UPDATE channel SET opened_at = NULL;
+			UPDATE membership SET joined_at = '2020-01-01'; UPDATE role_assignment SET assigned_at = '2020-01-01'`)
+		if r.broadcast(c.kind); r.count(`SELECT count(*) FROM notification`) != 0 {
+			t.Errorf("%s: absent members have notifications", c.name)
+		}
+		r.exec(c.meanwhile)
+		for range 2 {
+			if page := r.inbox(); page.Total != c.listed || page.UnreadCount != c.unread {
+				t.Errorf("%s: %d notifications, %d unread; want %d, %d", c.name, page.Total, page.UnreadCount, c.listed, c.unread)
+			}
+		}
+	}
+}
+
+func TestBroadcastNotifiesOnce(t *testing.T) {
+	t.Parallel()
+	r, ctx := newReaderInCrowd(t), t.Context()
+	check := func(_ any, err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	for i, passes := range [][]bool{{true, true}, {true, false}, {false, true}} {
+		if events, _ := r.broadcast("channel", passes...); events != 1 || r.inbox().Total != i+1 {
+			t.Errorf("connected in %v: %d events, %d notifications", passes, events, r.inbox().Total)
+		}
+	}
+	r.exec(`DELETE FROM message`)
+	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) VALUES ($1, $1, 'e', '{}')`, r.me)
+	if _, pushes := r.broadcast("channel"); pushes != 1 {
+		t.Errorf("%d pushes, want 1", pushes)
+	}
+	r.exec(`UPDATE notification SET id = user_id`)
+	if check(nil, r.db.DeleteNotification(ctx, r.me, protocol.AnyID(r.me))); r.inbox().Total != 0 {
+		t.Error("a deleted notification is back")
+	}
+	check(r.db.SetChannelOverride(ctx, r.me, r.channel, "none", farFuture))
+	r.broadcast("channel")
+	if check(nil, r.db.DeleteChannelOverride(ctx, r.me, r.channel)); r.inbox().Total != 0 {
+		t.Error("unmuting a channel brings its earlier mentions")
+	}
+	if check(r.db.SweepOldNotifications(ctx, farFuture)); r.count(`SELECT count(*) FROM broadcast`) != 0 {
+		t.Error("old broadcasts stay")
+	}
+}
