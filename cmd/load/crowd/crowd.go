@@ -35,6 +35,7 @@ type Report struct {
 	PageLoad load.Histogram // from requesting a page of messages until the reply
 
 	Requests     map[string]int // by operation
+	Events       map[string]int // by name
 	Failed       int            // requests that failed, and connections that ended
 	FirstFailure error
 }
@@ -66,6 +67,15 @@ func (c *Crowd) recordRequest(op string, frame []byte) {
 		c.report.Requests = map[string]int{}
 	}
 	c.report.Requests[op]++
+}
+
+func (c *Crowd) recordEvent(name string) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.report.Events == nil {
+		c.report.Events = map[string]int{}
+	}
+	c.report.Events[name]++
 }
 
 func (c *Crowd) recordFailure(err error) {

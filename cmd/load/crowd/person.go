@@ -6,7 +6,7 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
-	"slices"
+	mathrand "math/rand/v2"
 	"strconv"
 	"strings"
 	"sync"
@@ -37,34 +37,44 @@ type Person struct {
 	socket *socket
 
 	// Requests that follow from events.
-	receipts, userLookups throttle
+	receipts, laterReceipts, userLookups throttle
 
-	mu           sync.Mutex
-	hidden       bool
-	showsMembers bool
-	turnedUnread bool            // the channel, while the tab was hidden
-	newest, read string          // ids of the channel's newest message, and of the last one that was marked as read
-	knownUsers   map[string]bool // by id; includes missingUsers
-	missingUsers []string        // authors whose profiles are not requested yet
+	mu             sync.Mutex
+	hidden         bool
+	showsMembers   bool
+	turnedUnread   bool                 // the channel, while the tab was hidden or closed
+	newest, read   string               // ids of the channel's newest message, and of the last one that was marked as read
+	known, missing map[string]knowledge // by user; known includes missing, which is not requested yet
+	unneeded       knowledge            // of any user
 }
 
 // Open opens the client, and returns when it has loaded the channel. The caller must call Close.
 func (c *Crowd) Open(ctx context.Context, v Visit) (*Person, error) {
-	s, err := c.dial(ctx, fields{
-		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel},
-		"reactions": "counts", "figures": false, "client": fields{"name": "rookery-load", "version": "1"},
-	})
+	p, err := c.Connect(ctx, v)
 	if err != nil {
 		return nil, err
 	}
-	p := &Person{crowd: c, visit: v, socket: s, knownUsers: map[string]bool{}}
-	p.receipts = throttle{delay: 250 * time.Millisecond, interval: time.Second, run: p.markRead}
-	p.userLookups = throttle{delay: 10 * time.Millisecond, interval: 250 * time.Millisecond, run: p.lookUpUsers}
-	go s.read(p.handleEvent)
 	if err := p.loadFirstScreen(); err != nil {
 		p.Close()
 		return nil, err
 	}
+	return p, nil
+}
+
+// Connect is like Open, but loads nothing.
+func (c *Crowd) Connect(ctx context.Context, v Visit) (*Person, error) {
+	s, err := c.dial(ctx, fields{
+		"token": v.Token, "mode": "focused", "passive": true, "focus": []string{v.Channel},
+		"reactions": "counts", "dittos": true, "messageEndsTyping": true, "figures": false, "client": fields{"name": "rookery-load", "version": "1"},
+	})
+	if err != nil {
+		return nil, err
+	}
+	p := &Person{crowd: c, visit: v, socket: s, known: map[string]knowledge{v.User: profile}, missing: map[string]knowledge{}}
+	p.receipts = throttle{delay: 250 * time.Millisecond, interval: time.Second, run: p.markRead}
+	p.laterReceipts = throttle{delay: 250 * time.Millisecond, interval: 8*time.Second + mathrand.N(4*time.Second), run: p.markRead}
+	p.userLookups = throttle{delay: 10 * time.Millisecond, interval: 250 * time.Millisecond, run: p.lookUpUsers}
+	go s.read(p.handleEvent)
 	return p, nil
 }
 
@@ -73,7 +83,7 @@ func (p *Person) loadFirstScreen() error {
 	p.focus([]string{v.Channel})
 	var requests errgroup.Group
 	for op, d := range map[string]fields{
-		"start.get":                {"communityId": v.Community},
+		"start.get":                {"communityId": v.Community, "unread": "any"},
 		"instance.public":          {},
 		"block.list":               {},
 		"appearance.get":           {},
@@ -85,14 +95,49 @@ func (p *Person) loadFirstScreen() error {
 		"presence.multi":           {"userIds": v.User},
 	} {
 		requests.Go(func() error {
-			_, err := p.socket.request(op, d)
+			frame, err := p.socket.request(op, d)
+			p.handleFirstReply(op, frame)
 			return err
 		})
 	}
 	if err := requests.Wait(); err != nil {
 		return err
 	}
+	if err := p.countIfUnread(); err != nil {
+		return err
+	}
 	return p.LoadPage()
+}
+
+func (p *Person) handleFirstReply(op string, frame []byte) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	switch {
+	case op == "role.summaries" && !bytes.Contains(frame, []byte(`"color":"`)):
+		p.unneeded |= roles
+	case op == "nickname.list" && bytes.Contains(frame, []byte(`"complete":true`)):
+		p.unneeded |= nickname
+	case op == "start.get" && isUnreadIn(frame, p.visit.Channel):
+		p.turnedUnread = true
+	}
+}
+
+// isUnreadIn finds a channel's count in the reply of start.get. It may be a ditto of that of an earlier channel.
+func isUnreadIn(start []byte, channel string) bool {
+	_, rest, found := bytes.Cut(start, []byte(`"id":"`+channel))
+	throughChannel := start[:len(start)-len(rest)+max(bytes.IndexByte(rest, '}'), 0)]
+	return found && bytes.LastIndex(throughChannel, []byte(`"unread":`)) != bytes.LastIndex(throughChannel, []byte(`"unread":0`))
+}
+
+func (p *Person) countIfUnread() (err error) {
+	p.mu.Lock()
+	isUnread := p.turnedUnread
+	p.turnedUnread = false
+	p.mu.Unlock()
+	if isUnread {
+		_, err = p.socket.request("receipt.count", fields{"channelId": p.visit.Channel})
+	}
+	return err
 }
 
 func (p *Person) focus(channels []string) {
@@ -122,15 +167,24 @@ func (p *Person) LoadPage() error {
 			p.newest = m.ID
 			p.receipts.trigger()
 		}
-		p.needUser(m.AuthorID)
+		p.need(m.AuthorID, everything)
 	}
 	return nil
 }
 
 func (p *Person) handleEvent(name string, frame []byte) {
+	p.crowd.recordEvent(name)
 	switch name {
 	case "newMessage":
 		p.handleMessage(frame)
+	case "userTyping":
+		user := string(stringAfter(frame, `"userId":"`))
+		p.mu.Lock()
+		defer p.mu.Unlock()
+		p.keepSender(user, frame)
+		if bytes.Contains(frame, []byte(`"isTyping":true`)) {
+			p.need(user, profile)
+		}
 	case "unread":
 		if string(stringAfter(frame, `"ch":"channel:`)) == p.visit.Channel {
 			p.mu.Lock()
@@ -148,8 +202,10 @@ func (p *Person) handleMessage(frame []byte) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	p.newest = string(stringAfter(frame, `"message":{"id":"`))
-	p.receipts.trigger()
-	p.needUser(string(stringAfter(frame, `"authorId":"`)))
+	p.laterReceipts.trigger()
+	author := string(stringAfter(frame, `"authorId":"`))
+	p.keepSender(author, frame)
+	p.need(author, everything)
 }
 
 // markRead sends a read receipt, if the person sees a message that has none.
@@ -162,36 +218,6 @@ func (p *Person) markRead() {
 	p.mu.Unlock()
 	if isDue {
 		_, _ = p.socket.request("receipt.mark", fields{"channelId": p.visit.Channel, "lastReadMessageId": message})
-	}
-}
-
-// needUser requests the profile of an author, unless the client has it. The caller holds mu.
-func (p *Person) needUser(id string) {
-	if id != "" && !p.knownUsers[id] {
-		p.knownUsers[id] = true
-		p.missingUsers = append(p.missingUsers, id)
-		p.userLookups.trigger()
-	}
-}
-
-func (p *Person) lookUpUsers() {
-	p.mu.Lock()
-	missing := p.missingUsers
-	p.missingUsers = nil
-	p.mu.Unlock()
-	const perRequest = 100
-	for ids := range slices.Chunk(missing, perRequest) {
-		_, _ = p.socket.request("user.multi", fields{"userIds": strings.Join(ids, ",")})
-	}
-}
-
-// KnowUsers adds profiles to the client's cache, as if the tab had been open since these users last wrote. Otherwise
-// the client requests the profile of each author once.
-func (p *Person) KnowUsers(ids ...string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, id := range ids {
-		p.knownUsers[id] = true
 	}
 }
 
@@ -211,8 +237,10 @@ func (p *Person) ShowMembers() error {
 	if err := json.Unmarshal(frame, &reply); err != nil {
 		return fmt.Errorf("decode the member list: %w", err)
 	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	for _, row := range reply.OK.Rows {
-		p.KnowUsers(row.UserID)
+		p.known[row.UserID] |= profile
 	}
 	return nil
 }
@@ -220,6 +248,7 @@ func (p *Person) ShowMembers() error {
 // Hide puts the tab into the background, where the person reads nothing. It skips the 30 seconds for which the client
 // keeps the channel in focus.
 func (p *Person) Hide() {
+	p.markRead()
 	p.mu.Lock()
 	p.hidden = true
 	showsMembers := p.showsMembers
@@ -234,16 +263,14 @@ func (p *Person) Hide() {
 // Show brings a hidden tab back, and returns when it has caught up.
 func (p *Person) Show() error {
 	p.mu.Lock()
-	showsMembers, turnedUnread := p.showsMembers, p.turnedUnread
-	p.hidden, p.turnedUnread, p.newest = false, false, ""
+	showsMembers := p.showsMembers
+	p.hidden, p.newest = false, ""
 	p.mu.Unlock()
 	p.socket.send("ping", fields{"op": "ping"})
 	p.socket.notify("presence.online", fields{"idle": false})
 	p.focus([]string{p.visit.Channel})
-	if turnedUnread {
-		if _, err := p.socket.request("receipt.count", fields{"channelId": p.visit.Channel}); err != nil {
-			return err
-		}
+	if err := p.countIfUnread(); err != nil {
+		return err
 	}
 	if showsMembers {
 		if err := p.ShowMembers(); err != nil {
@@ -256,7 +283,7 @@ func (p *Person) Show() error {
 // Say types for a while, sends a message, and waits until the server has stored it. If ctx ends during the typing, Say
 // sends nothing. It never abandons a message that it has sent, so that the caller can delete the user afterwards.
 func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
-	const typingRepeat = 3 * time.Second
+	const typingRepeat = 5 * time.Second
 	where := fields{"channelId": p.visit.Channel}
 	for left := typingTime; left > 0; left -= typingRepeat {
 		p.socket.notify("typing.start", where)
@@ -265,7 +292,7 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 		}
 	}
 	if typingTime > 0 {
-		p.socket.notify("typing.stop", where)
+		p.socket.notify("typing.stop", fields{"channelId": p.visit.Channel, "sent": true})
 	}
 	start := time.Now()
 	text := fmt.Sprintf("%s%d %s", sentMark, start.Sub(p.crowd.began), strings.Repeat("lorem ipsum ", messageLength/10))
@@ -276,6 +303,12 @@ func (p *Person) Say(ctx context.Context, typingTime time.Duration) error {
 	if err == nil {
 		p.crowd.recordWait(&p.crowd.report.Storage, start)
 	}
+	return err
+}
+
+// React adds a thumbs-up to a message.
+func (p *Person) React(message string) error {
+	_, err := p.socket.request("reaction.add", fields{"messageId": message, "emoji": "👍"})
 	return err
 }
 

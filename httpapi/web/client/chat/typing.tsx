@@ -1,6 +1,6 @@
 import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
-import { nameHere } from "../state/nickname";
+import { knownNameHere } from "../state/nickname";
 import { typingIn } from "../state/typing";
 import { userOf } from "../state/user";
 import { text } from "../text";
@@ -12,7 +12,7 @@ const maxNames = 3;
 /** The line that says who is typing. */
 export function Typing({ where }: { where: Conversation }) {
   const users = typingIn(where).filter((id) => id !== me.value?.id);
-  const names = users.slice(0, maxNames).map((id) => nameHere(userOf(id)));
+  const names = users.slice(0, maxNames).map((id) => knownNameHere(userOf(id)));
   return (
     <p class={css.typing}>
       {users.length > 0 && (

@@ -85,7 +85,10 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
   const send = (spans: SpanInput[]) => {
     const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
     if (hasFailedFile) toast(text.message.fixFiles, "error");
-    else sendMessage(where, spans, parentId);
+    else {
+      stopTyping(where, true);
+      sendMessage(where, spans, parentId);
+    }
     return !hasFailedFile;
   };
   const submitCommand = () => {

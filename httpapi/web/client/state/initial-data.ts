@@ -24,7 +24,7 @@ const initialData = loadable<InitialData>({
   load() {
     const currentRoute = route.peek();
     const communityId = (currentRoute.at === "community" ? currentRoute.communityId : lastCommunity()) ?? "";
-    return read("start.get", { communityId });
+    return read("start.get", { communityId, unread: "any" });
   },
 });
 
@@ -36,7 +36,7 @@ export function partOfInitialData<T>(subject: Subject, pick: (data: InitialData)
   const part = loadable({
     subject,
     enabled: hasInitialData,
-    load: async () => pick(await read("start.get", { communityId: "" })),
+    load: async () => pick(await read("start.get", { communityId: "", unread: "any" })),
   });
   onInitialData((data) => part.fill(pick(data)));
   return part;

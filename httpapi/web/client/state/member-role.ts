@@ -6,6 +6,7 @@ import { inBatches } from "./batch";
 import { resource } from "./loader";
 import { me } from "./me";
 import { readableColor } from "./role-color";
+import { onSender } from "./sender";
 
 // What every member knows about roles. The permissions of roles are in role.ts, which only the settings need.
 
@@ -104,4 +105,12 @@ on("userBanned", forgetMember);
 on("memberAddedToCommunity", ({ communityId }) => {
   summaries.find(communityId)?.invalidate();
   for (const [key, member] of members.all()) if (key.startsWith(communityId)) member.invalidate();
+});
+onSender(({ user, member }) => {
+  if (!user || !member) return;
+  const roles = { userId: user.id, roleIds: member.roleIds, instanceOwner: user.role === "OWNER" };
+  const known = memberRoleIds(member.communityId, user.id);
+  if (known.peek() === null)
+    known.set(roles); // the user has rejoined
+  else known.offer(roles);
 });

@@ -4,6 +4,7 @@ import { on, read } from "../wire/connection";
 import { inBatches } from "./batch";
 import { resource } from "./loader";
 import { route } from "./route";
+import { onSender } from "./sender";
 import { keepUsers, nameOf, type User } from "./user";
 
 /** All nicknames of a community by user id, or null if it has too many. */
@@ -54,6 +55,13 @@ export const openCommunity = computed(() => ("communityId" in route.value ? rout
 /** `nameIn` for the parts of the page that belong to the open conversation or settings. */
 export const nameHere = (user: Named | undefined) => nameIn(openCommunity.value, user);
 
+/** Like `nameHere`, but it doesn't ask for a single nickname. */
+export function knownNameHere(user: Named | undefined) {
+  const communityId = openCommunity.value ?? "";
+  const isKnown = !communityId || all.at(communityId).value || single.find(keyOf(communityId, user?.id ?? ""));
+  return isKnown ? nameHere(user) : nameOf(user);
+}
+
 /** Stores the users and nicknames of members that were part of a reply. Returns the users. */
 export function keepMembers(
   communityId: string,
@@ -80,4 +88,8 @@ on("nicknameChanged", ({ communityId, userId, nickname }) => {
 on("memberAddedToCommunity", ({ communityId }) => {
   all.find(communityId)?.invalidate();
   for (const [key, nickname] of single.all()) if (key.startsWith(communityId)) nickname.invalidate();
+});
+onSender(({ user, member }) => {
+  if (user && member && !all.at(member.communityId).peek())
+    single.at(keyOf(member.communityId, user.id)).offer(member.nickname ?? null);
 });

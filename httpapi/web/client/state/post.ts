@@ -12,7 +12,7 @@ import {
   withPosts,
   withReply,
 } from "./post-list";
-import { replaceBy, withoutReaction, withReaction } from "./reaction";
+import { onReactions, replaceBy } from "./reaction";
 import { isRefusal, type Loadable } from "./resource";
 import { throttled } from "./throttle";
 
@@ -122,8 +122,7 @@ on("messagePinned", ({ messageId, channelId, pinnedAt }) => {
   if (takesPostsOf(channelId) && !listed(messageId)) refresh(messageId);
 });
 on("messageUnpinned", ({ messageId }) => changeMessage(messageId, (message) => ({ ...message, pinned: false })));
-on("reactionAdded", (event) => changeMessage(event.messageId, withReaction(event)));
-on("reactionRemoved", (event) => changeMessage(event.messageId, withoutReaction(event)));
+onReactions(({ messageId }, change) => changeMessage(messageId, change));
 on("postRead", (mark) => {
   if (mark.channelId !== open?.query.channelId) return;
   const isCovered = (post: Post) => (mark.postId ?? post.message.id) === post.message.id && isReadThrough(post, mark);

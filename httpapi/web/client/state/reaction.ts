@@ -1,5 +1,5 @@
-import { command } from "../wire/connection";
-import type { Message, Reaction, ReactionAdded, ReactionRemoved } from "../wire/types";
+import { command, on } from "../wire/connection";
+import type { Message, Reaction, ReactionAdded, ReactionRemoved, ReactionsCounted } from "../wire/types";
 import { me } from "./me";
 
 // A reaction lists only the first people who chose the emoji. Replies also say whether the user is one of them (`me`),
@@ -18,14 +18,32 @@ const hasReacted = (message: Message, emoji: string) =>
     (reaction) => withoutSelectors(reaction.emoji) === withoutSelectors(emoji) && isMine(reaction),
   );
 
-export const addReaction = (message: Message, emoji: string): Promise<unknown> =>
-  command("reaction.add", { messageId: message.id, emoji });
+type Where = Pick<ReactionsCounted, "messageId" | "channelId" | "directMessageGroupId" | "parentMessageId">;
+type Handler = (where: Where, change: (message: Message) => Message) => void;
+const handlers: Handler[] = [];
+const publish: Handler = (where, change) => {
+  for (const handler of handlers) handler(where, change);
+};
+
+/** Calls the handler with each change of the reactions to a message. */
+export const onReactions = (handler: Handler) => void handlers.push(handler);
+
+on("reactionAdded", (event) => publish(event, withReaction(event)));
+on("reactionRemoved", (event) => publish(event, withoutReaction(event)));
+on("reactionsCounted", (event) => publish(event, withCounts(event)));
+
+/** Applies the reply too, because the events of a popular message don't say who has reacted. */
+async function react({ id: messageId }: Message, emoji: string, isAdded: boolean) {
+  const reply = await command(isAdded ? "reaction.add" : "reaction.remove", { messageId, emoji });
+  publish({ ...reply, messageId }, (message) =>
+    hasReacted(message, emoji) === isAdded ? message : { ...message, reactions: reply.reactions },
+  );
+}
+
+export const addReaction = (message: Message, emoji: string) => react(message, emoji, true);
 
 /** Removes the user's reaction with an emoji, or adds it. */
-export function toggleReaction(message: Message, emoji: string): Promise<unknown> {
-  if (!hasReacted(message, emoji)) return addReaction(message, emoji);
-  return command("reaction.remove", { messageId: message.id, emoji });
-}
+export const toggleReaction = (message: Message, emoji: string) => react(message, emoji, !hasReacted(message, emoji));
 
 /** Returns a function that replaces a message by the one from an event, but keeps `me` in its reactions. */
 export const replaceBy =
@@ -36,7 +54,7 @@ export const replaceBy =
   });
 
 /** Returns a function that applies the event "reactionAdded" to its message. */
-export const withReaction =
+const withReaction =
   ({ reaction, userId }: ReactionAdded) =>
   (message: Message): Message => {
     const next = { ...reaction, me: userId === me.peek()?.id || hasReacted(message, reaction.emoji) };
@@ -48,7 +66,7 @@ export const withReaction =
   };
 
 /** Returns a function that applies the event "reactionRemoved" to its message. */
-export const withoutReaction =
+const withoutReaction =
   ({ reactions, emoji, userId }: ReactionRemoved) =>
   (message: Message): Message => {
     const isRemoved = (reaction: Reaction) => reaction.emoji === emoji && userId === me.peek()?.id;
@@ -60,3 +78,14 @@ export const withoutReaction =
       })),
     };
   };
+
+/** Returns a function that applies the event "reactionsCounted" to its message. */
+const withCounts =
+  ({ counts }: ReactionsCounted) =>
+  (message: Message): Message => ({
+    ...message,
+    reactions: counts.map(({ emoji, count }) => {
+      const before = message.reactions.find((reaction) => reaction.emoji === emoji);
+      return { ...before, emoji, count, userIds: before?.userIds.slice(0, count) ?? [] };
+    }),
+  });

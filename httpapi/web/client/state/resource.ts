@@ -170,6 +170,11 @@ export class Loadable<T> {
     this.merge(() => value);
   }
 
+  /** Like `set`, but a value that is up to date stays. */
+  offer(value: T) {
+    if (!this.isCurrent) this.set(value);
+  }
+
   /** Like `set`, for a value that depends on the one before. */
   merge(next: (before: T | undefined) => T) {
     this.#markCurrent();

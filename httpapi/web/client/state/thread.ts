@@ -4,7 +4,7 @@ import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
 import { me } from "./me";
 import { unseenRepliesTo } from "./notification";
-import { replaceBy, withoutReaction, withReaction } from "./reaction";
+import { onReactions, replaceBy } from "./reaction";
 import { withoutQuoteOf, withQuoteOf } from "./reply";
 import { isAttentive, markThreadRead } from "./unread";
 import { MessageWindow, type Page, type Source } from "./window";
@@ -127,13 +127,9 @@ on("messagePinned", ({ messageId, pinnedAt }) =>
   changeParent(messageId, (message) => ({ ...message, pinned: true, pinnedAt })),
 );
 on("messageUnpinned", ({ messageId }) => changeParent(messageId, (message) => ({ ...message, pinned: false })));
-on("reactionAdded", (event) => {
-  replies(event.parentMessageId)?.change(event.messageId, withReaction(event));
-  changeParent(event.messageId, withReaction(event));
-});
-on("reactionRemoved", (event) => {
-  replies(event.parentMessageId)?.change(event.messageId, withoutReaction(event));
-  changeParent(event.messageId, withoutReaction(event));
+onReactions(({ messageId, parentMessageId }, change) => {
+  replies(parentMessageId)?.change(messageId, change);
+  changeParent(messageId, change);
 });
 function refresh() {
   const open = thread.peek();

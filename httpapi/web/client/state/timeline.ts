@@ -4,7 +4,7 @@ import { type Conversation, conversationOf } from "./conversation";
 import { historyOf } from "./history";
 import { me } from "./me";
 import { panel } from "./panel";
-import { replaceBy, withoutReaction, withReaction } from "./reaction";
+import { onReactions, replaceBy } from "./reaction";
 import { type ReadingPosition, readingPositionIn } from "./reading-position";
 import { withoutQuoteOf, withQuoteOf } from "./reply";
 import { isRefusal } from "./resource";
@@ -151,8 +151,7 @@ on("messageUnpinned", ({ messageId, channelId }) =>
     pinnedBy: null,
   })),
 );
-on("reactionAdded", (event) => timelineFor(event)?.change(event.messageId, withReaction(event)));
-on("reactionRemoved", (event) => timelineFor(event)?.change(event.messageId, withoutReaction(event)));
+onReactions((where, change) => timelineFor(where)?.change(where.messageId, change));
 
 // A channel that becomes private stays in the lists of those who manage channels. Only a request tells that they are out.
 on("channelDeleted", ({ channelId }) => void timelines.get(channelId)?.refresh());

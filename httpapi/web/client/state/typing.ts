@@ -47,6 +47,7 @@ const handleMessage = ({ message }: { message: Message }) => {
 };
 on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
+on("newThreadReply", ({ reply }) => handleMessage({ message: reply }));
 
 let expiryTimer = 0;
 
@@ -66,15 +67,16 @@ function expireSoon() {
 
 let lastSent = 0;
 
-/** Informs the others that the user is typing, at most every 3 seconds. Call it after every key. */
+/** Informs the others that the user is typing, at most every 5 seconds. Call it after every key. */
 export function showTyping(where: Conversation) {
-  if (Date.now() - lastSent < 3000) return;
+  if (Date.now() - lastSent < 5000) return;
   lastSent = Date.now();
   notify("typing.start", conversationFields(where));
 }
 
-export function stopTyping(where: Conversation) {
+/** `sent` says that a message follows, which most clients take as the end. */
+export function stopTyping(where: Conversation, sent = false) {
   if (lastSent === 0) return;
   lastSent = 0;
-  notify("typing.stop", conversationFields(where));
+  notify("typing.stop", { ...conversationFields(where), sent });
 }

@@ -1,4 +1,4 @@
-import { type Signal, signal, untracked } from "@preact/signals";
+import { effect, type Signal, signal, untracked } from "@preact/signals";
 import { command, on, onResync, read, repeatUnread } from "../wire/connection";
 import type { Unread as Counted, Message, StartChannel, StartGroup } from "../wire/types";
 import { blocked } from "./block";
@@ -105,6 +105,10 @@ const unconfirmed = new Map<string, Mark>();
 const setCount = (id: string, count?: Counted) =>
   update(id, { counted: count?.unreadCount ?? 0, lastRead: count?.lastReadMessageId });
 
+/** The channels of which the server has only said that they are unread. */
+let uncounted = new Set<string>();
+let lastOpened = "";
+
 /** Replaces all counts. Conversations that are missing have no unread messages. */
 function setCounts(counts: Counted[]) {
   const byId = new Map(counts.map((count) => [conversationOf(count).id, count]));
@@ -113,6 +117,8 @@ function setCounts(counts: Counted[]) {
     if (mark) stale.set(id, mark.where);
     else setCount(id, byId.get(id));
   }
+  uncounted = new Set(counts.flatMap(({ channelId, unreadCount }) => (channelId && unreadCount ? channelId : [])));
+  if (uncounted.delete(lastOpened)) stale.set(lastOpened, { kind: "channel", id: lastOpened });
   resolveKnown();
   if (stale.size > 0) countStaleSoon();
 }
@@ -122,7 +128,7 @@ let needsCounts = false;
 const allCounts = loadable({
   subject: "unread",
   enabled: () => needsCounts && hasInitialData(),
-  load: () => read("receipt.counts", {}),
+  load: () => read("receipt.counts", { unread: "any" }),
 });
 allCounts.follow(setCounts);
 
@@ -137,12 +143,15 @@ function recountAll() {
 onInitialData(({ communities, directMessages }) => {
   // With thousands of channels, the initial data lacks those of some communities.
   needsCounts = communities.some(({ channels }) => !channels);
-  if (!needsCounts)
-    allCounts.fill([...communities.flatMap(({ channels }) => channels ?? []), ...directMessages].map(countOf));
+  if (needsCounts) return;
+  const channels = communities.flatMap(({ channels }) => channels ?? []);
+  allCounts.fill([
+    ...channels.map((channel) => ({ ...countOf(channel), channelId: channel.id })),
+    ...directMessages.map((group) => ({ ...countOf(group), directMessageGroupId: group.id })),
+  ]);
 });
 
-const countOf = ({ id, unread, mentions, lastReadMessageId }: StartChannel | StartGroup): Counted => ({
-  channelId: id,
+const countOf = ({ unread, mentions, lastReadMessageId }: StartChannel | StartGroup): Counted => ({
   unreadCount: unread,
   mentionCount: mentions,
   lastReadMessageId: lastReadMessageId ?? undefined,
@@ -203,7 +212,9 @@ onResync(endAllAnnouncements);
 
 /** Fetches the exact count of a channel that has come into focus, if it has turned unread before. */
 export async function countExactly(id: string) {
-  if (endAnnouncement(id)) await fetchCount({ kind: "channel", id });
+  lastOpened = id;
+  const wasUncounted = uncounted.delete(id);
+  if (endAnnouncement(id) || wasUncounted) await fetchCount({ kind: "channel", id });
 }
 
 // Events
@@ -291,12 +302,15 @@ on("dmGroupUpdated", ({ directMessageGroupId: id, userIds }) => {
 
 on("newNotification", (notice) => {
   const isRead = !notice.parentMessageId && isReadAtOnce(conversationOf(notice).id);
-  if (isRead) removeUnread(({ id }) => id === notice.notificationId);
+  if (!isRead) return;
+  removeUnread(({ id }) => id === notice.notificationId);
+  sendMarksSoon(); // the other devices show the notification until then
 });
 
 on("unreadUpdated", (count) => {
   const where = conversationOf(count);
   sent.delete(where.id);
+  if (unsent.delete(where.id)) unconfirmed.delete(where.id);
   setCount(where.id, count);
   recountIfOvertaken(where);
 });
@@ -305,6 +319,7 @@ on("readReceiptUpdated", ({ lastReadMessageId, ...place }) => {
   if ("userId" in place && place.userId !== me.peek()?.id) return; // how far somebody else has read
   const where = conversationOf(place);
   const { id } = where;
+  if (supersededMarks.delete(id)) return recountIfOvertaken(where);
   const { counted, lastRead } = entryOf(id).peek();
   const isKnown = sent.get(id) === lastReadMessageId || (lastRead === lastReadMessageId && !counted);
   sent.delete(id);
@@ -321,8 +336,24 @@ const unsent = new Map<string, Mark>();
 const unsentThreads = new Set<string>();
 /** The marks of this page whose events have not arrived yet. */
 const sent = new Map<string, string>();
+/** The conversations whose next such event is older than a mark as unread, even if it arrives later. */
+const supersededMarks = new Set<string>();
 
 const sendMarksSoon = throttled(sendMarks, 250, 1000);
+/**
+ * For a user who follows a channel. In a crowd, a mark for each message would be most of the traffic, and with a fixed
+ * interval all marks would arrive together.
+ */
+const sendMarksLater = throttled(sendMarks, 250, 8000 + Math.random() * 4000);
+
+// The user has stopped following.
+effect(() => {
+  endInView.value;
+  if (!isAttentive.value)
+    untracked(sendMarks); // the timers of a hidden page may never run
+  else if (unsent.size > 0) sendMarksSoon();
+});
+addEventListener("pagehide", sendMarks);
 
 function sendMarks() {
   for (const mark of unsent.values()) void sendMark(mark);
@@ -352,7 +383,9 @@ export function markRead(where: Conversation, messageId: string) {
   const mark = { where, messageId };
   unsent.set(id, mark);
   unconfirmed.set(id, mark);
-  sendMarksSoon();
+  const isFollowing = where.kind === "channel" && messages + mentions === 0 && untracked(() => isWatched(id));
+  if (isFollowing) sendMarksLater();
+  else sendMarksSoon();
 }
 
 /** Marks the notifications about the replies in a thread as read, on all devices. */
@@ -375,11 +408,17 @@ export async function markCommunityRead(communityId: string) {
 /** Marks a message and all newer ones as unread, on all devices. */
 export async function markUnreadFrom(where: Conversation, messageId: string) {
   markedUnread = where.id;
-  if (unsent.delete(where.id)) unconfirmed.delete(where.id);
+  const mark = unsent.get(where.id); // without it, the messages before this one would be unread too
+  unsent.delete(where.id);
+  if (mark) {
+    supersededMarks.add(where.id);
+    await sendMark(mark);
+  }
   await command("receipt.markUnread", { messageId, ...conversationFields(where) });
 }
 
 /** Call it when the user leaves a conversation. When he returns, messages that he has marked as unread become read. */
 export function endMarkedUnread(id: string) {
+  supersededMarks.delete(id);
   if (markedUnread === id) markedUnread = undefined;
 }

@@ -5,6 +5,7 @@ import { on, read } from "../wire/connection";
 import type { PublicUser } from "../wire/types";
 import { inBatches } from "./batch";
 import { resource } from "./loader";
+import { onSender } from "./sender";
 
 /** What the client knows about a person. Most replies contain only some fields. */
 export type User = Pick<PublicUser, "id" | "username" | "displayName" | "avatarUrl"> & Partial<PublicUser>;
@@ -58,3 +59,4 @@ on("userProfileUpdated", ({ userId, ...change }) =>
 on("userDeleted", ({ userId }) => {
   deleted.value = new Set(deleted.peek()).add(userId);
 });
+onSender(({ user }) => user && users.at(user.id).offer({ ...users.at(user.id).peek(), ...user }));

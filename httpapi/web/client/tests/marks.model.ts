@@ -35,8 +35,9 @@ location.host = scene.host;
 // The client's short delays pass faster, and a hidden page pauses at once. Timeouts keep their length.
 const realSetTimeout = setTimeout;
 const shortened = (ms: number) => (ms <= 1000 ? ms / 50 : ms === 30_000 ? 0 : ms);
+const isThrottle = (run: () => void) => run.name.startsWith("runIfDue");
 Object.assign(globalThis, {
-  setTimeout: (run: () => void, ms = 0) => realSetTimeout(run, shortened(ms)),
+  setTimeout: (run: () => void, ms = 0) => realSetTimeout(run, shortened(isThrottle(run) ? Math.min(ms, 1000) : ms)),
   reportError(error: unknown) {
     throw error;
   },

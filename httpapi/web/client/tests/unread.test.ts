@@ -2,9 +2,13 @@ import assert from "node:assert/strict";
 import { mock, test } from "node:test";
 import "./browser";
 import { followInbox, notifications } from "../notice/list";
+import { memberRoleIds } from "../state/member-role";
 import { muteOf } from "../state/mute";
+import { nameIn } from "../state/nickname";
+import { addReaction, isMine } from "../state/reaction";
 import { followVisibility, openTimeline, timelineOf } from "../state/timeline";
-import { markRead, peekUnread } from "../state/unread";
+import { endInView, isAttentive, markRead, peekUnread } from "../state/unread";
+import { userOf } from "../state/user";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
 import { FakeSocket } from "./server";
@@ -227,4 +231,62 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
   await answer("receipt.count", count("dock", 3));
   await answer("message.list", page("dock", "m6", "m5", "m4", "m3"));
   assert.deepEqual([peekUnread("dock").messages, timeline.firstUnread.value], [3, "m4"]);
+});
+
+test("a channel that was unread at the start gets its exact count when it opens, and after a resync", async () => {
+  await start("mole", undefined, 1);
+  void openTimeline(timelineOf({ kind: "channel", id: "mole" }, "harbor"));
+  await answer("receipt.count", count("mole", 7));
+  await start("mole", undefined, 1);
+  await waitForCounts();
+  await answer("receipt.count", count("mole", 8));
+  assert.equal(peekUnread("mole").messages, 8);
+});
+
+test("a user who follows a channel marks it about every ten seconds, and on looking away", async () => {
+  await start("stage");
+  isAttentive.value = true;
+  endInView.value = "stage";
+  for (let n = 2; n < 17; n++) {
+    markRead({ kind: "channel", id: "stage" }, `m${n}`);
+    await waitForCounts();
+  }
+  isAttentive.value = false;
+  await handled();
+  const marked = socket.requests("receipt.mark").map(({ d }) => d.lastReadMessageId);
+  assert.deepEqual([marked.length, marked[0], marked[2]], [3, "m2", "m16"]);
+});
+
+test("a new author causes no request", async () => {
+  await start("fair");
+  nameIn("harbor", { id: "bea", username: "bea", displayName: null });
+  await answer("nickname.list", { nicknames: [], complete: false });
+  const member = { communityId: "harbor", nickname: "Nick", roleIds: ["red"] };
+  const sender = { user: { id: "nils", username: "nils" }, member };
+  emit("newMessage", { message: { id: "m2", channelId: "fair", authorId: "nils" }, sender });
+  assert.deepEqual(
+    [nameIn("harbor", userOf("nils")), memberRoleIds("harbor", "nils").value?.roleIds],
+    ["Nick", ["red"]],
+  );
+  await waitForCounts();
+  assert.ok(!JSON.stringify(socket.sent).includes("nils"));
+});
+
+test("a reaction to a popular message stays the user's own", async () => {
+  await start("raffle");
+  const timeline = timelineOf({ kind: "channel", id: "raffle" }, "harbor");
+  void openTimeline(timeline);
+  const message = (count: number, me?: boolean) => ({
+    id: "m1",
+    channelId: "raffle",
+    reactions: [{ emoji: "🎉", userIds: ["oskar"], count, me }],
+  });
+  await answer("message.list", { messages: [message(900)] });
+  for (const row of timeline.rows.value) void addReaction(row, "🎉");
+  await answer("reaction.add", message(901, true));
+  emit("reactionsCounted", { messageId: "m1", channelId: "raffle", counts: [{ emoji: "🎉", count: 950 }] });
+  assert.deepEqual(
+    timeline.rows.value[0]?.reactions.map((one) => [one.count, isMine(one)]),
+    [[950, true]],
+  );
 });

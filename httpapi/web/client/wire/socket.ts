@@ -1,5 +1,6 @@
 import { batch, signal } from "@preact/signals";
 import type { Cancel, Clock } from "./clock";
+import { parseFrame } from "./ditto";
 import { Failure, offline } from "./failure";
 import type { Frame } from "./frame";
 import type { EventHandlers } from "./handlers";
@@ -162,7 +163,7 @@ export class Socket {
           () => isCurrent() && this.#sendHello(),
           () => transport.close(),
         ),
-      received: (text) => isCurrent() && this.#handleFrame(JSON.parse(text) as Frame),
+      received: (text) => isCurrent() && this.#handleFrame(parseFrame(text)),
       closed: (code, reason) => isCurrent() && this.#handleClose(code, reason),
     });
     this.#transport = transport;
@@ -237,6 +238,8 @@ export class Socket {
       passive: true,
       focus: this.#inFocus.channels,
       reactions: "counts",
+      dittos: true,
+      messageEndsTyping: true,
       figures: false, // omits the unread counts, which start.get returns
       client: { name: "rookery-web", version: "1" },
     };

@@ -514,6 +514,7 @@ export interface Events {
   "reactionAdded": ReactionAdded;
   "reactionChanged": ReactionChanged;
   "reactionRemoved": ReactionRemoved;
+  "reactionsCounted": ReactionsCounted;
   "readReceiptUpdated": ReadReceiptUpdated;
   "replayBufferFailed": ReplayEnded;
   "replayBufferStopped": ReplayEnded;
@@ -2414,6 +2415,7 @@ export interface GetRoster {
 
 export interface GetStart {
   communityId?: string;
+  unread?: "count" | "any";
 }
 
 export interface GetThread {
@@ -3095,6 +3097,7 @@ export interface ListTimeouts {
 }
 
 export interface ListUnread {
+  unread?: "count" | "any";
 }
 
 export interface ListUserClips {
@@ -3533,6 +3536,7 @@ export interface NamedThread {
 
 export interface NewMessage {
   message: Message;
+  sender?: Sender;
 }
 
 export interface NewNotification {
@@ -4047,6 +4051,11 @@ export interface ReactionChanged {
   userId: string | null;
 }
 
+export interface ReactionCount {
+  emoji: string;
+  count: number;
+}
+
 export interface ReactionRemoved {
   messageId: string;
   emoji: string;
@@ -4055,6 +4064,14 @@ export interface ReactionRemoved {
   directMessageGroupId: string | null;
   parentMessageId: string | null;
   userId: string | null;
+}
+
+export interface ReactionsCounted {
+  messageId: string;
+  counts: ReactionCount[];
+  channelId: string | null;
+  directMessageGroupId: string | null;
+  parentMessageId: string | null;
 }
 
 export interface ReadAllNotifications {
@@ -4695,6 +4712,26 @@ export interface SendThreadReply {
   rich?: RichContent | null;
 }
 
+export interface Sender {
+  user: SenderProfile | null;
+  member?: SenderMember;
+}
+
+export interface SenderMember {
+  communityId: string;
+  nickname?: string;
+  roleIds: string[];
+}
+
+export interface SenderProfile {
+  id: string;
+  username: string;
+  displayName: string | null;
+  avatarUrl: string | null;
+  role: "OWNER" | "USER";
+  bot?: boolean;
+}
+
 export interface Sent {
   id: string;
   seq: number;
@@ -5126,6 +5163,7 @@ export interface ThreadPage {
 export interface ThreadReplied {
   reply: Message;
   parentMessageId: string;
+  sender?: Sender;
 }
 
 export interface ThreadReplyCount {
@@ -5559,6 +5597,7 @@ export interface UserTyping {
   channelId?: string;
   directMessageGroupId?: string;
   isTyping: boolean;
+  sender?: Sender;
 }
 
 export interface UserUnbanned {
