@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load/crowd"
+	"github.com/rookery-chat/rookery/cmd/load/large"
 )
 
 const (
@@ -33,9 +34,10 @@ const (
 
 // crowdOptions are the flags of the command crowd.
 type crowdOptions struct {
-	people, members, channels, nodes int
-	watching                         float64 // share of the people whose tab is visible
-	interval, duration               time.Duration
+	people, members, channels, busyChannels, messages, nodes int
+	knownAuthors                                             bool
+	watching                                                 float64 // share of the people whose tab is visible
+	interval, duration                                       time.Duration
 }
 
 // runCrowd is the command crowd. It measures what people cost who use the web client in one community.
@@ -46,7 +48,10 @@ func runCrowd(ctx context.Context, args []string) {
 	flags.StringVar(&s.profileDir, "profiles", "", "directory for a CPU profile of the people's node, empty for none")
 	flags.IntVar(&o.people, "people", 300, "people online")
 	flags.IntVar(&o.members, "members", 0, "members of the community, if there are more than --people")
-	flags.IntVar(&o.channels, "channels", 10, "channels over which the people are spread")
+	flags.IntVar(&o.channels, "channels", 10, "channels of the community")
+	flags.IntVar(&o.busyChannels, "busy-channels", maxCrowdChannels, "the most channels over which the people are spread")
+	flags.IntVar(&o.messages, "messages", 0, "messages in the community's history")
+	flags.BoolVar(&o.knownAuthors, "known-authors", false, "the tabs have been open for so long that they know all authors")
 	flags.IntVar(&o.nodes, "nodes", 3, "nodes of the cluster; all people connect to the first")
 	flags.Float64Var(&o.watching, "watching", 1, "share of the people who watch their channel and the member list")
 	flags.DurationVar(&o.interval, "interval", time.Minute, "time between two messages of a person")
@@ -61,6 +66,10 @@ func runCrowd(ctx context.Context, args []string) {
 		fail("--members must be from 0 to %d", maxCrowdMembers)
 	case o.channels < 1 || o.channels > maxCrowdChannels:
 		fail("--channels must be from 1 to %d", maxCrowdChannels)
+	case o.busyChannels < 1:
+		fail("--busy-channels must be at least 1")
+	case o.messages < 0 || o.messages > maxMessages:
+		fail("--messages must be from 0 to %d", maxMessages)
 	case o.nodes < 1 || o.nodes > maxCrowdNodes:
 		fail("--nodes must be from 1 to %d", maxCrowdNodes)
 	case o.watching < 0 || o.watching > 1:
@@ -70,7 +79,9 @@ func runCrowd(ctx context.Context, args []string) {
 	}
 	c := &crowdCluster{setup: s}
 	defer c.stop()
-	c.start(ctx, o.nodes, max(o.members, o.people+1 /* the idle person */), o.channels)
+	c.create(ctx, large.Size{Members: max(o.members, o.people+1 /* the idle person */), Channels: o.channels, Messages: o.messages})
+	c.channels = c.channels[:min(len(c.channels), o.busyChannels)]
+	c.startNodes(ctx, o.nodes)
 	c.measure(ctx, o)
 }
 
@@ -94,7 +105,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 			}
 		})
 	}()
-	c.openClients(ctx, people, all, o.watching)
+	c.openClients(ctx, people, all, o)
 	// The first message of a channel goes to everyone, as "unread". A real crowd doesn't begin with that in all channels at once.
 	for _, p := range all[:min(len(all), len(c.channels))] {
 		check(p.Say(ctx, 0 /* typing time */))
@@ -110,9 +121,9 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	waitForProfile := c.nodes[0].startCPUProfile(ctx, "crowd", o.duration.Seconds())
 	before, idleBefore := c.totals(ctx), idle.ReceivedBytes()
 	warmUp := people.TakeReport()
-	c.statements.take()
+	must(c.postgres.Take(ctx))
 	check(pause(ctx, o.duration))
-	report, statements := people.TakeReport(), c.statements.take()
+	report, cost := people.TakeReport(), must(c.postgres.Take(ctx))
 	idleBytes, after := idle.ReceivedBytes()-idleBefore, c.totals(ctx)
 	waitForProfile()
 
@@ -120,16 +131,20 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 	if messages == 0 {
 		fail("no message was stored: raise --duration")
 	}
-	statementCount := 0
-	for _, n := range statements {
-		statementCount += n
+	statements := map[string]int{}
+	for _, s := range cost.Statements {
+		statements[s.SQL] += int(s.Calls)
 	}
+	lookups := report.Requests["user.multi"] + report.Requests["nickname.list"] + report.Requests["role.ofMembers"]
+	noise := report.Requests["receipt.mark"] + report.Events["readReceiptUpdated"] + report.Events["userTyping"]
 	seconds := after.at.Sub(before.at).Seconds()
 	otherCPUs := otherLoad.cpus()
 	for _, r := range []result{
-		{name: "Postgres statements per message", value: float64(statementCount) / messages, goal: atMost(12),
+		{name: "Postgres statements per message", value: cost.Calls / messages, goal: atMost(12),
 			note: fmt.Sprintf("people: %d, messages: %.0f, seconds: %.0f", o.people, messages, seconds)},
-		{name: "KB of WAL per message", value: (after.walBytes - before.walBytes) / messages / 1e3, goal: atMost(8)},
+		{name: "lookups of authors per message", value: float64(lookups) / messages},
+		{name: "frames of receipts and typing per delivered message", value: float64(noise) / float64(report.Events["newMessage"])},
+		{name: "KB of WAL per message", value: cost.WALBytes / messages / 1e3, goal: atMost(8)},
 		{name: "KB per minute to an idle web client", value: float64(idleBytes) / 1e3 / seconds * 60, goal: atMost(3)},
 		{name: "KB between all nodes per message", value: (after.nodeBytes - before.nodeBytes) / messages / 1e3,
 			note: fmt.Sprintf("%.1f events; includes typing, receipts and member lists", (after.nodeEvents-before.nodeEvents)/messages)},
@@ -142,6 +157,7 @@ func (c *crowdCluster) measure(ctx context.Context, o crowdOptions) {
 		*c.results = append(*c.results, r)
 	}
 	printMostFrequent("requests", report.Requests, messages)
+	printMostFrequent("events", report.Events, messages)
 	printMostFrequent("statements", statements, messages)
 	c.results.print(os.Stdout)
 	if failed := warmUp.Failed + report.Failed; failed > 0 {
@@ -153,20 +169,18 @@ func (c *crowdCluster) visit(u user, channel string) crowd.Visit {
 	return crowd.Visit{Token: u.token, User: u.id, Community: c.community, Channel: channel}
 }
 
-// openClients fills all with people, spread evenly over the channels. The share watching of them opens the member list,
+// openClients fills all with people, spread evenly over the channels. The share o.watching of them opens the member list,
 // and the others hide their tab.
-func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all []*crowd.Person, watching float64) {
+func (c *crowdCluster) openClients(ctx context.Context, people *crowd.Crowd, all []*crowd.Person, o crowdOptions) {
 	began := time.Now()
-	authors := make([][]string, len(c.channels)) // by channel
-	for i := range all {
-		authors[i%len(authors)] = append(authors[i%len(authors)], c.users[i].id)
-	}
 	together(parallelOpens, func(first int) {
 		for i := first; i < len(all); i += parallelOpens {
 			channel := i % len(c.channels)
 			all[i] = must(people.Open(ctx, c.visit(c.users[i], c.channels[channel])))
-			all[i].KnowUsers(authors[channel]...) // a tab that stays open looks each author up only once
-			if float64(i) < watching*float64(len(all)) {
+			if o.knownAuthors {
+				all[i].KnowEveryone()
+			}
+			if float64(i) < o.watching*float64(len(all)) {
 				check(all[i].ShowMembers())
 			} else {
 				all[i].Hide()

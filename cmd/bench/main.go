@@ -21,9 +21,9 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"fanout": runFanout, // compares floor and transport, without a server
 	"nodes":  runNodes,  // what the nodes of a large cluster cost each other
 	"crowd":  runCrowd,  // what people cost who use the web client
+	"sizes":  runSizes,  // the same jobs in a small and a large community
 
-	"all": measure("all", memory, storm, serverFanout, serverHighest, sends, history, searches, notices, recording,
-		importing),
+	"all": measure("all", memory, storm, serverFanout, serverHighest, sends, history, searches, recording, importing),
 
 	"server-fanout":  measure("server-fanout", serverFanout),   // processor time per delivery
 	"server-highest": measure("server-highest", serverHighest), // highest rate of deliveries
@@ -35,11 +35,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"automod":        measure("automod", autoMod),              // what blocked words add to a send
 	"history":        measure("history", history),              // pages of a long channel
 	"search":         measure("search", searches),
-	"notices":        measure("notices", notices), // a mention of everybody
 
-	// The command sizes compares a small community with a large one, and then runs "permissions", "memberships" and "messages".
-	"sizes":       measure("sizes", sizes, permissions, memberships, messageCounts),
-	"permissions": measure("permissions", permissions), // overrides and the order of roles
 	"memberships": measure("memberships", memberships), // a user in few and in many communities
 	"messages":    measure("messages", messageCounts),  // few and many messages in the database
 
@@ -56,7 +52,7 @@ func measure(name string, parts ...measurement) func(context.Context, []string) 
 func main() {
 	if len(os.Args) < 2 || commands[os.Args[1]] == nil {
 		fmt.Fprintln(os.Stderr, "usage: bench all|server-fanout|server-highest|memory|storm|failover|drain|sends|automod|history|search|"+
-			"notices|sizes|permissions|memberships|messages|recording|call|import|fanout|nodes|crowd [flags]")
+			"sizes|memberships|messages|recording|call|import|fanout|nodes|crowd [flags]")
 		os.Exit(2)
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)

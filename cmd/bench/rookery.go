@@ -127,7 +127,8 @@ type serverStats struct {
 	Relay      struct{ Deliveries uint64 }
 	Database   struct{ Uses float64 } // statements and transactions
 	Cluster    struct {
-		Received struct{ Events, Bytes float64 } // from other nodes
+		Activations map[string]float64              // by kind
+		Received    struct{ Events, Bytes float64 } // from other nodes
 	}
 }
 

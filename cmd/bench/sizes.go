@@ -4,203 +4,160 @@ package main
 
 import (
 	"context"
+	"flag"
 	"fmt"
+	"os"
 	"slices"
 	"time"
 
-	"github.com/jackc/pgx/v5"
-
 	client "github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/cmd/load/crowd"
+	"github.com/rookery-chat/rookery/cmd/load/large"
 )
 
-const (
-	sizeFactor    = 10 // the large community has this many times the members and channels of the small one
-	smallMembers  = 10_000
-	smallChannels = 100
-	sizeRounds    = 5 // how often each step is measured
-)
-
-// smallLabel names the small community in the table of results, where it is the base.
-var smallLabel = fmt.Sprintf("with %d members", smallMembers)
-
-// sizedCommunity is one of the two communities that sizes compares.
-type sizedCommunity struct {
-	id, general string   // ids of the community and of its general channel
-	memberRole  string   // id of the role that every member has
-	actions     []string // the permissions of memberRole
-	asOwner     client.API
-	asMember    client.API // logged in as members[0]
-	ownerSocket *client.Socket
-	db          *pgx.Conn
-	members     []user
-	outsider    user // not a member
-}
-
-// sizeSteps are the steps that sizes measures in both communities. run performs a step once and returns its duration.
-var sizeSteps = []struct {
-	name string
-	run  func(c *sizedCommunity, ctx context.Context, round int) time.Duration
-}{
-	{"a member opens the community", (*sizedCommunity).open},
-	{"a user joins", (*sizedCommunity).join},
-	{"the role of all members changes", (*sizedCommunity).changeRole},
-	{"a search for members", (*sizedCommunity).searchMembers},
-	{"a ban", (*sizedCommunity).ban},
-	{"@channel, until all notifications are stored", (*sizedCommunity).mentionAll},
-}
-
-// sizes measures the same requests in a small community and in one that is ten times as large. The goal is that
-// durations grow no faster than the community, with 20 % allowed for noise.
-func sizes(ctx context.Context, s *setup) {
-	progress("sizes: %d members and %d channels, and %d times as many", smallMembers, smallChannels, sizeFactor)
-	s.addUsers(ctx, smallMembers*sizeFactor+1) // the last one is the outsider
-	small := s.createSized(ctx, "small", smallMembers, smallChannels)
-	large := s.createSized(ctx, "large", smallMembers*sizeFactor, smallChannels*sizeFactor)
-	s.compareSizes(ctx, "the first request after a start", smallLabel, s.timeLoading(ctx, small), s.timeLoading(ctx, large))
-
-	server := s.startServer(ctx)
-	defer server.stop()
-	for _, c := range []*sizedCommunity{small, large} {
-		s.connectSized(ctx, c, server)
-		defer func() { _ = c.db.Close(context.WithoutCancel(ctx)); c.ownerSocket.Close() }()
+// runSizes is the command sizes. It measures the same jobs in a small and a large community.
+func runSizes(ctx context.Context, args []string) {
+	flags := flag.NewFlagSet("sizes", flag.ExitOnError)
+	binary := flags.String("rookery", "bin/rookery", "the server's binary")
+	_ = flags.Parse(args)
+	small, table := measureSize(ctx, *binary, large.Sizes[0]), measureSize(ctx, *binary, large.Sizes[1])
+	for i := range table {
+		table[i].base, table[i].baseName = small[i].value, "a tenth of the size"
 	}
-	for _, step := range sizeSteps {
-		times := map[*sizedCommunity][]time.Duration{}
-		for round := range sizeRounds {
-			for _, c := range []*sizedCommunity{small, large} {
-				times[c] = append(times[c], step.run(c, ctx, round))
-			}
+	table.print(os.Stdout)
+}
+
+func measureSize(ctx context.Context, binary string, size large.Size) resultTable {
+	c := &crowdCluster{setup: &setup{binary: binary, results: &resultTable{}}}
+	defer c.stop()
+	c.create(ctx, size)
+	check(c.postgres.PauseJobs(ctx))
+	c.startNodes(ctx, 1)
+	c.measureRestart(ctx)
+	c.measureOpening(ctx)
+	c.measureCompletion(ctx)
+	c.measurePermissions(ctx)
+	c.measureMentions(ctx)
+	c.measureReactions(ctx)
+	return *c.results
+}
+
+// measureJob adds a result with the buffers of a job and of the work on notifications that follows it.
+func (c *crowdCluster) measureJob(ctx context.Context, name string, buffers goal, job func()) large.Cost {
+	check(c.postgres.Settle(ctx))
+	must(c.postgres.Take(ctx))
+	began := time.Now()
+	job()
+	took := time.Since(began)
+	check(c.postgres.Settle(ctx))
+	cost := must(c.postgres.Take(ctx))
+	c.results.add(result{name: name + ": buffers", value: cost.Buffers, goal: buffers,
+		note: fmt.Sprintf("%.0f statements, %d ms", cost.Calls, took.Milliseconds())})
+	for _, s := range cost.Statements[:min(len(cost.Statements), 5)] {
+		fmt.Printf("%12.0f  %.120s\n", s.Buffers, s.SQL)
+	}
+	return cost
+}
+
+// asOwner returns a job that is one request.
+func (c *crowdCluster) asOwner(ctx context.Context, method, path string, body any) func() {
+	return func() { check(c.api(c.ownerToken).Call(ctx, method, path, body, nil)) }
+}
+
+func (c *crowdCluster) measureRestart(ctx context.Context) {
+	c.measureJob(ctx, "load the community", goal{}, c.asOwner(ctx, "GET", "/api/channels/community/"+c.community, nil))
+	leaver := c.api(c.users[len(c.users)-1].token)
+	c.measureJob(ctx, "the first leave", goal{}, func() { check(leaver.Call(ctx, "DELETE", "/api/membership/leave/"+c.community, nil, nil)) })
+	c.results.add(result{name: "the first leave: channels started", value: c.nodes[0].stats(ctx).Cluster.Activations["channel"]})
+}
+
+func (c *crowdCluster) measureOpening(ctx context.Context) {
+	newcomer := c.users[len(c.users)-1]
+	c.asOwner(ctx, "POST", "/api/membership", map[string]string{"userId": newcomer.id, "communityId": c.community})()
+	c.asOwner(ctx, "GET", "/api/messages/channel/"+c.generalChannel, nil)() // as in a community that is in use
+	c.measureOpen(ctx, "open the client after joining", newcomer)
+	c.measureOpen(ctx, "open the client after a month", c.users[0])
+}
+
+func (c *crowdCluster) measureOpen(ctx context.Context, name string, u user) {
+	var p *crowd.Person
+	c.measureJob(ctx, name, atMost(5000), func() {
+		p = must(crowd.New(c.api("").Base).Open(ctx, c.visit(u, c.generalChannel)))
+		check(pause(ctx, time.Second)) // for the lookups of authors, and the read receipt
+		p.Close()
+	})
+	c.results.add(result{name: name + ": KB", value: float64(p.ReceivedBytes()) / 1e3, goal: atMost(130)})
+}
+
+func (c *crowdCluster) measureCompletion(ctx context.Context) {
+	c.measureJob(ctx, "complete a mention, four keys", goal{}, func() {
+		for _, typed := range []string{"s", "st", "sta", "star"} {
+			c.asOwner(ctx, "GET", "/api/membership/community/"+c.community+"/search?limit=16&query="+typed, nil)()
 		}
-		s.compareSizes(ctx, step.name, smallLabel, times[small], times[large])
-	}
-}
-
-// compareSizes adds a result that compares the median durations of one step on two data sets. The large data set is
-// sizeFactor times the size of the small one. baseName describes the small data set in the table.
-func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall, onLarge []time.Duration) {
-	baseMs, valueMs := medianMs(onSmall), medianMs(onLarge)
-	slowestMs := float64(slices.Max(onLarge)) / float64(time.Millisecond)
-	s.results.add(result{
-		name: "sizes: " + name + ": ms", value: valueMs, base: baseMs, baseName: baseName,
-		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", slowestMs),
 	})
-	check(ctx.Err())
 }
 
-// createSized creates a community whose members are s.users[:members]. It writes members and channels directly to
-// Postgres, so only a server that starts afterwards knows them.
-func (s *setup) createSized(ctx context.Context, name string, members, channels int) *sizedCommunity {
-	server := s.startServer(ctx)
-	defer server.stop()
-	c := &sizedCommunity{members: s.users[:members], outsider: s.users[len(s.users)-1]}
-	c.logIn(ctx, server)
-	var created struct{ ID string }
-	check(c.asOwner.Call(ctx, "POST", "/api/community", map[string]string{"name": name}, &created))
-	c.id = created.ID
-	db := s.connectDatabase(ctx)
-	defer db.Close(context.WithoutCancel(ctx))
-	copyRows(ctx, db, "membership", []string{"id", "user_id", "community_id"}, members, func(i int) []any {
-		return []any{newID(), c.members[i].id, c.id}
+func (c *crowdCluster) measurePermissions(ctx context.Context) {
+	roles := "/api/roles/community/" + c.community + "/"
+	c.measureJob(ctx, "take reacting from a role of 40", atMost(5000),
+		c.asOwner(ctx, "PUT", roles+c.roles[0], map[string]any{"actions": []string{"READ_CHANNEL", "READ_MESSAGE"}}))
+	hidden := map[string]any{"targetType": "MEMBER", "userId": c.users[len(c.users)-2].id, "allow": []string{}, "deny": []string{"READ_CHANNEL"}}
+	c.measureJob(ctx, "hide a channel from one member", ratioAtMost(3),
+		c.asOwner(ctx, "PUT", "/api/channels/"+c.generalChannel+"/overwrites", map[string]any{"preset": "CUSTOM", "overwrites": []any{hidden}}))
+	c.measureJob(ctx, "delete a role of 2% of the members", goal{}, c.asOwner(ctx, "POST", roles+c.roles[50]+"/force-delete", nil))
+	c.measureJob(ctx, "delete such a role that shows two channels", goal{}, c.asOwner(ctx, "POST", roles+c.roles[1]+"/force-delete", nil))
+}
+
+// connect connects users who watch a channel. Call leave afterwards.
+func (c *crowdCluster) connect(ctx context.Context, people *crowd.Crowd, users []user, channel string) (all []*crowd.Person, leave func()) {
+	all = make([]*crowd.Person, len(users))
+	c.measureJob(ctx, fmt.Sprint(len(all), " connect"), ratioAtMost(3), func() {
+		inParallel(len(all), func(i int) { all[i] = must(people.Connect(ctx, c.visit(users[i], channel))) })
 	})
-	must(db.Exec(ctx, `
-		INSERT INTO role_assignment (id, user_id, community_id, role_id)
-		SELECT gen_random_uuid(), m.user_id, m.community_id, r.id
-		FROM membership m JOIN role r ON r.community_id = m.community_id AND r.kind = 'MEMBER'
-		WHERE m.community_id = $1 ON CONFLICT DO NOTHING`, c.id))
-	copyRows(ctx, db, "channel", []string{"id", "name", "community_id"}, channels, func(i int) []any {
-		return []any{newID(), fmt.Sprint("room", i), c.id}
-	})
-	check(db.QueryRow(ctx, `
-		SELECT r.id, r.actions, c.id FROM role r JOIN channel c ON c.community_id = r.community_id AND c.name = 'general'
-		WHERE r.community_id = $1 AND r.kind = 'MEMBER'`, c.id).Scan(&c.memberRole, &c.actions, &c.general))
-	must(db.Exec(ctx, "VACUUM ANALYZE membership, role_assignment, channel"))
-	return c
+	return all, func() { inParallel(len(all), func(i int) { all[i].Close() }) }
 }
 
-// logIn sets c.asOwner and c.asMember to clients of the given server.
-func (c *sizedCommunity) logIn(ctx context.Context, server *server) {
-	anonymous := client.API{Base: "http://" + server.addr}
-	c.asMember = anonymous.WithToken(c.members[0].token)
-	c.asOwner = anonymous.WithToken(must(anonymous.Login(ctx, "owner")))
-}
-
-func (s *setup) connectSized(ctx context.Context, c *sizedCommunity, server *server) {
-	c.logIn(ctx, server)
-	c.db = s.connectDatabase(ctx)
-	c.ownerSocket = must(client.Dial(ctx, server.addr, client.Options{Token: c.asOwner.Token}))
-}
-
-// timeLoading starts the server several times, and measures each time the first request to the community.
-func (s *setup) timeLoading(ctx context.Context, c *sizedCommunity) (times []time.Duration) {
-	for range 3 {
-		server := s.startServer(ctx)
-		c.logIn(ctx, server)
-		times = append(times, timeRequest(ctx, c.asMember, "GET", "/api/channels/community/"+c.id, nil))
-		server.stop()
-	}
-	return times
-}
-
-// timeRequest sends a request and returns how long it took.
-func timeRequest(ctx context.Context, api client.API, method, path string, body any) time.Duration {
-	start := time.Now()
-	check(api.Call(ctx, method, path, body, nil))
-	return time.Since(start)
-}
-
-// open measures the requests that a client sends when a member opens the community.
-func (c *sizedCommunity) open(ctx context.Context, _ int) (sum time.Duration) {
-	for _, path := range []string{
-		"/api/community/" + c.id, "/api/channels/community/" + c.id, "/api/roles/my/community/" + c.id,
-		"/api/membership/community/" + c.id + "/roster", "/api/messages/channel/" + c.general,
-	} {
-		sum += timeRequest(ctx, c.asMember, "GET", path, nil)
-	}
-	return sum
-}
-
-// join measures adding the outsider to the community. It then removes the outsider again, for the next round.
-func (c *sizedCommunity) join(ctx context.Context, _ int) time.Duration {
-	membership := map[string]string{"userId": c.outsider.id, "communityId": c.id}
-	took := timeRequest(ctx, c.asOwner, "POST", "/api/membership", membership)
-	check(c.asOwner.Call(ctx, "DELETE", "/api/membership/community/"+c.id+"/user/"+c.outsider.id, nil, nil))
-	return took
-}
-
-func (c *sizedCommunity) changeRole(ctx context.Context, round int) time.Duration {
-	actions := c.actions
-	if round%2 == 0 { // remove and restore a permission in turn, so that every round changes the role
-		actions = slices.DeleteFunc(slices.Clone(actions), func(a string) bool { return a == "CREATE_REACTION" })
-	}
-	path := "/api/roles/community/" + c.id + "/" + c.memberRole
-	return timeRequest(ctx, c.asOwner, "PUT", path, map[string]any{"actions": actions})
-}
-
-func (c *sizedCommunity) searchMembers(ctx context.Context, round int) time.Duration {
-	// Users have names such as bench01042. Round 0 searches for bench00, round 1 for bench01: 1,000 members in either community.
-	path := fmt.Sprintf("/api/membership/community/%s/search?query=bench0%d", c.id, round)
-	return timeRequest(ctx, c.asMember, "GET", path, nil)
-}
-
-func (c *sizedCommunity) ban(ctx context.Context, round int) time.Duration {
-	const firstBanned = 100 // arbitrary, but not 0: the other steps need members[0]
-	path := "/api/moderation/ban/" + c.id + "/" + c.members[firstBanned+round].id
-	return timeRequest(ctx, c.asOwner, "POST", path, map[string]string{"reason": "spam"})
-}
-
-// mentionAll sends a message with @channel, and measures the time until all its notifications are stored.
-func (c *sizedCommunity) mentionAll(ctx context.Context, _ int) time.Duration {
-	body := client.MessageBody(c.general, "to everybody")
-	body["spans"] = append(body["spans"].([]map[string]string),
-		map[string]string{"type": "SPECIAL_MENTION", "text": "@channel", "specialKind": "channel"})
-	start := time.Now()
-	must(c.ownerSocket.Ask(ctx, "sendMessage", body))
-	for {
-		var unprocessed int // the table notice has a row for each message whose notifications are not all stored yet
-		check(c.db.QueryRow(ctx, "SELECT count(*) FROM notice").Scan(&unprocessed))
-		if unprocessed == 0 {
-			return time.Since(start)
+// inParallel calls f for each i below n, a few at a time.
+func inParallel(n int, f func(i int)) {
+	const workers = 32
+	together(workers, func(first int) {
+		for i := first; i < n; i += workers {
+			f(i)
 		}
-		check(pause(ctx, 5*time.Millisecond))
+	})
+}
+
+func (c *crowdCluster) measureMentions(ctx context.Context) {
+	var online []user
+	for spread := range slices.Chunk(c.users[100:len(c.users)-100], (len(c.users)-200)/100) {
+		online = append(online, spread[0])
+	}
+	_, leave := c.connect(ctx, crowd.New(c.api("").Base), online[:100], c.channels[0])
+	defer leave()
+	mention := func(name, kind string) {
+		body := client.MessageBody(c.generalChannel, "")
+		body["spans"] = []map[string]string{{"type": "SPECIAL_MENTION", "text": "@" + kind, "specialKind": kind}}
+		cost := c.measureJob(ctx, name, ratioAtMost(3), c.asOwner(ctx, "POST", "/api/messages", body))
+		c.results.add(result{name: name + ": MB of WAL", value: cost.WALBytes / 1e6, goal: atMost(2)})
+	}
+	must(c.postgres.Admin.Exec(ctx, "CHECKPOINT")) // then the first change of each page writes all of it to the WAL
+	mention("@everyone with 100 online, after a checkpoint", "channel")
+	mention("@everyone with 100 online", "channel")
+	mention("@here with 100 online", "here")
+	c.measureOpen(ctx, "open the client after missing them", c.users[1])
+}
+
+func (c *crowdCluster) measureReactions(ctx context.Context) {
+	const thousands = 5
+	var message struct{ ID string }
+	check(c.api(c.ownerToken).Call(ctx, "POST", "/api/messages", client.MessageBody(c.channels[1], "React to win"), &message))
+	all, leave := c.connect(ctx, crowd.New(c.api("").Base), c.users[:thousands*1000], c.channels[0])
+	defer leave()
+	for i := range thousands {
+		before := c.totals(ctx).cpu
+		inParallel(1000, func(j int) { check(all[i*1000+j].React(message.ID)) })
+		c.results.add(result{
+			name: fmt.Sprintf("reactions %d to %d: CPU ms of the node", i*1000+1, (i+1)*1000), value: c.totals(ctx).cpu.since(before).server * 1e3,
+		})
 	}
 }

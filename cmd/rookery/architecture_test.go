@@ -19,6 +19,7 @@ var layers = []struct {
 	{"cmd/rookery", []string{"cmd/load", "cmd/rookery/", "httpapi", "actors/", "cluster", "persistence", "protocol"}},
 	{"cmd/bench", []string{"cmd/load", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cmd/load", nil},
+	{"cmd/load/large", []string{"persistence", "protocol"}},
 	{"cmd/load/crowd", []string{"cmd/load"}},
 	{"httpapi", []string{"httpapi", "persistence", "protocol"}},
 	{"httpapi/login", []string{"httpapi/login/", "httpapi/ratelimit", "persistence", "protocol"}},
