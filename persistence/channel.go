@@ -44,6 +44,10 @@ var (
 
 	selectChannelUsers = query(`SELECT user_id FROM channel_membership WHERE channel_id = $1`)
 
+	// deleteMembersIfHidden keeps the memberships from before an override hid the channel $1 from taking effect.
+	deleteMembersIfHidden = query(`
+		DELETE FROM channel_membership cm USING channel c WHERE c.id = $1 AND c.private_by_override AND cm.channel_id = c.id`)
+
 	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
 	ensureChannelMembership = query(`
@@ -80,11 +84,11 @@ func (db *DB) CreateChannel(ctx context.Context, lease Lease, c protocol.Channel
 func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated protocol.Channel,
 	editor protocol.UserID, firstMembers []protocol.UserID, now protocol.Instant) (members []protocol.UserID, err error) {
 	b := &pgx.Batch{}
+	if updated.IsPrivate && !old.IsPrivate {
+		b.Queue(deleteMembersIfHidden, updated.ID)
+	}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
 		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt, updated.UserLimit)
-	if old.IsPrivate && !updated.IsPrivate {
-		b.Queue(deleteUngatedMembers, []protocol.ChannelID{updated.ID})
-	}
 	if updated.IsPrivate && !old.IsPrivate {
 		b.Queue(ensureChannelMemberships, now, firstMembers, updated.ID, editor)
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)

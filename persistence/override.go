@@ -54,11 +54,6 @@ var (
 			view_changed_at = CASE WHEN $6 THEN now() ELSE view_changed_at END
 		WHERE c.id = ANY ($1)`)
 
-	// deleteUngatedMembers removes the members of those channels $1 that are private only for nodes without overrides. These
-	// nodes would let them in.
-	deleteUngatedMembers = query(`
-		DELETE FROM channel_membership cm USING channel c WHERE c.id = ANY ($1) AND c.private_by_override AND cm.channel_id = c.id`)
-
 	reviewChannels = query(`
 		INSERT INTO notification_review (channel_id)
 		SELECT c.id FROM unnest($1::uuid[]) AS c (id) WHERE EXISTS (SELECT FROM notification n WHERE n.channel_id = c.id)`)
@@ -108,9 +103,6 @@ func QueueOverrides(b *pgx.Batch, change OverrideChange) {
 		b.Queue(insertOverrides, change.Channels, change.Category, change.Overrides)
 	}
 	b.Queue(updateOverridden, change.Channels, change.Preset, change.Synced, allowsView || deniesView, deniesView, change.ViewChanged)
-	if deniesView {
-		b.Queue(deleteUngatedMembers, change.Channels)
-	}
 	if change.ViewChanged && change.Lost == nil {
 		b.Queue(reviewChannels, change.Channels)
 	}

@@ -51,8 +51,8 @@ func TestHiddenChannelForOlderNodes(t *testing.T) {
 	r := newReader(t)
 	r.exec(`INSERT INTO channel_membership (id, user_id, channel_id) VALUES (gen_random_uuid(), $1, $2)`, r.me, r.channel)
 	r.hideExceptFor(protocol.RoleID{2})
-	if r.count(`SELECT count(*) FROM channel WHERE is_private`) != 1 || r.count(`SELECT count(*) FROM channel_membership`) != 0 {
-		t.Error("a hidden channel must be private and without members")
+	if r.count(`SELECT count(*) FROM channel WHERE is_private`) != 1 {
+		t.Error("a hidden channel must be private")
 	}
 	reads := func() bool { return r.count(`SELECT count(*) FROM readable_channels($1)`, r.me) > 0 }
 	if r.exec(`UPDATE channel SET name = 'renamed', is_private = true`); reads() || r.count(`SELECT count(*) FROM channel WHERE private_by_override`) != 1 {

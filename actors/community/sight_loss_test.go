@@ -45,3 +45,15 @@ func TestSmallChangesReviewLittle(t *testing.T) {
 		t.Errorf("%d reviews, %d of the member who lost a channel; want only that one", all, own)
 	}
 }
+
+func TestHiddenChannelBecomesPrivateWithoutOldMembers(t *testing.T) {
+	t.Parallel()
+	r := newRanks(newWorld(t))
+	r.exec(`INSERT INTO channel_membership (id, user_id, channel_id) VALUES ($1, $1, $2)`, r.mia.UserID, r.channel) // as all have in "general"
+	r.mustSucceed(r.setOverrides(r.admin, r.channel, denyView(r.member)))
+	r.mustSucceed(r.setPrivate(r.admin, true))
+	r.mustSucceed(r.setOverrides(r.admin, r.channel))
+	if r.reads(r.mia, r.channel) {
+		t.Error("a member from before the channel was hidden is in it")
+	}
+}

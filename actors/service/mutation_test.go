@@ -52,6 +52,9 @@ func (g grantingWebhooks) Ask(ctx context.Context, kind, id string, msg any) (an
 	if _, isCheck := msg.(*protocol.Command[protocol.ListWebhooks]); isCheck {
 		reply = &protocol.WebhookGrant{}
 	}
+	if _, isPresence := msg.(*protocol.AskOnlineMembers); isPresence {
+		reply = &protocol.OnlineMembers{}
+	}
 	return reply, err
 }
 

@@ -20,6 +20,8 @@ INSERT INTO user_notification_settings (id, user_id) SELECT gen_random_uuid(), i
 INSERT INTO membership (id, user_id, community_id, joined_at, pending, nickname, folded_nickname)
 SELECT gen_random_uuid(), id, @community::uuid, now() - interval '3 years' + n * interval '1 second', false, nickname, lower(nickname)
 FROM meter.member, LATERAL (SELECT CASE WHEN n % 10 = 0 THEN 'Nick ' || n END AS nickname) AS given;
+INSERT INTO channel_membership (id, user_id, channel_id, joined_at)
+SELECT gen_random_uuid(), m.id, g.id, now() - interval '3 years' FROM meter.member m, meter.general g;
 
 INSERT INTO role (id, name, community_id, actions, color, position)
 SELECT id, 'color' || n, @community::uuid, '{READ_CHANNEL,READ_MESSAGE,CREATE_REACTION}', '#' || left(md5(n::text), 6), 30 + n FROM meter.color;
