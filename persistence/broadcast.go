@@ -43,7 +43,12 @@ var (
 
 	insertBroadcast = query(`
 		WITH again AS (UPDATE notice SET broadcast_pass = 2, after_user = NULL WHERE message_id = $1)
-		INSERT INTO broadcast (message_id, community_id, kinds, created_at) SELECT id, $2, $3, sent_at FROM message WHERE id = $1
+		INSERT INTO broadcast (message_id, community_id, kinds, created_at, shown_to)
+		SELECT id, $2, $3, sent_at, CASE WHEN EXISTS (
+			SELECT FROM permission_override o LEFT JOIN role r ON r.id = o.role_id
+			WHERE o.channel_id = m.channel_id AND 'READ_CHANNEL' = ANY (o.deny) AND o.user_id IS NULL AND (r.id IS NULL OR r.kind = 'MEMBER')
+		) THEN ARRAY (SELECT target_id FROM permission_override WHERE channel_id = m.channel_id AND 'READ_CHANNEL' = ANY (allow)) END
+		FROM message m WHERE id = $1
 		ON CONFLICT DO NOTHING`)
 
 	selectBehind = query(`
@@ -68,9 +73,12 @@ var (
 				FOR KEY SHARE OF m
 			) AS m
 			WHERE ` + RowExists(`FROM message_mention x WHERE x.message_id = b.message_id AND x.special_kind = ANY (b.kinds) AND (x.special_kind = 'channel'
-				OR `+RowExists(`FROM role_assignment a WHERE a.user_id = $1 AND a.role_id::text = x.special_kind AND coalesce(a.assigned_at <= b.created_at, true)`)+`)`) + `
+				OR `+hadRole(`a.role_id::text = x.special_kind`)+`)`) + `
+				AND (b.shown_to IS NULL OR $1 = ANY (b.shown_to) OR ` + hadRole(`a.role_id = ANY (b.shown_to)`) + ` OR ` + isInstanceOwner + `)
 				AND NOT ` + RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = $1`) + `
-		), place AS MATERIALIZED (` + channelsSinceChange(`channel c`, `NULL` /* it may have concerned someone else */) + `
+		), place AS MATERIALIZED (
+			SELECT c.id, coalesce(` + enteredAt + `, '-infinity') AS since
+			FROM channel c LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id
 			WHERE c.id = ANY (ARRAY (SELECT DISTINCT channel_id FROM mentioning)) AND ` + readsChannel("$1", "c.id") + `
 				AND ` + levelOf("$1", "c.id") + ` <> 'none'
 		)
@@ -85,6 +93,11 @@ var (
 
 	sweepBroadcasts = query(`DELETE FROM broadcast WHERE created_at < $1`)
 )
+
+// hadRole returns an SQL condition: the user $1 has an assignment a from before the broadcast b that meets a condition.
+func hadRole(condition string) string {
+	return RowExists(`FROM role_assignment a WHERE a.user_id = $1 AND coalesce(a.assigned_at <= b.created_at, true) AND ` + condition)
+}
 
 // chooseBroadcast starts the first pass if a new notice is a broadcast.
 func chooseBroadcast(ctx context.Context, tx pgx.Tx, n *Notice) error {

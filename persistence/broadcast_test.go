@@ -126,3 +126,37 @@ func TestBroadcastNotifiesOnce(t *testing.T) {
 		t.Error("old broadcasts stay")
 	}
 }
+
+func TestBroadcastInHiddenChannel(t *testing.T) {
+	t.Parallel()
+	r, staff := newReaderInCrowd(t), protocol.RoleID{2}
+	r.hideExceptFor(staff)
+	r.broadcast("channel")
+	if r.exec(`UPDATE channel SET is_private = false`); r.inbox().Total != 0 {
+		t.Error("showing a channel brings its earlier mentions")
+	}
+	r.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id, assigned_at) VALUES ($1, $1, $2, $3, NULL)`, r.me, protocol.CommunityID{1}, staff)
+	if r.exec(`UPDATE membership SET last_broadcast = 0`); r.inbox().Total != 1 {
+		t.Error("a member who saw the channel lacks the mention")
+	}
+}
+
+func TestMarkingReadCoversMissedMentionInThread(t *testing.T) {
+	t.Parallel()
+	r := newReaderInCrowd(t)
+	parent := r.message(1, "topic")
+	r.mustStore(&persistence.MessageRow{Message: parent})
+	mark := func() {
+		progress := persistence.ReadProgress{User: r.me, In: protocol.InChannel(r.channel), Message: parent.ID, Seq: 1, SentAt: 1, At: 1, MarkNotifications: true}
+		if _, err := r.db.AdvanceReceipt(t.Context(), progress); err != nil {
+			t.Fatal(err)
+		}
+	}
+	mark()
+	r.broadcast("channel")
+	r.exec(`UPDATE message SET parent_message_id = $1 WHERE id <> $1`, parent.ID)
+	mark()
+	if page := r.inbox(); page.Total != 1 || page.UnreadCount != 0 {
+		t.Errorf("%d notifications, %d unread; want one that is read", page.Total, page.UnreadCount)
+	}
+}

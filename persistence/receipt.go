@@ -133,6 +133,11 @@ func (db *DB) AdvanceReceipt(ctx context.Context, progress ReadProgress) (Advanc
 	if err != nil || !progress.MarkNotifications {
 		return r, err
 	}
+	if !r.Moved { // then the receipt doesn't show that a missed mention in a thread is read
+		if err := db.catchUp(ctx, progress.User); err != nil {
+			return r, err
+		}
+	}
 	receipt, err := json.Marshal(r.Event(progress))
 	if err != nil {
 		return r, err

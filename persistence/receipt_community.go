@@ -34,6 +34,9 @@ var (
 // ChannelEnds returns the progress with which a user has read all of a community, for the channels in which anything may
 // be unread. It returns ErrForbidden if the user is not a member.
 func (db *DB) ChannelEnds(ctx context.Context, user protocol.UserID, community protocol.CommunityID, now protocol.Instant) ([]ReadProgress, error) {
+	if err := db.catchUp(ctx, user); err != nil {
+		return nil, err
+	}
 	const maxScanned = 200
 	var isMember bool
 	var ends []ReadProgress

@@ -26,21 +26,19 @@ func lastReadMessage(message, seq, column, place, limit string) string {
 		) END`
 }
 
+// enteredAt is the part of channelsSince for channels that are or were private. "entered" is the user's channel_membership.
+const enteredAt = `CASE WHEN ` + isGated + ` THEN entered.joined_at WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END`
+
 // channelsSince returns a query: each channel c of the FROM clause "from", with the time since which the user $1 can read
 // it. For a public channel, that is when the user joined the community. For a private one, it is when the user entered the
 // channel. If a private channel has become public (opened_at), users who had not entered it can read it only since then.
 // A user who has never read a channel may have got sight of it with the last change of its overrides, or with a role.
-func channelsSince(from string) string { return channelsSinceChange(from, `c.view_changed_at`) }
-
-// channelsSinceChange is channelsSince with an SQL expression for the time of that change.
-func channelsSinceChange(from, changedAt string) string {
+func channelsSince(from string) string {
 	return `
-	SELECT c.id, greatest(joined.joined_at, CASE
-		WHEN ` + isGated + ` THEN entered.joined_at
-		WHEN c.opened_at IS NOT NULL THEN least(entered.joined_at, c.opened_at) END,
+	SELECT c.id, greatest(joined.joined_at, ` + enteredAt + `,
 		CASE WHEN (c.view_overridden OR c.view_changed_at IS NOT NULL)
 			AND NOT ` + RowExists(`FROM read_receipt seen WHERE seen.user_id = $1 AND seen.channel_id = c.id`) + `
-		THEN greatest(` + changedAt + `, (
+		THEN greatest(c.view_changed_at, (
 			SELECT min(coalesce(a.assigned_at, '-infinity')) FROM role_assignment a
 			JOIN permission_override o ON o.channel_id = c.id AND o.target_id = a.role_id
 			WHERE a.user_id = $1 AND a.community_id = c.community_id AND 'READ_CHANNEL' = ANY (o.allow))) END) AS since

@@ -8,6 +8,7 @@ CREATE TABLE broadcast (
     community_id uuid           NOT NULL REFERENCES community ON DELETE CASCADE,
     message_id   uuid           NOT NULL UNIQUE REFERENCES message ON DELETE CASCADE,
     kinds        text[]         NOT NULL, -- values of message_mention.special_kind: 'channel', or IDs of roles
+    shown_to     uuid[],                  -- if the channel was hidden: the roles and members with an override to see it
     created_at   timestamptz(3) NOT NULL
 );
 CREATE INDEX broadcast_community_id_idx ON broadcast (community_id, id);
