@@ -7,8 +7,6 @@ import (
 	"fmt"
 	"slices"
 	"time"
-
-	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
 const (
@@ -26,13 +24,6 @@ func (s *setup) compareSizes(ctx context.Context, name, baseName string, onSmall
 		goal: ratioAtMost(1.2 * sizeFactor), note: fmt.Sprintf("slowest %.1f ms", slowestMs),
 	})
 	check(ctx.Err())
-}
-
-// timeRequest sends a request and returns how long it took.
-func timeRequest(ctx context.Context, api client.API, method, path string, body any) time.Duration {
-	start := time.Now()
-	check(api.Call(ctx, method, path, body, nil))
-	return time.Since(start)
 }
 
 // medianMs returns the median in milliseconds. It also sorts the list.
