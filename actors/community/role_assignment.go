@@ -10,6 +10,103 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
+const maxRolesOfMember = 50
+
+// assignRole gives a member a role. The caller must have every action that the role allows, and be above both.
+func (s *State) assignRole(t turn.Turn, req protocol.AssignRole) (turn.Outcome, error) {
+	role, ok := s.roleByID(req.RoleID)
+	if !ok {
+		return turn.Outcome{}, errNoRole
+	}
+	if err := s.checkAssignment(t, role, req.UserID); err != nil {
+		return turn.Outcome{}, err
+	}
+	switch {
+	case !s.roster.has(req.UserID):
+		return s.refuseNonMember(req.UserID, errNotInCommunity) // uses another error if the user does not exist at all
+	case slices.Contains(s.roster.rolesOf(req.UserID), role.ID):
+		return turn.Outcome{}, errRoleAssigned
+	}
+	if err := s.checkSightWithRoles(t.Caller, req.UserID, append(s.otherRoles(req.UserID, role.ID), role.ID)); err != nil {
+		return turn.Outcome{}, err
+	}
+	return s.addAssignment(t, req.UserID, role)
+}
+
+// addAssignment gives a member a role that they don't have.
+func (s *State) addAssignment(t turn.Turn, user protocol.UserID, role protocol.Role) (turn.Outcome, error) {
+	roles := s.roster.rolesOf(user)
+	if len(roles) >= maxRolesOfMember {
+		return turn.Outcome{}, errTooManyRolesOfMember
+	}
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.AssignRole(ctx, t.Lease, s.id, user, role.ID)
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		return s.setMemberRoles(t, user, slices.Concat(roles, []protocol.RoleID{role.ID}), s.roleAssignedEvent(user, role))
+	})
+}
+
+func (s *State) roleAssignedEvent(user protocol.UserID, role protocol.Role) protocol.Event {
+	payload := protocol.RoleAssigned{CommunityID: s.id, UserID: user, RoleID: role.ID, RoleName: role.Name}
+	return s.toMembers(protocol.EventRoleAssigned.With(payload))
+}
+
+// unassignRole takes a role from a member, if the caller could give it.
+func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outcome, error) {
+	role, ok := s.roleByID(req.RoleID)
+	if !ok || !slices.Contains(s.roster.rolesOf(req.UserID), role.ID) {
+		return turn.Outcome{}, errNoAssignment
+	}
+	if err := s.checkAssignment(t, role, req.UserID); err != nil {
+		return turn.Outcome{}, err
+	}
+	if err := s.checkSightWithRoles(t.Caller, req.UserID, s.otherRoles(req.UserID, role.ID)); err != nil {
+		return turn.Outcome{}, err
+	}
+	return s.removeAssignment(t, req.UserID, role)
+}
+
+func (s *State) roleUnassignedEvent(user protocol.UserID, role protocol.Role) protocol.Event {
+	return s.toMembers(protocol.EventRoleUnassigned.With(protocol.RoleUnassigned{CommunityID: s.id, UserID: user, RoleID: role.ID}))
+}
+
+// lastAdminRefusal returns the error for taking a role from the last member who has it, or nil. Only an instance owner
+// may take the last Community Admin.
+func lastAdminRefusal(caller protocol.Caller, role protocol.Role) error {
+	if !caller.Owner && role.Kind == protocol.RoleCommunityAdmin {
+		return errLastAdmin
+	}
+	return nil
+}
+
+// removeAssignment takes a role from a member who has it.
+func (s *State) removeAssignment(t turn.Turn, user protocol.UserID, role protocol.Role) (turn.Outcome, error) {
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.UnassignRole(ctx, t.Lease, s.id, user, role.ID, lastAdminRefusal(t.Caller, role))
+	}, func(t turn.Turn) (turn.Outcome, error) {
+		return s.setMemberRoles(t, user, s.otherRoles(user, role.ID), s.roleUnassignedEvent(user, role))
+	})
+}
+
+// otherRoles returns a copy of a member's roles without one.
+func (s *State) otherRoles(user protocol.UserID, role protocol.RoleID) []protocol.RoleID {
+	return slices.DeleteFunc(slices.Clone(s.roster.rolesOf(user)), func(id protocol.RoleID) bool { return id == role })
+}
+
+// setMemberRoles replaces the roles of a member in the state after the change was stored, and publishes the events. It
+// invalidates the cached rights of the member, and shows and hides channels.
+func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protocol.RoleID,
+	events ...protocol.Event) (turn.Outcome, error) {
+	before, sightChange := s.member(user), s.watchSightOf(user)
+	s.roster.put(user, roles)
+	changed := s.actionsAtStake(before, s.member(user))
+	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, s.withMemberUpdate(t.Now, user, events...)...)
+	if changed.IsEmpty() {
+		out.Messages = s.outdateSender(user)
+	}
+	return s.publishSight(out, sightChange()), err
+}
+
 // replaceMemberRoles gives and takes roles in one transaction, so that no channel is shown or hidden halfway.
 func (s *State) replaceMemberRoles(t turn.Turn, req protocol.SetMemberRoles) (turn.Outcome, error) {
 	user := req.UserID
