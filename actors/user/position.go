@@ -101,6 +101,10 @@ func (s *State) unstoredPositions(now protocol.Instant) (list []persistence.Unst
 	return list
 }
 
+// lastWrites limits how many actors of this process run storePendingPositions at once. When a node drains, thousands stop
+// together, and their statements would take longer than actors have to stop.
+var lastWrites = make(chan struct{}, 64)
+
 // storePendingPositions runs before the activation stops. The channels store these positions too, but the next activation
 // may count unread messages before they do.
 func (s *State) storePendingPositions(t turn.Turn) turn.Outcome {
@@ -116,6 +120,12 @@ func (s *State) storePendingPositions(t turn.Turn) turn.Outcome {
 		return turn.Outcome{}
 	}
 	return turn.Outcome{Task: func(ctx context.Context) (turn.Continuation, error) {
-		return turn.ReplyWith(nil), s.db.StoreChannelReceipts(ctx, rows)
+		select {
+		case lastWrites <- struct{}{}:
+			defer func() { <-lastWrites }()
+			return turn.ReplyWith(nil), s.db.StoreChannelReceipts(ctx, rows)
+		default:
+			return turn.ReplyWith(nil), nil
+		}
 	}}
 }
