@@ -3,7 +3,8 @@
 //
 // # Terms
 //
-//   - A virtual actor has a kind and an id. Its node, one of the members, starts it with the first message.
+//   - A virtual actor has a kind and an id. Its node, one of the members, starts it with the first message. The exception is
+//     a protocol.ForRunningActor, which the node answers itself if the actor runs nowhere.
 //   - To release an activation means to ask it to save its state and to stop.
 //   - A named actor (Node.Spawn) runs on the node that started it. Other nodes reach it by node id and name.
 //   - A hostedActor is an activation or a named actor on this node.

@@ -78,6 +78,20 @@ func TestFlushMixedSockets(t *testing.T) {
 	})
 }
 
+func TestSenderThatIsBehindDefersWrites(t *testing.T) {
+	writeMethods(t, Config{Tick: -1}, func(t *testing.T, p *Poller) {
+		conn, f, sender := openOn(t, p, SocketIO, nil, newRecorder()), eventN(1), Sender{IsBehind: true}
+		sender.Push(conn.socket, f, 1, Now())
+		if framesRemain := sender.WriteQuiet(); !framesRemain {
+			t.Error("the frame was written at once")
+		}
+		sender.WriteRest()
+		if _, err := io.CopyN(io.Discard, conn.peer.conn, int64(len(f.SocketIO()))); err != nil {
+			t.Fatal(err)
+		}
+	})
+}
+
 func TestFanoutDoesNotAllocate(t *testing.T) {
 	if build, _ := debug.ReadBuildInfo(); slices.Contains(build.Settings, debug.BuildSetting{Key: "-race", Value: "true"}) {
 		t.Skip("with the race detector, sync.Pool drops entries at random")
