@@ -24,6 +24,7 @@ var (
 	isLatin     = isIn(unicode.Latin)
 	isCyrillic  = isIn(unicode.Cyrillic)
 	isGreek     = isIn(unicode.Greek)
+	isDigit     = isIn(unicode.Nd)
 	isMark      = isIn(unicode.M)
 	isInvisible = isIn(unicode.Cc, unicode.Cf, unicode.Variation_Selector, unicode.Other_Default_Ignorable_Code_Point)
 )

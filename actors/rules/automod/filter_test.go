@@ -51,9 +51,16 @@ func TestTexts(t *testing.T) {
 	}{
 		"whole words": {words("scam"), texts{"scam", "A SCAM!", "a_scam.png", "scam's", "scam™", "scam²", "これはscamです", "scam🇩🇪"},
 			texts{"scampi", "descam", "sc am", "0scam1", "scamé", "", "s\ncam"}},
-		"wildcards": {words("cat*", "*dog", "*owl*"), texts{"catch", "hotdog", "bowls", "cat"}, texts{"wildcat", "dogma"}},
-		"phrases":   {words("free  nitro"), texts{"Free\n nitro", "free\u00a0nitro", "> free\n> nitro", "free\u2800nitro"}, texts{"free of nitro"}},
-		"signs":     {words("f*ck", "$$$", "🍆", "don't"), texts{"F*CK", "a$$$b", "a🍆\ufe0f", ":eggplant:", "don’t"}, texts{"flock", "$$"}},
+		"wildcards":     {words("cat*", "*dog", "*owl*"), texts{"catch", "hotdog", "bowls", "cat"}, texts{"wildcat", "dogma"}},
+		"runs of stars": {words("f***", "**it", "*a**"), texts{"oh f*** it", "F***!", "**it", "bada**"}, texts{"a fine day", "f", "it", "edit", "a"}},
+		"contractions": {words("don", "bob", "he", "ll", "idiot", "won*"), texts{"bob's", "bob’s", "'don'", "l'idiot", "don'that", "won't"},
+			texts{"don't", "DON’T", "don´t", "he'll", "he'd've"}},
+		"graphemes": {words("กู", "*กา*", "ក", "🇩🇪", "🖕", "蛋"), texts{"กูไป", "อีกา", "🇫🇷🇩🇪", "🖕🏽", "蛋\u0e49"},
+			texts{"กู้เงิน", "เกา", "ស្ក", "កា", "🇮🇩🇪🇸"}},
+		"keyboards": {words("ارنب", "أحمق", "كلب", "غبي", "half-wit", "știr", "1488", `"x"`),
+			texts{"أرنب", "إرنب", "احمق", "کلب", "غبی", "half\u2011wit", "half–wit", "half−wit", "ştir", "١٤٨٨", "„x“"}, texts{"half wit", "١٤٨٩"}},
+		"phrases": {words("free  nitro"), texts{"Free\n nitro", "free\u00a0nitro", "> free\n> nitro", "free\u2800nitro"}, texts{"free of nitro"}},
+		"signs":   {words("f*ck", "$$$", "🍆", "don't"), texts{"F*CK", "a$$$b", "a🍆\ufe0f", ":eggplant:", "don’t"}, texts{"flock", "$$"}},
 		"invisible": {words("scam"), texts{"sc\u200bam", "s\u00adc\u2060a\ufe0fm", "sc\u3164am", "sc\U000e0041am", "sc\x01am", "a \u202emacs\u202c!"},
 			texts{"scam\u200bpi", "macs"}},
 		"styles": {words("scam", "slime"), texts{"ｓｃａｍ", "𝐬𝐜𝐚𝐦", "𝕊ℂ𝔸𝕄", "ⓢⓒⓐⓜ", "🆂🅲🅰🅼", "🇸🇨🇦🇲", "ꜱᴄᴀᴍ", "ˢᶜᵃᵐ", "s̶c̶a̶m̶", "sIime", "SLİME"}, nil},
@@ -168,6 +175,8 @@ func TestRepeats(t *testing.T) {
 	}{
 		{1, 1, "Free gift", 0, 1}, {1, 1, "Free gift", 1, 1}, {1, 2, "**FRЕЕ** gi\u200bft 42!", 2, 2}, {2, 3, "Free gift", 3, 1},
 		{1, 3, "Free lift", 4, 1}, {1, 3, "frée gift 🎁", repeatWindow, 3}, {1, 4, "Free gift", repeatWindow + 2, 2},
+		{3, 1, "https://a.example/pull/101", 0, 1}, {3, 2, "https://a.example/pull/202", 0, 1}, {3, 3, "https://a.example/pull/101 7", 0, 2},
+		{4, 1, "a.example/?id=1", 0, 1}, {4, 2, "a.example/?id=2", 0, 1},
 	} {
 		seen := &protocol.MessageSeen{Author: protocol.UserID{c.author}, Channel: protocol.ChannelID{c.channel}}
 		seen.Fingerprint, _ = Fingerprint(message(c.text))

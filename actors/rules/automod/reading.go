@@ -42,7 +42,7 @@ func (n *normalizer) read(text string) [][]byte {
 	if n.replaced = append(n.replaced[:0], n.visible...); restoreLatin(n.replaced) {
 		n.add(n.replaced)
 	}
-	if removeAccents(n.replaced) {
+	if simplify(n.replaced) {
 		n.add(n.replaced)
 	}
 	return n.readings[:n.count]
@@ -111,8 +111,8 @@ func appendPlain(out []byte, r rune, from string) []byte {
 		return append(out, ' ')
 	case r == 'ß', r == 'ẞ':
 		return append(out, "ss"...)
-	case r == '’':
-		return append(out, '\'')
+	case plainPunctuation(r) != 0:
+		return append(out, plainPunctuation(r))
 	case r == tatweel, isInvisible(r):
 		return out
 	}
@@ -125,6 +125,19 @@ func appendPlain(out []byte, r rune, from string) []byte {
 	}
 	return append(out, plain...)
 }
+
+// plainPunctuation returns the ASCII character for which keyboards and autocorrection may write r, or 0.
+var plainPunctuation = tabulated(func(r rune) byte {
+	switch {
+	case strings.ContainsRune("‘’‚‛ʼ´′＇׳", r):
+		return '\''
+	case unicode.Is(unicode.Quotation_Mark, r), r == '״':
+		return '"'
+	case unicode.Is(unicode.Dash, r) && !strings.ContainsRune("—―〜", r): // these follow links without a space
+		return '-'
+	}
+	return 0
+})
 
 // isDecoration reports whether r is a mark that doesn't change the word, such as a stroke or an Arabic vowel sign. In the
 // scripts that follow Arabic in Unicode, such as Devanagari, the script's own marks are part of the spelling.
@@ -156,49 +169,46 @@ func inDisplayOrder(text string) string {
 	return b.String()
 }
 
-// optionalSpellings has letters that writers exchange freely. Greek, for one, drops its accents in capitals.
-var optionalSpellings = pairs("ёѐѝςάέήίόύώϊϋΐΰ", "ееиσαεηιουωιυιυ")
+// optionalSpellings has letters that writers or keyboard layouts exchange, but that Unicode's decompositions don't connect.
+var optionalSpellings = pairs("ёѐѝς"+"șț"+"یىکٱةہە", "ееиσ"+"şţ"+"ييكاههه")
 
+// lower also drops the signs that are optional: Greek has no accents in capitals, and Arabic is often typed without hamza.
 var lower = tabulated(func(r rune) rune {
-	if r = unicode.ToLower(r); r >= 'ΐ' && r <= 'ѝ' {
-		return replace(optionalSpellings, r)
+	if r = unicode.ToLower(r); unicode.In(r, unicode.Greek, unicode.Arabic) {
+		r = baseLetter(r)
+	}
+	return replace(optionalSpellings, r)
+})
+
+func baseLetter(r rune) rune {
+	if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); len(parts) > 0 {
+		r, _ = utf8.DecodeRune(parts)
 	}
 	return r
-})
+}
+
+// asciiDigit relies on Unicode's rule that the digits of each script are in a row, from 0 to 9.
+func asciiDigit(r rune) rune {
+	zero := r
+	for unicode.IsDigit(zero - 1) {
+		zero--
+	}
+	return '0' + (r-zero)%10
+}
 
 var strokedLetters = pairs("øłđħŧƀɨƒ", "oldhtbif")
 
-// removeAccents replaces Latin letters by their base letters, and reports whether it found any.
-func removeAccents(text []rune) (isChanged bool) {
+// simplify replaces Latin letters by their base letters and all digits by ASCII ones, and reports whether it found any.
+func simplify(text []rune) (isChanged bool) {
 	for i, r := range text {
-		if r < utf8.RuneSelf || !isLatin(r) {
-			continue
+		switch {
+		case r < utf8.RuneSelf:
+		case isLatin(r):
+			text[i] = replace(strokedLetters, unicode.ToLower(baseLetter(r)))
+			isChanged = isChanged || text[i] != unicode.ToLower(r)
+		case isDigit(r):
+			text[i], isChanged = asciiDigit(r), true
 		}
-		if parts := norm.NFD.PropertiesString(string(r)).Decomposition(); len(parts) > 0 {
-			text[i], _ = utf8.DecodeRune(parts)
-		}
-		text[i] = replace(strokedLetters, unicode.ToLower(text[i]))
-		isChanged = isChanged || text[i] != unicode.ToLower(r)
 	}
 	return isChanged
-}
-
-// isWordPart reports whether r continues a word. Scripts without spaces have none such, so their words match anywhere.
-var isWordPart = tabulated(func(r rune) bool {
-	return !isUnspaced(r) && unicode.In(r, unicode.L, unicode.Nd, unicode.M)
-})
-
-func isUnspaced(r rune) bool {
-	const firstThai = 0xE00
-	if r < firstThai {
-		return false
-	}
-	return r == 'ー' || unicode.In(r, unicode.Han, unicode.Hiragana, unicode.Katakana, unicode.Thai, unicode.Lao, unicode.Khmer, unicode.Myanmar)
-}
-
-// splitsWord reports whether a position in a reading is inside a word.
-func splitsWord(reading []byte, at int) bool {
-	before, _ := utf8.DecodeLastRune(reading[:at])
-	after, _ := utf8.DecodeRune(reading[at:])
-	return isWordPart(before) && isWordPart(after)
 }

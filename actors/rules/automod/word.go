@@ -43,14 +43,24 @@ func newWordMatcher(rule *protocol.AutoModSettings) *wordMatcher {
 	return m
 }
 
+// newTerm takes a single star at either end as a wildcard. A run of stars is how people censor a word, as in f***.
 func newTerm(word string, role termRole) term {
-	return term{
-		text: normalize(strings.Trim(word, "*")), role: role, openStart: strings.HasPrefix(word, "*"), openEnd: strings.HasSuffix(word, "*"),
+	t := term{role: role}
+	if !strings.HasPrefix(word, "**") {
+		word, t.openStart = strings.CutPrefix(word, "*")
 	}
+	if !strings.HasSuffix(word, "**") {
+		word, t.openEnd = strings.CutSuffix(word, "*")
+	}
+	if strings.Trim(word, "*") != "" {
+		t.text = normalize(word)
+	}
+	return t
 }
 
 func (t *term) fits(reading []byte, start, end int) bool {
-	return (t.openStart || !splitsWord(reading, start)) && (t.openEnd || !splitsWord(reading, end))
+	return (t.openStart || !splitsWord(reading, start)) && (t.openEnd || !splitsWord(reading, end)) &&
+		!splitsGrapheme(reading, start) && !splitsGrapheme(reading, end)
 }
 
 // match returns the first part of a text that the rule catches. It returns "" if there is none, or if w runs out of steps.

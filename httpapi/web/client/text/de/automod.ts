@@ -27,6 +27,7 @@ export const autoMod: Texts["autoMod"] = {
     "Trenne sie mit Kommas oder Zeilenumbrüchen. rat trifft nur das ganze Wort, rat* auch „Rathaus“, *rat auch „Vorrat“ und *rat* auch „Braten“.",
   patterns: "Muster",
   patternsHint: "Reguläre Ausdrücke (RE2), einer pro Zeile. Groß- und Kleinschreibung zählt nicht.",
+  entries: (count) => (count === 1 ? "1 Eintrag:" : `${number(count)} Einträge:`),
   allowedWords: "Erlaubte Wörter",
   allowedWordsHint: "Treffer innerhalb dieser Wörter und Wendungen zählen nicht.",
   sites: "Blockierte Websites",

@@ -26,6 +26,7 @@ export const autoMod = {
     "Separate them with commas or line breaks. cat matches only the whole word, cat* also “catch”, *cat also “wildcat”, and *cat* also “location”.",
   patterns: "Patterns",
   patternsHint: "Regular expressions (RE2), one per line. They ignore case.",
+  entries: (count: number) => (count === 1 ? "1 entry:" : `${number(count)} entries:`),
   allowedWords: "Allowed words",
   allowedWordsHint: "Matches inside these words and phrases are ignored.",
   sites: "Blocked sites",

@@ -1,0 +1,34 @@
+const separators = "\\n\\r\\t,;，；、،؛";
+const marker = "(?:[-*•]|\\d+[.)]) +";
+/** Quotes count only around a whole entry. The limit keeps an unclosed one from being searched to the end of the text. */
+const quoted = `"((?:""|[^"\\n]){0,300})"|['‘‚]([^${separators}]*?)['’‘]|[“„«](.{0,300}?)[”“»]`;
+const entryPattern = new RegExp(
+  `(?![\\s${separators}])(?:${marker})?(?:(?:${quoted})(?= *(?:[${separators}]|$)| +["“„])|([^${separators}]+))`,
+  "g",
+);
+
+/** Reads a list as people paste it: from a text, a spreadsheet, CSV, JSON or source code. */
+export function parseList(typed: string): string[] {
+  const entries = fromJSON(typed) ?? fromText(typed.trim().replace(/^\[(\s*["'].*)\];?$/s, "$1"));
+  return [...new Set(entries.map((entry) => entry.trim()).filter(Boolean))];
+}
+
+function fromJSON(typed: string): string[] | undefined {
+  try {
+    const list: unknown = JSON.parse(typed);
+    return Array.isArray(list) && list.every((entry) => typeof entry === "string") ? list : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const fromText = (typed: string) =>
+  [...typed.matchAll(entryPattern)].map(
+    ([, double, single, curly, bare]) => double?.replaceAll('""', '"') ?? single ?? curly ?? bare ?? "",
+  );
+
+/** The inverse of parseList. */
+export const formatList = (entries: string[]) =>
+  entries.map((entry) => (fromText(entry)[0] === entry && entry[0] !== "[" ? entry : quote(entry))).join("\n");
+
+const quote = (entry: string) => `"${entry.replaceAll('"', '""')}"`;
