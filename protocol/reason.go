@@ -230,6 +230,7 @@ var (
 	ReasonFileNotOwned           = defineReason("FILE_NOT_OWNED")
 	ReasonFileRequired           = defineReason("FILE_REQUIRED")
 	ReasonFileTooLarge           = defineReason("FILE_TOO_LARGE")
+	ReasonGIFQuotaExceeded       = defineReason("GIF_QUOTA_EXCEEDED")
 	ReasonFileTypeNotAllowed     = defineReason("FILE_TYPE_NOT_ALLOWED")
 	ReasonImageDamaged           = defineReason("IMAGE_DAMAGED")
 	ReasonImageTooLarge          = defineReason("IMAGE_TOO_LARGE")

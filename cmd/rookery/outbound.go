@@ -67,8 +67,10 @@ func (c *outboundConfig) guard() outbound.Guard {
 
 func (s *server) startPreviews() {
 	if s.cfg.outbound.linkPreviews == "on" {
+		guard := s.cfg.outbound.guard()
+		guard.Contact = s.cfg.publicURL
 		s.previews.Store(preview.Start(preview.Config{
-			DB: s.db, Blobs: s.blobs, Cluster: s.node, Guard: s.cfg.outbound.guard(), Log: s.log,
+			DB: s.db, Blobs: s.blobs, Cluster: s.node, Guard: guard, Log: s.log,
 			RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes),
 		}))
 	}

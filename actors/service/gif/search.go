@@ -6,10 +6,12 @@ import (
 	"encoding/json"
 	"errors"
 	"log/slog"
+	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/hashicorp/golang-lru/v2/expirable"
@@ -32,11 +34,13 @@ const (
 	maxPosition    = 512 // bytes
 	maxCachedPages = 256
 	pageLifetime   = 10 * time.Minute
+	quotaPause     = time.Minute
 )
 
 var (
 	errQuery    = protocol.BadRequest(protocol.ReasonBadRequest, "q or pos is too long")
 	errProvider = protocol.Unavailable(protocol.ReasonUnavailable, "The GIF provider is not available")
+	errQuota    = protocol.Unavailable(protocol.ReasonGIFQuotaExceeded, "This server has used up its quota at the GIF provider. Try again later")
 )
 
 // Config holds what a Provider needs.
@@ -58,6 +62,8 @@ type Provider struct {
 	imageSlots chan struct{}
 	pages      *expirable.LRU[search, protocol.GIFPage]
 	warnings   rate.Sometimes
+
+	pausedUntil atomic.Int64 // Unix time
 }
 
 type search struct {
@@ -89,7 +95,15 @@ func (p *Provider) Search(ctx context.Context, req protocol.SearchGIFs) (protoco
 	if page, isCached := p.pages.Get(s); isCached {
 		return page, nil
 	}
+	if time.Now().Unix() < p.pausedUntil.Load() {
+		return protocol.GIFPage{}, errQuota
+	}
 	page, err := p.request(ctx, s)
+	if errors.Is(err, outbound.StatusError(http.StatusTooManyRequests)) {
+		p.pausedUntil.Store(time.Now().Add(quotaPause).Unix())
+		p.cfg.Log.Warn("the quota of --gif-api-key is used up; a test key of KLIPY allows about 100 requests an hour")
+		return page, errQuota
+	}
 	if err != nil {
 		if ctx.Err() == nil {
 			p.warnings.Do(func() { p.cfg.Log.Warn("the GIF search fails; check --gif-api-key and --gif-api-url", "error", err) })

@@ -62,6 +62,18 @@ func TestFailuresHideTheKey(t *testing.T) {
 	}
 }
 
+func TestQuota(t *testing.T) {
+	t.Parallel()
+	api := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusTooManyRequests) }))
+	p := newProvider(api.URL, "key", nil)
+	for range 2 {
+		if _, err := p.Search(t.Context(), protocol.SearchGIFs{}); !protocol.HasReason(err, protocol.ReasonGIFQuotaExceeded) {
+			t.Errorf("got %v", err)
+		}
+		api.Close() // the second search must not ask
+	}
+}
+
 func TestUnusableResultsAreLeftOut(t *testing.T) {
 	t.Parallel()
 	var found answer

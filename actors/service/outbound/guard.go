@@ -24,6 +24,8 @@ type Guard struct {
 	Allow []netip.Prefix // allowed in any case
 	Deny  []netip.Prefix // refused although they are public
 
+	Contact string // a URL for the user agent; may be empty
+
 	network network // nil: the real one
 }
 

@@ -13,5 +13,5 @@
 //     drops it. Editing the message requests it again.
 //   - Each message has its own copy of an image, so the file has the readers and the lifetime of one message. It counts
 //     for nobody's quota; a daily budget per author limits the storage instead.
-//   - The HTML of an oEmbed answer is never used, because readers would then contact the other site.
+//   - The HTML of an oEmbed answer is never shown, because readers would then contact the other site.
 package preview

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"path"
 	"strings"
 	"sync"
 	"time"
@@ -14,11 +15,13 @@ import (
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/charsets"
 )
 
 const (
 	requestTimeout = 10 * time.Second // for each of: the page, its oEmbed answer and its image
 	maxRedirects   = 5
+	maxRefreshes   = 2
 	maxPageBytes   = 1 << 20 // the rest of a page is ignored
 	maxOEmbedBytes = 128 << 10
 
@@ -62,44 +65,84 @@ func newFetcher(guard outbound.Guard, refusedTypes []string) *fetcher {
 	}
 }
 
+// visit is the requests for one link. They share cookies, without which some sites redirect forever.
+type visit struct {
+	*fetcher
+	browser outbound.Client
+}
+
 func (f *fetcher) fetch(ctx context.Context, link string) (*result, error) {
-	link = rules.EscapeURL(link)
-	address, err := url.Parse(link)
-	if err != nil {
-		return nil, errNothingToShow
-	}
-	if !f.linksByHost.spend(strings.ToLower(address.Hostname()), 1, time.Now()) {
-		return nil, errHostLimit
-	}
-	r := &result{metadata: metadata{oEmbedURL: knownOEmbedURL(address)}}
-	if r.oEmbedURL == "" {
-		if r, err = f.fetchLink(ctx, link); err != nil || r.image != nil {
-			return r, err
+	v := visit{f, f.client.WithCookies()}
+	r, err := v.open(ctx, rules.EscapeURL(link))
+	for refreshes := 0; err == nil && r.title == "" && r.refreshURL != ""; refreshes++ {
+		if refreshes == maxRefreshes {
+			return nil, errNothingToShow
 		}
+		r, err = v.open(ctx, r.refreshURL)
 	}
-	// A page can have a preview without these two, so their errors are ignored.
-	if r.oEmbedURL != "" {
-		if answer, err := f.client.Download(ctx, r.oEmbedURL, "application/json", maxOEmbedBytes); err == nil {
-			r.fillFrom(parseOEmbed(answer))
-		}
+	if err != nil || r.image != nil {
+		return r, err
 	}
+	r.fillFrom(v.askOEmbed(ctx, r.oEmbedURL))
 	if r.fillFrom(metadata{title: r.pageTitle}); r.title == "" {
 		return nil, errNothingToShow
 	}
 	if r.imageURL != "" {
-		r.image, _ = f.fetchCardImage(ctx, r.imageURL)
+		r.image, _ = v.fetchCardImage(ctx, r.imageURL) // a page can have a preview without it
 	}
 	return r, nil
 }
 
-// fetchLink returns either an image or the metadata of a page.
-func (f *fetcher) fetchLink(ctx context.Context, link string) (*result, error) {
-	resp, err := f.client.Fetch(ctx, link, acceptPage)
+// open returns either an image or the metadata of a page.
+func (v visit) open(ctx context.Context, link string) (*result, error) {
+	address, err := url.Parse(link)
+	if err != nil {
+		return nil, errNothingToShow
+	}
+	if !v.linksByHost.spend(strings.ToLower(address.Hostname()), 1, time.Now()) {
+		return nil, errHostLimit
+	}
+	known := knownOEmbedURL(address)
+	if answer := v.askOEmbed(ctx, known); answer.title != "" {
+		return &result{metadata: answer}, nil
+	}
+	r, err := v.fetchLink(ctx, link, acceptFor(address))
+	if err == nil && known != "" {
+		r.pageTitle, r.oEmbedURL = "", "" // without Open Graph, the page is a consent form or an empty app
+	}
+	return r, err
+}
+
+// askOEmbed returns nothing for an empty address, and after an error.
+func (v visit) askOEmbed(ctx context.Context, address string) metadata {
+	if address == "" {
+		return metadata{}
+	}
+	resp, err := v.browser.Fetch(ctx, address, "application/json")
+	if err != nil {
+		return metadata{}
+	}
+	defer resp.Body.Close()
+	answer, _ := outbound.ReadBody(resp, maxOEmbedBytes) // a part of it is no JSON
+	return parseOEmbed(charsets.Decode(answer, resp.Header.Get("Content-Type")))
+}
+
+// acceptFor doesn't name HTML for what looks like an image, because image hosts would answer with a viewer page.
+func acceptFor(link *url.URL) string {
+	switch strings.ToLower(path.Ext(link.Path)) {
+	case ".jpg", ".jpeg", ".png", ".gif", ".webp":
+		return acceptImage + ", */*;q=0.8"
+	}
+	return acceptPage
+}
+
+func (v visit) fetchLink(ctx context.Context, link, accept string) (*result, error) {
+	resp, err := v.browser.Fetch(ctx, link, accept)
 	if err != nil {
 		return nil, err
 	}
 	defer resp.Body.Close()
-	contentType := resp.Header.Get("Content-Type")
+	contentType := strings.Join(resp.Header.Values("Content-Type"), ";")
 	body := bufio.NewReader(resp.Body)
 	resp.Body = io.NopCloser(body) // the deferred call closes the real one
 	switch mediaType := mediaTypeOf(contentType, body); {
@@ -111,7 +154,7 @@ func (f *fetcher) fetchLink(ctx context.Context, link string) (*result, error) {
 		if err != nil {
 			return nil, err
 		}
-		img, err := cleanImage(content, f.refusedTypes)
+		img, err := cleanImage(content, v.refusedTypes)
 		return &result{image: img}, err
 	default:
 		return nil, errNothingToShow

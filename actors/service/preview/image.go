@@ -57,17 +57,17 @@ func cleanImage(content []byte, refusedTypes []string) (*image, error) {
 }
 
 // fetchCardImage fetches the image that a page names.
-func (f *fetcher) fetchCardImage(ctx context.Context, address string) (*image, error) {
-	content, err := f.client.Download(ctx, address, acceptImage, protocol.MaxPreviewImage)
+func (v visit) fetchCardImage(ctx context.Context, address string) (*image, error) {
+	content, err := v.browser.Download(ctx, address, acceptImage, protocol.MaxPreviewImage)
 	if err != nil {
 		return nil, err
 	}
-	img, err := cleanImage(content, f.refusedTypes)
+	img, err := cleanImage(content, v.refusedTypes)
 	if err != nil || img.width <= cardImageWidth {
 		return img, err
 	}
-	f.scaling.Lock()
-	defer f.scaling.Unlock()
+	v.scaling.Lock()
+	defer v.scaling.Unlock()
 	scaled, err := picture.Scale(bytes.NewReader(img.content), cardImageWidth)
 	if err != nil {
 		return nil, err
@@ -75,5 +75,5 @@ func (f *fetcher) fetchCardImage(ctx context.Context, address string) (*image, e
 	if scaled == nil || len(scaled) >= len(img.content) {
 		return img, nil
 	}
-	return cleanImage(scaled, f.refusedTypes)
+	return cleanImage(scaled, v.refusedTypes)
 }

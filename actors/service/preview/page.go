@@ -6,13 +6,12 @@ import (
 	"net/url"
 	"regexp"
 	"strings"
-	"unicode/utf8"
 
 	"golang.org/x/net/html"
-	"golang.org/x/net/html/charset"
 
 	"github.com/rookery-chat/rookery/actors/rules"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/charsets"
 )
 
 const maxDescription = 350 // characters
@@ -21,7 +20,7 @@ const maxDescription = 350 // characters
 type metadata struct {
 	title, description, author, site string
 	pageTitle                        string // the element <title>, which counts only if nothing else gives a title
-	imageURL, oEmbedURL              string
+	imageURL, oEmbedURL, refreshURL  string
 }
 
 // fillFrom takes from other what m lacks.
@@ -33,8 +32,13 @@ func (m *metadata) fillFrom(other metadata) {
 // parsePage reads the metadata of an HTML page, which may be cut off. base is its URL after redirects.
 func parsePage(page []byte, contentType string, base *url.URL) metadata {
 	tags := readTags(toUTF8(page, contentType))
+	own := base.String()
 	if declared, err := base.Parse(rules.EscapeURL(tags[baseElement])); err == nil {
 		base = declared
+	}
+	refreshURL := ""
+	if found := promptRefresh.FindStringSubmatch(tags[refreshElement]); found != nil && resolve(base, found[1]) != own {
+		refreshURL = resolve(base, found[1])
 	}
 	title := func(text string) string { return rules.FitLine(text, protocol.MaxEmbedTitle) }
 	return metadata{
@@ -44,14 +48,19 @@ func parsePage(page []byte, contentType string, base *url.URL) metadata {
 		pageTitle:   title(tags[titleElement]),
 		imageURL:    resolve(base, cmp.Or(tags["og:image"], tags["og:image:url"], tags["twitter:image"], tags["twitter:image:src"])),
 		oEmbedURL:   resolve(base, tags[oEmbedLink]),
+		refreshURL:  refreshURL,
 	}
 }
 
+// promptRefresh matches a refresh within ten seconds. A page that waits longer is meant to be read.
+var promptRefresh = regexp.MustCompile(`(?i)^(?:\d|10)(?:\.\d*)?[\s;,]+(?:url\s*=\s*)?['"]?(.*?)['"]?$`)
+
 // Keys of readTags for what is no <meta>. Names of <meta> are in lower case, so they differ from these.
 const (
-	titleElement = "TITLE"
-	baseElement  = "BASE"
-	oEmbedLink   = "OEMBED"
+	titleElement   = "TITLE"
+	baseElement    = "BASE"
+	oEmbedLink     = "OEMBED"
+	refreshElement = "REFRESH"
 )
 
 // readTags returns the first value of each <meta> name. It reads the body too, where some frameworks put them.
@@ -71,6 +80,9 @@ func readTags(page []byte) map[string]string {
 		case "meta":
 			a := attributes(tokens)
 			add(strings.ToLower(cmp.Or(a["property"], a["name"])), a["content"])
+			if strings.EqualFold(a["http-equiv"], "refresh") {
+				add(refreshElement, a["content"])
+			}
 		case "base":
 			add(baseElement, attributes(tokens)["href"])
 		case "link":
@@ -97,28 +109,21 @@ func attributes(tokens *html.Tokenizer) map[string]string {
 	return all
 }
 
-var (
-	charsetParameter = regexp.MustCompile(`(?i)charset="?([\w.-]+)`)
-	charsetElement   = regexp.MustCompile(`(?i)<meta\s[^>]*charset\s*=[^>]*>`)
-)
+// charsetDeclaration matches an element that may name a charset, and skips over comments.
+var charsetDeclaration = regexp.MustCompile(`(?is)<!--.*?(?:-->|$)|(<meta\s[^>]*charset\s*=[^>]*>)|<\?xml\s[^>]*encoding(\s*=[^>]*>)`)
 
-// toUTF8 decodes a page by the charset that its header or the page itself declares.
+// toUTF8 decodes a page by the charset that its header or the page itself declares, however late.
 func toUTF8(page []byte, contentType string) []byte {
-	if found := charsetParameter.FindStringSubmatch(contentType); found != nil { // the rest may be malformed
-		contentType = "text/html; charset=" + found[1]
-	}
-	encoding, name, isCertain := charset.DetermineEncoding(page, contentType)
-	// DetermineEncoding reads only the first kilobyte, which is often plain ASCII without a declaration.
-	if !isCertain && name == "windows-1252" {
-		if wholeRunes := page[:bytes.LastIndexByte(page, '>')+1]; utf8.Valid(wholeRunes) {
-			return page
+	const maxDeclarations = 200
+	for rest, n := page, 0; !charsets.IsDeclared(contentType) && n < maxDeclarations; n++ {
+		found := charsetDeclaration.FindSubmatchIndex(rest)
+		if found == nil {
+			break
 		}
-		if element := charsetElement.Find(page); element != nil {
-			encoding, _, _ = charset.DetermineEncoding(element, "")
-		}
+		contentType, rest = string(charsetDeclaration.Expand(nil, []byte("$1 charset$2"), rest, found)), rest[found[1]:]
+		contentType = strings.ReplaceAll(strings.ToLower(contentType), "utf-16", "utf-8") // or it wouldn't have been readable
 	}
-	decoded, _ := encoding.NewDecoder().Bytes(page) // invalid bytes become U+FFFD
-	return decoded
+	return charsets.Decode(page, contentType)
 }
 
 // resolve returns the absolute form of a reference, or "" if the server must not fetch it.

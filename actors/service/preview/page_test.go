@@ -36,6 +36,15 @@ var pages = []struct {
 	{name: "late charset", page: "<script>" + strings.Repeat(" ", 3000) + `</script><meta charset="windows-1251">` + "<title>\xc4\xe0</title>",
 		want: metadata{pageTitle: "Да"}},
 	{name: "malformed header", contentType: "text/html; charset=cp1251; charset=x;;x", page: "<title>\xc4\xe0</title>", want: metadata{pageTitle: "Да"}},
+	{name: "quoted charset", contentType: "text/html;Charset = 'koi8-r'", page: "<title>\xe4\xc1</title>", want: metadata{pageTitle: "Да"}},
+	{name: "XML declaration", page: "<?xml version='1.0' encoding='windows-1251'?><title>\xc4\xe0</title>", want: metadata{pageTitle: "Да"}},
+	{name: "http-equiv", contentType: "text/html; charset=none", want: metadata{pageTitle: "日本"},
+		page: `<!-- <meta charset=koi8-r> --><meta content="text/html; charset=ISO-2022-JP" http-equiv=content-type>` + "<title>\x1b$BF|K\\\x1b(B</title>"},
+	{name: "UTF-16", contentType: "text/html; charset=utf-8", page: "\xff\xfe<\x00t\x00i\x00t\x00l\x00e\x00>\x00\xfc\x00", want: metadata{pageTitle: "ü"}},
+	{name: "wrongly UTF-16", page: "<meta charset=UTF-16><title>ü</title>", want: metadata{pageTitle: "ü"}},
+	{name: "refresh", page: `<meta http-equiv=Refresh content="0; URL='/new'">`, want: metadata{refreshURL: "https://a.test/new"}},
+	{name: "reload", page: `<meta http-equiv=refresh content="5;url=page">`},
+	{name: "late refresh", page: `<meta http-equiv=refresh content="900;url=/logout">`},
 	{name: "base", page: `<base href="//b.test/c/"><meta property="og:image" content="i">`, want: metadata{imageURL: "https://b.test/c/i"}},
 	{name: "space", page: `<meta property="og:image" content=" /i?a=%31&amp;b=x y ">`, want: metadata{imageURL: "https://a.test/i?a=%31&b=x%20y"}},
 	{name: "late UTF-8", page: strings.Repeat(" ", 2000) + "<title>Grüße</title>\xc3", want: metadata{pageTitle: "Grüße"}},
@@ -58,6 +67,7 @@ var oEmbeds = map[string]metadata{
 	},
 	`{"type":"photo","url":"https://a.test/p","thumbnail_url":"https://a.test/t"}`: {imageURL: "https://a.test/p"},
 	`{"title":7,"author_name":"A","thumbnail_url":"/relative"}`:                    {author: "A"},
+	`{"title":"Tom &amp; Ada&#8217;s cut&copy"}`:                                   {title: "Tom & Ada’s cut&copy"},
 	`<html>`: {},
 }
 
@@ -90,7 +100,7 @@ func checkMetadata(t interface{ Fatalf(string, ...any) }, m metadata) {
 			t.Fatalf("invalid text %q", text)
 		}
 	}
-	for _, address := range []string{m.imageURL, m.oEmbedURL} {
+	for _, address := range []string{m.imageURL, m.oEmbedURL, m.refreshURL} {
 		if address != "" && !strings.HasPrefix(address, "http://") && !strings.HasPrefix(address, "https://") {
 			t.Fatalf("invalid URL %q", address)
 		}
@@ -117,7 +127,7 @@ func TestTitleSurvivesEscaping(t *testing.T) {
 	rapid.Check(t, func(r *rapid.T) {
 		title := rules.FitLine(rapid.String().Draw(r, "title"), protocol.MaxEmbedTitle)
 		page := `<meta property="og:title" content="` + html.EscapeString(title) + `">`
-		answer, _ := json.Marshal(map[string]string{"title": title})
+		answer, _ := json.Marshal(map[string]string{"title": html.EscapeString(title)})
 		if fromPage, fromAnswer := parsePage([]byte(page), "", pageURL).title, parseOEmbed(answer).title; fromPage != title || fromAnswer != title {
 			r.Fatalf("%q became %q and %q", title, fromPage, fromAnswer)
 		}
