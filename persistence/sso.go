@@ -1,6 +1,7 @@
 package persistence
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"strconv"
@@ -127,16 +128,17 @@ func prepareRegistration(ctx context.Context, tx pgx.Tx, n *NewUser) error {
 		return refuseIf(ctx, tx, protocol.ErrSSORequired, selectSSORequired)
 	}
 	err := tx.QueryRow(ctx, selectFreeUsername, usernameCandidates(n.SSO.Username), n.At, hashToken(n.InviteCode)).Scan(&n.Username)
-	if err != nil || n.SSO.Email == "" {
+	address := cmp.Or(n.SSO.Email, n.SSO.UnverifiedEmail)
+	if err != nil || address == "" {
 		return err
 	}
 	var isConfirmed, isTaken bool
-	err = tx.QueryRow(ctx, selectEmailInUse, n.SSO.Email, strings.ToLower(n.SSO.Email)).Scan(&isConfirmed, &isTaken)
-	if isConfirmed { // anyone can enter an unconfirmed address, so that must not keep its owner out
+	err = tx.QueryRow(ctx, selectEmailInUse, address, foldAddress(address)).Scan(&isConfirmed, &isTaken)
+	if isConfirmed && n.SSO.Email != "" { // anyone can enter an unconfirmed address, so that must not keep its owner out
 		return errAccountExists
 	}
-	if !isTaken {
-		n.Email = &n.SSO.Email
+	if !isTaken && !isConfirmed {
+		n.Email = &address
 	}
 	return err
 }

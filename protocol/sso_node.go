@@ -8,6 +8,8 @@ type SSOProfile struct {
 	Username    string `json:"u"` // valid, with room for a suffix in case it is taken
 	DisplayName string `json:"d"` // may be empty
 	Email       string `json:"e"` // empty unless the provider has verified it
+
+	UnverifiedEmail string `json:"n,omitempty"`
 }
 
 // RegisterBySSO asks the instance to create an account without a password. The answer is *PublicUser.

@@ -114,7 +114,7 @@ func (s *Service) unlinkSSO(c command[protocol.UnlinkSSO]) (done protocol.Succes
 	if err := s.cfg.DB.CheckUnlink(c, identity, s.cfg.PasskeyDomain); err != nil {
 		return done, err
 	}
-	if err := s.syncMappedRoles(c, identity, nil); err != nil {
+	if err := s.syncMappedRoles(c, identity, sso.Roles{}); err != nil {
 		return done, err
 	}
 	providerName, err := s.cfg.DB.UnlinkIdentity(c, identity, s.cfg.PasskeyDomain)

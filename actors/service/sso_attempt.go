@@ -32,7 +32,7 @@ type ssoResult struct {
 	ticket   ssoTicket
 	provider sso.Provider
 	profile  protocol.SSOProfile
-	roles    []protocol.RoleID    // that the claims give
+	roles    sso.Roles
 	identity persistence.Identity // zero: no account is linked
 }
 
@@ -68,8 +68,15 @@ func (s *Service) finishAttempt(ctx context.Context, session protocol.SessionID,
 	if r.identity, err = s.cfg.DB.UseIdentity(ctx, r.profile); err != nil {
 		return r, err
 	}
+	if claims.IsWithheld(r.provider.RequiredClaim) {
+		return r, s.providerError(r.provider, errors.New("the provider has withheld the required claim; the user may be in too many groups"))
+	}
+	if len(r.roles.Undecided) > 0 {
+		s.cfg.Log.Warn("the identity provider has withheld a claim, so its roles stay as they are; the user may be in too many groups",
+			"provider", r.provider.Slug, "user", r.identity.User)
+	}
 	if r.provider.RequiredClaim != "" && !claims.Has(r.provider.RequiredClaim, r.provider.RequiredValue) {
-		if err := s.syncMappedRoles(ctx, r.identity, nil); err != nil { // the user may still have a session or a password
+		if err := s.syncMappedRoles(ctx, r.identity, sso.Roles{}); err != nil { // the user may still have a session or a password
 			return r, err
 		}
 		return r, errClaimMissing

@@ -42,6 +42,7 @@ func (s *Service) prepareSSOProvider(c command[protocol.SaveSSOProvider]) (err e
 	if c.Invalid != nil { // the dispatcher has refused everyone but instance owners
 		return c.Invalid
 	}
+	c.Req.Issuer = s.sso.IssuerOf(c, c.Req.Issuer)
 	if err := sso.Normalize(&c.Req); err != nil {
 		return err
 	}

@@ -4,19 +4,24 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 
+	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 // syncMappedRoles gives a user the claimed roles, and removes those that the identity gave earlier and no longer does.
 // A role is recorded before it is assigned and until it is removed, so the next login completes an interrupted call.
-func (s *Service) syncMappedRoles(ctx context.Context, identity persistence.Identity, claimed []protocol.RoleID) error {
-	roles, err := s.cfg.DB.MappedRoles(ctx, identity, claimed)
+func (s *Service) syncMappedRoles(ctx context.Context, identity persistence.Identity, mapped sso.Roles) error {
+	roles, err := s.cfg.DB.MappedRoles(ctx, identity, mapped.Claimed)
 	if err != nil {
 		return err
 	}
 	for _, role := range roles {
+		if !role.IsClaimed && slices.Contains(mapped.Undecided, role.ID) {
+			continue
+		}
 		if !role.IsClaimed {
 			err = s.removeMappedRole(ctx, identity, role)
 		} else if err = s.assignMappedRole(ctx, identity, role); isRefusal(err) { // such as a ban from the community

@@ -21,6 +21,10 @@ const (
 	attemptLifetime = 15 * time.Minute
 	maxClockSkew    = time.Minute // between this server and a provider
 	maxSubjectBytes = 255         // OpenID Connect Core, section 2
+
+	// freshLoginAge is in seconds, and below maxClockSkew. Authentik ignores 0, and honors prompt=login only once in a session.
+	// It checks the age again after the login, so a smaller value could send a user with a slow connection in circles.
+	freshLoginAge = "20"
 )
 
 // Errors for users. All other errors of a Client are for the operator.
@@ -51,7 +55,7 @@ func (c *Client) Start(ctx context.Context, p Provider, redirectURI string, must
 	}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)}
 	if mustBeFresh {
-		options = append(options, oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", "0"))
+		options = append(options, oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", freshLoginAge))
 	}
 	return a, d.oauth(p, redirectURI).AuthCodeURL(a.State, options...), nil
 }

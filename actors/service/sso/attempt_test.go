@@ -89,3 +89,18 @@ func TestFaultyProvider(t *testing.T) {
 		})
 	}
 }
+
+// Authentik's issuer ends with a slash, and it takes max_age=0 for no limit.
+func TestIssuerOfDiscoveryURL(t *testing.T) {
+	for _, end := range []string{"", "/"} {
+		server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			fmt.Fprintf(w, `{"issuer": %[1]q, "authorization_endpoint": %[1]q, "token_endpoint": %[1]q, "jwks_uri": %[1]q}`, "http://"+r.Host+"/o/chat"+end)
+		}))
+		t.Cleanup(server.Close)
+		issuer := NewClient().IssuerOf(t.Context(), server.URL+"/o/chat"+discoveryPath)
+		_, page, err := NewClient().Start(t.Context(), Provider{SSOProvider: protocol.SSOProvider{Issuer: issuer}}, "", true)
+		if issuer != server.URL+"/o/chat"+end || err != nil || !strings.Contains(page, "max_age=20") {
+			t.Errorf("issuer %s, login page %s, error %v", issuer, page, err)
+		}
+	}
+}

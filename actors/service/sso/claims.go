@@ -83,11 +83,25 @@ func (c Claims) Has(path, value string) bool {
 	}
 }
 
-// Roles returns the roles of the mappings that match. A role may be repeated.
-func (c Claims) Roles(mappings []protocol.RoleMapping) (roles []protocol.RoleID) {
+// IsWithheld reports whether the provider says that a claim exists, but hasn't sent it (OpenID Connect Core, section 5.6.2).
+// Entra does so for users in more than 200 groups.
+func (c Claims) IsWithheld(path string) bool {
+	return c.find(path) == nil && (c.Has("_claim_names", path) || (path == "groups" && c.Has("hasgroups", "true")))
+}
+
+// Roles is the result of the role mappings. A role may be repeated.
+type Roles struct {
+	Claimed   []protocol.RoleID
+	Undecided []protocol.RoleID // their claim is withheld
+}
+
+// Roles applies the role mappings.
+func (c Claims) Roles(mappings []protocol.RoleMapping) (roles Roles) {
 	for _, m := range mappings {
 		if c.Has(m.Claim, m.Value) {
-			roles = append(roles, m.RoleID)
+			roles.Claimed = append(roles.Claimed, m.RoleID)
+		} else if c.IsWithheld(m.Claim) {
+			roles.Undecided = append(roles.Undecided, m.RoleID)
 		}
 	}
 	return roles
@@ -103,8 +117,12 @@ func (c Claims) Profile(issuer string) protocol.SSOProfile {
 		Username:    cmp.Or(toUsername(preferred), toUsername(c.text("nickname")), toUsername(name), toUsername(email), "user"),
 		DisplayName: cleanText(name, maxDisplayName),
 	}
-	if parsed, err := mail.ParseAddress(email); err == nil && parsed.Address == email && len(email) <= maxEmail && c.Has("email", email) {
+	switch parsed, err := mail.ParseAddress(email); {
+	case err != nil || parsed.Address != email || len(email) > maxEmail:
+	case c.Has("email", email):
 		p.Email = email
+	default:
+		p.UnverifiedEmail = email
 	}
 	return p
 }

@@ -42,6 +42,17 @@ func TestHas(t *testing.T) {
 	}
 }
 
+func TestWithheldGroups(t *testing.T) {
+	for claims, want := range map[string]bool{
+		`{"_claim_names": {"groups": "src1"}}`: true, `{"hasgroups": true}`: true,
+		`{"_claim_names": {"groups": "src1"}, "groups": []}`: false, `{"_claim_names": {"address": "src1"}}`: false, `{}`: false,
+	} {
+		if got := parseClaims(t, claims).IsWithheld("groups"); got != want {
+			t.Errorf("%s: %t", claims, got)
+		}
+	}
+}
+
 func TestProfile(t *testing.T) {
 	for claims, want := range map[string][3]string{ // username, display name, email address
 		`{"preferred_username": "Zoë.Straße@corp", "name": " Zoë\u200b  S "}`: {"zoe_strasse", "Zoë S", ""},
@@ -58,7 +69,7 @@ func TestProfile(t *testing.T) {
 var validUsername = regexp.MustCompile(`^[a-z0-9_-]{2,25}$`)
 
 func fitsAnAccount(p protocol.SSOProfile) bool {
-	stored := p.DisplayName + p.AccountName + p.Email
+	stored := p.DisplayName + p.AccountName + p.Email + p.UnverifiedEmail
 	return validUsername.MatchString(p.Username) && utf8.RuneCountInString(p.DisplayName) <= maxDisplayName &&
 		utf8.ValidString(stored) && !strings.ContainsAny(stored, "\x00\r\n")
 }
@@ -107,8 +118,7 @@ func FuzzClaims(f *testing.F) {
 func TestNormalize(t *testing.T) {
 	for issuer, want := range map[string]string{ // empty: refused
 		"https://id.example.org/o/chat/": "https://id.example.org/o/chat/", "http://localhost:9000": "http://localhost:9000",
-		"https://id.example.org/.well-known/openid-configuration": "https://id.example.org",
-		"http://id.example.org":                                   "", "id.example.org": "", "https://": "", "https://a:b@id.example.org": "", "https://id.example.org?x": "",
+		"http://id.example.org": "", "id.example.org": "", "https://": "", "https://a:b@id.example.org": "", "https://id.example.org?x": "",
 	} {
 		p := protocol.SaveSSOProvider{Issuer: issuer, Scopes: "email, groups"}
 		if err := Normalize(&p); (err != nil) != (want == "") || (err == nil && (p.Issuer != want || p.Scopes != "openid email groups")) {

@@ -2,9 +2,12 @@ package sso
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 	"unicode/utf8"
 
 	"github.com/coreos/go-oidc/v3/oidc"
@@ -15,15 +18,35 @@ import (
 const (
 	defaultScopes = "openid profile email"
 	discoveryPath = "/.well-known/openid-configuration"
+	issuerTimeout = 3 * time.Second // leaves time to save a provider that is down
 )
 
 var errIssuer = protocol.BadRequest(protocol.ReasonSSOIssuerInvalid,
 	"issuer must be an HTTPS URL without a query. HTTP is allowed only for localhost")
 
+func isIssuer(address string) bool {
+	return (isHTTPS(address) || isLocalHTTP(address)) && !strings.ContainsAny(address, "?#")
+}
+
+// IssuerOf returns the issuer for the URL of a discovery document, which is all that many providers show. Only the document
+// tells whether the issuer ends with a slash. Other addresses stay as they are.
+func (c *Client) IssuerOf(ctx context.Context, address string) string {
+	issuer, isDocument := strings.CutSuffix(address, discoveryPath)
+	if !isDocument || !isIssuer(issuer) {
+		return address
+	}
+	ctx, cancel := context.WithTimeout(ctx, issuerTimeout)
+	defer cancel()
+	_, err := c.discover(ctx, issuer)
+	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok && mismatch.Discovered == issuer+"/" {
+		return mismatch.Discovered
+	}
+	return issuer
+}
+
 // Normalize checks what the rules in the tags of a request can't, and brings its fields into the form that is stored.
 func Normalize(p *protocol.SaveSSOProvider) error {
-	p.Issuer = strings.TrimSuffix(p.Issuer, discoveryPath) // many providers show only this URL
-	if (!isHTTPS(p.Issuer) && !isLocalHTTP(p.Issuer)) || strings.ContainsAny(p.Issuer, "?#") {
+	if !isIssuer(p.Issuer) {
 		return errIssuer
 	}
 	scopes := strings.Fields(strings.ReplaceAll(cmp.Or(p.Scopes, defaultScopes), ",", " "))

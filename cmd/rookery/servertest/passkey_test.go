@@ -105,6 +105,11 @@ func TestPasskeyAnswers(t *testing.T) {
 	u.does("session.reauthenticate", "passkey", key.sign(u.does("session.reauthChallenge")))
 	other.fails(protocol.ReasonPasskeyRefused, "account.addPasskey", "name", "Copy", "passkey", key.create(other.does("account.beginPasskey")))
 
+	for range 2 { // an update of a password manager can change these flags
+		key.flags ^= backedUp
+		u.does("session.passkey", "passkey", key.sign(u.does("session.passkeyChallenge")))
+	}
+
 	// A key without a PIN is a second step, and never the only one.
 	key.flags &^= userVerified
 	ticket := u.ticket()

@@ -109,6 +109,11 @@ func testSSORegistration(s ssoStage) {
 	if s.logIn(other).ID == user.ID {
 		s.Error("the same subject and address at another issuer opened the account")
 	}
+	unverified := s.logIn(ssoVisit{slug: "second", subject: "2", claims: `{"email": "two@example.org", "email_verified": false}`})
+	var offered protocol.AccountEmail
+	if s.do(unverified.AccessToken, "GET", "/account/email", nil, &offered); protocol.ValueOr(offered.Address, "") != "two@example.org" || offered.IsConfirmed {
+		s.Errorf("an unverified address becomes %+v", offered)
+	}
 	s.do(s.owner.Token, "PATCH", "/users/admin/"+user.ID+"/ban", map[string]any{"banned": true}, nil)
 	s.refused(protocol.ReasonAccountBanned, s.finishLogin(s.visit(visit)))
 }
@@ -217,6 +222,8 @@ func testSSORoles(s ssoStage) {
 	logIn := func(claims string) { user = s.logIn(ssoVisit{slug: "first", subject: "roles", claims: claims}) }
 	logIn(`{"groups": ["mods"], "realm_access": {"roles": ["support"]}}`)
 	expect(true, true)
+	logIn(`{"hasgroups": true}`)
+	expect(false, true)
 	logIn(`{"groups": "staff"}`)
 	expect(false, true)
 	logIn(`{}`)

@@ -120,9 +120,13 @@ func (v *Verifier) Verify(ctx context.Context, c Ceremony, answer []byte) (user 
 		return user, err
 	}
 	session.UserID = a.WebAuthnID()
+	hasChanged := a.setBackupEligible(parsed.RawID, parsed.Response.AuthenticatorData.Flags.HasBackupEligible())
 	credential, err := v.relyingParty(client.Origin).ValidateLogin(a, session, parsed)
 	if err != nil {
 		return user, v.refuse(err)
+	}
+	if hasChanged {
+		v.Log.Info("the backup eligibility of a passkey has changed", "user", claimed.String(), "eligible", credential.Flags.BackupEligible)
 	}
 	return claimed, v.recordUse(ctx, claimed, credential)
 }

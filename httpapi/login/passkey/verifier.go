@@ -1,6 +1,7 @@
 package passkey
 
 import (
+	"bytes"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -80,6 +81,17 @@ func (a *account) WebAuthnName() string                       { return a.name }
 func (a *account) WebAuthnDisplayName() string                { return a.name }
 func (a *account) WebAuthnCredentials() []webauthn.Credential { return a.credentials }
 
+// setBackupEligible keeps the library from refusing a passkey whose flag has changed. The standard says that it never does,
+// but updates of password managers change it, and nothing here depends on it.
+func (a *account) setBackupEligible(id []byte, isEligible bool) (hasChanged bool) {
+	for i := range a.credentials {
+		if c := &a.credentials[i]; bytes.Equal(c.ID, id) {
+			hasChanged, c.Flags.BackupEligible = c.Flags.BackupEligible != isEligible, isEligible
+		}
+	}
+	return hasChanged
+}
+
 func (v *Verifier) loadAccount(ctx context.Context, user protocol.UserID) (*account, error) {
 	records, err := v.DB.PasskeyRecords(ctx, user, v.Domain())
 	if err != nil {
@@ -94,7 +106,6 @@ func (v *Verifier) loadAccount(ctx context.Context, user protocol.UserID) (*acco
 	return a, nil
 }
 
-// encode keeps the whole credential, because a login fails unless its flags are those of the registration.
 func encode(c *webauthn.Credential) (persistence.PasskeyCredential, error) {
 	record, err := json.Marshal(c)
 	return persistence.PasskeyCredential{ID: c.ID, Record: record}, err

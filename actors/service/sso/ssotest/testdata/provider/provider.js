@@ -25,7 +25,7 @@ const provider = new Provider(issuer, {
     { client_id: "rookery", client_secret: secret, redirect_uris },
     { client_id: "public", token_endpoint_auth_method: "none", redirect_uris },
   ],
-  claims: { email: ["email", "email_verified"], profile: ["preferred_username", "name", "groups", "realm_access", "hd"] },
+  claims: { email: ["email", "email_verified"], profile: ["preferred_username", "name", "groups", "hasgroups", "realm_access", "hd"] },
   cookies: { keys: [randomUUID()], names: { session: `session${port}` }, long: { sameSite: "lax" } },
   features: { devInteractions: { enabled: false }, rpInitiatedLogout: { enabled: false } },
   jwks: { keys: [createPrivateKey(privateKey).export({ format: "jwk" })] },
