@@ -2,7 +2,10 @@ package httpapi
 
 import (
 	"net/http"
+	"net/url"
 	"strings"
+
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 // securityHeaders are part of every response. All responses use the same slices, so setting them allocates no memory.
@@ -31,7 +34,15 @@ var (
 )
 
 // ParseOrigins reads a comma-separated list for Config.CORSOrigins.
-func ParseOrigins(list string) []string { return splitList(list) }
+func ParseOrigins(list string) []string {
+	origins := splitList(list)
+	for i, origin := range origins {
+		if u, err := url.Parse(origin); err == nil {
+			origins[i] = strings.Replace(origin, u.Hostname(), names.ASCIIHost(u.Hostname()), 1)
+		}
+	}
+	return origins
+}
 
 // splitList returns the items of a comma-separated list, without empty ones.
 func splitList(list string) []string {

@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/service/email"
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 // smtpPorts are the usual ports, by the value of --smtp-tls.
@@ -31,6 +32,7 @@ func (c *config) defineEmail(s *settings.Set) {
 // emailConfig returns the SMTP settings with the defaults that depend on other settings.
 func (c *config) emailConfig() email.Config {
 	e := c.smtp
+	e.Host = names.ASCIIHost(e.Host)
 	if e.TLS == "" && e.Port == smtpPorts[email.ImplicitTLS] {
 		e.TLS = email.ImplicitTLS
 	}

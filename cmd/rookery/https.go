@@ -19,6 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/certificate"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 // redirectTimeout is the read, write and idle timeout of the HTTP server that redirects to HTTPS.
@@ -100,7 +101,7 @@ func (c *config) applyDomain() error {
 	return nil
 }
 
-// originOf returns the origin of a public URL as browsers write it: in lower case, without the default port.
+// originOf returns the origin of a public URL as browsers write it: in lower case and Punycode, without the default port.
 func originOf(text string) (string, error) {
 	u, err := url.Parse(text)
 	isWebURL := err == nil && (u.Scheme == "https" || u.Scheme == "http") && u.Hostname() != ""
@@ -110,7 +111,7 @@ func originOf(text string) (string, error) {
 	if strings.Trim(u.Path, "/") != "" {
 		return "", fmt.Errorf("--public-url %q has a path, but clients need this server at the root of a host", text)
 	}
-	host := strings.ToLower(u.Hostname())
+	host := strings.ToLower(names.ASCIIHost(u.Hostname()))
 	defaultPort := map[string]string{"http": "80", "https": "443"}[u.Scheme]
 	if port := u.Port(); port != "" && port != defaultPort {
 		host = net.JoinHostPort(host, port)

@@ -62,6 +62,20 @@ func TestFailures(t *testing.T) {
 	}
 }
 
+func TestLateRefusalOfTheSenderIsRetried(t *testing.T) {
+	server, config := start(t, NoTLS)
+	to := persistence.EmailRecipient{Address: "sender@example.test"}
+	for answer, want := range map[string]bool{
+		"<chat@example.test>: Sender address rejected: not owned by user": false, "Relay access denied": false, "Sender verify failed": false,
+		"<sender@example.test>: Recipient address rejected: User unknown in relay recipient table": true,
+	} {
+		server.RefuseNextWith(to.Address, 550, answer)
+		if _, err := config.deliver(t.Context(), &persistence.Email{EmailRecipient: to, Kind: testKind}, ""); err == nil || isPermanent(err) != want {
+			t.Errorf("%v: permanent is not %t", err, want)
+		}
+	}
+}
+
 // With STARTTLS at a port for implicit TLS, each side waits for the other.
 func TestSilentServer(t *testing.T) {
 	_, config := start(t, ImplicitTLS)
@@ -75,11 +89,15 @@ func TestSilentServer(t *testing.T) {
 
 func TestUnusualAddresses(t *testing.T) {
 	server, config := start(t, NoTLS)
+	config.From = "Grüße <chat@bücher.test>"
 	for _, address := range []string{"o'neil+chat@example.test", "Zoé@example.test", "ada@bücher.test", "100%s@example.test"} {
 		if result := config.SendTest(t.Context(), persistence.EmailRecipient{Address: address}); !result.IsAccepted {
 			t.Fatalf("%s: %+v", address, result)
 		}
-		server.Next(t, address)
+		m := server.Next(t, strings.Replace(address, "bücher", "xn--bcher-kva", 1))
+		if m.UsesSMTPUTF8 != (address == "Zoé@example.test") || !strings.HasSuffix(m.Header.Get("From"), "<chat@xn--bcher-kva.test>") {
+			t.Errorf("%s: %+v", address, m)
+		}
 	}
 }
 

@@ -7,11 +7,14 @@ import (
 	"fmt"
 	"net"
 	"net/url"
+	"regexp"
 	"strconv"
 	"time"
 
 	"github.com/wneessen/go-mail"
 	"github.com/wneessen/go-mail/smtp"
+
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 // Values of Config.TLS. None of them falls back to another.
@@ -44,6 +47,8 @@ func (c *Config) Check(ctx context.Context) error {
 
 func (c *Config) transmit(ctx context.Context, message *mail.Msg) error {
 	return c.inSession(ctx, func(client *mail.Client, session *smtp.Client) error {
+		// With SMTPUTF8, a relay may bounce the email if the next server lacks that extension.
+		session.SkipSMTPUTF8(names.IsASCII(message.GetFrom()[0].Address + message.GetTo()[0].Address))
 		if err := client.SendWithSMTPClient(session, message); !message.IsDelivered() {
 			return err
 		}
@@ -108,8 +113,19 @@ func (c *Config) ownHost() string {
 	return u.Hostname()
 }
 
+var (
+	anyAddress = regexp.MustCompile(`\S+@\S+`)
+	// aboutSender matches refusals that the operator can correct. Postfix and Exim delay them until after RCPT TO, and large
+	// providers until after DATA. The status codes (RFC 3463) mean a bad sender, a sending limit, and security policy.
+	aboutSender = regexp.MustCompile(`(?i)\b5\.(1\.[78]|4\.5|7\.\d+)\b|sender|sendas|not verified|authenticat|helo |client host|` +
+		`relay(ing)? (access|denied|not)`)
+)
+
 // isPermanent reports whether a retry would fail in the same way.
 func isPermanent(err error) bool {
 	refusal, isRefusal := errors.AsType[*mail.SendError](err)
-	return isRefusal && refusal.ErrorCode() >= 500 && refusal.Reason != mail.ErrSMTPMailFrom || errors.Is(err, errBadRecipient)
+	if !isRefusal {
+		return errors.Is(err, errBadRecipient)
+	}
+	return refusal.ErrorCode() >= 500 && refusal.Reason != mail.ErrSMTPMailFrom && !aboutSender.MatchString(anyAddress.ReplaceAllString(err.Error(), ""))
 }

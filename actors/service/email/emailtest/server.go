@@ -30,9 +30,9 @@ const (
 
 // Message is a received email, decoded.
 type Message struct {
-	Header              mail.Header
-	Subject, Text, HTML string
-	IsEncrypted         bool
+	Header                    mail.Header
+	Subject, Text, HTML       string
+	IsEncrypted, UsesSMTPUTF8 bool
 }
 
 var linkPattern = regexp.MustCompile(`https?://[^/\s]+(/\S*?(?:\?token=(\w+))?)\s`)
@@ -54,7 +54,7 @@ type Server struct {
 
 type mailbox struct {
 	messages chan Message
-	refusals chan int
+	refusals chan *smtp.SMTPError
 }
 
 // Start starts a server until the test ends. tlsMode is a value of --smtp-tls.
@@ -92,7 +92,14 @@ func (s *Server) Flags() []string {
 }
 
 // RefuseNext answers the next email to an address with an SMTP error code.
-func (s *Server) RefuseNext(address string, code int) { s.mailbox(address).refusals <- code }
+func (s *Server) RefuseNext(address string, code int) {
+	s.RefuseNextWith(address, code, "Mailbox unavailable")
+}
+
+// RefuseNextWith is RefuseNext with the text of the answer.
+func (s *Server) RefuseNextWith(address string, code int, text string) {
+	s.mailbox(address).refusals <- &smtp.SMTPError{Code: code, Message: text}
+}
 
 // Next waits for the next email to an address.
 func (s *Server) Next(t testing.TB, address string) Message {
@@ -108,7 +115,7 @@ func (s *Server) Next(t testing.TB, address string) Message {
 
 func (s *Server) mailbox(address string) *mailbox {
 	const capacity = 100
-	box, _ := s.mailboxes.LoadOrStore(address, &mailbox{make(chan Message, capacity), make(chan int, capacity)})
+	box, _ := s.mailboxes.LoadOrStore(address, &mailbox{make(chan Message, capacity), make(chan *smtp.SMTPError, capacity)})
 	return box.(*mailbox)
 }
 
@@ -116,6 +123,7 @@ type session struct {
 	server     *Server
 	conn       *smtp.Conn
 	isLoggedIn bool
+	usesUTF8   bool
 	recipient  *mailbox
 }
 
@@ -132,7 +140,8 @@ func (s *session) Auth(string) (sasl.Server, error) {
 	}), nil
 }
 
-func (s *session) Mail(string, *smtp.MailOptions) error {
+func (s *session) Mail(_ string, options *smtp.MailOptions) error {
+	s.usesUTF8 = options.UTF8
 	if !s.isLoggedIn {
 		return smtp.ErrAuthRequired
 	}
@@ -142,8 +151,8 @@ func (s *session) Mail(string, *smtp.MailOptions) error {
 func (s *session) Rcpt(address string, _ *smtp.RcptOptions) error {
 	s.recipient = s.server.mailbox(address)
 	select {
-	case code := <-s.recipient.refusals:
-		return &smtp.SMTPError{Code: code, Message: "Mailbox unavailable"}
+	case refusal := <-s.recipient.refusals:
+		return refusal
 	default:
 		return nil
 	}
@@ -154,7 +163,7 @@ func (s *session) Data(r io.Reader) error {
 	if err != nil {
 		return err
 	}
-	m := Message{Header: raw.Header}
+	m := Message{Header: raw.Header, UsesSMTPUTF8: s.usesUTF8}
 	_, m.IsEncrypted = s.conn.TLSConnectionState()
 	if m.Subject, err = new(mime.WordDecoder).DecodeHeader(raw.Header.Get("Subject")); err != nil {
 		return err
