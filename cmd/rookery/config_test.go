@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"github.com/urfave/cli/v3"
+
+	"github.com/rookery-chat/rookery/httpapi"
 )
 
 // parseConfig returns the settings of the server for a command line; nil if that asks only for help.
@@ -83,6 +85,36 @@ func TestSettingsPage(t *testing.T) {
 	}
 	for name := range listed {
 		t.Errorf("there is no flag --%s", name)
+	}
+}
+
+// TestHelmLists: the chart passes every secret, and every setting that names a file, as a file.
+func TestHelmLists(t *testing.T) {
+	t.Parallel()
+	c, err := parseConfig(nil, io.Discard)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var files []string
+	for _, f := range serveFlags() {
+		if documented := f.(cli.DocGenerationFlag); strings.Contains(documented.GetUsage(), "`file`") {
+			files = append(files, documented.GetEnvVars()[0])
+		}
+	}
+	for name, variables := range map[string][]string{"secret-settings.txt": c.settings.SecretVariables(), "file-settings.txt": files} {
+		want := strings.Join(slices.Sorted(slices.Values(variables)), "\n") + "\n"
+		if got, _ := os.ReadFile("../../deploy/helm/" + name); string(got) != want {
+			t.Errorf("deploy/helm/%s must be:\n%s", name, want)
+		}
+	}
+}
+
+func TestInternationalDomain(t *testing.T) {
+	t.Parallel()
+	const want = "https://xn--strae-oqa.test:8443"
+	c, err := parseConfig([]string{"--public-url", "https://Straße.test:8443/", "--cors-origin", "null, https://straße.test:8443"}, io.Discard)
+	if err != nil || c.publicURL != want || httpapi.ParseOrigins(c.corsOrigin)[1] != want {
+		t.Errorf("%+v, %v", c, err)
 	}
 }
 

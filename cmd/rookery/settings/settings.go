@@ -44,6 +44,16 @@ func New() *Set {
 // Flags returns the flags of all settings for a command.
 func (s *Set) Flags() []cli.Flag { return s.flags }
 
+// SecretVariables returns the environment variables of the secrets.
+func (s *Set) SecretVariables() (variables []string) {
+	for _, item := range s.all {
+		if item.isSecret {
+			variables = append(variables, item.variable)
+		}
+	}
+	return variables
+}
+
 // Text defines a string setting, given the names of its flag and of its environment variable. Aliases are names that the
 // flag had in earlier releases: they still work, but the help does not list them.
 //

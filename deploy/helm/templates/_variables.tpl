@@ -32,11 +32,10 @@ the chart would set.
 {{- end }}
 
 {{- /* The server reads these from files, which keeps them out of the environment of the programs that it starts. */}}
-{{- $fromFile := list "DATABASE_URL" "REDIS_URL" "ROOKERY_BLOB_URL" "JWT_SECRET" "JWT_REFRESH_SECRET" "FILE_SIGNING_SECRET"
-  "VAPID_PRIVATE_KEY" "ROOKERY_CLUSTER_SECRET" "LIVEKIT_API_SECRET" "ROOKERY_METRICS_TOKEN" "ROOKERY_DATABASE_REPLICA_URL" }}
+{{- $fromFile := .Files.Lines "secret-settings.txt" }}
 {{- /* The value of these is the path of a file, whose content is in the Secret. */}}
-{{- $paths := list "GOOGLE_APPLICATION_CREDENTIALS" "AWS_SHARED_CREDENTIALS_FILE" "AWS_CA_BUNDLE" "ROOKERY_CLUSTER_CERT"
-  "ROOKERY_CLUSTER_KEY" "ROOKERY_CLUSTER_CA" }}
+{{- $paths := concat (.Files.Lines "file-settings.txt") (list "SSL_CERT_FILE" "GOOGLE_APPLICATION_CREDENTIALS"
+  "AWS_SHARED_CREDENTIALS_FILE" "AWS_CONFIG_FILE" "AWS_CA_BUNDLE" "AZURE_CLIENT_CERTIFICATE_PATH" "PGSSLROOTCERT" "PGSSLCERT" "PGSSLKEY") }}
 {{- range .Values.secret.keys }}
 {{- $file := dict "value" (printf "/run/secrets/rookery/%s" .) }}
 {{- if has . $fromFile }}

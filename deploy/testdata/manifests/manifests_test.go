@@ -128,7 +128,7 @@ func TestVariables(t *testing.T) {
 	v, err := chartutil.ReadValues([]byte(`
 image: x
 replicas: 2
-secret: {name: s, keys: [DATABASE_URL, ROOKERY_BLOB_URL, AWS_SECRET_ACCESS_KEY, GOOGLE_APPLICATION_CREDENTIALS, ROOKERY_JOIN]}
+secret: {name: s, keys: [DATABASE_URL, ROOKERY_BLOB_URL, AWS_SECRET_ACCESS_KEY, GOOGLE_APPLICATION_CREDENTIALS, ROOKERY_JOIN, SSL_CERT_FILE, ROOKERY_SMTP_PASSWORD]}
 settings:
   ROOKERY_RATE_LIMITS: off
   ROOKERY_API_DOCS: on
@@ -182,7 +182,9 @@ settings:
 		`ROOKERY_NODE_NAME=a: "b" # c`,
 		"ROOKERY_RATE_LIMITS=off",
 		"ROOKERY_SECURE_COOKIES=true",
+		"ROOKERY_SMTP_PASSWORD_FILE=/run/secrets/rookery/ROOKERY_SMTP_PASSWORD",
 		"ROOKERY_WRITE_QUEUE=1000000",
+		"SSL_CERT_FILE=/run/secrets/rookery/SSL_CERT_FILE",
 		"TRUST_PROXY=false",
 	}
 	if !slices.Equal(got, want) {
