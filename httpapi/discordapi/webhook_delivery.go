@@ -166,7 +166,7 @@ func (r *request) readPayload() (payload []byte, err error) {
 		if payload, err = r.rawBody(); err != nil {
 			return nil, err
 		}
-		payload, err = webhook.Payload(payload)
+		payload, err = webhook.Payload(payload, r.http.Header.Get("Content-Type"))
 		return payload, refusedPayload(err)
 	}
 	fields, err := r.receiveForm()
@@ -280,7 +280,7 @@ func (d *delivery) postGitHub() error {
 	case event == "":
 		return discord.ErrInvalidForm.Because("The header X-GitHub-Event is missing")
 	}
-	payload, err := webhook.Payload(body)
+	payload, err := webhook.Payload(body, header.Get("Content-Type"))
 	if err != nil {
 		return refusedPayload(err)
 	}

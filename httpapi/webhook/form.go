@@ -9,6 +9,7 @@ import (
 	"reflect"
 
 	"github.com/rookery-chat/rookery/protocol/boundedjson"
+	"github.com/rookery-chat/rookery/protocol/charsets"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
@@ -18,10 +19,11 @@ var ErrNoPayload = errors.New("the body is neither a JSON object nor a form with
 // formFields are the texts that a form without JSON can have.
 var formFields = []string{"content", "text", "username", "thread_name"}
 
-// Payload returns the repaired JSON of a body that is JSON or a URL-encoded form. It ignores the content type, because curl
-// and many scripts label JSON as a form.
-func Payload(body []byte) ([]byte, error) {
-	if text := bytes.TrimSpace(bytes.TrimPrefix(body, []byte("\ufeff"))); bytes.HasPrefix(text, []byte("{")) {
+// Payload returns the repaired JSON of a body that is JSON or a URL-encoded form. Of the content type it reads only the charset,
+// because curl and many scripts label JSON as a form.
+func Payload(raw []byte, contentType string) ([]byte, error) {
+	body := charsets.Decode(raw, contentType)
+	if text := bytes.TrimSpace(body); bytes.HasPrefix(text, []byte("{")) {
 		return loosejson.Repair(text), nil
 	}
 	for _, name := range []string{"payload=", "payload_json="} { // curl -d doesn't encode it
@@ -31,8 +33,7 @@ func Payload(body []byte) ([]byte, error) {
 			}
 		}
 	}
-	form, _ := url.ParseQuery(string(body)) // has the fields that are well-formed
-	return FormPayload(form)
+	return FormPayload(parseForm(string(raw), contentType))
 }
 
 // FormPayload returns the repaired JSON that the fields of a form contain or stand for.

@@ -18,15 +18,22 @@ import (
 func TestPayload(t *testing.T) {
 	t.Parallel()
 	for body, want := range map[string]string{
-		"\ufeff {\"a\":1}\n":         `{"a":1}`,
-		`payload={"text":"1+1&2;3"}`: `{"text":"1+1&2;3"}`,
-		`x=%&payload_json=%7B%7D`:    `{}`,
-		`text=a+b&channel=c`:         `{"text":"a b"}`,
-		`text=a%00b`:                 `{"text":"ab"}`,
-		`payload={"text":"95%",}`:    `{"text":"95%"}`,
-		`hello`:                      "", `[]`: "", ``: "",
+		"\ufeff {\"a\":1}\n":          `{"a":1}`,
+		`payload={"text":"1+1&2;3"}`:  `{"text":"1+1&2;3"}`,
+		`x=%&payload_json=%7B%7D`:     `{}`,
+		`text=a+b&channel=c`:          `{"text":"a b"}`,
+		`text=a%00b`:                  `{"text":"ab"}`,
+		`payload={"text":"95%",}`:     `{"text":"95%"}`,
+		"{\"text\":\"f\xfcr\"}":       `{"text":"für"}`,
+		`text=f%FCr&`:                 `{"text":"für"}`,
+		`text=f%C3%BCr`:               `{"text":"für"}`,
+		`content=disk 95% full`:       `{"content":"disk 95% full"}`,
+		`text=C++; 100%dead%0A&x=1`:   `{"text":"C++; 100%dead\n"}`,
+		`text=R & D&username=a`:       `{"text":"R \u0026 D","username":"a"}`,
+		`text=http://a?b=1&c=2&tts=1`: `{"text":"http://a?b=1\u0026c=2"}`,
+		`hello`:                       "", `[]`: "", ``: "",
 	} {
-		if got, err := Payload([]byte(body)); string(got) != want || (err != nil) != (want == "") {
+		if got, err := Payload([]byte(body), "text/plain; charset=ISO-8859-1"); string(got) != want || (err != nil) != (want == "") {
 			t.Errorf("%q: got %s, %v, want %s", body, got, err, want)
 		}
 	}
@@ -37,7 +44,7 @@ func TestFormsKeepTheirPayload(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		want, _ := json.Marshal(map[string]string{"text": strings.ReplaceAll(rapid.String().Draw(t, "text"), "\x00", "")})
 		form := url.Values{rapid.SampledFrom([]string{"payload", "payload_json"}).Draw(t, "field"): {string(want)}}
-		if got, err := Payload([]byte(form.Encode())); err != nil || string(got) != string(want) {
+		if got, err := Payload([]byte(form.Encode()), ""); err != nil || string(got) != string(want) {
 			t.Fatalf("got %s, %v, want %s", got, err, want)
 		}
 	})
@@ -113,7 +120,7 @@ func FuzzDecode(f *testing.F) {
 		f.Add(lines[0][strings.LastIndex(lines[0], " ")+1:], []byte(lines[1]))
 	}
 	f.Fuzz(func(t *testing.T, event string, body []byte) {
-		payload, err := Payload(body)
+		payload, err := Payload(body, "")
 		if err != nil {
 			return
 		}
