@@ -12,6 +12,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/discordapi"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/charsets"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -92,7 +93,8 @@ func (d discordExchange) ReceiveForm(limit int64) (fields map[string]string, fil
 	err = d.x.readParts(maxParts+protocol.MaxAttachments, func(part *multipart.Part, body *pacedReader) error {
 		if part.FileName() == "" {
 			value, err := readField(part, body, limit)
-			fields[part.FormName()], limit = value, limit-int64(len(value))
+			fields[part.FormName()] = string(charsets.Decode([]byte(value), part.Header.Get("Content-Type")))
+			limit -= int64(len(value))
 			return err
 		}
 		if len(files) == protocol.MaxAttachments {
@@ -125,8 +127,8 @@ func (d discordExchange) store(purpose protocol.UploadFile, name, declaredType s
 	return f.ID, nil
 }
 
-func (d discordExchange) SetMemo(file protocol.FileID, memo *protocol.Memo) error {
-	return d.x.s.cfg.DB.SetMemo(d.x.r.Context(), file, memo)
+func (d discordExchange) SetFileDetails(file protocol.FileID, details protocol.FileDetails) error {
+	return d.x.s.cfg.DB.SetFileDetails(d.x.r.Context(), file, details)
 }
 
 func (d discordExchange) ServeFile(file protocol.FileID, reader protocol.UserID) error {

@@ -130,6 +130,9 @@ func (u *upload) check() (*protocol.File, error) {
 		UploadedByID: &uploader, UploadedAt: protocol.InstantOf(u.s.now()), StorageType: u.s.cfg.Blobs.NewFileStorageType(),
 		ResourceType: resourceType, UserID: grant.UserID, CommunityID: grant.CommunityID, MessageID: grant.MessageID,
 	}
+	if f.Description, err = protocol.ParseFileDescription(u.fields["description"]); err != nil {
+		return nil, err
+	}
 	return f, u.readMemo(f)
 }
 

@@ -127,7 +127,7 @@ var exportParts = []exportPart{
 	{"files.jsonl", query(withReadable + `
 		SELECT json_build_object('id', f.id, 'filename', f.filename, 'mimeType', f.mime_type, 'size', f.size, 'checksum', f.checksum,
 			'resourceType', f.resource_type, 'uploadedAt', ` + iso("f.uploaded_at") + `, 'path', ` + exportPath + `, 'memo', f.memo,
-			'messageId', shown.id, 'channelId', shown.channel_id, 'directMessageGroupId', shown.direct_message_group_id,
+			'description', f.description, 'messageId', shown.id, 'channelId', shown.channel_id, 'directMessageGroupId', shown.direct_message_group_id,
 			` + channelNames + `)` + exportedFiles)},
 	{"clips.jsonl", query(withReadable + `
 		SELECT json_build_object('id', r.id, 'fileId', r.file_id, 'channelId', r.channel_id,

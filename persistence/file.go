@@ -11,7 +11,7 @@ import (
 const (
 	// fileColumns are the columns of protocol.File.
 	fileColumns = `f.id, f.filename, f.mime_type, f.file_type, f.size, f.checksum, f.uploaded_by, f.uploaded_at,
-	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo`
+	f.deleted_at, f.resource_type, f.user_id, f.community_id, f.message_id, f.storage_type, f.width, f.height, f.memo, f.description`
 
 	// grantColumns are the columns of protocol.FileGrant: a file with the paths of its bytes and of its thumbnail.
 	grantColumns = fileColumns + `, f.storage_path, coalesce(f.thumbnail_path, '')`
@@ -58,8 +58,8 @@ var (
 	// exceed the quota together. A trigger keeps storage_used_bytes up to date.
 	insertFile = query(`
 		INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_by, uploaded_at, resource_type,
-			user_id, community_id, message_id, storage_type, storage_path, width, height, memo)
-		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17
+			user_id, community_id, message_id, storage_type, storage_path, width, height, memo, description)
+		SELECT $1, $2, $3, $4, $5, $6, u.id, $8, $9, $10, $11, $12, $13, $14, $15, $16, $17, $18
 		FROM app_user u WHERE u.id = $7 AND $5 <= ` + quotaLeft + ` FOR NO KEY UPDATE`)
 
 	// seesAttachment is an SQL condition: the user $1 may read a message that shows the file f, or the webhook $1 has sent it.
@@ -121,7 +121,7 @@ func (db *DB) StoreFile(ctx context.Context, f protocol.File, path string) error
 func storeFile(ctx context.Context, poolOrTx querier, f protocol.File, path string) error {
 	inserted, err := poolOrTx.Exec(ctx, insertFile, f.ID, f.Filename, f.MimeType, f.FileType, f.Size, f.Checksum,
 		f.UploadedByID, f.UploadedAt, f.ResourceType, f.UserID, f.CommunityID, f.MessageID, f.StorageType, path,
-		f.Width, f.Height, f.Memo)
+		f.Width, f.Height, f.Memo, f.Description)
 	if err != nil || inserted.RowsAffected() > 0 {
 		return err
 	}

@@ -32,7 +32,7 @@ const attachmentText = `'{"id":"' || f.id || '","filename":' || to_json(f.filena
 	|| ',"fileType":"' || f.file_type || '","size":' || f.size || ',"hasThumbnail":'
 	|| CASE WHEN f.thumbnail_path IS NULL THEN 'false' ELSE 'true' END
 	|| ',"width":' || coalesce(nullif(f.width, 0)::text, 'null') || ',"height":' || coalesce(nullif(f.height, 0)::text, 'null')
-	|| ` + memoText + ` || '}'`
+	|| ` + fileDetailsText + ` || '}'`
 
 // logQueries has the queries for a Log and for pages of messages. $1 is the ID of the channel or group.
 type logQueries struct {

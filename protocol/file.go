@@ -63,7 +63,8 @@ type File struct {
 	StorageType  string       `json:"storageType"`     // one of the storage types, such as StorageLocal
 	Width        *int         `json:"-" cbor:"width"`  // pixels; nil or 0: not a picture or video, or not known
 	Height       *int         `json:"-" cbor:"height"`
-	Memo         *Memo        `json:"memo,omitempty"` // only for a voice message
+	Memo         *Memo        `json:"memo,omitempty"`        // only for a voice message
+	Description  string       `json:"description,omitempty"` // alt text
 }
 
 // ScaledWidths are the widths, in pixels, to which the server scales pictures down on request.
@@ -76,7 +77,8 @@ const PreviewRevision = 2
 // UploadFile contains the form fields of an upload. The file itself is another part of the form.
 type UploadFile struct {
 	ResourceType string `json:"resourceType" rule:"enum=USER_AVATAR;USER_BANNER;COMMUNITY_BANNER;COMMUNITY_AVATAR;MESSAGE_ATTACHMENT;CUSTOM_EMOJI;REPLAY_CLIP;GROUP_AVATAR;MESSAGE_AVATAR;SOUNDBOARD_SOUND,nonempty"`
-	ResourceID   string `json:"resourceId" rule:"optional,string"` // the user, community, group or message that the file is for; empty: not known yet
+	ResourceID   string `json:"resourceId" rule:"optional,string"`  // the user, community, group or message that the file is for; empty: not known yet
+	Description  string `json:"description" rule:"optional,string"` // alt text
 
 	// A voice message has both fields of a Memo.
 	DurationMs string `json:"durationMs" rule:"optional,string"`

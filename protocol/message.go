@@ -35,7 +35,8 @@ type Attachment struct {
 	HasThumbnail bool   `json:"hasThumbnail"`
 	Width        *int   `json:"width"` // pixels, after rotation; null: not a picture or video, or not known
 	Height       *int   `json:"height"`
-	Memo         *Memo  `json:"memo,omitempty"` // only for a voice message
+	Memo         *Memo  `json:"memo,omitempty"`        // only for a voice message
+	Description  string `json:"description,omitempty"` // alt text
 }
 
 // Message is a message or a thread reply, in a channel or a direct message group.

@@ -185,6 +185,9 @@ func AppendAttachments(b []byte, list []Attachment) []byte {
 			b = strconv.AppendInt(append(b, `,"memo":{"durationMs":`...), int64(a.Memo.DurationMs), 10)
 			b = append(jsontext.AppendString(append(b, `,"waveform":`...), a.Memo.Waveform), '}')
 		}
+		if a.Description != "" {
+			b = jsontext.AppendString(append(b, `,"description":`...), a.Description)
+		}
 		b = append(b, '}')
 	}
 	return append(b, ']')

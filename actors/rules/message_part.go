@@ -173,6 +173,7 @@ func EachText(extra *protocol.MessageExtra, files []protocol.Attachment, visit f
 	}
 	for i := range files {
 		visit(Text{files[i].Filename, TextPlain})
+		visit(Text{files[i].Description, TextPlain})
 	}
 }
 

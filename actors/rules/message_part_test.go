@@ -13,7 +13,8 @@ import (
 // readersByField says who reads each text of a message besides its spans. Notifications, quotes and reports read the
 // same as search.
 var readersByField = map[string]string{
-	"Attachments.Filename": "automod", // a forward gets its files from its conversation
+	"Attachments.Description": "automod",
+	"Attachments.Filename":    "automod", // a forward gets its files from its conversation
 
 	"Extra.Name":            "automod search",
 	"Extra.Thread.Name":     "automod search forward",

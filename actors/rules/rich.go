@@ -96,7 +96,7 @@ func resolvePicture(p *protocol.EmbedPicture, m *protocol.Message) *protocol.Emb
 	}
 	filename, namesAttachment := strings.CutPrefix(p.URL, protocol.AttachmentScheme)
 	for _, a := range m.Attachments {
-		if p.FileID != nil && *p.FileID == a.ID || namesAttachment && filename == a.Filename {
+		if p.FileID != nil && *p.FileID == a.ID || namesAttachment && (filename == a.Filename || protocol.SpoilerPrefix+filename == a.Filename) {
 			return &protocol.EmbedPicture{FileID: &a.ID}
 		}
 	}

@@ -45,8 +45,8 @@ type Exchange interface {
 	ReadBody(limit int64) ([]byte, error)
 	// ReceiveForm reads a multipart body whose fields have at most limit bytes, and stores its files as attachments.
 	ReceiveForm(limit int64) (fields map[string]string, files []protocol.FileID, err error)
-	// SetMemo makes a file from ReceiveForm a voice message, if it is audio.
-	SetMemo(file protocol.FileID, memo *protocol.Memo) error
+	// SetFileDetails completes a file from ReceiveForm.
+	SetFileDetails(file protocol.FileID, details protocol.FileDetails) error
 	// StoreFile stores a file like an upload.
 	StoreFile(upload protocol.UploadFile, name string, content io.Reader) (protocol.FileID, error)
 

@@ -172,7 +172,7 @@ func (r *request) receiveForm() (fields map[string]string, err error) {
 	if fields, r.files, err = r.x.ReceiveForm(maxBody); err != nil {
 		return nil, err
 	}
-	return fields, r.storeMemos(fields["payload_json"])
+	return fields, r.storeFileDetails(fields["payload_json"])
 }
 
 // read decodes the jsonBody.

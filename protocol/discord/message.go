@@ -102,6 +102,7 @@ type Attachment struct {
 	ProxyURL    string    `json:"proxy_url"`
 	Width       *int      `json:"width,omitempty"`
 	Height      *int      `json:"height,omitempty"`
+	Description string    `json:"description,omitempty"`
 	Memo
 }
 
@@ -159,8 +160,10 @@ type MessageRequest struct {
 
 // AttachmentRequest names a file that a message keeps, or describes the part files[ID] of the request.
 type AttachmentRequest struct {
-	ID       Snowflake `json:"id"`
-	Filename string    `json:"filename"`
+	ID          Snowflake `json:"id"`
+	Filename    string    `json:"filename"`
+	Description string    `json:"description"`
+	IsSpoiler   bool      `json:"is_spoiler"`
 	Memo
 }
 

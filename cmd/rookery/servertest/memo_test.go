@@ -82,3 +82,18 @@ func TestDiscordVoiceMessage(t *testing.T) {
 		t.Errorf("got %s, want the memo in the message and in its forward", page)
 	}
 }
+
+func TestDiscordSpoilerWithAltText(t *testing.T) {
+	t.Parallel()
+	b := newDiscordCaller(t, sharedStage(t))
+	var form bytes.Buffer
+	parts := multipart.NewWriter(&form)
+	part, _ := parts.CreateFormFile("files[0]", "end.png")
+	part.Write(pixel)
+	parts.WriteField("payload_json", `{"attachments":[{"id":0,"is_spoiler":true,"description":"A \"dot\"\u0000"}]}`)
+	parts.Close()
+	sent := discordReply[discord.Message](t, b.send("POST", "/channels/$general/messages", &form, "Content-Type: "+parts.FormDataContentType()))
+	if a := sent.Attachments[0]; a.Filename != "SPOILER_end.png" || a.Description != `A "dot"` {
+		t.Errorf("got %+v", a)
+	}
+}

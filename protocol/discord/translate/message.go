@@ -273,7 +273,7 @@ func (v *View) Attachment(a protocol.Attachment, sentAt protocol.Instant) discor
 	link := v.FileURL(a.ID, a.Filename)
 	out := discord.Attachment{
 		ID: discord.NewSnowflake(sentAt, a.ID), Filename: a.Filename, ContentType: a.MimeType, Size: a.Size,
-		URL: link, ProxyURL: link, Width: a.Width, Height: a.Height,
+		URL: link, ProxyURL: link, Width: a.Width, Height: a.Height, Description: a.Description,
 	}
 	if a.Memo != nil {
 		out.Memo = discord.Memo{DurationSecs: float64(a.Memo.DurationMs) / 1000, Waveform: a.Memo.Waveform}
