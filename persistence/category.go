@@ -27,8 +27,8 @@ var (
 	deleteCategory = query(`DELETE FROM category WHERE id = $1`)
 
 	moveChannels = query(`
-		UPDATE channel c SET position = n.position, category_id = n.category_id, permissions_synced = n.synced
-		FROM unnest($1::uuid[], $2::integer[], $3::uuid[], $4::boolean[]) AS n (id, position, category_id, synced) WHERE c.id = n.id`)
+		UPDATE channel c SET position = n.position, category_id = n.category_id, permissions_synced = n.synced, name = n.name
+		FROM unnest($1::uuid[], $2::integer[], $3::uuid[], $4::boolean[], $5::text[]) AS n (id, position, category_id, synced, name) WHERE c.id = n.id`)
 )
 
 // LayoutChange is a change of a community's categories and of the places of its channels.
@@ -52,10 +52,11 @@ func queueLayoutChange(b *pgx.Batch, change LayoutChange) {
 	}
 	if n := len(change.Moved); n > 0 {
 		ids, positions, categories, synced := make([]protocol.ChannelID, n), make([]int, n), make([]*protocol.CategoryID, n), make([]bool, n)
+		names := make([]string, n)
 		for i, c := range change.Moved {
-			ids[i], positions[i], categories[i], synced[i] = c.ID, c.Position, c.CategoryID, c.PermissionsSynced
+			ids[i], positions[i], categories[i], synced[i], names[i] = c.ID, c.Position, c.CategoryID, c.PermissionsSynced, c.Name
 		}
-		b.Queue(moveChannels, ids, positions, categories, synced)
+		b.Queue(moveChannels, ids, positions, categories, synced, names)
 	}
 	for _, overrides := range change.Overrides {
 		QueueOverrides(b, overrides)

@@ -110,8 +110,23 @@ func TestLayout(t *testing.T) {
 	wantError(t, move("x", &a, "")().err, errNoCategory)
 	wantError(t, move("x", &b, "unknown")().err, errNoChannel)
 	wantError(t, create(a, "z", protocol.ChannelText)().err, errNoCategory)
-	wantError(t, create(b, "x", protocol.ChannelText)().err, errChannelNameTaken)
+	wantError(t, create(b, "y", protocol.ChannelText)().err, errChannelNameTaken)
 	wantError(t, w.run(w.s.moveCategory(w.turn(admin), protocol.MoveCategory{ID: b, BeforeID: &a})).err, errNoCategory)
+
+	create(b, "x", protocol.ChannelText)()
+	create(b, "x", protocol.ChannelVoice)()
+	if got := w.flatList(); got != "/x /general C/y C/x /v C/x" {
+		t.Fatalf("with equal names: %q", got)
+	}
+	loose, _ := w.s.channelNamed("x")
+	wantError(t, move("x", &b, "")().err, errChannelNameTaken)
+	wantError(t, w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: ptr("y")}).err, errChannelNameTaken)
+	if err := w.update(admin, protocol.UpdateChannel{ID: loose.ID, Name: ptr("x")}).err; err != nil {
+		t.Errorf("keeping the name: %v", err)
+	}
+	if r := w.run(w.s.deleteCategory(w.turn(admin), protocol.DeleteCategory{ID: b})); r.err != nil || w.flatList() != "/x /general /y /x-2 /v /x" {
+		t.Errorf("without their category: %q, %v", w.flatList(), r.err)
+	}
 }
 
 func TestMovedChannelIsSyncedIfItsOverridesAreEqual(t *testing.T) {

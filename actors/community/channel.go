@@ -15,9 +15,8 @@ import (
 )
 
 var (
-	errNoChannel        = protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
-	errChannelNameTaken = protocol.Conflict(protocol.ReasonChannelNameTaken, "Channel with this name already exists in the community")
-	errTooManyChannels  = protocol.Conflict(protocol.ReasonTooManyChannels, "The community has as many channels as it can have")
+	errNoChannel       = protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")
+	errTooManyChannels = protocol.Conflict(protocol.ReasonTooManyChannels, "The community has as many channels as it can have")
 )
 
 func (s *State) createChannel(t turn.Turn, req protocol.CreateChannel) (turn.Outcome, error) {
@@ -29,8 +28,8 @@ func (s *State) addChannel(t turn.Turn, req protocol.CreateChannel, forum *proto
 	if c, isRetry := s.channelByID(req.ID); isRetry {
 		return turn.Outcome{Reply: &c}, nil
 	}
-	if _, taken := s.channelNamed(req.Name); taken {
-		return turn.Outcome{}, errChannelNameTaken
+	if err := s.checkChannelName(protocol.Channel{Type: req.Type, CategoryID: req.CategoryID, Forum: forum}, req.Name); err != nil {
+		return turn.Outcome{}, err
 	}
 	if len(s.channels) >= protocol.MaxChannels {
 		return turn.Outcome{}, errTooManyChannels
@@ -207,8 +206,8 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	if !s.mayChangeRetention(t.Caller, oldRetention, newRetention, protocol.ActionDeleteChannel) {
 		return turn.Outcome{}, errChannelRetention
 	}
-	if other, taken := s.channelNamed(updated.Name); taken && other.ID != updated.ID {
-		return turn.Outcome{}, errChannelNameTaken
+	if err := s.checkChannelName(old, updated.Name); err != nil {
+		return turn.Outcome{}, err
 	}
 	var firstMembers []protocol.UserID
 	if updated.IsPrivate && !old.IsPrivate {

@@ -98,6 +98,9 @@ func (s *State) moveChannel(t turn.Turn, req protocol.MoveChannel) (turn.Outcome
 	if !hasPlace {
 		return turn.Outcome{}, errNoChannel
 	}
+	if err := checkArrival(t.Caller, c.ID, channels); err != nil {
+		return turn.Outcome{}, err
+	}
 	if req.CategoryID != nil && protocol.ValueOr(req.SyncPermissions, false) {
 		return s.moveAndSync(t, req, channels)
 	}
@@ -120,6 +123,9 @@ func (s *State) stepChannel(t turn.Turn, id protocol.ChannelID, step int) (turn.
 	channels, swapped := swapWithNeighbor(s.channels, id, step)
 	if !swapped {
 		return s.replyChannelList(t.Caller), nil
+	}
+	if err := checkArrival(t.Caller, id, channels); err != nil {
+		return turn.Outcome{}, err
 	}
 	return s.changeLayout(t, s.categories, channels, func() any { return new(s.listedChannels(t.Caller)) })
 }
@@ -171,7 +177,7 @@ func (s *State) planLayout(
 			change.Deleted = &old
 		}
 	}
-	change.Moved = s.movedAmong(numberChannels(numbered, channels))
+	change.Moved = s.movedAmong(s.numberNamesakes(numberChannels(numbered, channels)))
 	for i, c := range change.Moved {
 		if old, _ := s.channelByID(c.ID); categoryOf(old) != categoryOf(c) && s.isLikeCategory(c, s.overridesOf(c.ID)) {
 			change.Moved[i].PermissionsSynced = true // there is nothing to sync, so nobody was asked
@@ -204,10 +210,11 @@ func (s *State) layoutChanged(categories []protocol.Category, change persistence
 // members who see it. If a public channel has moved, all members get the order of the public channels.
 func (s *State) channelsMoved(moved []protocol.Channel) (events []protocol.Event) {
 	for _, c := range moved {
-		if old, _ := s.channelByID(c.ID); categoryOf(old) != categoryOf(c) {
+		old, _ := s.channelByID(c.ID)
+		if categoryOf(old) != categoryOf(c) {
 			events = append(events, s.introduceCategoryOf(c)...)
 		}
-		if s.isRestricted(c) {
+		if s.isRestricted(c) || c.Name != old.Name {
 			events = append(events, s.channelEvent(protocol.EventChannelUpdated, c))
 		}
 	}

@@ -83,10 +83,10 @@ type channelRequest struct {
 	AppliedTags *[]discord.Snowflake `json:"applied_tags"`
 }
 
-func otherChannelNames(o *translate.Outline, except protocol.AnyID) (names []string) {
-	for _, c := range o.Native.Channels {
-		if protocol.AnyID(c.ID) != except {
-			names = append(names, c.Name)
+func takenNames(o *translate.Outline, c *protocol.Channel) (names []string) {
+	for i := range o.Native.Channels {
+		if other := &o.Native.Channels[i].Channel; !c.MayTakeNameOf(other) {
+			names = append(names, other.Name)
 		}
 	}
 	return names
@@ -137,17 +137,20 @@ func (r *request) addChannel(o *translate.Outline, body *channelRequest, overrid
 	if len(protocol.ValueOr(body.Overwrites, nil)) > 0 { // otherwise it gets those of its category
 		fields["preset"], fields["overwrites"] = protocol.PresetCustom, overrides
 	}
+	planned := protocol.Channel{Type: protocol.ChannelText, CategoryID: category}
 	switch body.Type {
 	case discord.ChannelText, announcements:
 		fields["topic"] = body.Topic.Value
 	case discord.ChannelVoice:
 		fields["type"], fields["userLimit"] = protocol.ChannelVoice, body.UserLimit
+		planned.Type = protocol.ChannelVoice
 	case discord.ChannelForum:
+		planned.Forum = &protocol.Forum{}
 	default:
 		return protocol.AnyID{}, discord.Unsupported("this type of channel")
 	}
 	var created protocol.Channel
-	err = channelNaming.use(body.Name, otherChannelNames(o, protocol.AnyID{}), func(name string) (err error) {
+	err = channelNaming.use(body.Name, takenNames(o, &planned), func(name string) (err error) {
 		if fields["name"] = name; body.Type == discord.ChannelForum {
 			created, err = translate.Do[protocol.Channel](r.View, protocol.ForumCreate, fields)
 		} else {
@@ -260,7 +263,7 @@ func (r *request) updateSettings(c *managedChannel, body *channelRequest) error 
 	if _, hasTopic := fields["topic"]; !hasTopic && !hasLimit && body.Name == "" && body.Slowmode == nil {
 		return nil
 	}
-	return channelNaming.use(cmp.Or(body.Name, c.channel.Name), otherChannelNames(c.outline, c.id), func(name string) error {
+	return channelNaming.use(cmp.Or(body.Name, c.channel.Name), takenNames(c.outline, c.channel), func(name string) error {
 		fields["name"] = name
 		return do(r, protocol.ChannelUpdate, fields)
 	})
