@@ -34,9 +34,9 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 	}
 	name := cleanName(c.Name, maxName, "channel", &changes)
 	position, createdAt := min(max(c.Position, 0), math.MaxInt32), w.creationTime(c.CreatedAt, &changes)
-	w.addRow(importdb.Channels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
+	w.addRow(importdb.CategorizedChannels, location, KindChannel, c.Key, w.idOf("channel", c.Key), changes,
 		name, w.optionalID("community", c.Community), createdAt, &channelType,
-		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)))
+		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)), w.optionalID("category", c.Category))
 	w.addChannelSettings(location, c)
 	if !c.Private {
 		return

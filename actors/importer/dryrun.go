@@ -130,7 +130,7 @@ func (s *Store) predictRows(ctx context.Context, lists []Rows) error {
 			return err
 		}
 		for i, r := range list.Rows {
-			if list.Table == importdb.Channels {
+			if list.Table.Name() == importdb.Channels.Name() {
 				s.dryRun.channelNames[ids[i]] = "#" + Printable(protocol.ValueOr(r.Values[1], ""))
 			}
 			if _, isKnown := known[ids[i]]; !isKnown {

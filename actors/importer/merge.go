@@ -33,7 +33,8 @@ func (v version) richness() (n int) {
 		if s.Type == protocol.SpanEmoji || s.Type == protocol.SpanChannel || protocol.HasFlags(v.text[i:i+1]) {
 			n++
 		}
-		n += strings.Count(protocol.ValueOr(s.Text, ""), "<t:")
+		text := protocol.ValueOr(s.Text, "")
+		n += strings.Count(text, "<t:") + len(ownLink.FindAllStringIndex(text, -1))
 	}
 	for _, preview := range v.embeds(true /* previews */) {
 		n += 1 + len(preview.Files())

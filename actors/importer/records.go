@@ -24,7 +24,7 @@ const (
 // recordTables are the tables of records, in an order in which rows are stored before others refer to them.
 var recordTables = []*importdb.Table{
 	importdb.Users, importdb.Communities, importdb.Roles, importdb.CustomRoles, importdb.Categories,
-	importdb.Channels, importdb.ChannelCategories, importdb.Topics, importdb.ArchivedChannels,
+	importdb.CategorizedChannels, importdb.ChannelCategories, importdb.Topics, importdb.ArchivedChannels,
 	importdb.Members, importdb.Nicknames, importdb.RoleAssignments, importdb.CustomRoleAssignments, importdb.ChannelMembers,
 	importdb.AliasGroups, importdb.AliasMembers,
 	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji,

@@ -21,6 +21,8 @@ import (
 type Target struct {
 	DB    *persistence.DB
 	Blobs *blob.Store
+	// URL is where browsers reach the instance; empty: links to imported messages stay as they are.
+	URL string
 	// RefusedTypes are the media types that users may not upload.
 	RefusedTypes []string
 	// Reload makes the running nodes load what was imported.

@@ -160,11 +160,12 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	pinRows := Rows{} // only for the report, so it has no Table
 	files, attachments := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}
 	previewImages, reactions := Rows{Table: importdb.PreviewImages}, Rows{Table: importdb.Reactions}
-	for _, spoolRow := range list {
-		entry, err := decodeSpooled(spoolRow.Data)
-		if err != nil {
-			return err
-		}
+	entries, err := w.decodeBatch(list)
+	if err != nil {
+		return err
+	}
+	for i, spoolRow := range list {
+		entry := entries[i]
 		if p := entry.Pin; p != nil {
 			pin := importdb.Pin{Message: protocol.MessageID(w.idOf("message", p.Message)), At: instantOrZero(p.At)}
 			if p.User != "" {
@@ -200,6 +201,16 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 		w.predictPins(pinRows.Rows, pins)
 	}
 	return w.InsertMessages(w.ctx, messages, afterMessages, files, attachments, previewImages, reactions, pinRows)
+}
+
+func (w *recordWriter) decodeBatch(list []importdb.SpooledMessage) (entries []spooled, err error) {
+	entries = make([]spooled, len(list))
+	for i := range list {
+		if entries[i], err = decodeSpooled(list[i].Data); err != nil {
+			return nil, err
+		}
+	}
+	return entries, w.redirectLinks(entries)
 }
 
 const reasonOldPin = "this import has not added its message"

@@ -189,3 +189,17 @@ func claim(t *testing.T, to importer.Target, link persistence.NewClaim, merges b
 		t.Fatal(err)
 	}
 }
+
+func TestChannelsShareNamesAcrossCategories(t *testing.T) {
+	t.Parallel()
+	to, from := newTargetWithOwner(t), newExport()
+	from.records = append(from.records, importer.Category{Key: "a", Community: "c", Name: "A"}, importer.Category{Key: "b", Community: "c", Name: "B"})
+	for i, category := range []importer.Key{"a", "b", "b", "b"} {
+		from.records = append(from.records, importer.Channel{Key: importer.Key(rune('1' + i)), Community: "c", Category: category, Name: "chat", Position: i, Voice: i == 3})
+	}
+	run(t, to, from)
+	got := list(t, to.DB, `SELECT string_agg(k.name || '/' || c.name, ', ' ORDER BY c.position) FROM channel c JOIN category k ON k.id = c.category_id AND c.permissions_synced`)
+	if got[0] != "A/chat, B/chat, B/chat 2, B/chat" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -216,7 +216,8 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 	log := commandLogger()
 	blobs := cfg.blobConfig()
 	var url string
-	if server != nil {
+	if target.URL = cfg.urlForImports(); server != nil {
+		target.URL = cmp.Or(server.Settings().PublicURL, target.URL)
 		url, blobs = server.Settings().DatabaseURL, server.Settings().Blobs
 	} else {
 		var stopPostgres func()

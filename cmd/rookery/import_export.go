@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net"
 	"path/filepath"
 
 	"github.com/urfave/cli/v3"
@@ -55,12 +56,19 @@ func openArgument(ctx context.Context, command *cli.Command) (importSource, erro
 	return importSource{newJob, func() { _ = source.Close() }}, nil
 }
 
+// urlForImports returns the beginning of links to imported messages. The web client follows them on any host.
+func (c *config) urlForImports() string {
+	_, port, _ := net.SplitHostPort(c.listen)
+	return cmp.Or(c.publicURL, "http://localhost:"+port)
+}
+
 // startImports starts the worker for imports that instance owners start in the web client.
 func (s *server) startImports() {
 	s.imports = worker.Start(worker.Config{
 		// An import writes directly to Postgres, which the actors do not notice. So Reload makes all nodes load their data again.
 		Target: importer.Target{
 			DB: s.db, Blobs: s.blobs, RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
+			URL: s.cfg.urlForImports(),
 		},
 		Dir: filepath.Join(s.cfg.data, importsDir), Open: sources.Open, FreeSpace: freeSpace, Log: s.log,
 	})

@@ -19,13 +19,17 @@ const newForum = `'{"guidelines": "", "tags": [], "tagRequired": false, "default
 const hasOrdinaryMessage = `EXISTS (
 	SELECT FROM message m WHERE m.channel_id = c.id AND m.parent_message_id IS NULL AND m.deleted_at IS NULL AND m.extra -> 'thread' IS NULL)`
 
+// mayChangeKind is an SQL condition: the name of the channel c is free among both the text channels and the forums of its category.
+const mayChangeKind = `NOT EXISTS (SELECT FROM channel o WHERE o.community_id = c.community_id AND o.name = c.name AND o.id <> c.id
+	AND o.category_id IS NOT DISTINCT FROM c.category_id AND o.type = c.type AND o.deleted_at IS NULL)`
+
 var (
 	// makeForums returns a ForumResult for those of the imported channels $2 that have never been a forum.
 	makeForums = query(`
 		WITH candidate AS (
 			SELECT c.id, c.name, NOT ` + hasOrdinaryMessage + ` AS has_only_posts FROM channel c
 			WHERE c.id = ANY ($2) AND c.type = 'TEXT' AND c.forum IS NULL AND c.deleted_at IS NULL AND ` + persistence.IsImported("channel", "c.id") + `
-				AND NOT EXISTS (SELECT FROM import_row r WHERE r.kind = '` + importedForum + `' AND r.id = c.id)
+				AND NOT EXISTS (SELECT FROM import_row r WHERE r.kind = '` + importedForum + `' AND r.id = c.id) AND ` + mayChangeKind + `
 		), changed AS (
 			UPDATE channel c SET forum = ` + newForum + ` FROM candidate WHERE c.id = candidate.id AND has_only_posts RETURNING c.id
 		), recorded AS (
@@ -36,7 +40,7 @@ var (
 	revertForums = query(`
 		UPDATE channel c SET forum = NULL FROM import_row r
 		WHERE r.kind = '` + importedForum + `' AND r.id = c.id AND c.forum = ` + newForum + ` AND ` + hasOrdinaryMessage + `
-			AND c.id = ANY ($1) RETURNING c.name`)
+			AND c.id = ANY ($1) AND ` + mayChangeKind + ` RETURNING c.name`)
 )
 
 // ForumResult is what MakeForums has done with a channel.

@@ -1,6 +1,7 @@
 package importdb
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -90,6 +91,11 @@ var (
 	Channels = newTable("channel", freeName(" ", maxName),
 		column("name", "text"), reference("community_id", "community", mustExist), column("created_at", "timestamptz"), column("type", "text"),
 		column("position", "integer"), column("slowmode_seconds", "integer"), column("is_private", "boolean"))
+
+	// CategorizedChannels have their category from the start, because it decides whether their name is taken.
+	CategorizedChannels = newTable("channel", Channels.variant, slices.Concat(Channels.columns[1:], []tableColumn{{
+		name: "category_id", cast: "uuid", filter: `(SELECT k.id FROM category k WHERE k.id = i.category_id AND k.community_id = i.community_id)`,
+	}})...)
 
 	ChannelMembers = newTable("channel_membership", nil,
 		column("joined_at", "timestamptz"), reference("user_id", "app_user", mustExist), reference("channel_id", "channel", mustExist),

@@ -20,7 +20,8 @@ var (
 	// ChannelCategories syncs a channel with its category only if that changes no permission.
 	ChannelCategories = newSetting("category of a channel", "channel", `category_id = i.category_id, permissions_synced = NOT EXISTS (
 			SELECT FROM permission_override o WHERE o.channel_id = t.id OR o.category_id = i.category_id)`,
-		rowCheck{`t.category_id IS NULL AND NOT EXISTS (SELECT FROM category k WHERE k.id = i.category_id AND k.community_id <> t.community_id)`,
+		rowCheck{`coalesce(t.category_id = i.category_id, true)
+			AND NOT EXISTS (SELECT FROM category k WHERE k.id = i.category_id AND k.community_id <> t.community_id)`,
 			"the channel has another category"},
 		reference("category_id", "category", mustExist))
 

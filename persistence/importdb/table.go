@@ -32,6 +32,7 @@ type tableColumn struct {
 	refTable   string // table to which the column refers; empty: none
 	reference  referenceKind
 	expression string // SQL that computes the value; empty: Row.Values has the value
+	filter     string // SQL that computes what is stored from the given value; may be empty
 }
 
 // rowCheck refuses a row unless an SQL condition holds. In the condition, i is the row.
@@ -187,6 +188,8 @@ func (c tableColumn) storedValue() string {
 	switch {
 	case c.expression != "":
 		return c.expression
+	case c.filter != "":
+		return c.filter
 	case c.refTable != "" && c.reference == mayBeMissing: // null if i.missing lists the column
 		return `CASE WHEN '` + c.name + `' <> ALL (i.missing) THEN i.` + c.name + ` END`
 	default:

@@ -12,7 +12,8 @@ var emojiFile string
 
 // emojiByName returns a map from names to characters, such as "wave" to "👋". A character can have several code points.
 var emojiByName = sync.OnceValue(func() map[string]string {
-	characters := map[string]string{}
+	// Only Slack has these names. For years it turned :) into the first.
+	characters := map[string]string{"simple_smile": "🙂", "thumbsup_all": "👍", "black_square": "⬛", "white_square": "⬜"}
 	for line := range strings.Lines(emojiFile) {
 		name, character, _ := strings.Cut(strings.TrimSpace(line), " ")
 		characters[name] = character

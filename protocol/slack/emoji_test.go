@@ -9,7 +9,7 @@ import (
 func TestEmoji(t *testing.T) {
 	t.Parallel()
 	for name, want := range map[string]string{
-		"tada": "🎉", "+1": "👍", "thumbsup": "👍", "flag-de": "🇩🇪", "heart": "❤️",
+		"tada": "🎉", "simple_smile": "🙂", "+1": "👍", "thumbsup": "👍", "flag-de": "🇩🇪", "heart": "❤️",
 		"wave::skin-tone-3": "👋🏼", "wave_dark_skin_tone": "👋🏿", "+1_medium_light_skin_tone": "👍🏼", "point_up::skin-tone-2": "☝🏻",
 		"female-technologist::skin-tone-6": "👩🏿‍💻", "handshake::skin-tone-2-3": "🤝🏻",
 		"our_logo": "", "wave::skin-tone-9": "", "": "", "::skin-tone-2": "",

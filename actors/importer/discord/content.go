@@ -33,10 +33,9 @@ func (c *content) addAll(m *message) bool {
 	if i := m.Interaction; i != nil && i.Name != "" { // a bot answers the command of a user
 		c.text.AddText(importer.Quote(i.User.shownName(), "/"+i.Name))
 	}
-	noticeText := noticeTexts[m.Type] // such as "Started the stage: "; "" for most types of messages
-	ownText := c.addMarkdown(noticeText + m.Content)
+	ownText := c.addMarkdown(m.Content)
 	c.addFiles(m.Attachments)
-	c.addEmbeds(m.Embeds, m.Content)
+	c.addEmbeds(m.Embeds, m.Content, !m.Author.IsBot)
 	c.addStickers(m.Stickers)
 	var forwardedText, fileName, pictureName string
 	if m.ForwardedMessage != nil {

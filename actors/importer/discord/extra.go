@@ -3,7 +3,6 @@ package discord
 import (
 	"cmp"
 	"encoding/json"
-	"slices"
 	"strings"
 	"time"
 
@@ -25,12 +24,18 @@ func (c *content) addFiles(list json.RawMessage) {
 	})
 }
 
-// addEmbeds adds the embeds of a message. One whose address is in the text is a link preview.
-func (c *content) addEmbeds(list json.RawMessage, text string) {
-	eachOf(list, protocol.MaxEmbeds, c.reader.invalidElementReporter(c.id, "an embed"), func(exported embed) {
-		if exported.URL != "" && strings.Contains(text, exported.URL) {
-			c.addPreview(exported, text)
-			return
+// addEmbeds adds the embeds of a message with this text.
+func (c *content) addEmbeds(list json.RawMessage, text string, isFromPerson bool) {
+	var embeds []embed
+	eachOf(list, protocol.MaxEmbeds, c.reader.invalidElementReporter(c.id, "an embed"), func(e embed) { embeds = append(embeds, e) })
+	if len(embeds) == 0 {
+		return
+	}
+	finder := newPreviewFinder(text, markup.LinksOf(c.parseMarkdown(text)), embeds, isFromPerson)
+	for _, exported := range embeds {
+		if link, isPreview := finder.linkOf(&exported); isPreview {
+			c.addPreview(exported, link)
+			continue
 		}
 		// c.plain converts Markdown to plain text.
 		converted := protocol.Embed{
@@ -49,27 +54,7 @@ func (c *content) addEmbeds(list json.RawMessage, text string) {
 			converted.Fields = append(converted.Fields, field)
 		})
 		c.extra.Embeds = append(c.extra.Embeds, converted)
-	})
-}
-
-func (c *content) addPreview(exported embed, text string) {
-	link := markup.PreviewedLink(c.parseMarkdown(text), exported.URL)
-	if link == "" {
-		c.reader.reportRepair(c.id, "a link in a spoiler or in code has a preview: only the link is imported")
-		return
 	}
-	if slices.ContainsFunc(c.extra.Embeds, func(e protocol.Embed) bool { return e.Link == link }) {
-		c.reader.reportRepair(c.id, "a link has several previews: only the first is imported")
-		return
-	}
-	preview := protocol.Embed{Link: link, Author: exported.Author.Name, Title: exported.Title, Description: exported.Description}
-	// Discord calls the image of a page a thumbnail, and also the image to which a link leads.
-	if isImageLink := preview.Title == "" && preview.Description == ""; isImageLink || exported.Image != nil {
-		preview.Image = c.addEmbedPicture(importer.EmbedImage, cmp.Or(exported.Image, exported.Thumbnail))
-	} else {
-		preview.Thumbnail = c.addEmbedPicture(importer.EmbedThumbnail, exported.Thumbnail)
-	}
-	c.extra.Embeds = append(c.extra.Embeds, preview)
 }
 
 // addEmbedPicture adds the file of a picture to c, for the embed that addEmbeds is about to append. It returns the
@@ -113,7 +98,7 @@ func (c *content) addForwarded(f *forwarded, from *reference) string {
 	}
 	plainText := c.addMarkdown(f.Content)
 	c.addFiles(f.Attachments)
-	c.addEmbeds(f.Embeds, f.Content)
+	c.addEmbeds(f.Embeds, f.Content, false /* the author is unknown */)
 	c.addStickers(f.Stickers)
 	return plainText
 }

@@ -2,6 +2,7 @@ package discord
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 	"unicode"
@@ -111,9 +112,13 @@ func (t *text) convertName(content string) (span importer.Span, length int) {
 		return t.convertRoleName(content)
 	}
 	// content begins with #, so look for the name of a channel.
-	name := content[1:]
+	const maxNameBytes = 400
+	name := content[1:min(len(content), 1+maxNameBytes)]
+	if end := strings.IndexAny(name, " \n#,.;:!?)*"); end >= 0 {
+		name = name[:end]
+	}
 	endsName := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '-' && r != '_' }
-	if end := strings.IndexFunc(name, endsName); end >= 0 {
+	if end := strings.IndexFunc(name, endsName); end >= 0 && t.export.channelNames[name] == "" { // names may have emoji
 		name = name[:end]
 	}
 	id := t.export.channelNames[name] // "" unless exactly one channel has this name
@@ -121,4 +126,14 @@ func (t *text) convertName(content string) (span importer.Span, length int) {
 		return span, 0
 	}
 	return t.channelSpan(id), 1 + len(name)
+}
+
+var permalink = regexp.MustCompile(`^https?://(?:\w+\.)?discord(?:app)?\.com/channels/(?:\d+|@me)(?:/\d+)?/(\d+)/?$`)
+
+// LinkTarget implements importer.Linkable. A thread has the key of its first message.
+func (*Export) LinkTarget(address string) importer.Key {
+	if found := permalink.FindStringSubmatch(address); found != nil {
+		return importer.Key(found[1])
+	}
+	return ""
 }

@@ -3,6 +3,7 @@ package discord
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer"
@@ -23,18 +24,12 @@ const (
 // was started, so it is not imported.
 const threadStarter = "21"
 
-// noticeTexts supplies a text for the notices that the exporter writes without one. The key is the message type, which
-// the exporter writes as a number if it does not know the type.
-var noticeTexts = map[string]string{
-	"8":  "Boosted the server.",
-	"9":  "Boosted the server. It has level 1 now.",
-	"10": "Boosted the server. It has level 2 now.",
-	"11": "Boosted the server. It has level 3 now.",
-	"12": "Follows a channel of another server: ",
-	"27": "Started the stage: ",
-	"28": "Ended the stage: ",
-	"31": "Changed the topic of the stage: ",
-}
+// noticeTypes are the types of the messages that Discord writes in the name of a member, such as for boosts, stages and
+// AutoMod. The exporter writes a type as a number if it does not know it.
+var noticeTypes = strings.Fields(`RecipientAdd RecipientRemove Call ChannelNameChange ChannelIconChange ChannelPinnedMessage
+	GuildMemberJoin ThreadCreated PollResult 8 9 10 11 12 14 15 16 17 22 24 25 26 27 28 29 30 31 32 36 37 38 39 44 46`)
+
+const reasonNotice = "it is only a notice, such as that somebody has joined"
 
 // addMessage passes on a message with everything that belongs to it.
 func (r *placeReader) addMessage(m *message) error {
@@ -46,6 +41,15 @@ func (r *placeReader) addMessage(m *message) error {
 	author, err := r.addUser(location, &m.Author, asAuthor)
 	if err != nil {
 		return err
+	}
+	if m.Type == "ChannelPinnedMessage" && m.Reference != nil && isID(m.Reference.MessageID) {
+		r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: sentAt(m)})
+	}
+	isNotice := slices.Contains(noticeTypes, m.Type) && r.places[m.ID] == nil // a thread needs its first message
+	if isNotice && m.Type != "ThreadCreated" {
+		r.lastID = m.ID
+		r.out.LeaveOut(location, importer.KindMessage, reasonNotice)
+		return nil
 	}
 	mentions, err := r.addMentionedUsers(location, m)
 	if err != nil {
@@ -74,17 +78,14 @@ func (r *placeReader) addMessage(m *message) error {
 			r.out.LeaveOut(location, importer.KindPin, "its channel has too many")
 		}
 	}
-	switch m.Type {
-	case "ChannelPinnedMessage":
-		if m.Reference != nil && isID(m.Reference.MessageID) {
-			r.pins.addNotice(importer.Pin{Message: importer.Key(m.Reference.MessageID), User: author, At: converted.SentAt})
-		}
-	case "ThreadCreated":
-		// On this server, every thread needs a first message in its channel. This notice becomes that message if the export
-		// lacks the real one. So the notice of an exported thread is held back until the whole channel is read.
-		if isHeld := r.holdThreadNotice(location, m.Reference, converted); isHeld {
-			return nil
-		}
+	// On this server, every thread needs a first message in its channel. Its notice becomes that message if the export
+	// lacks the real one. So the notice of an exported thread is held back until the whole channel is read.
+	if m.Type == "ThreadCreated" && r.holdThreadNotice(location, m.Reference, converted) {
+		return nil
+	}
+	if isNotice {
+		r.out.LeaveOut(location, importer.KindMessage, reasonNotice)
+		return nil
 	}
 	return r.out.Add(location, converted)
 }

@@ -29,7 +29,7 @@ func TestMessageWithEverything(t *testing.T) {
 		"general.json_Files/plan-0052d0ec55c7ea0a.png": "png",
 	})
 	r := read(t, folder, Options{})
-	r.wantReports(t)
+	r.wantReports(t, "general.json: message 1200000000000003000 | messages | "+reasonNotice)
 	got := r.messages["1200000000000001000"]
 	want := importer.Message{
 		Key: "1200000000000001000", Channel: generals, Author: ada, SentAt: got.SentAt, Order: 1200000000000001000, EditedAt: got.EditedAt,
@@ -200,8 +200,6 @@ func TestContent(t *testing.T) {
 			`"forwardedMessage": {"timestamp": "2024-01-01T00:00:00Z", "content": "Rain", "attachments": [{"id": "8", "url": "https://cdn.example/a.png", "fileName": "a.png"}]}`),
 			"Rain", protocol.MessageExtra{Forwarded: &protocol.Forwarded{From: "#general", SentAt: new(protocol.InstantOf(time.Date(2024, 1, 1, 0, 0, 0, 0, time.UTC)))}}, 1},
 		"command": {written("1200000000000001000", bot, "4", `"type": "20"`, `"interaction": {"id": "9", "name": "roll", "user": `+author(ada, "Ada")+`}`), "> **Ada**: /roll\n4", protocol.MessageExtra{}, 0},
-		"boost":   {written("1200000000000001000", bot, "", `"type": "8"`), "Boosted the server.", protocol.MessageExtra{}, 0},
-		"joined":  {written("1200000000000001000", bot, "Joined the server.", `"type": "GuildMemberJoin"`), "Joined the server.", protocol.MessageExtra{}, 0},
 	} {
 		r := read(t, writeFolder(t, map[string]string{
 			"general.json": document(t, generalChannel, exported, want.message), "media/graph-0A2D0.png": "png", "media/wave-0A2D1.png": "png", "media/builds-0052D.png": "png",

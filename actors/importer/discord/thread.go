@@ -32,7 +32,7 @@ type threadNotice struct {
 func (r *placeReader) isReadingThread() bool { return r.place.parent != "" }
 
 // holdThreadNotice keeps the notice m for addThreadStarts, if it announces an exported thread of this channel. Otherwise it
-// returns false: the notice is an ordinary message. announced is the notice's reference to the thread, or nil.
+// returns false. announced is the notice's reference to the thread, or nil.
 func (r *placeReader) holdThreadNotice(location string, announced *reference, m importer.Message) bool {
 	if announced == nil || len(r.threads) >= maxHeldNotices {
 		return false

@@ -1,6 +1,8 @@
 package markup
 
 import (
+	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -8,35 +10,65 @@ import (
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-// PreviewedLink returns the link in a text to which a preview of this address belongs, as it stands in the text. It returns ""
-// if there is none. Links in spoilers, code and angle brackets get no preview.
-func PreviewedLink(text []importer.Span, address string) string {
-	if address == "" {
-		return ""
-	}
+// Links are the links of a text as they stand in it, except those in code and angle brackets, which get no preview.
+type Links struct{ Shown, InSpoilers []string }
+
+// LinksOf finds the links of a text.
+func LinksOf(text []importer.Span) (links Links) {
 	pieces := make([]markdown.Span, len(text))
 	for i, s := range text {
 		pieces[i] = markdown.Span{Text: s.Text, IsMention: s != importer.Span{Text: s.Text}}
 	}
-	links := appendLinks(nil, markdown.Parse(pieces...))
-	if slices.Contains(links, address) {
-		return address
-	}
-	for _, link := range links {
-		if strings.HasPrefix(link, address) { // the other server has dropped a query or a fragment
-			return link
-		}
-	}
-	return ""
+	links.add(markdown.Parse(pieces...), &links.Shown)
+	return links
 }
 
-func appendLinks(links []string, tree []markdown.Node) []string {
+func (l *Links) add(tree []markdown.Node, to *[]string) {
 	for _, n := range tree {
-		if n.Type == markdown.Link && !n.NoPreview {
-			links = append(links, n.Detail)
-		} else if n.Type != markdown.Spoiler {
-			links = appendLinks(links, n.Children)
+		switch {
+		case n.Type == markdown.Link && !n.NoPreview:
+			*to = append(*to, n.Detail)
+		case n.Type == markdown.Spoiler:
+			l.add(n.Children, &l.InSpoilers)
+		default:
+			l.add(n.Children, to)
 		}
 	}
-	return links
+}
+
+// Find returns the link to which a preview of this address belongs, or "".
+func (l *Links) Find(address string) (link string, isInSpoiler bool) {
+	all, page := slices.Concat(l.Shown, l.InSpoilers), pageOf(address)
+	for _, fits := range []func(string) bool{
+		func(link string) bool { return link == address },
+		func(link string) bool { return pageOf(link) == page },
+		func(link string) bool { return strings.HasPrefix(link, address) }, // the other server has dropped the end
+	} {
+		if i := slices.IndexFunc(all, fits); i >= 0 && address != "" {
+			return all[i], i >= len(l.Shown)
+		}
+	}
+	return "", false
+}
+
+var (
+	schemeAndEdition = regexp.MustCompile(`^(https?://)?((www|m|mobile|old|music)\.)?`)
+	youTubeVideo     = regexp.MustCompile(`^(?:youtu\.be/|youtube\.com/(?:shorts/|live/|watch\?(?:.*&)?v=))([\w-]+)`)
+	postOnX          = regexp.MustCompile(`^(?:x|twitter)\.com/\w+/status/(\d+)`)
+)
+
+// pageOf returns what stays the same when a chat server replaces a link by its canonical address.
+func pageOf(link string) string {
+	link, _, _ = strings.Cut(link, "#")
+	if decoded, err := url.PathUnescape(link); err == nil {
+		link = decoded
+	}
+	link = schemeAndEdition.ReplaceAllString(strings.ToLower(link), "")
+	for _, site := range []*regexp.Regexp{youTubeVideo, postOnX} {
+		if id := site.FindStringSubmatch(link); id != nil {
+			return id[1]
+		}
+	}
+	path, query, _ := strings.Cut(link, "?")
+	return strings.TrimRight(path, "/") + "?" + query
 }

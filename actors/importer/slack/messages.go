@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"path"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -184,8 +185,9 @@ func (s *Source) addContent(location string, c *conversation, m *message, record
 
 // convertCard returns a link preview if the card is about a link in the message's text, and has no more than a preview.
 func (s *Source) convertCard(card slack.Card, text []importer.Span, blocks *slack.Converter) protocol.Embed {
-	link := markup.PreviewedLink(text, slack.Unescape(string(cmp.Or(card.Original, card.Link))))
-	if link != "" && len(card.Fields) == 0 && len(card.Blocks) == 0 && card.Pretext == "" {
+	links := markup.LinksOf(text)
+	link, isInSpoiler := links.Find(slack.Unescape(string(cmp.Or(card.Original, card.Link))))
+	if link != "" && !isInSpoiler && len(card.Fields) == 0 && len(card.Blocks) == 0 && card.Pretext == "" {
 		return card.Preview(link, func(text string) string { return slack.PlainText(text, s.withNames) })
 	}
 	return blocks.Embed(card, s.withNames)
@@ -275,4 +277,18 @@ func parseTS(ts string) (at time.Time, order int64, ok bool) {
 	second = min(max(second, -maxSeconds), maxSeconds) // clamps an absurd time, so that it cannot overflow
 	micros, _ := strconv.ParseInt(digits[:microDigits], 10, 64)
 	return time.Unix(second, micros*int64(time.Microsecond)), order, true
+}
+
+var permalink = regexp.MustCompile(`^https://[\w.-]+\.slack\.com/archives/(\w+)(?:/p(\d+)(\d{6}))?/?(?:\?|$)`)
+
+// LinkTarget implements importer.Linkable.
+func (*Source) LinkTarget(address string) importer.Key {
+	switch found := permalink.FindStringSubmatch(address); {
+	case found == nil:
+		return ""
+	case found[2] == "":
+		return importer.Key(found[1])
+	default:
+		return messageKey(found[1], archive.Text(found[2]+"."+found[3]))
+	}
 }
