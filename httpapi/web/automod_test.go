@@ -23,7 +23,8 @@ func TestAutoMod(t *testing.T) {
 
 	bea.Go("/c/" + webtest.Eval[string](bea, `localStorage.getItem("community")`) + "/settings/automod")
 	bea.Click("Add rule: Blocked words")
-	bea.Fill("Words and phrases", "bilge rat, barnacle")
+	bea.Fill("Words and phrases", `"bilge rat"; "barnacle"`)
+	bea.See("2 entries:")
 	bea.Fill("Patterns", "land(lubber")
 	bea.Click("Save")
 	bea.See("Can't use “land(lubber”")

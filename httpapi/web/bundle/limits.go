@@ -39,6 +39,7 @@ var limits = map[string]int64{
 	"maxExportFileName":       maximumOf[protocol.CreateImport]("FileName"),
 	"maxExportSize":           maximumOf[protocol.CreateImport]("FileSize"),
 	"maxForumTags":            protocol.MaxForumTags,
+	"maxFileDescription":      protocol.MaxFileDescription,
 	"maxGIFQuery":             protocol.MaxGIFQuery,
 	"maxGroupMembers":         protocol.MaxGroupMembers,
 	"maxGroupName":            maximumOf[protocol.CreateDirect]("Name"),

@@ -10,6 +10,7 @@ import * as css from "./attachments.module.css";
 import { iconOf, shortTypeOf } from "./file-type";
 import { Player } from "./player";
 import { type ShownFile, sizeStyles } from "./size";
+import { Cover, isCovered } from "./spoiler";
 import { Video } from "./video";
 import { viewPictures } from "./viewer";
 
@@ -25,6 +26,7 @@ export function Attachments({ files }: { files: ShownFile[] }) {
       {files.map((file) => {
         if (isPicture(file)) return null;
         if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
+        if (isCovered(file)) return <Cover key={file.id} file={file} />;
         if (file.fileType === "AUDIO")
           return (
             <Player key={file.id} source={fileUrl(file.id)} name={file.filename} size={file.size} memo={file.memo} />
@@ -46,28 +48,33 @@ const retryDelay = 3000;
 
 function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: string) => void }) {
   const [only] = files.length === 1 ? files : [];
+  const shown = files.filter((file) => !isCovered(file));
   return (
     <div class={only ? css.single : css.grid} style={only && sizeStyles(only, 3 / 2)}>
-      {files.map((file, i) => (
-        <a
-          key={file.id}
-          href={fileUrl(file.id)}
-          title={file.filename}
-          onClick={(event) => {
-            if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
-            event.preventDefault();
-            viewPictures(files, i);
-          }}
-        >
-          <img
-            src={scaled(file)}
-            alt={file.filename}
-            loading="lazy"
-            onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
-            onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay) || onBroken(file.id)}
-          />
-        </a>
-      ))}
+      {files.map((file) =>
+        isCovered(file) ? (
+          <Cover key={file.id} file={file} />
+        ) : (
+          <a
+            key={file.id}
+            href={fileUrl(file.id)}
+            title={file.description || file.filename}
+            onClick={(event) => {
+              if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
+              event.preventDefault();
+              viewPictures(shown, shown.indexOf(file));
+            }}
+          >
+            <img
+              src={scaled(file)}
+              alt={file.description || file.filename}
+              loading="lazy"
+              onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
+              onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay) || onBroken(file.id)}
+            />
+          </a>
+        ),
+      )}
     </div>
   );
 }

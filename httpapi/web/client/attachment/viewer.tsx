@@ -89,7 +89,12 @@ function Viewer({ files, first }: { files: Attachment[]; first: number }) {
         {...(files.length > 1 && !isZoomed && swipe)}
       >
         {/* biome-ignore lint/a11y/useKeyWithClickEvents: there is a button for it */}
-        <img key={file.id} src={fileUrl(file.id)} alt={file.filename} onClick={() => setIsZoomed(!isZoomed)} />
+        <img
+          key={file.id}
+          src={fileUrl(file.id)}
+          alt={file.description || file.filename}
+          onClick={() => setIsZoomed(!isZoomed)}
+        />
       </div>
       {files.length > 1 && (
         <>

@@ -7,6 +7,7 @@ import { toastFailure } from "../parts/toast";
 import { call } from "../state/call";
 import { setVolume, volumeOf } from "../state/call-preference";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { drawer } from "../state/panel";
@@ -48,7 +49,7 @@ export function PersonMenu({ user, channel = channelOfCall(), anchor, onClose }:
               finish(command("voice.move", { communityId: to.communityId, userId: user.id, channelId: to.id }))
             }
           >
-            {to.name}
+            {distinctName(to)}
           </MenuItem>
         ))}
       </Menu>

@@ -1,5 +1,6 @@
 import { useRead } from "../parts/use-load";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { communities } from "../state/community";
 import type { Conversation } from "../state/conversation";
 import { me } from "../state/me";
@@ -26,7 +27,7 @@ export function useTargets(communityId?: string): readonly Target[] {
       .filter(({ type, archivedAt, forum }) => type === "TEXT" && !archivedAt && !forum?.tagRequired)
       .map((channel) => ({
         value: `channel:${channel.id}`,
-        name: communityId ? `#${channel.name}` : `#${channel.name}, ${name}`,
+        name: communityId ? `#${distinctName(channel)}` : `#${distinctName(channel)}, ${name}`,
       })),
   );
   return [...channels, ...groups.map((group) => ({ value: `group:${group.id}`, name: groupName(group) }))];

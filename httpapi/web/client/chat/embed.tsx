@@ -1,6 +1,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Attachments } from "../attachment/attachments";
+import { Cover, isCovered } from "../attachment/spoiler";
 import { BotText, BotTitle } from "../markdown/bot-text";
 import { Link } from "../markdown/link";
 import { fileUrl } from "../parts/avatar";
@@ -25,7 +26,8 @@ export function Embed({ embed, fileOf }: Props) {
   const [hasExpired, setHasExpired] = useState(false);
   const onError = () => setHasExpired(true);
   const isFetched = (one: EmbedPicture | null | undefined) => one?.fileId && one.mimeType && !hasExpired;
-  const corner = isFetched(thumbnail) ? thumbnail?.fileId : fileOf(thumbnail?.fileId)?.id;
+  const cornerFile = fileOf(thumbnail?.fileId);
+  const corner = isFetched(thumbnail) ? thumbnail?.fileId : cornerFile?.id;
   const picture = fileOf(image?.fileId);
   return (
     <article class={css.card} style={color ? { borderColor: `#${color.toString(16).padStart(6, "0")}` } : undefined}>
@@ -47,15 +49,19 @@ export function Embed({ embed, fileOf }: Props) {
         {description && <BotText source={description} />}
         {fields && <Fields fields={fields} columns={corner ? 2 : 3} />}
       </div>
-      {corner && (
-        <img
-          class={css.corner}
-          src={fileUrl(corner, thumbnailWidth)}
-          width={thumbnailWidth}
-          height={thumbnailWidth}
-          alt=""
-          onError={onError}
-        />
+      {cornerFile && isCovered(cornerFile) ? (
+        <Cover file={cornerFile} style={{ width: thumbnailWidth, height: thumbnailWidth, margin: 0 }} />
+      ) : (
+        corner && (
+          <img
+            class={css.corner}
+            src={fileUrl(corner, thumbnailWidth)}
+            width={thumbnailWidth}
+            height={thumbnailWidth}
+            alt={cornerFile?.description ?? ""}
+            onError={onError}
+          />
+        )
       )}
       {!corner && <Elsewhere picture={thumbnail} />}
       {picture ? (

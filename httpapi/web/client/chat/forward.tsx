@@ -11,6 +11,7 @@ import { useFoundPeople } from "../people/found";
 import { conversationFields } from "../state/conversation";
 import { ensureConversation } from "../state/group";
 import { onKeys } from "../state/key";
+import { shownNameOf } from "../state/spoiler";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -57,7 +58,7 @@ export function Forward({ message, onClose }: { message: Message; onClose: () =>
     <Dialog title={text.reply.forwardMessage} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <blockquote class={css.original} dir="auto">
-          {excerpt(message.spans) || message.attachments.map(({ filename }) => filename).join(", ")}
+          {excerpt(message.spans) || message.attachments.map(shownNameOf).join(", ")}
         </blockquote>
         <TextField
           name="destination"

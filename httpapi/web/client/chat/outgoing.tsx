@@ -9,6 +9,7 @@ import { Icon } from "../parts/icon";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
+import { isSpoiler } from "../state/spoiler";
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
@@ -123,7 +124,9 @@ function UploadProgress({ message, files }: { message: Outgoing; files: readonly
   const sent = files.reduce((sum, file) => sum + file.sent, 0);
   const since = Math.min(...files.map((file) => file.since || Date.now()));
   const onlyPictures = files.every(({ type }) => type.startsWith("image/"));
-  const preview = files.map(({ id, type }) => (type.startsWith("image/") ? previewUrl(id) : undefined)).find(Boolean);
+  const preview = files
+    .map(({ id, name, type }) => (type.startsWith("image/") && !isSpoiler(name) ? previewUrl(id) : undefined))
+    .find(Boolean);
   const isWaiting = files.some(({ state }) => state === "waiting");
   return (
     <div class={own.sending}>

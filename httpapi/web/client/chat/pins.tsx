@@ -13,6 +13,7 @@ import type { ChannelRef } from "../state/permission";
 import { may } from "../state/permission";
 import { pinsIn, unpin } from "../state/pin";
 import { go, pathOf } from "../state/route";
+import { shownNameOf } from "../state/spoiler";
 import { deletedUser, isDeleted } from "../state/user";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -61,9 +62,7 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel: Chan
       </header>
       <div class={css.text}>
         <Markdown spans={message.spans} />
-        {message.attachments.length > 0 && (
-          <small>{message.attachments.map(({ filename }) => filename).join(", ")}</small>
-        )}
+        {message.attachments.length > 0 && <small>{message.attachments.map(shownNameOf).join(", ")}</small>}
       </div>
       <footer>
         <Button size="small" onClick={show}>

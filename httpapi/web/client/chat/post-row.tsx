@@ -11,6 +11,7 @@ import { faceOf, ownSpans } from "../state/extra";
 import { nameHere } from "../state/nickname";
 import { activeAt } from "../state/post-list";
 import { pathOf } from "../state/route";
+import { isSpoiler, shownNameOf } from "../state/spoiler";
 import { channelAround } from "../state/thread-name";
 import { authorOf, userOf } from "../state/user";
 import { text } from "../text";
@@ -31,7 +32,7 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
   const match = post.match && !isBlocked(post.match.authorId ?? "") ? post.match : undefined;
   const quoted = match ?? message;
   const channel = channelAround(message);
-  const picture = message.attachments.find((file) => file.fileType === "IMAGE" && !/^SPOILER_/.test(file.filename));
+  const picture = message.attachments.find((file) => file.fileType === "IMAGE" && !isSpoiler(file.filename));
   const lastName = lastAuthorId && !isBlocked(lastAuthorId) && nameHere(userOf(lastAuthorId));
   const open = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
@@ -88,4 +89,4 @@ export const PostRow = memo(({ post, isOpen }: { post: Post; isOpen: boolean }) 
 const summaryOf = (message: Message) =>
   message.extra?.thread?.emptied
     ? text.chat.firstMessageDeleted
-    : excerptWithEmoji(ownSpans(message)) || message.attachments.map(({ filename }) => filename).join(", ");
+    : excerptWithEmoji(ownSpans(message)) || message.attachments.map(shownNameOf).join(", ");

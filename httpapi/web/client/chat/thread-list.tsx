@@ -11,6 +11,7 @@ import { ownSpans, shownSpans } from "../state/extra";
 import { onKeys } from "../state/key";
 import { nameHere } from "../state/nickname";
 import { panel } from "../state/panel";
+import { shownNameOf } from "../state/spoiler";
 import { loadMoreThreads, threadsIn } from "../state/thread-list";
 import { authorOf, deletedUser } from "../state/user";
 import { text } from "../text";
@@ -71,7 +72,7 @@ function ThreadRow({ message }: { message: Message }) {
         <span class={css.excerpt} dir="auto">
           {message.extra?.thread?.emptied && text.chat.firstMessageDeleted}
           {excerptWithEmoji(message.extra?.thread ? ownSpans(message) : shownSpans(message)) ||
-            message.attachments.map(({ filename }) => filename).join(", ")}
+            message.attachments.map(shownNameOf).join(", ")}
         </span>
         <small class={css.line}>
           <b>{text.chat.replyCount(message.replyCount)}</b>

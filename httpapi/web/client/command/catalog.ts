@@ -1,4 +1,4 @@
-import { fold } from "../state/suggestion";
+import { fold } from "../state/match";
 import { language, text } from "../text";
 import type { BotCommand, CommandOption } from "../wire/types";
 

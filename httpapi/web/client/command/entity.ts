@@ -3,6 +3,7 @@ import { channelIcon } from "../parts/channel-icon";
 import { useLoad } from "../parts/use-load";
 import { categoriesIn } from "../state/category";
 import { channelOf, channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import type { Conversation } from "../state/conversation";
 import { groupOf } from "../state/group";
 import { roleName, roleSummaries } from "../state/member-role";
@@ -61,6 +62,7 @@ export function listedEntities(where: Conversation, wanted: Wanted): Entity[] {
   if (!wanted.type.startsWith("CHANNEL")) return [];
   const channels = (channelsIn(communityId).value ?? []).map((channel) => ({
     ...channel,
+    name: distinctName(channel),
     kind: channel.forum ? "FORUM" : channel.type,
     icon: channelIcon(channel),
   }));

@@ -1,4 +1,5 @@
 import type { DraftSpan } from "../state/draft-span";
+import { bareName, fold } from "../state/match";
 import type { Upload } from "../state/upload";
 import { text } from "../text";
 import { maxOptionText } from "../wire/limits";
@@ -92,7 +93,9 @@ async function entityValue(typed: TypedOption, find: FindEntities): Promise<Chec
   const name = typed.text.replace(/^[@#]/, "").toLowerCase();
   const found = await find(typed.option, name);
   const byUsername = found.filter(({ user }) => user?.username.toLowerCase() === name);
-  const [match, rival] = byUsername.length > 0 ? byUsername : found.filter((one) => one.name.toLowerCase() === name);
+  const byName = found.filter((one) => one.name.toLowerCase() === name);
+  const byBareName = found.filter((one) => one.sign === "#" && bareName(fold(one.name)) === fold(name));
+  const [match, rival] = [byUsername, byName].find((list) => list.length > 0) ?? byBareName;
   return rival ? { message: text.command.severalMatches } : (match?.id ?? { message: text.command.noMatch });
 }
 

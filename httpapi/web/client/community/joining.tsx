@@ -5,6 +5,7 @@ import * as css from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
 import { SaveBar } from "../settings/save-bar";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { joiningOf } from "../state/joining";
 import { may } from "../state/permission";
 import { text } from "../text";
@@ -36,7 +37,7 @@ export function Joining({ communityId }: { communityId: string }) {
         hint={text.joining.joinChannelHint}
         options={[
           { value: "", name: text.joining.noChannel },
-          ...channels.map((c) => ({ value: c.id, name: `#${c.name}` })),
+          ...channels.map((c) => ({ value: c.id, name: `#${distinctName(c)}` })),
         ]}
         value={current.joinChannelId}
         onChange={(joinChannelId) => setDraft({ ...draft, joinChannelId })}

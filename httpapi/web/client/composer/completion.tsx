@@ -39,6 +39,7 @@ export interface Choice {
 export function findPrefix(before: string): TypedPrefix | undefined {
   const found =
     /(?<![\p{L}\p{N}@#:/])([@#])([\p{L}\p{N}_.-]*(?: [\p{L}\p{N}_.-]+)?)$/u.exec(before) ??
+    /(?<!\S)(#)([^\s#\p{ASCII}]\S*)$/u.exec(before) ?? // a channel such as 🤣┃memes
     /(?<![\p{L}\p{N}:/])(:)([\p{L}\p{N}_+-]{2,})$/u.exec(before);
   return found ? { sign: found[1] ?? "", word: found[2] ?? "", from: found.index } : undefined;
 }
@@ -105,7 +106,7 @@ export function Completion({ id, choices, active, anchor, onChoose }: Props) {
       {choices.map((choice, i) => (
         // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are handled in the text box
         <div
-          key={choice.insert + choice.name}
+          key={`${i} ${choice.insert}`}
           id={`${id}-${i}`}
           role="option"
           tabIndex={-1}
@@ -138,7 +139,8 @@ function ChoiceIcon({ choice: { emoji: char, mention } }: { choice: Choice }) {
 
 /** A second name, or the people whom the choice mentions. */
 function ChoiceDetail({ choice: { mention } }: { choice: Choice }) {
-  const { user, count, span } = mention ?? {};
+  const { user, count, span, distinction } = mention ?? {};
+  if (distinction) return <small>{distinction}</small>;
   if (user?.bot) return <BotTag of={user} />;
   if (user) return mention?.label !== `@${user.username}` ? <small>{user.username}</small> : null;
   if (count !== undefined) return <small>{text.message.people(count)}</small>;

@@ -6,7 +6,7 @@ import { toast } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import type { Conversation } from "../state/conversation";
 import { plainText } from "../state/draft";
-import { type DraftSpan, mentionAt, plainSpan, replaceRange, trimmed, withText } from "../state/draft-span";
+import { type DraftSpan, mentionAt, replaceRange, trimmed, withText } from "../state/draft-span";
 import { type Keys, onKeys } from "../state/key";
 import { previewMentions } from "../state/mention-lookup";
 import { typedNames } from "../state/typed-mention";
@@ -14,6 +14,7 @@ import { type Choice, Completion, choicesFor, findPrefix, type TypedPrefix, useL
 import * as css from "./editor.module.css";
 import { explainOversize } from "./message-limit";
 import { Mirror } from "./mirror";
+import { wrapSelection } from "./wrap";
 
 interface Props {
   /** The conversation of the message. Its members and channels can be mentioned. */
@@ -137,10 +138,10 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   };
   const wrap = (mark: string) => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = box.current ?? {};
-    const wrapped = replaceRange(replaceRange(draft.current, to, to, plainSpan(mark)), from, from, plainSpan(mark));
-    replace(from, to, mark + text.slice(from, to) + mark);
-    setDraft(wrapped); // with the mentions between the marks
-    box.current?.setSelectionRange(from + mark.length, to + mark.length);
+    const { spans, end, selection } = wrapSelection(draft.current, text, from, to, mark);
+    replace(from, to, plainText(spans).slice(from, end));
+    setDraft(spans); // with the mentions between the marks
+    box.current?.setSelectionRange(...selection);
   };
   const insert = (added: string) => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = box.current ?? {};

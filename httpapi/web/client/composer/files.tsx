@@ -1,12 +1,15 @@
-import { X } from "lucide";
+import { EyeOff, Pencil, X } from "lucide";
 import { iconOf, isMemo } from "../attachment/file-type";
 import { Player } from "../attachment/player";
 import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { openDialog } from "../parts/open";
+import { isSpoiler } from "../state/spoiler";
 import { fileOf, previewUrl, removeFile, retryFiles, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
 import { bytes } from "../text/format";
+import { FileDetails } from "./file-details";
 import * as css from "./files.module.css";
 
 /** The files of a draft or of an outgoing message, and the progress of their upload. */
@@ -26,7 +29,7 @@ export function ComposerFiles({ draftId }: { draftId: string }) {
 function Row({ file }: { file: Upload }) {
   const { id, name, type, size, state, sent } = file;
   const hasFailed = state === "refused" || state === "lost";
-  const picture = type.startsWith("image/") && !hasFailed ? previewUrl(id) : undefined;
+  const picture = type.startsWith("image/") && !hasFailed && !isSpoiler(name) ? previewUrl(id) : undefined;
   const sound = isMemo(file) && state !== "lost" ? previewUrl(id) : undefined;
   const canRetry = hasFailed && (file.reason?.code === "broken" || file.reason?.code === "quota");
   if (sound && !hasFailed)
@@ -38,7 +41,9 @@ function Row({ file }: { file: Upload }) {
     );
   return (
     <li class={`${css.file} ${hasFailed ? css.failed : ""} ${state === "done" ? css.done : ""}`}>
-      <span class={css.icon}>{picture ? <img src={picture} alt="" /> : <Icon of={iconOf(type)} />}</span>
+      <span class={css.icon}>
+        {picture ? <img src={picture} alt="" /> : <Icon of={isSpoiler(name) ? EyeOff : iconOf(type)} />}
+      </span>
       <span class={css.about}>
         <b title={name}>{name}</b>
         <small role={hasFailed ? "alert" : undefined}>{progressOf(file)}</small>
@@ -47,6 +52,13 @@ function Row({ file }: { file: Upload }) {
         <Button size="small" onClick={() => retryFiles([id])}>
           {text.common.retry}
         </Button>
+      )}
+      {!hasFailed && (
+        <IconButton
+          icon={Pencil}
+          label={text.message.editFile(name)}
+          onClick={() => openDialog(FileDetails, { file })}
+        />
       )}
       <IconButton icon={X} label={text.message.removeFile(name)} onClick={() => removeFile(id)} />
       {!hasFailed && state !== "done" && (

@@ -1,6 +1,8 @@
 import { channelsIn } from "../state/channel";
+import { distinctionOf } from "../state/channel-name";
 import { communities } from "../state/community";
 import { groups, nameOfGroup, othersIn, writeTo } from "../state/group";
+import { fold, type Match, match } from "../state/match";
 import { me } from "../state/me";
 import { isShown, lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
@@ -9,7 +11,6 @@ import { peekUnread } from "../state/unread";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
 import type { Channel, Community } from "../wire/types";
-import { fold, type Match, match } from "./match";
 import { recent } from "./recent";
 
 /** An entry of the quick switcher: a channel, community, conversation, person or action. */
@@ -48,7 +49,7 @@ const channelsAndCommunities = (): Candidate[] =>
       (channel): Candidate => ({
         key: channel.id,
         name: channel.name,
-        detail: community.name,
+        detail: [distinctionOf(channel), community.name].filter(Boolean).join(" · "),
         target: { kind: "channel", channel },
         run: () => go(pathOf.channel(community.id, channel.id)),
       }),

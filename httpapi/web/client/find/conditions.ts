@@ -1,6 +1,7 @@
-import { channelsIn } from "../state/channel";
+import { channelsNear, distinctName } from "../state/channel-name";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
+import { route } from "../state/route";
 import { nameOf } from "../state/user";
 import type { SearchMessages } from "../wire/types";
 import { findAuthors } from "./author";
@@ -46,8 +47,9 @@ const resolvers: Record<FilterName, Resolve> = {
     return author && { authorId: author.id };
   },
   in(name, communityId) {
-    const channels = communityId ? (channelsIn(communityId).value ?? []) : [];
-    const channel = findNamed(name, channels, (channel) => [channel.name]);
+    const open = route.peek();
+    const channels = channelsNear(communityId, open.at === "community" ? open.channelId : "");
+    const channel = findNamed(name, channels, (channel) => [channel.name, distinctName(channel)]);
     return channel && { channelId: channel.id };
   },
   has(name) {

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { nameHere } from "../state/nickname";
 import { text } from "../text";
 import type { Files } from "./conditions";
@@ -32,7 +33,7 @@ export function FilterChips({ communityId }: { communityId?: string }) {
         >
           {channels.map((channel) => (
             <MenuItem key={channel.id} icon={Hash} onClick={() => setFilter({ channel })}>
-              {channel.name}
+              {distinctName(channel)}
             </MenuItem>
           ))}
         </FilterButton>

@@ -4,12 +4,13 @@ import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Icon } from "../parts/icon";
 import { shownSpans } from "../state/extra";
+import { placesOf } from "../state/match";
 import { nameHere } from "../state/nickname";
+import { shownNameOf } from "../state/spoiler";
 import { authorOf } from "../state/user";
 import { moment } from "../text/format";
 import { when } from "../text/when";
 import { pathOfResult, showResult } from "./go-to";
-import { placesOf } from "./match";
 import { type SearchResult, shown } from "./query";
 import * as css from "./search.module.css";
 
@@ -49,7 +50,7 @@ export function ResultRow({ result, words }: { result: SearchResult; words: stri
           <span class={css.file}>
             <Icon of={Paperclip} />
             <span>
-              <Marked text={file.filename} words={words} />
+              <Marked text={shownNameOf(file)} words={words} />
             </span>
             {attachments.length > 1 && ` +${attachments.length - 1}`}
           </span>

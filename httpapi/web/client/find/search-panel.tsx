@@ -7,6 +7,7 @@ import { Button, IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import type { Conversation } from "../state/conversation";
 import { onKeys } from "../state/key";
+import { fold } from "../state/match";
 import { narrow, panel } from "../state/panel";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -14,7 +15,6 @@ import { moment } from "../text/format";
 import { maxSearchQuery } from "../wire/limits";
 import { pendingWork } from "../wire/pending-work";
 import { FilterChips } from "./filter-chips";
-import { fold } from "./match";
 import {
   busy,
   complete,

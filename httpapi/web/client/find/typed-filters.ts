@@ -1,4 +1,4 @@
-import { fold } from "./match";
+import { rankByName, sameName } from "../state/match";
 
 /** The filters that can be typed into the search field, as in `from:bea`. */
 export type FilterName = "from" | "in" | "has" | "before" | "after";
@@ -51,17 +51,12 @@ const dayOf = (year: number, monthIndex: number, day: number): Period => ({
   end: new Date(year, monthIndex, day + 1),
 });
 
-/** The candidate with this name, else the only one with a name that begins so. Earlier names of a candidate count more. */
+/** The candidate with this name, else the one that fits better than all others. */
 export function findNamed<T>(
   name: string,
   candidates: readonly T[],
   namesOf: (candidate: T) => string[],
 ): T | undefined {
-  const wanted = fold(name);
-  const ranked = candidates.map((candidate) => ({ candidate, names: namesOf(candidate).map(fold) }));
-  const [exact] = ranked
-    .filter(({ names }) => names.includes(wanted))
-    .sort((a, b) => a.names.indexOf(wanted) - b.names.indexOf(wanted));
-  const beginning = ranked.filter(({ names }) => names.some((other) => other.startsWith(wanted)));
-  return (exact ?? (beginning.length === 1 ? beginning[0] : undefined))?.candidate;
+  const [best, next] = rankByName(name, candidates, namesOf);
+  return best && (best.score >= sameName || best.score !== next?.score) ? best.candidate : undefined;
 }

@@ -1,4 +1,6 @@
 import type { ComponentChildren } from "preact";
+import { channelOf } from "../state/channel";
+import { groupOf } from "../state/group";
 import * as css from "./markdown.module.css";
 
 const allowed = new Set(["http:", "https:", "mailto:"]);
@@ -15,7 +17,12 @@ export function Link({ to, text = "", children }: Props) {
   if (!URL.canParse(to)) return children;
   const address = new URL(to);
   if (!allowed.has(address.protocol)) return children;
-  if (address.origin === location.origin && !address.pathname.startsWith("/api/")) {
+  // Imports and earlier addresses of this server leave links with other hosts.
+  const [, channelId = "", groupId = ""] =
+    /^\/(?:c\/[\w-]{36}\/([\w-]{36})|dm\/([\w-]{36}))/.exec(address.pathname) ?? [];
+  const isHere =
+    address.origin === location.origin || (channelId && channelOf(channelId)) || (groupId && groupOf(groupId));
+  if (isHere && !address.pathname.startsWith("/api/")) {
     const path = address.hash.startsWith("#/") ? address.hash.slice(1) : address.pathname + address.search;
     // A path that begins with two slashes would lead to another server.
     return <a href={path.replace(/^[/\\]+/, "/")}>{children}</a>;

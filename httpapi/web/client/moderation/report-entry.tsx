@@ -5,6 +5,7 @@ import { Icon } from "../parts/icon";
 import { TimeoutMark } from "../parts/timeout-mark";
 import { MemberLink } from "../settings/member-link";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { communityOf } from "../state/community";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
@@ -58,7 +59,7 @@ function placeOf({ report, communityId }: EntryProps) {
   if (report.autoMod && !report.channelId) return text.report.memberName;
   if (communityId) {
     const channel = channelsIn(communityId).value?.find(({ id }) => id === report.channelId);
-    return channel && `#${channel.name}`;
+    return channel && `#${distinctName(channel)}`;
   }
   if (report.communityId) return communityOf(report.communityId)?.name ?? text.report.inCommunity;
   return report.kind === "message" && report.messageId && text.report.directMessage;

@@ -9,12 +9,15 @@ import { SelectField } from "../parts/select";
 import { openInsteadOfChoosing } from "../parts/select-keys";
 import { SwitchRow } from "../parts/switch";
 import { channelsIn } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { roleName, roleSummaries } from "../state/member-role";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import { maxAutoModExplanation } from "../wire/limits";
 import type { AutoModRule } from "../wire/types";
+import { formatList, parseList } from "./word-list";
+import * as listCss from "./word-list.module.css";
 
 export interface FieldsProps {
   communityId: string;
@@ -69,24 +72,46 @@ function List({
   change,
   errors,
 }: Labeled & { name: "words" | "patterns" | "sites" | "allowed" }) {
-  const [typed, setTyped] = useState(() => rule[name]?.join("\n") ?? "");
+  const entries = rule[name] ?? [];
+  const arePatterns = name === "patterns";
+  const [typed, setTyped] = useState(() => (arePatterns ? entries.join("\n") : formatList(entries)));
   const type = (value: string) => {
     setTyped(value);
-    const entries = value.split(name === "patterns" ? "\n" : /[\n,，、،]/);
-    change({ [name]: entries.map((entry) => entry.trim()).filter(Boolean) });
+    change({ [name]: arePatterns ? linesOf(value) : parseList(value) });
   };
   return (
-    <TextArea
-      name={name}
-      label={label}
-      hint={hint}
-      error={errors[name]}
-      rows={name === "words" ? 6 : 3}
-      value={typed}
-      onInput={(event) => type(event.currentTarget.value)}
-    />
+    <div>
+      <TextArea
+        name={name}
+        label={label}
+        hint={hint}
+        error={errors[name]}
+        rows={name === "words" ? 6 : 3}
+        value={typed}
+        onInput={(event) => type(event.currentTarget.value)}
+      />
+      {!arePatterns && entries.length > 0 && <Understood entries={entries} />}
+    </div>
   );
 }
+
+const linesOf = (typed: string) =>
+  typed
+    .split("\n")
+    .map((line) => line.trim())
+    .filter(Boolean);
+
+const maxShownEntries = 50;
+
+const Understood = ({ entries }: { entries: string[] }) => (
+  <p class={listCss.entries}>
+    {text.autoMod.entries(entries.length)}
+    {entries.slice(0, maxShownEntries).map((entry) => (
+      <bdi key={entry}>{entry}</bdi>
+    ))}
+    {entries.length > maxShownEntries && "…"}
+  </p>
+);
 
 const Limit = ({ label, hint, rule, change, errors }: Labeled) => (
   <TextField
@@ -203,7 +228,10 @@ export function Scope(props: FieldsProps) {
       <Exemptions
         label={text.autoMod.exemptChannels}
         prompt={text.autoMod.addChannel}
-        options={channelsIn(communityId).value?.map(({ id, name }) => ({ value: id, name: `#${name}` }))}
+        options={channelsIn(communityId).value?.map((channel) => ({
+          value: channel.id,
+          name: `#${distinctName(channel)}`,
+        }))}
         chosen={rule.exemptChannelIds}
         onChange={(exemptChannelIds) => change({ exemptChannelIds })}
       />

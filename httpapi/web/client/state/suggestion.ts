@@ -1,8 +1,10 @@
 import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
 import type { AliasSummary, SpanInput } from "../wire/types";
-import { channelOf, channelsIn } from "./channel";
+import { channelOf } from "./channel";
+import { channelsNear, distinctionOf } from "./channel-name";
 import type { Conversation } from "./conversation";
+import { fold, rankByName } from "./match";
 import { roleName, roleSummaries } from "./member-role";
 import { mentionGroups } from "./mention-group";
 import { keepMembers, nameIn } from "./nickname";
@@ -17,6 +19,8 @@ export interface Mentionable {
   user?: User;
   /** The number of members, for an alias: a name that mentions a group of people. */
   count?: number;
+  /** Tells a channel from others with its name. */
+  distinction?: string;
 }
 
 const maxSuggestions = 8;
@@ -59,7 +63,9 @@ export function mentionables(where: Conversation, sign: string, word: string): M
     sign === "#"
       ? channelsOf(where)
       : [...peopleIn(where, word), ...everybodyIn(where), ...aliases(aliasesIn(where)?.value), ...rolesIn(where)];
-  return rankByName(all, fold(word)).slice(0, maxSuggestions);
+  return rankByName(word, all, ({ label, user }) => [label.slice(1), ...(user ? [user.username, nameOf(user)] : [])])
+    .slice(0, maxSuggestions)
+    .map(({ candidate }) => candidate);
 }
 
 /** Everything that a typed name can mention, with these users. */
@@ -121,41 +127,13 @@ const aliases = (all: readonly AliasSummary[] = []): Mentionable[] =>
 
 function channelsOf(where: Conversation): Mentionable[] {
   const communityId = channelOf(where.id)?.communityId;
-  return (communityId ? (channelsIn(communityId).value ?? []) : []).map(({ id, name }) => {
-    const label = `#${name}`;
+  return channelsNear(communityId, where.id).map((channel) => {
+    const label = `#${channel.name}`;
     // In the protocol, the field `communityId` of a mention may also contain the id of a channel.
-    return { label, span: { type: "COMMUNITY_MENTION", text: label, communityId: id } };
+    return {
+      label,
+      distinction: distinctionOf(channel),
+      span: { type: "COMMUNITY_MENTION", text: label, communityId: channel.id },
+    };
   });
 }
-
-/** Keeps the names with a word that begins like the typed one. Names that begin so themselves come first. */
-function rankByName(all: Mentionable[], word: string): Mentionable[] {
-  const byRank: Mentionable[][] = [[], []];
-  for (const mentionable of all) {
-    const names = [mentionable.label.slice(1), mentionable.user?.username ?? "", nameOf(mentionable.user)].map(fold);
-    const rank = names.some((name) => name.startsWith(word)) ? 0 : 1;
-    if (rank === 0 || names.some((name) => name.split(/[\s._-]+/).some((part) => part.startsWith(word))))
-      byRank[rank]?.push(mentionable);
-  }
-  return byRank.flat();
-}
-
-const plainLetters: Record<string, string> = {
-  ß: "ss",
-  æ: "ae",
-  œ: "oe",
-  ø: "o",
-  ł: "l",
-  đ: "d",
-  ð: "d",
-  þ: "th",
-  ı: "i",
-};
-
-/** Removes accents and capitals, so that "andre" finds "André". */
-export const fold = (name: string) =>
-  name
-    .toLowerCase()
-    .normalize("NFD")
-    .replace(/\p{M}/gu, "")
-    .replace(/[ßæœøłđðþı]/g, (letter) => plainLetters[letter] ?? letter);

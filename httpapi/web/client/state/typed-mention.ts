@@ -2,6 +2,7 @@ import { parse } from "../grammar/parse";
 import { allNodes, isWord } from "../grammar/tree";
 import type { SpanInput } from "../wire/types";
 import { type DraftSpan, isTyped, mergeSpans, plainSpan } from "./draft-span";
+import { bareName } from "./match";
 import type { Mentionable } from "./suggestion";
 import { nameOf } from "./user";
 
@@ -49,7 +50,7 @@ export const withMentions = (draft: readonly DraftSpan[], known: readonly Mentio
 function bestMatch(text: string, known: readonly Mentionable[]): SpanInput | undefined {
   let best: { score: number; span?: SpanInput; userId?: string } = { score: 0 };
   for (const { label, user, span } of known) {
-    for (const name of user ? [`@${user.username}`, label, `@${nameOf(user)}`] : [label]) {
+    for (const name of user ? [`@${user.username}`, label, `@${nameOf(user)}`] : namesOf(label)) {
       const typed = text.slice(0, name.length);
       if (typed.toLowerCase() !== name.toLowerCase() || continuesName(text, name.length)) continue;
       const rank = !user
@@ -61,13 +62,15 @@ function bestMatch(text: string, known: readonly Mentionable[]): SpanInput | und
           : name === label
             ? 0
             : -0.5;
-      const score = name.length * 8 + (typed === name ? 4 : 0) + rank;
+      const score = name.length * 8 + (typed === name ? 4 : 0) + (user || name === label ? rank : 0);
       if (score > best.score) best = { score, span: { ...span, text: typed }, userId: user?.id };
       else if (score === best.score && user?.id !== best.userId) best.span = undefined;
     }
   }
   return best.span;
 }
+
+const namesOf = (label: string) => (label[0] === "#" ? [label, `#${bareName(label)}`] : [label]);
 
 /** Whether a name goes on at an index, as @ann does in @anna, @ann-kathrin and @ann@example.org. */
 function continuesName(text: string, at: number): boolean {

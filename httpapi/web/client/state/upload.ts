@@ -20,6 +20,8 @@ export interface Upload {
   name: string;
   type: string;
   size: number;
+  /** Its alt text. */
+  description?: string;
   /** Only for a voice message. */
   memo?: Memo;
   state: "next" | "sending" | "waiting" | "done" | "refused" | "lost";
@@ -108,10 +110,23 @@ export function moveFiles(from: string, to: string) {
 
 /** Removes a file, also from the server. */
 export function removeFile(id: string) {
+  undoUpload(id);
+  forgetFile(id);
+}
+
+/** Uploads a file again with another name or alt text. A stored file never changes, so AutoMod can rely on it. */
+export function describeFile(id: string, name: string, description: string) {
+  const old = uploads.peek().find((entry) => entry.id === id);
+  if (!old || (old.name === name && (old.description ?? "") === description)) return;
+  undoUpload(id);
+  change(id, { name, description });
+  retryFiles([id]);
+}
+
+function undoUpload(id: string) {
   running.get(id)?.abort();
   const file = uploads.peek().find((entry) => entry.id === id)?.file;
   if (file) command("file.delete", { id: file }).catch(() => undefined); // the server deletes unused files after a day
-  forgetFile(id);
 }
 
 /** Removes a file from this browser, after its message was sent. */
@@ -156,18 +171,26 @@ function startUploads() {
 }
 
 /** Uploads a file, if it fits into the user's storage quota. */
-async function uploadFile({ id, size, memo }: Upload, stop: AbortSignal) {
+async function uploadFile({ id, name, description, size, memo }: Upload, stop: AbortSignal) {
   const file = files.get(id) ?? (await storedFile(id).catch(() => undefined));
   if (!file) return change(id, { state: "lost" });
   files.set(id, file);
   try {
     const { quotaBytes, usedBytes } = await read("storage.mine", {});
+    if (stop.aborted) return;
     const left = Math.max(0, quotaBytes - usedBytes);
     if (size > left) return change(id, { state: "refused", reason: { code: "quota", limit: left } });
     change(id, { state: "sending", sent: 0, since: Date.now() });
     const progress = (sent: number) => change(id, { sent });
-    const stored = await upload(file, { resourceType: "MESSAGE_ATTACHMENT", ...memo, progress, signal: stop });
-    change(id, { state: "done", file: stored.id, sent: size });
+    const stored = await upload(file, {
+      resourceType: "MESSAGE_ATTACHMENT",
+      name,
+      description,
+      ...memo,
+      progress,
+      signal: stop,
+    });
+    if (!stop.aborted) change(id, { state: "done", file: stored.id, sent: size });
   } catch (reason) {
     if (!stop.aborted) handleFailure(id, reason as Failure);
   }

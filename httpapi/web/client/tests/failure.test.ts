@@ -20,8 +20,8 @@ test("a failure is explained by its reason, a broken rule or its kind, and never
     [
       409,
       { errorCode: "CHANNEL_NAME_TAKEN" },
-      "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
-      "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
+      "A channel with this name already exists. It may be archived. Choose another name or category.",
+      "So heißt schon ein anderer Kanal, vielleicht im Archiv. Wähle einen anderen Namen oder eine andere Kategorie.",
     ],
     [
       413,

@@ -46,7 +46,17 @@ test("a typed name means one candidate or none", () => {
     ["joa", "jo"],
     ["ZOE BELL", "zoe"],
     ["j"],
-    ["bell"],
+    ["bell", "zoe"],
   ];
   for (const [typed, username] of cases) assert.equal(findNamed(typed, users, (names) => names)?.[0], username, typed);
+});
+
+test("a channel is found without its decoration", () => {
+  const channels = ["🤣┃memes", "old-memes", "memes-2", "『𝐫𝐮𝐥𝐞𝐬』", "📢丨news"];
+  for (const [typed, name] of Object.entries({ memes: 0, "🤣": 0, old: 1, rules: 3, new: 4, mem: -1 }))
+    assert.equal(
+      findNamed(typed, channels, (one) => [one]),
+      channels[name],
+      typed,
+    );
 });

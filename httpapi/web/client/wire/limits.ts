@@ -21,6 +21,7 @@ export const maxEmojiName = 32;
 export const maxEmojiSide = 1024;
 export const maxExportFileName = 200;
 export const maxExportSize = 107374182400;
+export const maxFileDescription = 1024;
 export const maxForumTags = 20;
 export const maxGIFQuery = 100;
 export const maxGroupMembers = 50;

@@ -12,13 +12,18 @@ interface UploadOptions extends TransferOptions, Partial<Memo> {
   /** "MESSAGE_ATTACHMENT", "USER_AVATAR" ... */
   resourceType: string;
   resourceId?: string;
+  name?: string;
+  description?: string;
 }
 
 /** Uploads a file. */
-export function upload(file: File, { progress, signal, ...fields }: UploadOptions): Promise<StoredFile> {
+export function upload(
+  file: File,
+  { progress, signal, name = file.name, ...fields }: UploadOptions,
+): Promise<StoredFile> {
   const body = new FormData();
-  body.append("file", file);
-  for (const [name, value] of Object.entries(fields)) if (value) body.append(name, String(value));
+  body.append("file", file, name);
+  for (const [field, value] of Object.entries(fields)) if (value) body.append(field, String(value));
   return transfer("POST", "/api/file-upload", body, {
     progress: (sent) => progress?.(Math.min(sent, file.size)), // the form is larger than the file
     signal,

@@ -108,7 +108,7 @@ export const reasons: ReasonTexts = {
   CHANNEL_HIDDEN:
     "Das würde den Zugriff auf einen Kanal ändern, der vor dir verborgen ist. Frag ein Mitglied mit der höchsten Rolle.",
   CHANNEL_NAME_TAKEN:
-    "So heißt schon ein anderer Kanal. Jeden Namen gibt es nur einmal, auch über Kategorien und das Archiv hinweg.",
+    "So heißt schon ein anderer Kanal, vielleicht im Archiv. Wähle einen anderen Namen oder eine andere Kategorie.",
   CHANNEL_NOT_PRIVATE: "Das geht nur in privaten Kanälen.",
   COMMUNITY_NAME_TAKEN: "So heißt schon eine andere Community.",
   INVITE_DISABLED: "Diese Einladung wurde deaktiviert. Bitte um eine neue.",
@@ -213,6 +213,8 @@ export const reasons: ReasonTexts = {
 
   // Files
   FILE_IN_USE: "Eine Community, eine Gruppe, ein Emoji oder ein Sound verwendet diese Datei noch.",
+  GIF_QUOTA_EXCEEDED:
+    "Dieser Server hat sein Kontingent beim GIF-Anbieter aufgebraucht. Versuch es später noch einmal.",
   FILE_TOO_LARGE: ({ maxBytes }) => `Diese Datei ist zu groß.${maxBytes ? ` Erlaubt sind ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `Dieser Server nimmt keine Dateien vom Typ ${mimeType}.` : "Dieser Dateityp ist hier nicht erlaubt.",

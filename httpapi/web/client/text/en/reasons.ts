@@ -102,8 +102,7 @@ export const reasons: ReasonTexts = {
   DM_WHILE_HELD: "You can message this community's members once your waiting period ends.",
   UPGRADE_IN_PROGRESS: "The server is being upgraded. Try again when the upgrade is complete.",
   CHANNEL_HIDDEN: "This would change access to a channel that's hidden from you. Ask a member with the top role.",
-  CHANNEL_NAME_TAKEN:
-    "A channel with this name already exists. Names must be unique across all categories, including archived channels.",
+  CHANNEL_NAME_TAKEN: "A channel with this name already exists. It may be archived. Choose another name or category.",
   CHANNEL_NOT_PRIVATE: "This only works in private channels.",
   COMMUNITY_NAME_TAKEN: "A community with this name already exists.",
   INVITE_DISABLED: "This invite has been disabled. Ask for a new one.",
@@ -207,6 +206,7 @@ export const reasons: ReasonTexts = {
 
   // Files
   FILE_IN_USE: "A community, group DM, emoji or sound still uses this file.",
+  GIF_QUOTA_EXCEEDED: "This server has used up its quota at the GIF provider. Try again later.",
   FILE_TOO_LARGE: ({ maxBytes }) => `This file is too large.${maxBytes ? ` The limit is ${bytes(maxBytes)}.` : ""}`,
   FILE_TYPE_NOT_ALLOWED: ({ mimeType }) =>
     mimeType ? `This server doesn't allow ${mimeType} files.` : "This file type isn't allowed here.",

@@ -4,7 +4,17 @@ interface Folded {
   originalIndexes: number[];
 }
 
-const plainLetters: Record<string, string> = { ß: "ss", æ: "ae", œ: "oe", ø: "o", ł: "l", đ: "d", ı: "i" };
+const plainLetters: Record<string, string> = {
+  ß: "ss",
+  æ: "ae",
+  œ: "oe",
+  ø: "o",
+  ł: "l",
+  đ: "d",
+  ð: "d",
+  þ: "th",
+  ı: "i",
+};
 
 /** Removes accents and capitals, and remembers where each character comes from. */
 function foldWithIndexes(original: string): Folded {
@@ -33,6 +43,14 @@ export interface Match {
   to: number;
 }
 
+/** The lowest scores of a name that equals the typed text but for decoration, and of one with a word that begins so. */
+export const sameName = 90;
+const wordStart = 60;
+
+/** Takes the decoration off a name such as 🤣┃memes. People also use two letters as separators. */
+export const bareName = (name: string) =>
+  /(?![丨ㅣ\u1175])[\p{L}\p{N}](?:.*[\p{L}\p{N}])?\p{M}*/u.exec(name)?.[0] ?? name;
+
 /** Compares a name with a typed text, which must come from `fold`. Returns undefined if they do not match. */
 export function match(name: string, typed: string): Match | undefined {
   const { text, originalIndexes } = foldWithIndexes(name);
@@ -42,10 +60,12 @@ export function match(name: string, typed: string): Match | undefined {
     to: originalIndexes[index + length] ?? name.length,
   });
   if (text === typed) return matchAt(0, typed.length, 100);
-  if (text.startsWith(typed)) return matchAt(0, typed.length, 80);
+  const bare = bareName(text);
+  if (bare === typed) return matchAt(text.indexOf(typed), typed.length, sameName);
+  if (text.startsWith(typed) || bare.startsWith(typed)) return matchAt(text.indexOf(typed), typed.length, 80);
   const words = [...text.matchAll(/[\p{L}\p{N}]+/gu)];
   const word = words.find(({ index }) => text.startsWith(typed, index));
-  if (word) return matchAt(word.index, typed.length, 60);
+  if (word) return matchAt(word.index, typed.length, wordStart);
   const inside = text.indexOf(typed);
   if (inside >= 0) return matchAt(inside, typed.length, 40);
   // "tg" finds timber-and-glue, and "log build" finds build-log.
@@ -54,6 +74,19 @@ export function match(name: string, typed: string): Match | undefined {
   const parts = typed.split(/\s+/).filter(Boolean);
   if (parts.length > 1 && parts.every((part) => text.includes(part))) return matchAt(0, 0, 30);
   return undefined;
+}
+
+/** The candidates with a word that begins like the typed text, the best first. Of equal names, an earlier one counts more. */
+export function rankByName<T>(typed: string, candidates: readonly T[], namesOf: (candidate: T) => string[]) {
+  const wanted = fold(typed);
+  const scoreOf = (name: string, index: number) => {
+    const score = (name && match(name, wanted)?.score) || 0;
+    return score > sameName ? score - index : score;
+  };
+  return candidates
+    .map((candidate) => ({ candidate, score: Math.max(...namesOf(candidate).map(scoreOf)) }))
+    .filter(({ score }) => score >= wordStart)
+    .sort((a, b) => b.score - a.score);
 }
 
 /** Shorter words are marked only at the beginning of a word. */

@@ -1,0 +1,32 @@
+import { signal } from "@preact/signals";
+import { EyeOff } from "lucide";
+import type { CSSProperties, TargetedMouseEvent } from "preact";
+import { Icon } from "../parts/icon";
+import { isSpoiler } from "../state/spoiler";
+import { text } from "../text";
+import type { Attachment } from "../wire/types";
+import * as css from "./spoiler.module.css";
+
+/** Not the state of a component, because a message that scrolls out of view loses that. */
+const revealed = signal<ReadonlySet<string>>(new Set());
+
+export const isCovered = ({ id, filename }: Attachment) => isSpoiler(filename) && !revealed.value.has(id);
+
+/** Stands in for a spoiler, which isn't loaded until the reader asks for it. */
+export function Cover({ file, style }: { file: Attachment; style?: CSSProperties }) {
+  const reveal = ({ currentTarget }: TargetedMouseEvent<HTMLElement>) => {
+    const siblings = currentTarget.parentElement?.children;
+    const place = [...(siblings ?? [])].indexOf(currentTarget);
+    revealed.value = new Set([...revealed.peek(), file.id]);
+    requestAnimationFrame(() => {
+      const shown = siblings?.[place] as HTMLElement | undefined;
+      (shown?.querySelector<HTMLElement>("button, video") ?? shown)?.focus({ preventScroll: true });
+    });
+  };
+  return (
+    <button type="button" class={css.cover} style={style} aria-label={text.message.revealFile} onClick={reveal}>
+      <Icon of={EyeOff} />
+      {text.message.spoilerFile}
+    </button>
+  );
+}

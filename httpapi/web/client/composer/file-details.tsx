@@ -1,0 +1,43 @@
+import { useState } from "preact/hooks";
+import { Dialog, SubmitActions } from "../parts/dialog";
+import { TextArea } from "../parts/field";
+import { Form, type Values } from "../parts/form";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { isSpoiler, withSpoiler } from "../state/spoiler";
+import { describeFile, type Upload } from "../state/upload";
+import { text } from "../text";
+import { maxFileDescription } from "../wire/limits";
+
+/** Lets the user give a file alt text and mark it as a spoiler. */
+export function FileDetails({ file, onClose }: { file: Upload; onClose: () => void }) {
+  const [isMarked, setIsMarked] = useState(isSpoiler(file.name));
+  const save = async ({ description = "" }: Values) => {
+    describeFile(file.id, withSpoiler(file.name, isMarked), description.trim());
+    onClose();
+  };
+  return (
+    <Dialog title={text.message.fileDetails} onClose={onClose} sticky>
+      <Form submit={save}>
+        {() => (
+          <>
+            {/^(image|video)\//.test(file.type) && (
+              <TextArea
+                name="description"
+                label={text.message.altText}
+                hint={text.message.altTextHint}
+                rows={3}
+                maxLength={maxFileDescription}
+                defaultValue={file.description}
+              />
+            )}
+            <Rows>
+              <SwitchRow label={text.message.markSpoiler} checked={isMarked} onChange={setIsMarked} />
+            </Rows>
+            <SubmitActions label={text.common.save} onCancel={onClose} />
+          </>
+        )}
+      </Form>
+    </Dialog>
+  );
+}
