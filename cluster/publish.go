@@ -48,6 +48,12 @@ func (n *Node) Publish(keys []Key, name string, msg any) {
 	}
 }
 
+// AwaitPublished returns when each message that Publish or SendToNodes has sent to one node is on its way to all of them.
+func (n *Node) AwaitPublished() {
+	n.peerInterestMu.Lock()
+	defer n.peerInterestMu.Unlock()
+}
+
 // InterestedNodes returns the members to which Publish sends a message with these keys.
 func (n *Node) InterestedNodes(keys []Key) []Member {
 	view := n.topology.Load().view

@@ -19,6 +19,10 @@ func (n *Node) SendToNode(nodeID, name string, msg any) { n.SendToNodes([]string
 func (n *Node) SendToNodes(nodeIDs []string, name string, msg any) {
 	view := n.topology.Load().view
 	outgoing := outgoingMessage{value: msg}
+	if len(nodeIDs) > 1 {
+		n.peerInterestMu.RLock() // for AwaitPublished
+		defer n.peerInterestMu.RUnlock()
+	}
 	for _, id := range nodeIDs {
 		n.sendToMember(view.find(id), actorKey{id: name}, &outgoing) // a key without a kind addresses a named actor
 	}

@@ -53,6 +53,7 @@ func (f *front) startBarrierRound() {
 	b.round++
 	b.thisRound = append(b.thisRound, b.nextRound...) // thisRound may still have requests that wait for a failover
 	b.nextRound, b.unconfirmed = nil, map[string]bool{}
+	f.relay.node.AwaitPublished() // this node may be C too; its event is then in the mailbox before any confirmation
 	self := f.relay.node.ID()
 	for _, m := range f.relay.node.View().Members {
 		if m.ID != self {

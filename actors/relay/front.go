@@ -93,6 +93,7 @@ func (f *front) Receive(ctx actor.Context) {
 
 	// For the barrier. A front sends Flush to the other fronts, and each answers with Flushed after its earlier events.
 	case *protocol.Flush:
+		f.relay.node.AwaitPublished()
 		f.relay.node.SendToNode(m.Node, Name, &protocol.Flushed{Node: f.relay.node.ID(), Round: m.Round})
 	case *protocol.Flushed:
 		f.recordConfirmation(m)

@@ -46,8 +46,8 @@ func (r *resumption) received(d *delivery) bool {
 		hasMessage := ev.Seq != 0 && ev.Seq <= r.newestMessages[stream].Seq
 		return needsNoRepair || hasMessage
 	}
-	if last := r.lastSeqs[ev.Stream]; ev.Seq != 0 && ev.Epoch <= last.Epoch && ev.Seq <= last.Seq {
-		return true // the epoch matters, because a later activation may use the seq for another message
+	if last := r.lastSeqs[ev.Stream]; ev.Seq != 0 && (ev.Epoch < last.Epoch || ev.Epoch == last.Epoch && ev.Seq <= last.Seq) {
+		return true // the epoch matters, because a later activation may reuse a seq, and an earlier one's higher seqs were not stored
 	}
 	isChange := ev.Seq == 0 && ev.Rev != 0
 	if last := r.lastRevs[ev.Stream]; isChange && ev.Epoch == last.Epoch && ev.Rev <= last.Rev {

@@ -299,3 +299,17 @@ func TestResumedSessionSkipsReceivedSeqs(t *testing.T) {
 		expectMissed(t, taken)
 	}
 }
+
+func TestRebuiltSessionSkipsUnstoredMessages(t *testing.T) {
+	n := startNode(t, Config{Shards: 1})
+	channel, c := newChannel(), n.connect(socket.Native)
+	c.join(channel)
+	c.resume(&protocol.SocketSessionTaken{Fate: protocol.ResumeSucceeded, Seqs: map[string]protocol.SeqMark{channel.String(): {Epoch: 2, Seq: 1}}})
+	c.expect("hello")
+	for epoch := int64(1); epoch <= 2; epoch++ {
+		f := event("newMessage", channel)
+		f.Stream, f.Epoch, f.Seq = channel, epoch, 2
+		n.publish(f)
+	}
+	c.expect(fmt.Sprintf(`{"n":1,"ev":"newMessage","ch":"%s","ep":2,"seq":2}`, channel))
+}
