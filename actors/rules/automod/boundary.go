@@ -2,6 +2,8 @@ package automod
 
 import (
 	"bytes"
+	"slices"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 )
@@ -27,22 +29,30 @@ func around(reading []byte, at int) (before, after rune) {
 
 // splitsWord reports whether a position in a reading is inside a word.
 func splitsWord(reading []byte, at int) bool {
-	before, after := around(reading, at)
-	return (isWordPart(before) && isWordPart(after)) || (after == '\'' && isContraction(reading, at)) || (before == '\'' && isContraction(reading, at-1))
+	switch before, after := around(reading, at); {
+	case after == '\'' || after == '`':
+		return isContraction(reading[:at], reading[at+1:])
+	case before == '\'' || before == '`':
+		return isContraction(reading[:at-1], reading[at:])
+	default:
+		return isWordPart(before) && isWordPart(after)
+	}
 }
 
-// isContraction reports whether an apostrophe is inside one word. Others join two words, as in bob's and l'idiot.
-func isContraction(reading []byte, apostrophe int) bool {
-	if before, _ := around(reading, apostrophe); !isWordPart(before) {
-		return false
+var (
+	contractedStems   = strings.Fields("i you he she it we they who ma y o")
+	contractedEndings = strings.Fields("d m ll re ve am all clock")
+)
+
+// isContraction reports whether the texts around an apostrophe form one word. In bob's, scam'd and l'idiot they don't.
+func isContraction(before, after []byte) bool {
+	const window = 12 // bytes; more than any stem or ending with its neighbor
+	before, after = before[max(0, len(before)-window):], after[:min(len(after), window)]
+	stem, ending := before[len(bytes.TrimRightFunc(before, isWordPart)):], after[:len(after)-len(bytes.TrimLeftFunc(after, isWordPart))]
+	if string(ending) == "t" {
+		return bytes.HasSuffix(stem, []byte("n"))
 	}
-	for _, ending := range [...]string{"t", "d", "m", "ll", "re", "ve", "am", "all", "clock"} {
-		if rest, hasEnding := bytes.CutPrefix(reading[apostrophe+1:], []byte(ending)); hasEnding {
-			next, _ := utf8.DecodeRune(rest)
-			return !isWordPart(next)
-		}
-	}
-	return false
+	return slices.Contains(contractedStems, string(stem)) && slices.Contains(contractedEndings, string(ending))
 }
 
 // splitsGrapheme reports whether a position is inside a flag, or between a letter and its signs in a script without spaces.

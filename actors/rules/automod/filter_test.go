@@ -53,8 +53,8 @@ func TestTexts(t *testing.T) {
 			texts{"scampi", "descam", "sc am", "0scam1", "scamé", "", "s\ncam"}},
 		"wildcards":     {words("cat*", "*dog", "*owl*"), texts{"catch", "hotdog", "bowls", "cat"}, texts{"wildcat", "dogma"}},
 		"runs of stars": {words("f***", "**it", "*a**"), texts{"oh f*** it", "F***!", "**it", "bada**"}, texts{"a fine day", "f", "it", "edit", "a"}},
-		"contractions": {words("don", "bob", "he", "ll", "idiot", "won*"), texts{"bob's", "bob’s", "'don'", "l'idiot", "don'that", "won't"},
-			texts{"don't", "DON’T", "don´t", "he'll", "he'd've"}},
+		"contractions": {words("don", "bob", "he", "ll", "idiot", "won*"), texts{"bob's", "bob’s", "'don'", "l'idiot", "idiot'd", "o'bob", "don'that", "won't"},
+			texts{"don't", "DON’T", "don´t", "don`t", "he'll", "he'd've"}},
 		"graphemes": {words("กู", "*กา*", "ក", "🇩🇪", "🖕", "蛋"), texts{"กูไป", "อีกา", "🇫🇷🇩🇪", "🖕🏽", "蛋\u0e49"},
 			texts{"กู้เงิน", "เกา", "ស្ក", "កា", "🇮🇩🇪🇸"}},
 		"keyboards": {words("ارنب", "أحمق", "كلب", "غبي", "half-wit", "știr", "1488", `"x"`),
@@ -81,6 +81,7 @@ func TestTexts(t *testing.T) {
 		"allowed words":         {allowing(words("*ass*", "ano", "free gift"), "class*", "año", "free"), texts{"class ass", "ano", "free gift", "classass", "é año áno"}, texts{"Classic", "é un año"}},
 		"patterns":              {patterns(`fr[e3]{2}\s*nitro`, `\d{4}-\d{4}`, `^hey$`), texts{"FR33 **nitro**", "frее nitro", "１２３４-5678", "**hey**"}, texts{"fre nitro", "oh hey"}},
 		"patterns beyond ASCII": {patterns(`\bдурак\b`, `straße\d`, `ηλίθι[οα]`), texts{"ты Дурак!", "Straße1", "ΗΛΙΘΙΟ"}, texts{"дураки"}},
+		"folded classes":        {patterns(`[کگ]لب`, `[«“]x`), texts{"کلب", "گلب", "“x"}, texts{"قلب"}},
 		"allowed for patterns":  {allowing(patterns(`sc[a4]m`), "scampi"), texts{"scampi sc4m"}, texts{"scampi, scampi"}},
 		"all links": {allowing(links(), "good.example", "https://www.code.example/ours/", "müller.example", "例え.jp"),
 			texts{

@@ -1,6 +1,7 @@
 package automod
 
 import (
+	"cmp"
 	"errors"
 	"regexp"
 	"regexp/syntax"
@@ -64,12 +65,36 @@ func normalizeLiterals(tree *syntax.Regexp) error {
 		}
 		tree.Flags &^= syntax.FoldCase
 	}
+	if tree.Op == syntax.OpCharClass {
+		tree.Rune = withFoldedMembers(tree.Rune)
+	}
 	for _, sub := range tree.Sub {
 		if err := normalizeLiterals(sub); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// withFoldedMembers adds to a class such as [أإ] the forms that its members have in readings. Large classes stay as they are.
+func withFoldedMembers(ranges []rune) []rune {
+	const maxMembers = 256
+	var members []rune
+	for pair := range slices.Chunk(ranges, 2) {
+		if len(members)+int(pair[1]-pair[0]) > maxMembers {
+			return ranges
+		}
+		for r := pair[0]; r <= pair[1]; r++ {
+			members = append(members, r)
+		}
+	}
+	for _, r := range members {
+		folded := cmp.Or(rune(plainPunctuation(r)), lower(r))
+		if i, isBound := slices.BinarySearch(ranges, folded); r >= utf8.RuneSelf && !isBound && i%2 == 0 {
+			ranges = slices.Insert(slices.Clip(ranges), i, folded, folded)
+		}
+	}
+	return ranges
 }
 
 // unfold returns the small letter for the form in which the parser stores it, which for ι is a combining mark.
