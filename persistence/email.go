@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"errors"
+	"strings"
 
 	"github.com/jackc/pgx/v5"
 
@@ -31,9 +32,10 @@ var (
 	// releaseUnconfirmedEmail keeps a stranger from blocking an address by registering with it.
 	releaseUnconfirmedEmail = query(`UPDATE app_user SET email = NULL WHERE email = $2 AND id <> $1`)
 
+	// selectResetRecipient also takes the address without Punycode, as earlier releases folded it.
 	selectResetRecipient = query(`
 		SELECT c.user_id, c.address, c.language FROM confirmed_email c JOIN app_user u ON u.id = c.user_id
-		WHERE c.folded_address = $1 AND NOT u.banned AND u.password_hash <> '' AND NOT ` + mustUseSSO)
+		WHERE c.folded_address IN ($1, $2) AND NOT u.banned AND u.password_hash <> '' AND NOT ` + mustUseSSO)
 
 	selectEmailDeliveries = query(`
 		SELECT count(*) FILTER (WHERE state = 'SENT'), count(*) FILTER (WHERE state = 'QUEUED' AND ` + emailIsCurrent + `),
@@ -134,7 +136,7 @@ func (db *DB) dropConfirmedEmail(ctx context.Context, tx pgx.Tx, user protocol.U
 // with a password has confirmed the address, or if the account has had too many links.
 func (db *DB) RequestPasswordReset(ctx context.Context, address string) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
-		to, err := lockEmailRecipient(ctx, tx, selectResetRecipient, foldAddress(address))
+		to, err := lockEmailRecipient(ctx, tx, selectResetRecipient, foldAddress(address), strings.ToLower(address))
 		if to == nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/jackc/pgx/v5"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/names"
 )
 
 // EmailKind says what an email is about. Package email has a text for each kind.
@@ -100,7 +101,7 @@ func (db *DB) EnableEmail(addJob func(ctx context.Context, tx pgx.Tx, email prot
 
 func (db *DB) hasEmail() bool { return db.addEmailJob.Load() != nil }
 
-func foldAddress(address string) string { return strings.ToLower(address) }
+func foldAddress(address string) string { return strings.ToLower(names.ASCIIAddress(address)) }
 
 // queueEmail stores an email with its job, or returns errTooManyEmails.
 func (db *DB) queueEmail(ctx context.Context, tx pgx.Tx, to EmailRecipient, kind EmailKind, detail string) error {

@@ -20,3 +20,9 @@ func ASCIIHost(host string) string {
 	}
 	return host
 }
+
+// ASCIIAddress applies ASCIIHost to an email address, which may have a name.
+func ASCIIAddress(address string) string {
+	start, end := strings.LastIndexByte(address, '@')+1, len(strings.TrimRight(address, "> "))
+	return address[:start] + ASCIIHost(address[start:end]) + address[end:]
+}

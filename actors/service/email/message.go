@@ -62,20 +62,14 @@ func (c *Config) compose(e *persistence.Email, token string) (*mail.Msg, error) 
 		return nil, err
 	}
 	m := mail.NewMsg(mail.WithNoDefaultUserAgent())
-	if m.To(withASCIIDomain(e.Address)) != nil {
+	if m.To(names.ASCIIAddress(e.Address)) != nil {
 		return nil, errBadRecipient
 	}
 	m.Subject(text.Server + ": " + text.Subject)
 	m.SetMessageIDWithValue(rand.Text() + "@" + c.ownHost())
 	m.SetGenHeader("Auto-Submitted", "auto-generated") // RFC 3834: no out-of-office replies
 	m.SetBodyString(mail.TypeTextPlain, fmt.Sprintf("%s\n\n%s:\n%s\n\n%s\n", text.Body, text.Button, text.Link, text.Advice))
-	return m, errors.Join(m.From(withASCIIDomain(c.From)), m.AddAlternativeHTMLTemplate(htmlPart, text))
-}
-
-// withASCIIDomain takes an address with or without a name.
-func withASCIIDomain(address string) string {
-	start, end := strings.LastIndexByte(address, '@')+1, len(strings.TrimRight(address, "> "))
-	return address[:start] + names.ASCIIHost(address[start:end]) + address[end:]
+	return m, errors.Join(m.From(names.ASCIIAddress(c.From)), m.AddAlternativeHTMLTemplate(htmlPart, text))
 }
 
 // oneLine shortens a text, and removes what could end a header or make the text pass for a paragraph of the server.
