@@ -318,3 +318,7 @@ func wantError(t *testing.T, err error, want *protocol.Error) {
 }
 
 func aloneInCluster(context.Context, [16]byte, [16]byte) {}
+
+func (s *State) channelNamed(name string) (protocol.Channel, bool) {
+	return find(s.channels, func(c protocol.Channel) bool { return c.Name == name })
+}

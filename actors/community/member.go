@@ -60,7 +60,7 @@ func (s *State) newMember(t turn.Turn, id protocol.AnyID, user protocol.UserID) 
 	if added.Role, exists = s.defaultRole(protocol.RoleMember); !exists {
 		added.Role, added.CreateRole = rules.MemberRole(t.Now), true
 	}
-	if c, ok := s.channelNamed(generalChannel); ok && !s.isRestricted(c) {
+	if c, ok := find(s.channels, func(c protocol.Channel) bool { return c.Name == generalChannel && !s.isRestricted(c) }); ok {
 		added.Channel = c.ID
 	}
 	return added

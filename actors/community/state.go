@@ -19,6 +19,8 @@ const generalChannel = "general"
 
 // State is a community in memory. Never modify s.channels, s.categories or s.roles in place, because replies share these slices.
 type State struct {
+	lowestRevision func() protocol.Revision // of all nodes; nil: the current one
+
 	db             *persistence.DB
 	extendInterest extendInterest
 	id             protocol.CommunityID
@@ -156,10 +158,6 @@ func find[T any](list []T, matches func(T) bool) (found T, ok bool) {
 
 func (s *State) channelByID(id protocol.ChannelID) (c protocol.Channel, ok bool) {
 	return find(s.channels, func(c protocol.Channel) bool { return c.ID == id })
-}
-
-func (s *State) channelNamed(name string) (protocol.Channel, bool) {
-	return find(s.channels, func(c protocol.Channel) bool { return c.Name == name })
 }
 
 func (s *State) roleNamed(name string) (protocol.Role, bool) {

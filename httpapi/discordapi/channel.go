@@ -239,6 +239,9 @@ func editChannel(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	if c.channel != nil && body.ParentID.Given && slices.Contains(takenNames(c.outline, c.channel), body.Name) {
+		_ = do(r, protocol.ChannelUpdate, translate.Fields{"id": c.id, "name": body.Name}) // if it's taken there too, the number stays
+	}
 	return r.channelNow(conversation.Community, c.id)
 }
 

@@ -230,7 +230,7 @@ func TestDiscordManagesChannels(t *testing.T) {
 		{"manager", "PUT /channels/$general/permissions/$guild", `{"type":0,"allow":"0","deny":"0"}`, "204"},
 		{"plain", "POST /channels/$general/messages", `{"content":"x"}`, "200"},
 		{"manager", "PATCH /channels/$ticket", `{"name":"general","topic":null,"rate_limit_per_user":5,"permission_overwrites":[` + hide + `]}`,
-			`200; name=general-2; topic=; rate_limit_per_user=5; permission_overwrites.#(id=="$target").id=`},
+			`200; name=general; topic=; rate_limit_per_user=5; permission_overwrites.#(id=="$target").id=`},
 
 		{"manager", "PATCH /channels/$hidden", `{"name":"x"}`, noAccess},
 		{"manager", "PUT /channels/$hidden/permissions/$manager", `{"type":1,"allow":"1024"}`, noAccess},
