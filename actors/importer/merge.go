@@ -34,7 +34,7 @@ func (v version) richness() (n int) {
 			n++
 		}
 		text := protocol.ValueOr(s.Text, "")
-		n += strings.Count(text, "<t:") + len(ownLink.FindAllStringIndex(text, -1))
+		n += strings.Count(text, "<t:") + richnessOfLinks(text)
 	}
 	for _, preview := range v.embeds(true /* previews */) {
 		n += 1 + len(preview.Files())

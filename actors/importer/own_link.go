@@ -17,8 +17,18 @@ type Linkable interface {
 var (
 	// codeOrLink matches code too, so that the links in it stay as they are.
 	codeOrLink = regexp.MustCompile("`+[^`]+`+|" + `https?://[\w./@?=&%#:-]*[\w/]`)
-	ownLink    = regexp.MustCompile(`/(c|dm)/[0-9a-f-]{36}/`)
+	ownLink    = regexp.MustCompile(`://([^/\s]+)/(?:c|dm)/[0-9a-f-]{36}/`)
 )
+
+// richnessOfLinks counts the links that lead here, and twice those with a public address.
+func richnessOfLinks(text string) (n int) {
+	for _, found := range ownLink.FindAllStringSubmatch(text, -1) {
+		if n++; !strings.HasPrefix(found[1], "localhost:") {
+			n++
+		}
+	}
+	return n
+}
 
 // replaceLinks replaces the links in the text and the embeds of a message.
 func (m *Message) replaceLinks(replace func(link string) string) {

@@ -38,7 +38,7 @@ func TestLinksLeadHere(t *testing.T) {
 	from.records = append(from.records, importer.Channel{Key: "2", Community: "c", Name: "two"},
 		importer.Message{Key: "3", Channel: "2", SentAt: at(9)}, importer.Message{Key: "D1/1700000000.000100", Conversation: "d", SentAt: at(9)},
 		importer.Message{Key: "links", Channel: "2", SentAt: at(8), Text: []importer.Span{{Text: strings.Join(typed, " ")}}})
-	for _, urls := range [][]string{{"https://chat.test"}, {"", "https://chat.test"}} { // the second completes an earlier import
+	for _, urls := range [][]string{{"https://chat.test"}, {"", "http://localhost:3000", "https://chat.test"}} { // the second completes an earlier import
 		to := newTargetWithOwner(t)
 		for _, to.URL = range urls {
 			run(t, to, from)

@@ -21,20 +21,26 @@ var (
 // shows that a value is one of these.
 func parseForm(body, contentType string) url.Values {
 	form, name, start := url.Values{}, "", 0
-	for _, found := range fieldStart.FindAllStringSubmatchIndex(body, maxFormFields) {
-		value, next := body[start:found[0]], body[found[2]:found[3]]
-		if endsInQuery(value) && !slices.Contains(formFields, next) && !slices.Contains(ignoredFields, next) {
-			continue
+	keep := func(value string) {
+		if isKnownField(name) && !form.Has(name) {
+			form.Set(name, decodeValue(value, contentType))
 		}
-		form.Add(name, decodeValue(value, contentType))
-		name, start = next, found[1]
 	}
-	form.Add(name, decodeValue(strings.TrimRight(body[start:], "&"), contentType))
+	for _, found := range fieldStart.FindAllStringSubmatchIndex(body, maxFormFields) {
+		if value, next := body[start:found[0]], body[found[2]:found[3]]; isKnownField(next) || !endsInQuery(value) {
+			keep(value)
+			name, start = next, found[1]
+		}
+	}
+	keep(strings.TrimRight(body[start:], "&"))
 	return form
 }
 
-// ignoredFields are those that scripts for Discord and Slack send besides formFields.
-var ignoredFields = []string{"avatar_url", "tts", "channel", "icon_url", "icon_emoji", "token", "payload", "payload_json"}
+// isKnownField reports whether scripts for Discord and Slack send such a field.
+func isKnownField(name string) bool {
+	others := []string{"avatar_url", "tts", "channel", "icon_url", "icon_emoji", "token", "payload", "payload_json"}
+	return slices.Contains(formFields, name) || slices.Contains(others, name)
+}
 
 // endsInQuery reports whether a value ends with an unencoded link that has a query.
 func endsInQuery(value string) bool {

@@ -16,6 +16,7 @@ type previewFinder struct {
 	text         string
 	links        markup.Links
 	unclaimed    []string // shown links that match the address of no embed
+	unmatched    int      // embeds whose address matches no link
 	isFromPerson bool     // people can't send other embeds than previews
 }
 
@@ -23,6 +24,9 @@ func newPreviewFinder(text string, links markup.Links, embeds []embed, isFromPer
 	f := &previewFinder{text: text, links: links, unclaimed: slices.Clone(links.Shown), isFromPerson: isFromPerson}
 	for i := range embeds {
 		claimed, _ := links.Find(embeds[i].URL)
+		if claimed == "" {
+			f.unmatched++
+		}
 		f.unclaimed = slices.DeleteFunc(f.unclaimed, func(link string) bool { return link == claimed })
 	}
 	return f
@@ -37,20 +41,21 @@ func (f *previewFinder) linkOf(e *embed) (link string, isPreview bool) {
 		return "", true
 	case e.URL != "" && strings.Contains(f.text, e.URL), link != "" && (f.isFromPerson || !hasFields):
 		return link, true
-	case !f.isFromPerson || len(f.links.Shown)+len(f.links.InSpoilers) == 0:
-		return "", false
-	case len(f.links.InSpoilers) > 0: // it may belong to one of them
+	case len(f.links.InSpoilers) > 0 && (f.isFromPerson || (e.URL != "" && !hasFields)): // it may belong to one of them
 		return "", true
-	case len(f.unclaimed) == 0: // a further preview of a link
-		return f.links.Shown[0], true
+	case !f.isFromPerson || len(f.links.Shown) == 0:
+		return "", false
+	case len(f.unclaimed) != f.unmatched:
+		return "", true
 	}
+	f.unmatched--
 	link, f.unclaimed = f.unclaimed[0], f.unclaimed[1:] // it has redirected
 	return link, true
 }
 
 func (c *content) addPreview(exported embed, link string) {
 	if link == "" {
-		c.reader.reportRepair(c.id, "a link in a spoiler or in code has a preview: only the link is imported")
+		c.reader.reportRepair(c.id, "the link of a preview is in a spoiler, in code, or uncertain: only the link is imported")
 		return
 	}
 	if slices.ContainsFunc(c.extra.Embeds, func(e protocol.Embed) bool { return e.Link == link }) {

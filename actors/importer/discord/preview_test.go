@@ -19,6 +19,8 @@ func TestPreviewsFindTheirLinks(t *testing.T) {
 		{bot, "https://a.test", "https://b.test", "embed"},
 		{person, "https://b.test https://short.test/1", "https://long.test https://b.test/", "https://short.test/1 https://b.test"},
 		{person, "https://b.test ||https://short.test/1||", "https://long.test", ""},
+		{bot, "||https://short.test/1||", "https://long.test", ""},
+		{person, "https://b.test https://short.test/1", "https://long.test", ""},
 		{person, "no link", "https://b.test", "embed"},
 	} {
 		embeds := `"embeds": [{"title": "T", "url": "` + strings.ReplaceAll(c.embeds, " ", `"}, {"title": "T", "url": "`) + `"}]`

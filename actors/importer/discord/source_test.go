@@ -206,7 +206,7 @@ func TestContent(t *testing.T) {
 		}), Options{})
 		r.reports = slices.DeleteFunc(r.reports, func(report string) bool { return strings.HasPrefix(report, "media/") }) // of other cases
 		if name == "hidden preview" {
-			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | a link in a spoiler or in code has a preview: only the link is imported")
+			r.wantReports(t, "general.json: message 1200000000000001000 | repaired messages | the link of a preview is in a spoiler, in code, or uncertain: only the link is imported")
 		} else {
 			r.wantReports(t)
 		}

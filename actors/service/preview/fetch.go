@@ -2,6 +2,7 @@ package preview
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -78,7 +79,11 @@ func (f *fetcher) fetch(ctx context.Context, link string) (*result, error) {
 		if refreshes == maxRefreshes {
 			return nil, errNothingToShow
 		}
-		r, err = v.open(ctx, r.refreshURL)
+		next, errNext := v.open(ctx, r.refreshURL)
+		if errNext != nil {
+			break
+		}
+		r = next
 	}
 	if err != nil || r.image != nil {
 		return r, err
@@ -148,7 +153,9 @@ func (v visit) fetchLink(ctx context.Context, link, accept string) (*result, err
 	switch mediaType := mediaTypeOf(contentType, body); {
 	case mediaType == "text/html", mediaType == "application/xhtml+xml":
 		page, _ := io.ReadAll(io.LimitReader(resp.Body, maxPageBytes)) // the beginning of a page is enough
-		return &result{metadata: parsePage(page, contentType, resp.Request.URL)}, nil
+		found := parsePage(page, contentType, resp.Request.URL)
+		found.oEmbedURL = cmp.Or(found.oEmbedURL, knownOEmbedURL(resp.Request.URL)) // after the redirect of a short link
+		return &result{metadata: found}, nil
 	case strings.HasPrefix(mediaType, "image/"):
 		content, err := outbound.ReadBody(resp, protocol.MaxPreviewImage)
 		if err != nil {

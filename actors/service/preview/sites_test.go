@@ -33,6 +33,8 @@ func (imitatedSites) RoundTrip(r *http.Request) (*http.Response, error) {
 		w.WriteHeader(http.StatusFound)
 	case address == "a.test/refresh":
 		fmt.Fprint(w, `<title>Redirecting</title><meta http-equiv=refresh content="0;url=/search?there">`)
+	case address == "a.test/dead-end":
+		fmt.Fprint(w, `<title>Real</title><meta http-equiv=refresh content="5;url=//www.youtube.com/oembed">`)
 	case address == "a.test/loop":
 		fmt.Fprintf(w, `<title>Redirecting</title><meta http-equiv=refresh content="0;url=?%sx">`, r.URL.RawQuery)
 	case address == "a.test/gate" && len(r.Cookies()) == 0:
@@ -54,7 +56,7 @@ func TestSites(t *testing.T) {
 		{"youtu.be/not-embeddable", "Video"}, {"youtu.be/consent", ""}, {"old.reddit.com/r/a/comments/1/b/", "Post ada"},
 		{"x.com/ada/status/1", "Ada a < b #c"}, {"i.redd.it/a.PNG", "image 8x8"}, {"a.test/wiki/File:a.png", "Cookies: 0"},
 		{"a.test/search?q=Krähen+%31", "q=Kr%C3%A4hen+%31"}, {"a.test/moved", "q=%C3%A4%20b"}, {"a.test/refresh", "there"}, {"a.test/loop", ""},
-		{"a.test/gate", "Cookies: 1"}, {"a.test/later", "Cookies: 0"},
+		{"a.test/dead-end", "Real"}, {"a.test/gate", "Cookies: 1"}, {"a.test/later", "Cookies: 0"},
 	} {
 		got := ""
 		r, err := f.fetch(t.Context(), "https://"+c[0])
