@@ -24,5 +24,5 @@ func TestSpoilerWithAltText(t *testing.T) {
 	bea.Say("The last scene")
 	bea.Until(`document.querySelector("[aria-label='Reveal spoiler']") && !document.querySelector("img[alt='The boat sinks']")`)
 	bea.Click("Reveal spoiler")
-	bea.Until(`document.activeElement.querySelector(":scope > img[alt='The boat sinks']")?.naturalWidth === 300`)
+	bea.Until(`document.querySelector("img[alt='The boat sinks']")?.naturalWidth === 300`)
 }

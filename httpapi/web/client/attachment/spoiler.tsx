@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { EyeOff } from "lucide";
-import type { CSSProperties, TargetedMouseEvent } from "preact";
+import type { CSSProperties } from "preact";
 import { Icon } from "../parts/icon";
 import { isSpoiler } from "../state/spoiler";
 import { text } from "../text";
@@ -14,14 +14,8 @@ export const isCovered = ({ id, filename }: Attachment) => isSpoiler(filename) &
 
 /** Stands in for a spoiler, which isn't loaded until the reader asks for it. */
 export function Cover({ file, style }: { file: Attachment; style?: CSSProperties }) {
-  const reveal = ({ currentTarget }: TargetedMouseEvent<HTMLElement>) => {
-    const siblings = currentTarget.parentElement?.children;
-    const place = [...(siblings ?? [])].indexOf(currentTarget);
+  const reveal = () => {
     revealed.value = new Set([...revealed.peek(), file.id]);
-    requestAnimationFrame(() => {
-      const shown = siblings?.[place] as HTMLElement | undefined;
-      (shown?.querySelector<HTMLElement>("button, video") ?? shown)?.focus({ preventScroll: true });
-    });
   };
   return (
     <button type="button" class={css.cover} style={style} aria-label={text.message.revealFile} onClick={reveal}>

@@ -3,11 +3,13 @@ import { Button } from "../parts/button";
 import { DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import * as css from "../parts/page.module.css";
+import { toastFailure } from "../parts/toast";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { channelOf } from "../state/channel";
+import { hasNamesake } from "../state/channel-name";
 import { may } from "../state/permission";
 import { text } from "../text";
-import { explain } from "../text/failure";
+import { explain, explainFacts } from "../text/failure";
 import { command } from "../wire/connection";
 import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
@@ -42,10 +44,22 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
     fileRetentionDays !== current.fileRetentionDays;
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
+    const renamed = { ...current, name: name.trim() };
+    if (isMoved && hasNamesake({ ...renamed, categoryId: categoryId || null }))
+      return setError(explainFacts({ code: "conflict", errorCode: "CHANNEL_NAME_TAKEN" }));
+    // The new name may be free only in the new category.
+    const isRenamedLast =
+      isMoved && renamed.name !== current.name && !hasNamesake({ ...current, categoryId: categoryId || null });
+    const rename = () =>
+      isRenamedLast && command("channel.update", { id: channel.id, name: renamed.name }).catch(toastFailure);
     try {
-      const settings = { name: name.trim(), isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
-      await command("channel.update", { id: channel.id, topic, userLimit, ...settings });
-      if (isMoved) await move(current, { categoryId: categoryId || undefined });
+      const settings = { topic, userLimit, isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
+      await command("channel.update", {
+        id: channel.id,
+        name: isRenamedLast ? current.name : renamed.name,
+        ...settings,
+      });
+      if (isMoved) await move(current, { categoryId: categoryId || undefined }, rename);
       // If the channel has just become private, the dialog stays open, because it now shows the members.
       if (current.isPrivate || !isPrivate) onClose();
     } catch (reason) {

@@ -9,7 +9,7 @@ import { moment } from "../text/format";
 import type { Attachment, EmbedField, EmbedPicture, Embed as EmbedType } from "../wire/types";
 import * as css from "./embed.module.css";
 import { fieldsPerRow } from "./embed-fields";
-import { hostOf, LargeImage } from "./preview";
+import { LargeImage } from "./preview";
 
 interface Props {
   embed: EmbedType;
@@ -70,7 +70,7 @@ export function Embed({ embed, fileOf }: Props) {
         </div>
       ) : image && isFetched(image) ? (
         <div class={css.row}>
-          <LargeImage image={image} host={hostOf(image.url)} onError={onError} />
+          <LargeImage image={image} link={image.url} onError={onError} />
         </div>
       ) : (
         <Elsewhere picture={image} />

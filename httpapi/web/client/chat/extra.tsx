@@ -2,6 +2,7 @@ import { Forward } from "lucide";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { channelOf } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { pathOf } from "../state/route";
 import { text } from "../text";
 import { date } from "../text/format";
@@ -13,7 +14,7 @@ import { Preview } from "./preview";
 /** Where a forwarded message was written first. */
 function ForwardedFrom({ from }: { from: Forwarded }) {
   const channel = channelOf(from.channelId ?? "");
-  const source = text.account.forwarded(from.from ?? (channel ? `#${channel.name}` : ""));
+  const source = text.account.forwarded(from.from ?? (channel ? `#${distinctName(channel)}` : ""));
   const detail = from.deleted ? text.reply.originalDeleted : from.sentAt && date(from.sentAt);
   const where = [source, detail].filter(Boolean).join(" · ");
   return (

@@ -41,7 +41,7 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
         <div class={css.waiting}>
           <Markdown spans={message.spans} />
         </div>
-        {failedFile ? (
+        {failedFile || reason ? (
           <ComposerFiles draftId={nonce} />
         ) : (
           files.length > 0 && <UploadProgress message={message} files={files} />

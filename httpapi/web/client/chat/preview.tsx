@@ -1,6 +1,7 @@
 import { X } from "lucide";
 import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
+import { Cover, isCovered } from "../attachment/spoiler";
 import { viewPictures } from "../attachment/viewer";
 import { Link } from "../markdown/link";
 import { fileUrl, previewUrl } from "../parts/avatar";
@@ -24,7 +25,7 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
   const [hasExpired, setHasExpired] = useState(false); // a retention period deletes images before their messages
   const onError = () => setHasExpired(true);
   const host = hostOf(link);
-  const large = image?.fileId && !hasExpired && <LargeImage image={image} host={host} onError={onError} />;
+  const large = image?.fileId && !hasExpired && <LargeImage image={image} link={link} onError={onError} />;
   const remove = mayRemove(message) && (
     <IconButton
       icon={X}
@@ -81,7 +82,7 @@ export function Preview({ embed, message }: { embed: Embed; message: Message }) 
   );
 }
 
-export const hostOf = (link = "") => (URL.canParse(link) ? new URL(link).host.replace(/^www\./, "") : "");
+const hostOf = (link = "") => (URL.canParse(link) ? new URL(link).host.replace(/^www\./, "") : "");
 
 function mayRemove({ authorId, channelId }: Message): boolean {
   const channel = channelOf(channelId ?? "");
@@ -90,10 +91,10 @@ function mayRemove({ authorId, channelId }: Message): boolean {
 }
 
 /** It has its size before it loads, and a click opens the viewer. */
-export function LargeImage({ image, host, onError }: { image: EmbedPicture; host: string; onError: () => void }) {
+export function LargeImage({ image, link = "", onError }: { image: EmbedPicture; link?: string; onError: () => void }) {
   const file: Attachment = {
     id: image.fileId ?? "",
-    filename: text.preview.image(host),
+    filename: text.preview.image(hostOf(link)),
     mimeType: image.mimeType ?? "",
     fileType: "IMAGE",
     size: 0,
@@ -103,6 +104,9 @@ export function LargeImage({ image, host, onError }: { image: EmbedPicture; host
   };
   const [width, height] = shownSize(file, 3 / 2);
   const room = { width: `${width}px`, aspectRatio: `${width} / ${height}` };
+  const linkedName = link.split(/[?#]/)[0]?.split("/").at(-1) ?? "";
+  if (isCovered({ ...file, filename: linkedName }))
+    return <Cover file={file} style={{ ...room, maxWidth: "100%", margin: 0 }} />;
   return (
     <button type="button" class={css.image} style={room} onClick={() => viewPictures([file], 0)}>
       <img

@@ -1,13 +1,15 @@
-import { AtSign, Hash, type IconNode, Megaphone } from "lucide";
+import { AtSign, Megaphone } from "lucide";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { findCustomEmoji } from "../emoji/custom";
 import { findEmoji } from "../emoji/data";
 import { AnyEmoji } from "../emoji/image";
 import { Avatar } from "../parts/avatar";
 import { BotTag } from "../parts/bot-tag";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { useLoadEffect } from "../parts/use-load";
 import { channelOf } from "../state/channel";
+import { distinctionOf } from "../state/channel-name";
 import type { Conversation } from "../state/conversation";
 import { isCustomReaction, reactionOf, typedAs } from "../state/emoji";
 import { findPeople, type Mentionable, mentionables } from "../state/suggestion";
@@ -133,14 +135,14 @@ function ChoiceIcon({ choice: { emoji: char, mention } }: { choice: Choice }) {
       </span>
     );
   if (mention?.user) return <Avatar user={mention.user} size="tiny" />;
-  const icons: Record<string, IconNode> = { COMMUNITY_MENTION: Hash, SPECIAL_MENTION: Megaphone };
-  return <Icon of={icons[mention?.span.type ?? ""] ?? AtSign} />;
+  if (mention?.channel) return <Icon of={channelIcon(mention.channel)} />;
+  return <Icon of={mention?.span.type === "SPECIAL_MENTION" ? Megaphone : AtSign} />;
 }
 
 /** A second name, or the people whom the choice mentions. */
 function ChoiceDetail({ choice: { mention } }: { choice: Choice }) {
-  const { user, count, span, distinction } = mention ?? {};
-  if (distinction) return <small>{distinction}</small>;
+  const { user, count, span, channel } = mention ?? {};
+  if (channel) return <small>{distinctionOf(channel)}</small>;
   if (user?.bot) return <BotTag of={user} />;
   if (user) return mention?.label !== `@${user.username}` ? <small>{user.username}</small> : null;
   if (count !== undefined) return <small>{text.message.people(count)}</small>;

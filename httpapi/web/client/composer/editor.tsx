@@ -138,8 +138,8 @@ export function Editor({ where, name, placeholder, initial = [], control, childr
   };
   const wrap = (mark: string) => {
     const { selectionStart: from = 0, selectionEnd: to = 0 } = box.current ?? {};
-    const { spans, end, selection } = wrapSelection(draft.current, text, from, to, mark);
-    replace(from, to, plainText(spans).slice(from, end));
+    const { spans, changed, selection } = wrapSelection(draft.current, text, from, to, mark);
+    replace(changed.start, changed.end, plainText(spans).slice(changed.start, changed.newEnd));
     setDraft(spans); // with the mentions between the marks
     box.current?.setSelectionRange(...selection);
   };

@@ -53,7 +53,7 @@ function Row({ file }: { file: Upload }) {
           {text.common.retry}
         </Button>
       )}
-      {!hasFailed && (
+      {!hasFailed && fileOf(id) && (
         <IconButton
           icon={Pencil}
           label={text.message.editFile(name)}

@@ -1,5 +1,5 @@
 import { channelsIn } from "../state/channel";
-import { distinctionOf } from "../state/channel-name";
+import { distinctName } from "../state/channel-name";
 import { communities } from "../state/community";
 import { groups, nameOfGroup, othersIn, writeTo } from "../state/group";
 import { fold, type Match, match } from "../state/match";
@@ -48,8 +48,8 @@ const channelsAndCommunities = (): Candidate[] =>
     ...(channelsIn(community.id).value ?? []).filter(isShown).map(
       (channel): Candidate => ({
         key: channel.id,
-        name: channel.name,
-        detail: [distinctionOf(channel), community.name].filter(Boolean).join(" · "),
+        name: distinctName(channel),
+        detail: community.name,
         target: { kind: "channel", channel },
         run: () => go(pathOf.channel(community.id, channel.id)),
       }),

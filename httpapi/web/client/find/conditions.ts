@@ -1,4 +1,5 @@
-import { channelsNear, distinctName } from "../state/channel-name";
+import { channelOf } from "../state/channel";
+import { channelsNear, distinctName, namesakesOf } from "../state/channel-name";
 import { me } from "../state/me";
 import { nameIn } from "../state/nickname";
 import { route } from "../state/route";
@@ -48,9 +49,13 @@ const resolvers: Record<FilterName, Resolve> = {
   },
   in(name, communityId) {
     const open = route.peek();
-    const channels = channelsNear(communityId, open.at === "community" ? open.channelId : "");
-    const channel = findNamed(name, channels, (channel) => [channel.name, distinctName(channel)]);
-    return channel && { channelId: channel.id };
+    const openId = (open.at === "community" && open.channelId) || "";
+    const channel = findNamed(name, channelsNear(communityId, openId), (one) => [one.name, distinctName(one)]);
+    if (!channel) return undefined;
+    const isMeant = channel.categoryId === channelOf(openId)?.categoryId || name.length > channel.name.length;
+    return isMeant || namesakesOf(channel).every(({ type }) => type === "VOICE")
+      ? { channelId: channel.id }
+      : undefined;
   },
   has(name) {
     const [files] = findNamed(name, namesOfFiles, ([, ...names]) => names) ?? [];

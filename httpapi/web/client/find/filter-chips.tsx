@@ -1,9 +1,10 @@
 import { CalendarDays, Hash, type IconNode, Paperclip, UserRound, X } from "lucide";
 import { useState } from "preact/hooks";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { Menu, MenuItem } from "../parts/menu";
 import { channelsIn } from "../state/channel";
-import { distinctName } from "../state/channel-name";
+import { distinctName, distinctNameOf } from "../state/channel-name";
 import { nameHere } from "../state/nickname";
 import { text } from "../text";
 import type { Files } from "./conditions";
@@ -28,11 +29,11 @@ export function FilterChips({ communityId }: { communityId?: string }) {
         <FilterButton
           icon={Hash}
           name={text.find.inChannel}
-          value={channel?.name}
+          value={distinctNameOf(channel?.id)}
           onClear={() => setFilter({ channel: undefined })}
         >
           {channels.map((channel) => (
-            <MenuItem key={channel.id} icon={Hash} onClick={() => setFilter({ channel })}>
+            <MenuItem key={channel.id} icon={channelIcon(channel)} onClick={() => setFilter({ channel })}>
               {distinctName(channel)}
             </MenuItem>
           ))}

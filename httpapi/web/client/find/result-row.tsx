@@ -3,6 +3,7 @@ import { excerpt } from "../markdown/excerpt";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Icon } from "../parts/icon";
+import { distinctNameOf } from "../state/channel-name";
 import { shownSpans } from "../state/extra";
 import { placesOf } from "../state/match";
 import { nameHere } from "../state/nickname";
@@ -37,8 +38,8 @@ export function ResultRow({ result, words }: { result: SearchResult; words: stri
       >
         <Avatar user={author ?? { id: result.authorId ?? "", avatarUrl: null }} size="tiny" />
         <span class={css.head}>
-          <b data-hue={hueOf(author?.id ?? "")}>{nameHere(author)}</b>
-          <small>{result.channelName}</small>
+          <b data-hue={hueOf(author?.id ?? "")}>{(result.extra?.webhookId && result.extra.name) || nameHere(author)}</b>
+          <small>{distinctNameOf(result.channelId) ?? result.channelName}</small>
           <time dateTime={result.sentAt} title={moment(result.sentAt)}>
             {when(result.sentAt)}
           </time>

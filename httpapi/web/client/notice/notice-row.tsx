@@ -6,7 +6,7 @@ import { Avatar } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
-import { channelOf } from "../state/channel";
+import { distinctNameOf } from "../state/channel-name";
 import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
 import { userOf } from "../state/user";
@@ -28,7 +28,7 @@ const icons: Record<ShownNotification["type"], IconNode> = {
 /** A notification in the inbox. A click opens its message. */
 export function NoticeRow({ notice }: { notice: ShownNotification }) {
   const author = userOf(notice.authorId) ?? notice.author;
-  const channelName = notice.channelId ? channelOf(notice.channelId)?.name : undefined;
+  const channelName = distinctNameOf(notice.channelId);
   const markRead = () => (notice.read ? undefined : markNoticeRead(notice.id).catch(toastFailure));
   const open = (event: MouseEvent) => {
     void markRead();

@@ -4,6 +4,7 @@ import { Button } from "../parts/button";
 import * as css from "../parts/page.module.css";
 import { Row, Rows } from "../parts/rows";
 import { channelOf } from "../state/channel";
+import { distinctName } from "../state/channel-name";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { moment } from "../text/format";
@@ -63,7 +64,7 @@ const summarize = ({ caught, checked, exempt, hits }: DryRun, isOutdated: boolea
 function describe({ message, authorName, matched }: DryRunHit) {
   const channel = channelOf(message?.channelId ?? "");
   const source = message
-    ? [authorName || text.chat.deletedUser, channel && `#${channel.name}`, moment(message.sentAt)]
+    ? [authorName || text.chat.deletedUser, channel && `#${distinctName(channel)}`, moment(message.sentAt)]
     : [text.autoMod.memberName];
   return [...source, matched && text.autoMod.matched(matched)].filter(Boolean).join(" · ");
 }

@@ -1,7 +1,7 @@
 const separators = "\\n\\r\\t,;，；、،؛";
 const marker = "(?:[-*•]|\\d+[.)]) +";
 /** Quotes count only around a whole entry. The limit keeps an unclosed one from being searched to the end of the text. */
-const quoted = `"((?:""|[^"\\n]){0,300})"|['‘‚]([^${separators}]*?)['’‘]|[“„«](.{0,300}?)[”“»]`;
+const quoted = `"((?:""|[^"\\n]){0,300})"|['‘‚]([^${separators}]*?)['’‘]|[“„«»](.{0,300}?)[”“»«]`;
 const entryPattern = new RegExp(
   `(?![\\s${separators}])(?:${marker})?(?:(?:${quoted})(?= *(?:[${separators}]|$)| +["“„])|([^${separators}]+))`,
   "g",
@@ -15,12 +15,14 @@ export function parseList(typed: string): string[] {
 
 function fromJSON(typed: string): string[] | undefined {
   try {
-    const list: unknown = JSON.parse(typed);
-    return Array.isArray(list) && list.every((entry) => typeof entry === "string") ? list : undefined;
+    return /^\s*[[{]/.test(typed) ? textsIn(JSON.parse(typed)) : undefined;
   } catch {
     return undefined;
   }
 }
+
+const textsIn = (value: unknown): string[] =>
+  typeof value === "string" ? [value] : Object.values(value ?? {}).flatMap(textsIn);
 
 const fromText = (typed: string) =>
   [...typed.matchAll(entryPattern)].map(
@@ -29,6 +31,6 @@ const fromText = (typed: string) =>
 
 /** The inverse of parseList. */
 export const formatList = (entries: string[]) =>
-  entries.map((entry) => (fromText(entry)[0] === entry && entry[0] !== "[" ? entry : quote(entry))).join("\n");
+  entries.map((entry) => (fromText(entry)[0] === entry && !/^[[{]/.test(entry) ? entry : quote(entry))).join("\n");
 
 const quote = (entry: string) => `"${entry.replaceAll('"', '""')}"`;

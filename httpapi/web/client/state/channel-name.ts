@@ -3,12 +3,22 @@ import type { Channel } from "../wire/types";
 import { categoriesIn } from "./category";
 import { channelOf, channelsIn } from "./channel";
 
+export const namesakesOf = ({ id, name, communityId }: Channel) =>
+  channelsIn(communityId).value?.filter((other) => other.name === name && other.id !== id) ?? [];
+
+/** Whether another channel of its category and kind has its name, which the server refuses. */
+export const hasNamesake = (channel: Channel) =>
+  namesakesOf(channel).some(
+    ({ categoryId, type, forum }) =>
+      categoryId === channel.categoryId && type === channel.type && !forum === !channel.forum,
+  );
+
 /** What tells a channel from others with its name: its category or kind. Empty if its name is unique. */
-export function distinctionOf({ id, name, communityId, categoryId, type, forum }: Channel): string {
-  const namesakes = channelsIn(communityId).value?.filter((other) => other.name === name && other.id !== id) ?? [];
-  if (namesakes.length === 0) return "";
+export function distinctionOf(channel: Channel): string {
+  if (namesakesOf(channel).length === 0) return "";
+  const { communityId, categoryId, type, forum } = channel;
   const category = categoriesIn(communityId).value?.find((one) => one.id === categoryId);
-  const kind = forum ? text.forum.forum : type === "VOICE" && text.channel.voiceChannel;
+  const kind = forum ? text.forum.forum : type === "VOICE" && text.channel.voiceKind;
   return [category?.name, kind].filter(Boolean).join(", ");
 }
 
@@ -16,6 +26,11 @@ export function distinctionOf({ id, name, communityId, categoryId, type, forum }
 export function distinctName(channel: Channel): string {
   const distinction = distinctionOf(channel);
   return distinction ? `${channel.name} (${distinction})` : channel.name;
+}
+
+export function distinctNameOf(channelId: string | null | undefined) {
+  const channel = channelId ? channelOf(channelId) : undefined;
+  return channel && distinctName(channel);
 }
 
 /** The channels of a community. Those in the category of one channel come first, because a name most likely means them. */

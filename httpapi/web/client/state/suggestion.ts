@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import { on, read } from "../wire/connection";
-import type { AliasSummary, SpanInput } from "../wire/types";
+import type { AliasSummary, Channel, SpanInput } from "../wire/types";
 import { channelOf } from "./channel";
-import { channelsNear, distinctionOf } from "./channel-name";
+import { channelsNear } from "./channel-name";
 import type { Conversation } from "./conversation";
 import { fold, rankByName } from "./match";
 import { roleName, roleSummaries } from "./member-role";
@@ -19,8 +19,7 @@ export interface Mentionable {
   user?: User;
   /** The number of members, for an alias: a name that mentions a group of people. */
   count?: number;
-  /** Tells a channel from others with its name. */
-  distinction?: string;
+  channel?: Channel;
 }
 
 const maxSuggestions = 8;
@@ -132,7 +131,7 @@ function channelsOf(where: Conversation): Mentionable[] {
     // In the protocol, the field `communityId` of a mention may also contain the id of a channel.
     return {
       label,
-      distinction: distinctionOf(channel),
+      channel,
       span: { type: "COMMUNITY_MENTION", text: label, communityId: channel.id },
     };
   });

@@ -6,6 +6,7 @@ test("a list is read in the forms in which people paste it", () => {
   for (const typed of [
     "oak, red elm",
     "oak; red elm;",
+    '{"words": [{"word": "oak", "level": 1}, "red elm"]}',
     "\ufeffoak\tred elm\t\t\r\n",
     '"oak", "red elm"',
     '"oak" "red elm"',

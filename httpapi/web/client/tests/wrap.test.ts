@@ -10,6 +10,9 @@ test("marks go inside the spaces and block markers of a selection", () => {
     "[- oak\n\n> elm]": "- **[oak**\n\n> **elm]**",
     "1 [- 2]": "1 **[- 2]**",
     "a[ ]": "a **[]**",
+    "an **[oak]**": "an [oak]",
+    "[a **b** c]": "a [b] c",
+    "***[oak]***": "*[oak]*",
     "[]": "**[]**",
   })) {
     const text = before.replace(/[[\]]/g, "");

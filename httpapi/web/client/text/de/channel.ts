@@ -14,6 +14,7 @@ export const channel: Texts["channel"] = {
   textChannel: "Text",
   textChannelHint: "Schreiben und teilen",
   voiceChannel: "Sprache",
+  voiceKind: "Sprachkanal",
   voiceChannelHint: "Reden und zeigen",
   channelName: "Name des Kanals",
   channelTitle: (name) => `Kanal ${name}`,
@@ -44,7 +45,8 @@ export const channel: Texts["channel"] = {
   categorySettings: "Einstellungen der Kategorie",
   deleteCategory: "Kategorie löschen",
   deleteCategoryTitle: (name) => `${name} löschen?`,
-  deleteCategoryNote: "Die Kanäle darin bleiben, mit ihren Nachrichten und Berechtigungen.",
+  deleteCategoryNote:
+    "Die Kanäle darin bleiben, mit ihren Nachrichten und Berechtigungen. Ein doppelter Name bekommt eine Nummer.",
 
   syncTitle: "Berechtigungen synchronisieren?",
   syncNote: (channel, category) =>

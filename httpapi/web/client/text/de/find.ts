@@ -37,7 +37,7 @@ export const find: Texts["find"] = {
     "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, in:, has:, before: oder after:.",
   unknown: {
     from: (name) => `Unklar, wer „${name}“ ist. Gib den ganzen Benutzernamen ein.`,
-    in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein.`,
+    in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein oder wähle ihn oben aus.`,
     has: () => "Verwende has: mit Datei, Bild, Video, Audio oder Dokument.",
     before: () => "Verwende before: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
     after: () => "Verwende after: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",

@@ -21,7 +21,6 @@ export const message: Texts["message"] = {
   emoji: "Emoji",
   files: "Dateien zum Senden",
   editFile: (name) => `${name} bearbeiten`,
-  fileDetails: "Anhang bearbeiten",
   altText: "Alternativtext",
   altTextHint: "Beschreibe den Inhalt für alle, die ihn nicht sehen können.",
   markSpoiler: "Als Spoiler markieren",

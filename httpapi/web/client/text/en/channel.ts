@@ -14,6 +14,7 @@ export const channel = {
   textChannel: "Text",
   textChannelHint: "Messages and files",
   voiceChannel: "Voice",
+  voiceKind: "Voice",
   voiceChannelHint: "Voice, video and screen sharing",
   channelName: "Channel name",
   channelTitle: (name: string) => `Channel ${name}`,
@@ -43,7 +44,8 @@ export const channel = {
   categorySettings: "Category settings",
   deleteCategory: "Delete category",
   deleteCategoryTitle: (name: string) => `Delete ${name}?`,
-  deleteCategoryNote: "Its channels will stay, with their messages and permissions.",
+  deleteCategoryNote:
+    "Its channels will stay, with their messages and permissions. A name that is taken gets a number.",
 
   syncTitle: "Sync permissions?",
   syncNote: (channel: string, category: string) =>

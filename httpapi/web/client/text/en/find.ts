@@ -42,7 +42,7 @@ export const find = {
   searchHint: "Search messages and file names. Choose a filter, or type from:, in:, has:, before: or after:.",
   unknown: {
     from: (name: string) => `Couldn't tell who “${name}” is. Type a full username.`,
-    in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name.`,
+    in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name, or choose it above.`,
     has: (_kind: string) => "Use has: with file, image, video, audio or document.",
     before: (_date: string) => "Use before: with a date such as 2025-03-14, 2025-03 or yesterday.",
     after: (_date: string) => "Use after: with a date such as 2025-03-14, 2025-03 or yesterday.",

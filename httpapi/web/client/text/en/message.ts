@@ -20,7 +20,6 @@ export const message = {
   emoji: "Emoji",
   files: "Files to send",
   editFile: (name: string) => `Edit ${name}`,
-  fileDetails: "Edit attachment",
   altText: "Alt text",
   altTextHint: "Describe it for people who can't see it.",
   markSpoiler: "Mark as spoiler",
