@@ -22,6 +22,7 @@ var layers = []struct {
 	{"cmd/load/large", []string{"persistence", "protocol"}},
 	{"cmd/load/crowd", []string{"cmd/load"}},
 	{"httpapi", []string{"httpapi", "persistence", "protocol"}},
+	{"httpapi/help", []string{"deploy/docs"}},
 	{"httpapi/login", []string{"httpapi/login/", "httpapi/ratelimit", "persistence", "protocol"}},
 	{"actors/socket", []string{"protocol"}},
 	{"actors/gateway", []string{"actors/connection", "actors/socket", "protocol"}},

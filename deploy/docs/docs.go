@@ -1,0 +1,9 @@
+// Package docs has the manual, for the server to show at /help.
+package docs
+
+import "embed"
+
+// Files are the pages and their pictures.
+//
+//go:embed *.md images
+var Files embed.FS
