@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"bytes"
+	"context"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
@@ -10,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/httpapi/help"
 	"github.com/rookery-chat/rookery/httpapi/license"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
@@ -92,7 +94,7 @@ func isServerPath(path string) bool {
 }
 
 // serverPaths are the first segments of the reserved paths. "rtc" is for setting up calls, and "reset" for resetting a password.
-var serverPaths = []string{"api", "api-docs", "socket.io", "ws", "gateway", "rtc", "healthz", "readyz", "reset", "confirm-email"}
+var serverPaths = []string{"api", "api-docs", "socket.io", "ws", "gateway", "rtc", "healthz", "readyz", "reset", "confirm-email", "unsubscribe"}
 
 // serveWeb serves the web client: one of its files, or its HTML page if a browser opens any other path, such
 // as /channels/123. It returns an error if the request is not for the client.
@@ -100,8 +102,14 @@ func (s *Server) serveWeb(x *exchange) error {
 	path := x.r.URL.Path
 	isRead := x.r.Method == http.MethodGet || x.r.Method == http.MethodHead
 	switch {
+	case isRead && help.Has(path) && (s.cfg.Web == nil || s.cfg.Web.IsBuiltIn()): // another client may have its own /help
+		help.Serve(x.w, x.r)
+		return nil
 	case s.cfg.Web == nil || !isRead || isServerPath(path):
 		return unknownRoute(x.r)
+	case s.cfg.Web.ShowsIdentity(path):
+		s.cfg.Web.ServeIdentity(x.w, x.r, s.instance(x.r.Context()).Name, s.cachedIcon.get(x.r.Context(), s.now, s.readIcon))
+		return nil
 	case s.cfg.Web.HasFile(path):
 		s.cfg.Web.ServeFile(x.w, x.r)
 		return nil
@@ -111,4 +119,12 @@ func (s *Server) serveWeb(x *exchange) error {
 		return s.serveClient(x)
 	}
 	return unknownRoute(x.r)
+}
+
+func (s *Server) readIcon(ctx context.Context) web.Icon {
+	if s.cfg.DB == nil {
+		return web.Icon{}
+	}
+	png, _ := s.cfg.DB.Icon(ctx) // while Postgres is down, Rookery's icon will do
+	return web.NewIcon(png)
 }

@@ -17,12 +17,13 @@ var resetHTML string
 
 var resetPage = template.Must(template.New("reset").Parse(resetHTML))
 
-// linkView is the data of a page to which a link with a token leads: reset.html or email.html.
+// linkView is the data of a page to which a link with a token leads, such as reset.html.
 type linkView struct {
 	CSS     template.CSS
 	Token   string // from the link; empty: the link no longer works
 	Problem string // why the last attempt failed; empty: no attempt
 	Done    bool   // the link was used
+	German  bool   // only unsubscribe.html is translated
 }
 
 // serveResetPage serves the page to which a reset link leads. A used or expired link redirects to

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/httpapi/discordapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -38,7 +39,8 @@ type Server struct {
 	sockets    *socketCounts        // open sockets by network
 	health     cached[report]       // result of checkHealth
 	cachedInfo cached[InstanceInfo] // result of Config.Instance
-	docs       func() *apiDocs      // returns the API documentation; nil: it is not served
+	cachedIcon cached[web.Icon]
+	docs       func() *apiDocs // returns the API documentation; nil: it is not served
 
 	crossOrigin    http.CrossOriginProtection // recognizes requests of other origins; checkCrossOrigin has the exceptions
 	originWarnings rate.Sometimes
@@ -129,6 +131,7 @@ func (s *Server) addRoutes() {
 	s.router.add("POST", "/confirm-email", &route{
 		name: "POST /confirm-email", handler: s.submitConfirmEmailPage, rate: protocol.RateReset, public: true,
 	})
+	s.router.add("POST", "/unsubscribe", &route{name: "POST /unsubscribe", handler: s.serveUnsubscribePage, public: true})
 	addPage := func(path string, rate protocol.RateClass, h handler) {
 		s.router.add("GET", path, &route{name: path, handler: h, rate: rate, public: true})
 	}
@@ -137,6 +140,7 @@ func (s *Server) addRoutes() {
 	addPage("/", noLimits, s.serveFront)
 	addPage("/reset", defaultLimits, s.serveResetPage)
 	addPage("/confirm-email", defaultLimits, s.serveConfirmEmailPage)
+	addPage("/unsubscribe", defaultLimits, s.serveUnsubscribePage)
 	addPage("/notices.txt", defaultLimits, serveNotices)
 	addPage("/healthz", noLimits, s.serveAlive)
 	addPage("/readyz", noLimits, s.serveReady)

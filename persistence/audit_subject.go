@@ -80,7 +80,8 @@ var (
 		WHERE u.id = target.user_id`)
 
 	_ = auditSubject(protocol.AuditRole, `
-		SELECT r.name, `+sortedArray(roleActions)+` AS permissions, s.position, s.color, s.hoist, s.mentionable, s."selfAssignable"
+		SELECT r.name, `+sortedArray(roleActions)+` AS permissions, s.position, s.color, s.hoist, s.mentionable, s."selfAssignable",
+			nullif(r.group_name, '') AS "roleGroup", nullif(r.pick_one, false) AS "pickOne"
 		FROM role r CROSS JOIN LATERAL (SELECT `+roleSettings+`) AS s (position, color, hoist, mentionable, "selfAssignable")
 		WHERE r.id = target.id`)
 
@@ -93,6 +94,7 @@ var (
 	_ = auditSubject(protocol.AuditChannel, `
 		SELECT c.name, c.type AS "channelType", c.topic, c.category_id AS category, c.position, c.slowmode_seconds AS "slowModeSeconds",
 			c.is_private AND NOT c.private_by_override AS private, c.archived_at IS NOT NULL AS archived, c.permissions_synced AS synced,
+			nullif(c.slowmode_in_threads, false) AS "slowModeInThreads",
 			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 

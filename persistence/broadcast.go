@@ -37,7 +37,7 @@ var (
 
 	// notifyPresent is the statement of both passes.
 	notifyPresent = query(notifyStatement(namedCandidates + `
-		UNION ` + nextBatch(`id`, `unnest($19::uuid[]) AS n (id) WHERE true`) + `
+		UNION ` + nextBatch(`id`, `unnest($20::uuid[]) AS n (id) WHERE true`) + `
 		UNION ` + nextBatch(`user_id`, `(SELECT DISTINCT user_id FROM push_subscription ORDER BY user_id) AS s
 			WHERE $18::boolean AND `+RowExists(`FROM membership h WHERE h.user_id = s.user_id AND h.community_id = $6`))))
 
@@ -56,12 +56,12 @@ var (
 			AND ` + RowExists(`FROM broadcast b WHERE b.community_id = h.community_id AND b.id > h.last_broadcast`))
 
 	// catchUpMember makes the notifications of the user $1 for the newest $2 broadcasts that they have missed. It leaves out
-	// those from before the user had the channel or the role, and mentions that an edit has removed. A mention in a thread
-	// is read if the user has read the channel since.
+	// those from before the user had the channel or the role, those during a mute, and mentions that an edit has removed. A
+	// mention in a thread is read if the user has read the channel since.
 	catchUpMember = query(`
 		WITH missed AS (
-			SELECT b.*, h.joined_at FROM (
-				SELECT community_id, last_broadcast, joined_at FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE
+			SELECT b.*, h.joined_at, h.suppress_everyone, h.suppress_roles FROM (
+				SELECT community_id, last_broadcast, joined_at, suppress_everyone, suppress_roles FROM membership WHERE user_id = $1 ORDER BY id FOR NO KEY UPDATE
 			) AS h JOIN broadcast b ON b.community_id = h.community_id AND b.id > h.last_broadcast
 		), advanced AS (
 			UPDATE membership h SET last_broadcast = newest.id FROM (SELECT community_id, max(id) AS id FROM missed GROUP BY 1) AS newest
@@ -72,13 +72,14 @@ var (
 				WHERE m.id = b.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + RowExists(`FROM `+senderOf("m.author_id", "m.id")+` AS a`) + `
 				FOR KEY SHARE OF m
 			) AS m
-			WHERE ` + RowExists(`FROM message_mention x WHERE x.message_id = b.message_id AND x.special_kind = ANY (b.kinds) AND (x.special_kind = 'channel'
-				OR `+hadRole(`a.role_id::text = x.special_kind`)+`)`) + `
+			WHERE ` + RowExists(`FROM message_mention x WHERE x.message_id = b.message_id AND x.special_kind = ANY (b.kinds)
+				AND (x.special_kind = 'channel' AND NOT b.suppress_everyone OR NOT b.suppress_roles AND `+hadRole(`a.role_id::text = x.special_kind`)+`)`) + `
 				AND (b.shown_to IS NULL OR $1 = ANY (b.shown_to) OR ` + hadRole(`a.role_id = ANY (b.shown_to)`) + ` OR ` + isInstanceOwner + `)
 				AND NOT ` + RowExists(`FROM notification n WHERE n.message_id = b.message_id AND n.user_id = $1`) + `
 		), place AS MATERIALIZED (
-			SELECT c.id, coalesce(` + enteredAt + `, '-infinity') AS since
-			FROM channel c LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id
+			SELECT c.id, greatest(` + enteredAt + `, ` + mutedUntil("c.id") + `) AS since
+			FROM channel c JOIN membership h ON h.user_id = $1 AND h.community_id = c.community_id
+			LEFT JOIN channel_membership entered ON entered.user_id = $1 AND entered.channel_id = c.id
 			WHERE c.id = ANY (ARRAY (SELECT DISTINCT channel_id FROM mentioning)) AND ` + readsChannel("$1", "c.id") + `
 				AND ` + levelOf("$1", "c.id") + ` <> 'none'
 		)

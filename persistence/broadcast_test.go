@@ -69,6 +69,11 @@ func TestBroadcastWhileAbsent(t *testing.T) {
 		{"everyone", "channel", ``, 1, 1},
 		{"a role", role, ``, 1, 1},
 		{"overrides changed", "channel", `UPDATE channel SET view_changed_at = now()`, 1, 1},
+		{"suppressed", "channel", `UPDATE membership SET suppress_everyone = true`, 0, 0},
+		{"only everyone suppressed", role, `UPDATE membership SET suppress_everyone = true`, 1, 1},
+		{"roles suppressed", role, `UPDATE membership SET suppress_roles = true`, 0, 0},
+		{"muted then", "channel", `UPDATE membership SET mutes = (SELECT jsonb_object_agg(id, now() - interval '1 hour') FROM channel)`, 0, 0},
+		{"muted before", "channel", `UPDATE membership SET muted_until = '2021-01-01'`, 1, 1},
 		{"joined later", "channel", `UPDATE membership SET joined_at = now()`, 0, 0},
 		{"got the role later", role, `UPDATE role_assignment SET assigned_at = now()`, 0, 0},
 		{"lost the channel", "channel", `UPDATE channel SET is_private = true`, 0, 0},
@@ -81,7 +86,8 @@ func TestBroadcastWhileAbsent(t *testing.T) {
 			SELECT m.id, u.id, channel_id, seq, sent_at FROM message m, app_user u WHERE username = 'me'`, 1, 0},
 	} {
 		r.exec(`DELETE FROM message; UPDATE channel SET is_private = false; UPDATE channel SET opened_at = NULL;
-			UPDATE membership SET joined_at = '2020-01-01'; UPDATE role_assignment SET assigned_at = '2020-01-01'`)
+			UPDATE membership SET joined_at = '2020-01-01', suppress_everyone = false, suppress_roles = false, mutes = NULL;
+			UPDATE role_assignment SET assigned_at = '2020-01-01'`)
 		if r.broadcast(c.kind); r.count(`SELECT count(*) FROM notification`) != 0 {
 			t.Errorf("%s: absent members have notifications", c.name)
 		}

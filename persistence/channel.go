@@ -12,7 +12,7 @@ import (
 // channelColumns are the fields of protocol.Channel.
 const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
 	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
-	c.user_limit`
+	c.user_limit, c.slowmode_in_threads`
 
 var (
 	// selectChannels lists the channels of a community, text channels before voice channels.
@@ -39,7 +39,7 @@ var (
 		WITH hidden AS (SELECT FROM permission_override WHERE channel_id = $1 AND 'READ_CHANNEL' = ANY (deny))
 		UPDATE channel SET name = $2, position = $3, slowmode_seconds = $4, message_retention_days = $6,
 			is_private = $5 OR EXISTS (SELECT FROM hidden), private_by_override = NOT $5 AND EXISTS (SELECT FROM hidden),
-			file_retention_days = $7, topic = $8, archived_at = $9, user_limit = $10
+			file_retention_days = $7, topic = $8, archived_at = $9, user_limit = $10, slowmode_in_threads = $11
 		WHERE id = $1`)
 
 	selectChannelUsers = query(`SELECT user_id FROM channel_membership WHERE channel_id = $1`)
@@ -88,7 +88,7 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 		b.Queue(deleteMembersIfHidden, updated.ID)
 	}
 	b.Queue(updateChannel, updated.ID, updated.Name, updated.Position, updated.SlowmodeSeconds, updated.IsPrivate,
-		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt, updated.UserLimit)
+		updated.MessageRetentionDays, updated.FileRetentionDays, updated.Topic, updated.ArchivedAt, updated.UserLimit, updated.SlowmodeInThreads)
 	if updated.IsPrivate && !old.IsPrivate {
 		b.Queue(ensureChannelMemberships, now, firstMembers, updated.ID, editor)
 		queueList(b, &members, pgx.RowTo[protocol.UserID], selectChannelUsers, updated.ID)

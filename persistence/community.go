@@ -137,6 +137,8 @@ type NewCommunity struct {
 	Admin      protocol.RoleID // the role that the founder gets, one of Roles
 	Joining    protocol.JoiningSettings
 	Overrides  []OverrideChange
+	Protection *RaidProtection // may be nil
+	AutoMod    []protocol.AutoModRule
 }
 
 // CreateCommunity stores a community in one transaction. It returns a conflict if the name is taken, and NotFound if
@@ -167,6 +169,12 @@ func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) 
 		b.Queue(insertRole, roleArgs(c.ID, r)...)
 	}
 	queueLayoutChange(b, LayoutChange{Overrides: created.Overrides})
+	if created.Protection != nil {
+		b.Queue(putRaidProtection, created.Protection.args(c.ID)...)
+	}
+	for _, rule := range created.AutoMod {
+		b.Queue(putAutoModRule, rule.ID, c.ID, rule.AutoModSettings)
+	}
 	b.Queue(insertAssignment, protocol.NewRandomID[protocol.AnyID](), created.Founder, c.ID, created.Admin) // assigns the role
 	return tx.SendBatch(ctx, b).Close()
 }

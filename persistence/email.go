@@ -12,7 +12,8 @@ import (
 
 var (
 	selectAccountEmail = query(`
-		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, coalesce(c.language, $2), e.address, coalesce(e.state = 'REFUSED', false)
+		SELECT coalesce(c.address, u.email), c.address IS NOT NULL, coalesce(c.language, $2), e.address, coalesce(e.state = 'REFUSED', false),
+			` + wantsSummary + `
 		FROM app_user u LEFT JOIN confirmed_email c ON c.user_id = u.id
 			LEFT JOIN outgoing_email e ON e.user_id = u.id AND e.kind = 'CONFIRMATION' AND ` + emailIsCurrent + `
 		WHERE u.id = $1`)

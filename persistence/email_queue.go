@@ -54,6 +54,7 @@ type Email struct {
 	CreatedAt  protocol.Instant
 	Username   string
 	ServerName string
+	Missed     []Missed // the sender adds these to a summary
 }
 
 // EmailState is the result of the attempts to send an email.
@@ -130,7 +131,7 @@ func (db *DB) queueEmail(ctx context.Context, tx pgx.Tx, to EmailRecipient, kind
 // BeginEmailAttempt returns a queued email, and stores the hash of the token for its link in place of an earlier
 // attempt's. It returns nil if the email was sent, revoked or deleted, or has expired.
 func (db *DB) BeginEmailAttempt(ctx context.Context, id protocol.AnyID, tokenHash [32]byte) (*Email, error) {
-	return readRowOrNil(ctx, db, "read queued email", scanStruct[Email], beginEmailAttempt, id, tokenHash[:])
+	return readRowOrNil(ctx, db, "read queued email", scanLeadingFields[Email], beginEmailAttempt, id, tokenHash[:])
 }
 
 // EndEmailAttempt records the result of an attempt. problem is empty for EmailSent.

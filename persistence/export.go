@@ -72,7 +72,8 @@ var exportParts = []exportPart{
 			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)},
 	{"emailAddress.jsonl", query(`
-		SELECT json_build_object('address', address, 'language', language, 'confirmedAt', ` + iso("confirmed_at") + `)
+		SELECT json_build_object('address', address, 'language', language, 'confirmedAt', ` + iso("confirmed_at") + `,
+			'summary', ` + wantsSummary + `)
 		FROM confirmed_email WHERE user_id = $1`)},
 	{"emails.jsonl", query(`
 		SELECT json_build_object('kind', kind, 'address', address, 'detail', detail, 'state', state, 'createdAt', ` + iso("created_at") + `)
@@ -90,7 +91,7 @@ var exportParts = []exportPart{
 		FROM user_notification_settings WHERE user_id = $1`)},
 	{"memberships.jsonl", query(`
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,
-			'nickname', m.nickname, 'pending', m.pending, 'addedUnasked', m.unasked,
+			'nickname', m.nickname, 'pending', m.pending, 'addedUnasked', m.unasked, ` + preferenceFields + `,
 			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
 		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 AND c.deleted_at IS NULL

@@ -38,7 +38,7 @@ const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_r
 // filePeriod. It is false for a clip, if a message has no period (inner coalesce), or if no message shows f (outer one).
 const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHMENT'
 	AND NOT EXISTS (SELECT FROM replay_clip r WHERE r.file_id = f.id)
-	AND coalesce((SELECT bool_and(NOT m.pinned AND coalesce(m.sent_at < $2::timestamptz - ` + filePeriod + `, false))
+	AND coalesce((SELECT bool_and(NOT ` + isKeptPin + ` AND coalesce(m.sent_at < $2::timestamptz - ` + filePeriod + `, false))
 		FROM message_attachment a JOIN message m ON m.id = a.message_id CROSS JOIN instance_settings i
 		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
 		WHERE a.file_id = f.id AND m.deleted_at IS NULL), false))`
@@ -47,7 +47,7 @@ const isExpired = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_ATTACHME
 const isExpiredPreview = `(f.deleted_at IS NULL AND f.resource_type = 'LINK_PREVIEW'
 	AND EXISTS (SELECT FROM message m CROSS JOIN instance_settings i
 		LEFT JOIN channel c ON c.id = m.channel_id LEFT JOIN community co ON co.id = c.community_id
-		WHERE m.id = f.message_id AND NOT m.pinned AND m.sent_at < $2::timestamptz - ` + filePeriod + `))`
+		WHERE m.id = f.message_id AND NOT ` + isKeptPin + ` AND m.sent_at < $2::timestamptz - ` + filePeriod + `))`
 
 var (
 	sweepUnused  = newFileSweep(isUnused)

@@ -94,17 +94,17 @@ var (
 	// selectChannelSettings returns a protocol.ChannelSettings. The column "false" fills its field NotFound.
 	selectChannelSettings = query(`
 		SELECT community_id, slowmode_seconds, ` + isGated + `, false, type = 'VOICE', archived_at IS NOT NULL, forum - 'guidelines',
-			EXISTS (SELECT FROM role r WHERE r.community_id = c.community_id AND r.bot_id IS NOT NULL), user_limit
+			EXISTS (SELECT FROM role r WHERE r.community_id = c.community_id AND r.bot_id IS NOT NULL), user_limit, slowmode_in_threads
 		FROM channel c WHERE id = $1 AND deleted_at IS NULL`)
 
-	// In a channel with slow mode, a user must wait between two messages. Replies do not count.
+	// In a channel with slow mode, a user must wait between two messages.
 	// selectLastSends returns the users who must wait in the channel $1 at the time $3, and when each last sent a message.
 	// It reads only the newest $2 messages, so it may miss users in a very busy channel.
 	selectLastSends = query(`
 		SELECT newest.author_id, max(newest.sent_at) FROM channel c, LATERAL (
 			SELECT m.author_id, m.sent_at, m.parent_message_id FROM message m WHERE m.channel_id = c.id ORDER BY m.seq DESC LIMIT $2
 		) AS newest
-		WHERE c.id = $1 AND c.slowmode_seconds > 0 AND newest.author_id IS NOT NULL AND newest.parent_message_id IS NULL
+		WHERE c.id = $1 AND c.slowmode_seconds > 0 AND newest.author_id IS NOT NULL AND (newest.parent_message_id IS NULL OR c.slowmode_in_threads)
 			AND newest.sent_at > $3::timestamptz - make_interval(secs => c.slowmode_seconds)
 		GROUP BY newest.author_id`)
 )

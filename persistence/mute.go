@@ -6,12 +6,19 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// hasMutedCommunity returns an SQL condition. All arguments are SQL text.
-func hasMutedCommunity(user, community string) string {
-	return RowExists(`FROM membership mute WHERE mute.user_id = ` + user + ` AND mute.community_id = ` + community + ` AND mute.muted_until > now()`)
+// mutedUntil returns an SQL expression: until when the member with the membership h has muted a channel, its category or
+// the community. All arguments here are SQL text.
+func mutedUntil(channel string) string {
+	return `greatest('-infinity', h.muted_until, CASE WHEN h.mutes IS NOT NULL THEN greatest((h.mutes ->> ` + channel + `::text)::timestamptz,
+		(h.mutes ->> (SELECT muted.category_id::text FROM channel muted WHERE muted.id = ` + channel + `))::timestamptz) END)`
 }
 
-// hasMutedGroup is hasMutedCommunity for a direct message group.
+// hasMuted returns an SQL condition. channel may be null.
+func hasMuted(user, community, channel string) string {
+	return RowExists(`FROM membership h WHERE h.user_id = ` + user + ` AND h.community_id = ` + community + ` AND ` + mutedUntil(channel) + ` > now()`)
+}
+
+// hasMutedGroup is hasMuted for a direct message group.
 func hasMutedGroup(user, group string) string {
 	return RowExists(`FROM direct_message_group_member mute WHERE mute.user_id = ` + user + ` AND mute.group_id = ` + group + ` AND mute.muted_until > now()`)
 }
@@ -37,5 +44,5 @@ func (db *DB) SetMute(ctx context.Context, user protocol.UserID, m protocol.Mute
 	if m.DirectMessageGroupID != nil {
 		sql, id = muteGroup, m.DirectMessageGroupID
 	}
-	return TranslateError(execExpectingChange(ctx, db.pool, protocol.ErrForbidden, sql, user, id, m.Muted, m.Until), "store mute")
+	return db.changeNoise(ctx, user, sql, id, m.Muted, m.Until)
 }

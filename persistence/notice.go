@@ -29,6 +29,7 @@ type Notice struct {
 
 	Community      protocol.CommunityID
 	ChannelName    *string
+	ThreadName     *string
 	Private        bool // the channel is private
 	ViewOverridden bool // overrides decide who sees the channel
 	AuthorProfile  protocol.Author
@@ -53,13 +54,13 @@ var (
 	// claimNotice returns the oldest notice that was not postponed, and locks it: other nodes skip it until the transaction
 	// ends. It adds a millisecond to now(), because Postgres may have rounded the queued_at of a new notice up.
 	//
-	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel or as their default.
+	// The last column (Notice.HasLevelAllUsers) is true if a user has the level "all" for the channel, the community or by default.
 	// That level is ignored for replies, and in public channels of communities with over $1 members (LIMIT ends the count).
 	claimNotice = query(`
 		SELECT n.message_id, n.after_user, n.broadcast_pass, m.channel_id, m.direct_message_group_id, m.parent_message_id, m.author_id, m.seq, m.spans,
 			m.deleted_at IS NOT NULL OR NOT ` + threadVisible + ` OR a.id IS NULL
 				OR (m.channel_id IS NOT NULL AND (c.deleted_at IS NOT NULL OR co.deleted_at IS NOT NULL)) AS deleted,
-			c.community_id, c.name, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),
+			c.community_id, c.name, ` + nameOfThread + `, coalesce(` + isGated + `, false), coalesce(c.view_overridden, false),
 			a.id, coalesce(a.username, ''), a.display_name, a.avatar_file_id,
 			` + nicknameOf("a.id", "c.community_id") + `,
 			array_remove(mentions.users || ` + repliedUser + `, NULL), mentions.aliases,
@@ -67,6 +68,7 @@ var (
 			coalesce(mentions.here, false), coalesce(mentions.everybody, false),
 			m.parent_message_id IS NULL AND m.channel_id IS NOT NULL
 				AND (EXISTS (SELECT FROM channel_notification_override o WHERE o.channel_id = m.channel_id AND o.level = 'all')
+					OR EXISTS (SELECT FROM membership h WHERE h.community_id = c.community_id AND h.notification_level = 'all')
 					OR EXISTS (SELECT FROM user_notification_settings s JOIN membership h ON h.user_id = s.user_id AND h.community_id = c.community_id
 						WHERE s.default_channel_level = 'all'))
 				AND (` + isGated + ` OR (SELECT count(*) FROM (SELECT FROM membership h WHERE h.community_id = c.community_id LIMIT $1 + 1) AS h) <= $1)
@@ -121,6 +123,8 @@ func takesNotifications(user, author string) string {
 // levelOf returns an SQL expression: a user's notification level in a channel.
 func levelOf(user, channel string) string {
 	return `coalesce((SELECT o.level FROM channel_notification_override o WHERE o.user_id = ` + user + ` AND o.channel_id = ` + channel + `),
+		(SELECT own.notification_level FROM channel place JOIN membership own ON own.community_id = place.community_id
+			WHERE place.id = ` + channel + ` AND own.user_id = ` + user + `),
 		(SELECT s.default_channel_level FROM user_notification_settings s WHERE s.user_id = ` + user + `), 'mentions')`
 }
 
@@ -133,7 +137,7 @@ func levelOf(user, channel string) string {
 //	$11 whether users with the level "all" are notified
 //	$12 last user of the previous batch   $13 size of a batch   $14 now   $15 seq of the message
 //	$16 whether overrides decide who sees the channel   $17 mentioned roles
-//	$18 whether this is the first pass of a broadcast   $19 connected users, only for a broadcast
+//	$18 whether this is the first pass of a broadcast   $19 directly mentioned users   $20 connected users, only for a broadcast
 //
 // The statement has these steps. OFFSET 0 in a subquery makes Postgres do one index lookup for each user.
 //
@@ -158,16 +162,20 @@ func notifyStatement(candidates string) string {
 				WHEN p.user_id = ANY ($8::uuid[]) THEN 'DIRECT_MESSAGE' -- a mention
 				WHEN $4::uuid IS NULL AND NOT ` + hasMutedGroup("p.user_id", "$3::uuid") + ` THEN 'DIRECT_MESSAGE' END
 			WHEN p.subscribed THEN 'THREAD_REPLY' -- from here on, the message is in a channel
-			WHEN coalesce(o.level, s.default_channel_level, 'mentions') = 'none' THEN NULL
-			WHEN $10::boolean OR p.user_id = ANY ($8::uuid[])
-				OR cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
-				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + ` THEN 'USER_MENTION'
-			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, s.default_channel_level) = 'all'
-				AND NOT ` + hasMutedCommunity("p.user_id", "$6::uuid") + ` THEN 'CHANNEL_MESSAGE' END AS type
+			WHEN coalesce(o.level, own.level, s.default_channel_level) = 'none' THEN NULL
+			WHEN p.user_id = ANY ($19::uuid[]) THEN 'USER_MENTION'
+			WHEN own.muted THEN NULL
+			WHEN NOT own.suppress_everyone AND ($10::boolean OR p.user_id = ANY ($8::uuid[])) THEN 'USER_MENTION'
+			WHEN NOT own.suppress_roles AND (
+				cardinality($17::uuid[]) > 0 AND ` + RowExists(`FROM role_assignment a WHERE a.user_id = p.user_id AND a.role_id = ANY ($17::uuid[])`) + `
+				OR ` + RowExists(`FROM alias_group_member g WHERE g.user_id = p.user_id AND g.alias_group_id = ANY ($9::uuid[])`) + `) THEN 'USER_MENTION'
+			WHEN $11::boolean AND $4::uuid IS NULL AND coalesce(o.level, own.level, s.default_channel_level) = 'all' THEN 'CHANNEL_MESSAGE' END AS type
 		FROM (SELECT user_id, ` + RowExists(`FROM thread_subscriber t WHERE t.user_id = batch.user_id AND t.parent_message_id = $4::uuid`) + ` AS subscribed FROM batch
 			WHERE NOT ` + RowExists(`FROM notification n WHERE n.message_id = $1::uuid AND n.user_id = batch.user_id`) + ` OFFSET 0) AS p
 		LEFT JOIN LATERAL (SELECT dm_notifications, default_channel_level FROM user_notification_settings WHERE user_id = p.user_id OFFSET 0) AS s ON true
 		LEFT JOIN LATERAL (SELECT level FROM channel_notification_override WHERE user_id = p.user_id AND channel_id = $2::uuid OFFSET 0) AS o ON true
+		LEFT JOIN LATERAL (SELECT notification_level AS level, suppress_everyone, suppress_roles, ` + mutedUntil("$2::uuid") + ` > now() AS muted
+			FROM membership h WHERE h.user_id = p.user_id AND h.community_id = $6::uuid OFFSET 0) AS own ON true
 		WHERE ` + takesNotifications("p.user_id", "$5::uuid") + `
 			AND CASE WHEN $3::uuid IS NOT NULL
 				THEN ` + RowExists(`FROM direct_message_group_member g WHERE g.group_id = $3::uuid AND g.user_id = p.user_id`) + `
@@ -314,7 +322,7 @@ func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance)
 	args := []any{
 		n.Message, n.In.Channel, n.In.Group, n.Parent, n.Author, n.Community, n.Private, // $1 to $7
 		mentioned, n.MentionedAliases, n.MentionsChannel, n.HasLevelAllUsers, n.After, NoticeBatch, now, n.Seq, n.ViewOverridden, // $8 to $16
-		n.MentionedRoles, n.Pass == firstPass,
+		n.MentionedRoles, n.Pass == firstPass, n.MentionedUsers,
 	}
 	if n.Pass == noBroadcast {
 		return args, nil

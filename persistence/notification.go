@@ -33,11 +33,14 @@ func readNotificationsWhere(condition string) string {
 	SELECT count(*) FROM changed`
 }
 
+// nameOfThread is an SQL expression: the name of the thread or post that the message m is in or begins, or null.
+const nameOfThread = `(SELECT nullif(head.extra #>> '{thread,name}', '') FROM message head WHERE head.id = coalesce(m.parent_message_id, m.id))`
+
 // selectShownNotifications ends a query that begins with WITH listed AS (<notifications>). It selects these notifications as
 // clients get them, with the text of the message if the user may still read it (conversationReadable).
 var selectShownNotifications = `
 	SELECT ` + notificationColumns + `, a.id, a.username, a.display_name, a.avatar_file_id,
-		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END
+		m.id, m.spans, m.channel_id, m.direct_message_group_id, c.community_id, CASE WHEN m.id IS NOT NULL THEN c.name END, ` + nameOfThread + `
 	FROM listed n CROSS JOIN LATERAL ` + senderOf("n.author_id", "n.message_id") + ` AS a
 	LEFT JOIN channel c ON c.id = n.channel_id AND c.deleted_at IS NULL
 	LEFT JOIN message m ON m.id = n.message_id AND m.deleted_at IS NULL AND ` + threadVisible + ` AND ` + conversationReadable + `
@@ -86,7 +89,7 @@ func scanShownNotification(row pgx.CollectableRow) (n protocol.ShownNotification
 	var m protocol.NoticeMessage // the part of the message that the notification shows
 	var spans []byte
 	var messageID *protocol.MessageID // nil: the notification has no message, or the user may not read it
-	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID, &n.ChannelName)
+	fields := fieldPointers(&n.Notification, &n.Author, &messageID, &spans, &m.ChannelID, &m.DirectMessageGroupID, &n.CommunityID, &n.ChannelName, &n.ThreadName)
 	if err := row.Scan(fields...); err != nil {
 		return n, err
 	}

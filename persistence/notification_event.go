@@ -184,6 +184,7 @@ func storeNewNotificationEvent(ctx context.Context, tx pgx.Tx, r *NotifyStepResu
 		CommunityID: notice.Community.Ptr(), ChannelName: notice.ChannelName,
 		AuthorID: notice.AuthorProfile.ID, Author: &notice.AuthorProfile, CreatedAt: r.At, ParentMessageID: notice.Parent,
 		AuthorNickname: notice.AuthorNickname,
+		ThreadName:     notice.ThreadName,
 		Message: &protocol.NoticeMessage{
 			ID: notice.Message, Spans: notice.Spans, ChannelID: place.Channel.Ptr(), DirectMessageGroupID: place.Group.Ptr(),
 		},

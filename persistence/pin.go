@@ -30,16 +30,18 @@ func (*PinRow) Statement() *Statement { return pinMessages }
 // Key implements Keyed.
 func (r *PinRow) Key() any { return r.ID }
 
-// selectPins returns the pins of the channel $1 that follow the message $2: all if $2 is NULL, none if $2 has been unpinned.
-var selectPins = query(`SELECT ` + messageColumns + `, u.id, u.username, u.display_name, u.avatar_file_id` + messageTable + `
+// selectPins returns the pins of the conversation $1 that follow the message $2: all if $2 is NULL, none if $2 has been unpinned.
+var selectPins = forChannelsAndGroups(func(column string) string {
+	return query(`SELECT ` + messageColumns + `, u.id, u.username, u.display_name, u.avatar_file_id` + messageTable + `
 	LEFT JOIN app_user u ON u.id = m.author_id
-	WHERE m.channel_id = $1 AND m.pinned AND m.deleted_at IS NULL AND ` + threadVisible + `
-		AND ($2::uuid IS NULL OR (m.pinned_at, m.id) > (SELECT p.pinned_at, p.id FROM message p WHERE p.id = $2 AND p.channel_id = $1 AND p.pinned))
+	WHERE m.` + column + ` = $1 AND m.pinned AND m.deleted_at IS NULL AND ` + threadVisible + `
+		AND ($2::uuid IS NULL OR (m.pinned_at, m.id) > (SELECT p.pinned_at, p.id FROM message p WHERE p.id = $2 AND p.` + column + ` = $1 AND p.pinned))
 	ORDER BY m.pinned_at, m.id LIMIT $3`)
+})
 
-// Pins lists at most limit pinned messages of a channel, in the order in which they were pinned.
-func (db *DB) Pins(ctx context.Context, channel protocol.ChannelID, after protocol.MessageID, limit int) ([]protocol.PinnedMessage, error) {
-	return listRows(ctx, db, "list pins of "+channel.String(), scanPin, selectPins, channel, after, limit)
+// Pins lists at most limit pinned messages, in the order in which they were pinned.
+func (db *DB) Pins(ctx context.Context, in protocol.Place, after protocol.MessageID, limit int) ([]protocol.PinnedMessage, error) {
+	return listRows(ctx, db, "list pins of "+in.ID().String(), scanPin, selectPins.forPlace(in), in.ID(), after, limit)
 }
 
 func scanPin(row pgx.CollectableRow) (protocol.PinnedMessage, error) {

@@ -15,11 +15,11 @@ const subscriptionColumns = `s.id, s.user_id, s.endpoint, s.keys ->> 'p256dh', s
 // recipientColumns are those of a Recipient, from the subscription s and the notification settings t, which may be missing.
 const recipientColumns = subscriptionColumns + `, coalesce(t.do_not_disturb, false), t.dnd_start_time, t.dnd_end_time, t.time_zone`
 
-// acceptsPushes returns an SQL condition: a user has neither the availability "do not disturb", nor muted the community or
-// the group. All arguments are SQL text.
-func acceptsPushes(user, community, group string) string {
+// acceptsPushes returns an SQL condition: a user has neither the availability "do not disturb", nor muted the community,
+// the channel or the group. All arguments are SQL text.
+func acceptsPushes(user, community, channel, group string) string {
 	return `NOT (` + RowExists(`FROM app_user busy WHERE busy.id = `+user+` AND busy.availability = 'dnd'`) + `
-		OR ` + hasMutedCommunity(user, community) + ` OR ` + hasMutedGroup(user, group) + `)`
+		OR ` + hasMuted(user, community, channel) + ` OR ` + hasMutedGroup(user, group) + `)`
 }
 
 var (
@@ -68,7 +68,7 @@ var (
 		SELECT n.*, ` + recipientColumns + `
 		FROM readable n JOIN push_subscription s ON s.id = $2 AND s.user_id = n.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = n.user_id
-		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.direct_message_group_id"))
+		WHERE ` + acceptsPushes("n.user_id", "n.community_id", "n.channel_id", "n.direct_message_group_id"))
 
 	// selectCallRecipients returns the subscriptions of those members of the group $1 who would be notified of a direct
 	// message from the user $2.
@@ -78,7 +78,7 @@ var (
 		JOIN push_subscription s ON s.user_id = g.user_id
 		LEFT JOIN user_notification_settings t ON t.user_id = g.user_id
 		WHERE g.group_id = $1 AND g.user_id <> $2 AND coalesce(t.dm_notifications, true)
-			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "g.group_id") + `
+			AND ` + acceptsPushes("g.user_id", "NULL::uuid", "NULL::uuid", "g.group_id") + `
 			AND NOT EXISTS (SELECT FROM user_block b WHERE b.blocker_id = g.user_id AND b.blocked_id = $2)`)
 
 	// selectPushes returns pairs: one of the notifications $1, and a push subscription of its user. With OFFSET 0

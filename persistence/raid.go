@@ -64,13 +64,19 @@ type RaidProtection struct {
 
 // StoreRaidProtection replaces the row of a community.
 func (db *DB) StoreRaidProtection(ctx context.Context, lease Lease, community protocol.CommunityID, p RaidProtection) error {
-	s := p.Settings
-	return db.fencedExec(ctx, lease, "store raid protection", putRaidProtection, community, s.JoinThreshold, s.MessageThreshold,
-		s.WindowSeconds, s.PauseInvites, s.HoldNewcomers, s.LockdownSeconds, s.MinAccountSeconds, s.MinMemberSeconds,
-		p.InvitesPausedUntil, p.HoldSince, p.HoldUntil, p.LastRaid)
+	return db.fencedExec(ctx, lease, "store raid protection", putRaidProtection, p.args(community)...)
 }
 
-// RaidBan is the permanent ban of many newcomers.
+func (p *RaidProtection) args(community protocol.CommunityID) []any {
+	s := p.Settings
+	return []any{
+		community, s.JoinThreshold, s.MessageThreshold,
+		s.WindowSeconds, s.PauseInvites, s.HoldNewcomers, s.LockdownSeconds, s.MinAccountSeconds, s.MinMemberSeconds,
+		p.InvitesPausedUntil, p.HoldSince, p.HoldUntil, p.LastRaid,
+	}
+}
+
+// RaidBan is the permanent ban of many newcomers, or their kick if its Act says so.
 type RaidBan struct {
 	Act                 ModerationAct // without a target
 	Users               []protocol.UserID
@@ -95,7 +101,9 @@ func (db *DB) BanRaiders(ctx context.Context, lease Lease, ban RaidBan) (banned 
 		}
 		b := &pgx.Batch{}
 		b.Queue(logRaidBans, act.Community, banned.Users, act.Moderator, act.Action, act.Reason, act.Metadata, act.At)
-		b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, ban.DeleteMessagesSince)
+		if act.Action != protocol.LogKick {
+			b.Queue(putBans, act.Community, act.At, banned.Users, act.Moderator, act.Reason, nil /* forever */, ban.DeleteMessagesSince)
+		}
 		queueRemoval(b, act.Community, &banned.Lost, banned.Users...)
 		b.Queue(markRaidUndone, act.Community, ban.Raid)
 		return tx.SendBatch(ctx, b).Close()

@@ -70,7 +70,7 @@ var (
 	selectReportRecipients = query(`
 		SELECT coalesce((SELECT name FROM community WHERE id = $2), ''), ` + recipientColumns + `
 		FROM push_subscription s LEFT JOIN user_notification_settings t ON t.user_id = s.user_id
-		WHERE s.user_id = ANY ($1) AND ` + acceptsPushes("s.user_id", "$2::uuid", "NULL::uuid"))
+		WHERE s.user_id = ANY ($1) AND ` + acceptsPushes("s.user_id", "$2::uuid", "NULL::uuid", "NULL::uuid"))
 
 	selectEvidenceFile = query(`
 		SELECT ` + grantColumns + ` FROM report_file kept JOIN report r ON r.id = kept.report_id JOIN file f ON f.id = kept.file_id

@@ -9,7 +9,7 @@ import (
 )
 
 // The instance, a community and a channel can each have a retention period, after which messages are deleted. The shortest
-// period applies. For direct messages, only that of the instance applies. Pinned messages are kept, and so is a message that
+// period applies. For direct messages, only that of the instance applies. Pins of channels are kept, and so is a message that
 // still has replies. For files see file_retention.go.
 //
 // Jobs delete old messages in small steps. They store no progress in Postgres: the next messages to delete are the oldest
@@ -31,9 +31,12 @@ func tooOldBefore(days, column string) string {
 			(SELECT min(m.sent_at) FROM message m WHERE ` + isBackdatedIn("c.id") + `)) < kept_since)`
 }
 
+// isKeptPin is an SQL condition on the message m. Pins of direct messages expire, because anyone could evade retention with them.
+const isKeptPin = `(m.pinned AND m.channel_id IS NOT NULL)`
+
 // outlivesRetention is an SQL condition: the message m is pinned or has replies. With a plain EXISTS in place of RowExists,
 // Postgres would read the replies of all conversations.
-var outlivesRetention = `(m.pinned OR ` + RowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `)`
+var outlivesRetention = `(` + isKeptPin + ` OR ` + RowExists(`FROM message r WHERE r.parent_message_id = m.id`) + `)`
 
 var (
 	// selectRetentionCandidates returns the next $4 messages of the conversation $1 after the seq $2, old or not, as checkedMessage.

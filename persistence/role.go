@@ -20,12 +20,13 @@ var (
 
 	insertRole = query(`
 		INSERT INTO role (id, name, community_id, is_default, actions, created_at, kind,
-			granted_actions, withheld_actions, position, color, hoist, mentionable, self_assignable, bot_id)
-		VALUES ($1, $2, $3, $4, $5, $6, nullif($7, ''), $8, $9, nullif($10, 0), $11, $12, $13, $14, $15)`)
+			granted_actions, withheld_actions, position, color, hoist, mentionable, self_assignable, bot_id, group_name, pick_one)
+		VALUES ($1, $2, $3, $4, $5, $6, nullif($7, ''), $8, $9, nullif($10, 0), $11, $12, $13, $14, $15, $16, $17)`)
 
 	updateRole = query(`
 		UPDATE role SET name = $2, is_default = $4, actions = $5, created_at = $6, kind = nullif($7, ''), granted_actions = $8,
-			withheld_actions = $9, position = nullif($10, 0), color = $11, hoist = $12, mentionable = $13, self_assignable = $14, bot_id = $15
+			withheld_actions = $9, position = nullif($10, 0), color = $11, hoist = $12, mentionable = $13, self_assignable = $14, bot_id = $15,
+			group_name = $16, pick_one = $17
 		WHERE id = $1 AND community_id IS NOT DISTINCT FROM $3`)
 
 	// ensureInstanceRole inserts nothing if the role exists, because several nodes may start at the same time.

@@ -35,7 +35,8 @@ var roleSettings = fmt.Sprintf(`
 		WHEN r.kind = 'INVITE_MANAGER' THEN 40
 		WHEN r.community_id IS NULL THEN %d
 		ELSE (SELECT max(last.position) FROM role last WHERE last.community_id = r.community_id AND last.kind = 'MEMBER') END, %d),
-	r.color, r.hoist AND r.community_id IS NOT NULL, coalesce(r.mentionable, false), coalesce(r.self_assignable, false), r.bot_id`,
+	r.color, r.hoist AND r.community_id IS NOT NULL, coalesce(r.mentionable, false), coalesce(r.self_assignable, false), r.bot_id,
+	coalesce(r.group_name, ''), coalesce(r.pick_one, false)`,
 	protocol.PositionAdmin, protocol.PositionModerator, protocol.PositionInstanceRole, protocol.PositionMember)
 
 // roleArgs returns the arguments of insertRole and updateRole. They are the reverse of roleColumns.
@@ -48,6 +49,6 @@ func roleArgs(community protocol.CommunityID, r protocol.Role) []any {
 	granted, withheld := all.Without(byDefault).Names(), byDefault.Without(all).Names()
 	return []any{
 		r.ID, r.Name, community, r.IsDefault, older, r.CreatedAt, r.Kind,
-		granted, withheld, r.Position, r.Color, r.Hoist, r.Mentionable, r.SelfAssignable, r.BotID,
+		granted, withheld, r.Position, r.Color, r.Hoist, r.Mentionable, r.SelfAssignable, r.BotID, r.Group, r.PickOne,
 	}
 }

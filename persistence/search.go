@@ -62,12 +62,15 @@ type MessageSearch struct {
 	Channels []protocol.ChannelID // to search in; the caller has checked that the user may read them
 	Group    protocol.GroupID     // if not zero, this group is searched instead of Channels
 
-	Author        protocol.UserID  // zero: any
-	HasAttachment *bool            // nil: any
-	FileType      string           // of one of the attachments; empty: any
-	After, Before protocol.Instant // between which the message was sent; 0: any time
-	Limit, Offset int              // the page to return from the matches, which are ranked best first; Limit is at least 1
-	Continuation  string           // from the SearchResult of the same search, to examine what that did not; may be empty
+	Authors       []protocol.UserID // nil: any
+	Mentions      *protocol.UserID  // nil: any
+	HasLink       *bool             // nil: any
+	Pinned        *bool             // nil: any
+	HasAttachment *bool             // nil: any
+	FileType      string            // of one of the attachments; empty: any
+	After, Before protocol.Instant  // between which the message was sent; 0: any time
+	Limit, Offset int               // the page to return from the matches, which are ranked best first; Limit is at least 1
+	Continuation  string            // from the SearchResult of the same search, to examine what that did not; may be empty
 }
 
 // SearchResult is what a search has found.
@@ -121,7 +124,7 @@ type search struct {
 	query         fulltext.Query
 	conversations []protocol.AnyID // IDs of channels, or of one group
 	sql           searchStatements
-	filters       []any // the request's filters, such as the author: $1 to $5 of the statements in sql
+	filters       []any // the request's filters, such as the author: $1 to $8 of the statements in sql
 
 	terms         searchTerms // the keys to look up in the index, such as hashes of three letters of the query
 	termsVersion0 searchTerms // the same for segments that an earlier release has built, which have other keys
@@ -153,7 +156,7 @@ func newSearch(q MessageSearch, query fulltext.Query, conversations []protocol.A
 		request: q, query: query, conversations: conversations, wanted: q.Offset + q.Limit, started: time.Now(),
 		isHit:   map[messageKey]struct{}{},
 		sql:     searches.forPlace(protocol.InGroup(q.Group)), // the statements for channels if q.Group is zero
-		filters: []any{q.Author, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType)},
+		filters: []any{q.Authors, q.After.Ptr(), q.Before.Ptr(), q.HasAttachment, nullIfEmpty(q.FileType), q.HasLink, q.Pinned, q.Mentions},
 	}
 	s.terms, s.termsVersion0 = q.terms(query), q.terms(fulltext.ParseVersion0(q.Query))
 	return s
@@ -189,6 +192,14 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* takenFrom: they are not candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
+	if s.request.Mentions != nil || protocol.ValueOr(s.request.Pinned, false) { // Postgres has an index for each, so no segment is read
+		limit := maxCandidateRows
+		if s.request.AnyText {
+			limit = s.wanted
+		}
+		b.Queue(s.sql.marked, append(slices.Clone(s.filters), s.conversations, limit)...).Query(addHits)
+		return s.tx.SendBatch(ctx, b).Close()
+	}
 	if s.from == nil {
 		perConversation := max(minUnindexedShare, sharedUnindexedRows/len(s.conversations))
 		b.Queue(s.sql.unindexed, append(slices.Clone(s.filters), s.conversations, perConversation, maxUnindexedRows)...).Query(addHits)

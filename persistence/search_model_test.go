@@ -39,7 +39,7 @@ type searchModel struct {
 }
 
 // vocabulary has the words of random texts. The first ones are the most frequent.
-var vocabulary = []string{"the", "theory", "other", "a", "at", "cat", "Café", "cafeteria", "東京", "京都", "東", "🎉", "x", "Straße", "über", "안녕하세요", "foo_bar", "Łódź", "lodz", "οδος"}
+var vocabulary = []string{"the", "theory", "other", "a", "at", "cat", "Café", "cafeteria", "東京", "京都", "東", "🎉", "x", "Straße", "über", "안녕하세요", "foo_bar", "https://e.test", "Łódź", "lodz", "οδος"}
 
 func newSearchModel(t *testing.T) *searchModel {
 	t.Helper()
@@ -150,7 +150,8 @@ func (s *searchModel) expected(q persistence.MessageSearch) []protocol.MessageID
 		}
 		switch {
 		case m.deleted, match == fulltext.NoMatch, !slices.Contains(q.Channels, m.channel),
-			!q.Author.IsZero() && m.author != q.Author, q.FileType != "" && m.file != q.FileType,
+			q.Authors != nil && !slices.Contains(q.Authors, m.author),
+			q.HasLink != nil && *q.HasLink != strings.Contains(m.text, "https://"), q.FileType != "" && m.file != q.FileType,
 			q.HasAttachment != nil && *q.HasAttachment != (m.file != ""),
 			q.After != 0 && m.sentAt <= q.After, q.Before != 0 && m.sentAt >= q.Before:
 			continue
@@ -198,7 +199,10 @@ func (s *searchModel) randomSearch() persistence.MessageSearch {
 		q.Channels = s.channels[1:2]
 	}
 	if sometimes() {
-		q.Author = s.users[1]
+		q.Authors = s.users[s.random.IntN(2):]
+	}
+	if sometimes() {
+		q.HasLink = new(s.random.IntN(2) == 0)
 	}
 	if sometimes() {
 		q.FileType = "IMAGE"

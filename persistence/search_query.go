@@ -1,10 +1,11 @@
 package persistence
 
-// searchStatements read the messages that a search must examine. $1 to $5 are for searchFilters; $6 lists conversation IDs.
+// searchStatements read the messages that a search must examine. $1 to $8 are for searchFilters; $9 lists conversation IDs.
 type searchStatements struct {
-	unindexed  string // messages that are not in the index yet: the newest $7 of each conversation, at most $8 in total
-	changed    string // at most $7 messages that have changed since they were indexed
-	candidates string // specific messages: for each i, the one with the seq $7[i] in the conversation $6[i]
+	unindexed  string // messages that are not in the index yet: the newest $10 of each conversation, at most $11 in total
+	changed    string // at most $10 messages that have changed since they were indexed
+	marked     string // the newest $10 messages that mention the user $8 or, without one, are pinned
+	candidates string // specific messages: for each i, the one with the seq $10[i] in the conversation $9[i]
 }
 
 // searchedColumns are the columns that a search reads of a message m. Each statement selects the conversation ID before them.
@@ -19,27 +20,34 @@ const searchedText = `concat_ws(E'\n', m.search_text, (SELECT string_agg(f.filen
 // mayBeIndexed is true if a message m has something that the index may list.
 const mayBeIndexed = `(m.search_text IS NOT NULL OR EXISTS (SELECT FROM message_attachment a WHERE a.message_id = m.id))`
 
-// searchFilters apply the filters of a MessageSearch to a message m: $1 author, $2 sent after, $3 sent before, $4 has
-// attachment, $5 file type. NULL means any.
+// searchFilters apply the filters of a MessageSearch to a message m: $1 authors, $2 sent after, $3 sent before, $4 has
+// attachment, $5 file type, $6 has link, $7 pinned, $8 mentioned user. NULL means any.
 const searchFilters = ` m.deleted_at IS NULL AND (m.search_text IS NOT NULL OR EXISTS (SELECT FROM ` + attachedFiles + `))
 	AND ` + threadVisible + `
-	AND ($1::uuid IS NULL OR m.author_id = $1)
+	AND ($1::uuid[] IS NULL OR m.author_id = ANY ($1))
 	AND ($2::timestamptz IS NULL OR m.sent_at > $2) AND ($3::timestamptz IS NULL OR m.sent_at < $3)
 	AND ($4::boolean IS NULL OR $4 = EXISTS (SELECT FROM ` + attachedFiles + `))
-	AND ($5::text IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = $5))`
+	AND ($5::text IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = $5))
+	AND ($6::boolean IS NULL OR $6 = coalesce(m.search_text ~* 'https?://', false)) AND ($7::boolean IS NULL OR $7 = m.pinned)
+	AND ($8::uuid IS NULL OR (SELECT true FROM message_mention x WHERE x.message_id = m.id AND x.user_id = $8 LIMIT 1))`
 
 var searches = forChannelsAndGroups(func(column string) searchStatements { // column: where a message has its conversation ID
 	return searchStatements{
-		unindexed: query(`SELECT conversation.id, newest.* FROM unnest($6::uuid[]) AS conversation (id) LEFT JOIN search_state s ON s.context_id = conversation.id
+		unindexed: query(`SELECT conversation.id, newest.* FROM unnest($9::uuid[]) AS conversation (id) LEFT JOIN search_state s ON s.context_id = conversation.id
 		CROSS JOIN LATERAL (
 			SELECT ` + searchedColumns + ` FROM message m WHERE m.` + column + ` = conversation.id AND m.seq > coalesce(s.indexed_seq, 0) AND` + searchFilters + `
-			ORDER BY m.seq DESC LIMIT $7
-		) AS newest LIMIT $8`),
+			ORDER BY m.seq DESC LIMIT $10
+		) AS newest LIMIT $11`),
 
 		changed: query(`SELECT c.context_id, ` + searchedColumns + ` FROM search_changed c JOIN message m ON m.` + column + ` = c.context_id AND m.seq = c.seq
-		WHERE c.context_id = ANY ($6::uuid[]) AND` + searchFilters + ` LIMIT $7`),
+		WHERE c.context_id = ANY ($9::uuid[]) AND` + searchFilters + ` LIMIT $10`),
 
-		candidates: query(`SELECT candidate.context_id, ` + searchedColumns + ` FROM unnest($6::uuid[], $7::bigint[]) AS candidate (context_id, seq)
+		marked: query(`SELECT m.` + column + `, ` + searchedColumns + ` FROM (
+			SELECT message_id FROM message_mention WHERE user_id = $8::uuid
+			UNION SELECT id FROM message WHERE $8::uuid IS NULL AND pinned AND ` + column + ` = ANY ($9::uuid[])
+		) AS marked, LATERAL (SELECT * FROM message WHERE id = marked.message_id OFFSET 0) AS m
+		WHERE m.` + column + ` = ANY ($9::uuid[]) AND` + searchFilters + ` ORDER BY m.sent_at DESC LIMIT $10`),
+		candidates: query(`SELECT candidate.context_id, ` + searchedColumns + ` FROM unnest($9::uuid[], $10::bigint[]) AS candidate (context_id, seq)
 		JOIN message m ON m.` + column + ` = candidate.context_id AND m.seq = candidate.seq WHERE` + searchFilters),
 	}
 })

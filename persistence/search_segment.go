@@ -15,13 +15,18 @@ import (
 type searchTerms struct {
 	required   []fulltext.Term // every match has these, even a fulltext.PartMatch ("cat" in "locate")
 	wholeWords []fulltext.Term // a fulltext.WholeMatch ("cat" in "my cat") also has these
+	authors    []fulltext.Term // every match has one of these, if there are any
 }
 
-// terms returns the terms of the query, and those for the filters of q: the author and the attachments.
+// terms returns the terms of the query, and those for the filters of q: authors, links and attachments.
 func (q *MessageSearch) terms(query fulltext.Query) (t searchTerms) {
 	t.required, t.wholeWords = query.Terms()
-	if !q.Author.IsZero() {
-		t.required = append(t.required, authorTerm(q.Author))
+	for _, author := range q.Authors {
+		t.authors = append(t.authors, authorTerm(author))
+	}
+	if protocol.ValueOr(q.HasLink, false) {
+		scheme, _ := fulltext.Parse("http").Terms()
+		t.required = append(t.required, scheme...)
 	}
 	if q.FileType != "" || (q.HasAttachment != nil && *q.HasAttachment) {
 		t.required = append(t.required, fileTerm(q.FileType)) // "" stands for any attachment
@@ -110,7 +115,7 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 	var firstSeqs []int64
 	var numbers []int32
 	for _, seg := range batch {
-		for _, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
+		for _, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords, seg.terms.authors) {
 			if key := seg.shardOf(term); shards[key] == nil {
 				shards[key] = []byte{0} // encodes a shard with 0 terms, in case the query below finds no row
 				conversations, firstSeqs = append(conversations, seg.conversation), append(firstSeqs, seg.firstSeq)
@@ -139,7 +144,18 @@ func (s *search) findCandidates(ctx context.Context, batch []segment) error {
 // setCandidates sets seg.whole and seg.part. Both begin with all messages, and each term removes those that lack it.
 func (seg *segment) setCandidates(shards map[shardKey][]byte) error {
 	seg.whole.Fill(seg.length)
-	seg.part.Fill(seg.length)
+	if len(seg.terms.authors) > 0 {
+		byOthers := seg.whole.Set
+		for _, term := range seg.terms.authors {
+			messages, err := fulltext.Find(shards[seg.shardOf(term)], term)
+			if err != nil {
+				return err
+			}
+			byOthers.AndNot(&messages)
+		}
+		seg.whole.AndNot(&byOthers)
+	}
+	seg.part.Set = seg.whole.Set
 	for i, term := range slices.Concat(seg.terms.required, seg.terms.wholeWords) {
 		messages, err := fulltext.Find(shards[seg.shardOf(term)], term)
 		if err != nil {
@@ -172,7 +188,7 @@ func (s *search) readCandidates(ctx context.Context, batch []segment) (isFinishe
 			return false, nil
 		}
 		s.rowsRead += len(round.seqs)
-		args := append(slices.Clone(s.filters), round.conversations, round.seqs) // s.filters are $1 to $5, such as the author
+		args := append(slices.Clone(s.filters), round.conversations, round.seqs) // s.filters are $1 to $8, such as the author
 		rows, _ := s.tx.Query(ctx, s.sql.candidates, args...)
 		if err := s.addHits(rows, round.takenFrom); err != nil { // keeps the best matches; also returns an error of Query
 			return false, err

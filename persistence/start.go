@@ -51,8 +51,10 @@ var (
 
 	countFriendRequests = query(`SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f`)
 
-	selectAvailabilityAndPending = query(`
-		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending) FROM app_user WHERE id = $1`)
+	selectOwnState = query(`
+		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending),
+			(` + selectPreferences + `), (` + selectFollowedThreads + `)
+		FROM app_user WHERE id = $1`)
 )
 
 // FirstScreen reads everything that a client needs for its first screen. shown is the community on that screen. At most
@@ -86,8 +88,11 @@ func (db *DB) FirstScreen(
 	queueRowOrZero(b, &s.Notifications.Settings, ensureNotificationSettings, protocol.NewRandomID[protocol.AnyID](), user, now)
 	queueList(b, &s.Notifications.UnreadItems, scanStruct[protocol.UnreadNotification], selectUnreadNotifications, user, protocol.MaxNotifications)
 	queueRowOrZero(b, &s.FriendRequests, countFriendRequests, user, protocol.MaxFriends)
-	b.Queue(selectAvailabilityAndPending, user).QueryRow(func(row pgx.Row) error {
-		return replaceNoRows(row.Scan(&s.Availability, &s.PendingCommunities), nil)
+	b.Queue(selectOwnState, user).QueryRow(func(row pgx.Row) error {
+		var followed []followedThread
+		err := row.Scan(&s.Availability, &s.PendingCommunities, &s.Preferences, &followed)
+		s.FollowedThreads = withTitles(followed)
+		return replaceNoRows(err, nil)
 	})
 	queueList(b, &s.Mutes, scanStruct[protocol.Mute], selectMutes, user)
 	queueList(b, &s.ClosedDirectMessages, pgx.RowTo[protocol.GroupID], selectClosedGroups, user)

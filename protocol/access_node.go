@@ -13,6 +13,7 @@ type Access struct {
 	User         UserID          `json:"u"`
 	Actions      ActionSet       `json:"a"`  // what the user may do; empty when the user cannot see the channel
 	HasSplits    bool            `json:"h"`  // always true; without it, nodes of revision 1 add all splits to Actions
+	HasReplies   bool            `json:"hr"` // false from nodes of revision 1, which don't know ActionReplyInThreads
 	Mentionable  *[]RoleID       `json:"r"`  // roles that need no ActionMentionEveryone; a pointer keeps Access comparable
 	Member       bool            `json:"m"`  // the user is a member of the community
 	TimeoutUntil Instant         `json:"t"`  // a moderator forbids the user to write until this time; 0: no timeout
@@ -39,6 +40,8 @@ type ChannelSettings struct {
 	Forum     *Forum      `json:"f,omitempty"` // without its guidelines; nil: not a forum
 	HasBots   bool        `json:"b,omitempty"` // the community has a bot, so the channel publishes the events for bots
 	UserLimit int         `json:"l,omitempty"` // of the call; 0: none
+
+	SlowsThreads bool `json:"t,omitempty"`
 }
 
 // AccessChanged asks a channel to drop Access values from its cache. The channel answers with *Done. The community

@@ -33,6 +33,7 @@ var splits = slices.Concat(
 		{Action: ActionManageThreads, Parent: ActionDeleteAnyMessage},
 		{Action: ActionMoveParticipant, Parent: ActionMuteParticipant},
 	}),
+	generation([]Split{{Action: ActionReplyInThreads, Parent: ActionCreateMessage}}),
 )
 
 func generation(list []Split) []Split {

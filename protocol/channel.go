@@ -45,6 +45,8 @@ type Channel struct {
 
 	Forum     *Forum `json:"forum,omitempty"`     // absent unless the channel is a forum
 	UserLimit int    `json:"userLimit,omitempty"` // of a voice channel's call; absent: none
+
+	SlowmodeInThreads bool `json:"slowmodeInThreads,omitempty"` // thread replies count as messages for slow mode
 }
 
 // CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
@@ -85,6 +87,8 @@ type UpdateChannel struct {
 	IsPrivate       *bool     `json:"isPrivate" rule:"optional,bool"`
 	Archived        *bool     `json:"archived" rule:"optional,bool"`
 	UserLimit       *int      `json:"userLimit" rule:"optional,max=99,min=0,int"` // of a voice channel; 0: none
+
+	SlowmodeInThreads *bool `json:"slowmodeInThreads,omitempty" rule:"optional,bool"`
 
 	Topic Patch[string] `json:"topic" rule:"optional,trim,max=1024,string"` // an empty text removes it, like null
 
@@ -192,4 +196,12 @@ type ChannelDeleted struct {
 type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *UpdateChannel) NeededRevision() Revision {
+	if ValueOr(r.SlowmodeInThreads, false) {
+		return 2
+	}
+	return 0
 }

@@ -19,6 +19,8 @@ type ChannelPermissions struct {
 	DeleteAny         bool `json:"deleteAny"`
 	SeeRemoved        bool `json:"seeRemoved"`
 
+	Restricted bool `json:"restricted,omitempty"` // roles or overrides hide the channel from some members
+
 	TimedOutUntil *Instant `json:"timedOutUntil"`
 	// The roles that alone suffice to post here, the highest first. The lists are empty if the user may post.
 	PostingRoleNames []string `json:"postingRoleNames"`
@@ -32,7 +34,8 @@ type CommunityPermissions struct {
 	Channels    []ChannelPermissions `json:"channels"`
 	OnlineCount int                  `json:"onlineCount"` // of members; a client can spread its reloads after an event by it
 
-	Hold *Hold `json:"hold,omitempty"` // the permissions change when it ends
+	Hold     *Hold     `json:"hold,omitempty"`     // the permissions change when it ends
+	Lockdown *Lockdown `json:"lockdown,omitempty"` // absent: none
 }
 
 // ListMyPermissions returns what the caller may do in a community and its channels.

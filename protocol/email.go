@@ -13,6 +13,12 @@ type AccountEmail struct {
 	Language       string  `json:"language" enum:"en,de"`
 	PendingAddress *string `json:"pendingAddress"` // replaces address when the link that was sent to it is used
 	WasRefused     bool    `json:"wasRefused"`     // the mail server has refused the email to pendingAddress
+	Summary        bool    `json:"summary"`        // see SetEmailSummary
+}
+
+// SetEmailSummary says whether the caller's confirmed address gets a summary of missed mentions and direct messages.
+type SetEmailSummary struct {
+	Summary bool `json:"summary" rule:"nonempty,bool"`
 }
 
 // SetEmail sends a confirmation link to an address. The caller's address changes when the link is used.
@@ -77,6 +83,9 @@ var (
 	})
 	EmailSetLanguage = Define[SetEmailLanguage, AccountEmail](Operation{
 		Name: "email.setLanguage", Method: "PUT", Path: "/api/account/email/language", Home: KindEdge,
+	})
+	EmailSetSummary = Define[SetEmailSummary, AccountEmail](Operation{
+		Name: "email.setSummary", Method: "PUT", Path: "/api/account/email/summary", Home: KindEdge,
 	})
 	EmailConfirm = Define[ConfirmEmail, Success](Operation{
 		Name: "email.confirm", Method: "POST", Path: "/api/account/email/confirm", Status: 200, Home: KindEdge, Rate: RateReset,

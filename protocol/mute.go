@@ -1,7 +1,7 @@
 package protocol
 
-// Mute says that a user has muted a community or a direct message group. Only mentions and replies in subscribed threads
-// cause notifications there, and neither they nor calls are sent as push messages. Unread counts don't change.
+// Mute says that a user has muted a community or a direct message group. Only direct mentions and replies in subscribed
+// threads cause notifications there, and neither they nor calls are sent as push messages. Unread counts don't change.
 type Mute struct {
 	CommunityID          *CommunityID `json:"communityId"`
 	DirectMessageGroupID *GroupID     `json:"directMessageGroupId"`

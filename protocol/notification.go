@@ -72,6 +72,7 @@ type ShownNotification struct {
 	Channel     *NoticeChannel `json:"channel"`
 	CommunityID *CommunityID   `json:"communityId"`
 	ChannelName *string        `json:"channelName,omitempty"` // only with a Message
+	ThreadName  *string        `json:"threadName,omitempty"`  // likewise, if its thread or post has a name
 }
 
 // NotificationPage contains notifications of the caller, the newest first.
@@ -274,6 +275,7 @@ type (
 		Read                 bool           `json:"read"`
 		ParentMessageID      *MessageID     `json:"parentMessageId,omitempty"` // only for a reply in a thread
 		AuthorNickname       *string        `json:"authorNickname,omitempty"`  // in the community
+		ThreadName           *string        `json:"threadName,omitempty"`      // if the thread or post has a name
 	}
 	// NotificationWasRead is the payload of notificationRead.
 	NotificationWasRead struct {

@@ -13,7 +13,7 @@ const (
 // OverridableActions are the actions that an override can name, in the order in which clients show them.
 // Managing a channel is not among them, so no override can keep a manager from changing it back.
 var OverridableActions = []Action{
-	ActionReadChannel, ActionCreateMessage, ActionAttachFiles, ActionMentionEveryone,
+	ActionReadChannel, ActionCreateMessage, ActionReplyInThreads, ActionEmbedLinks, ActionAttachFiles, ActionCreatePoll, ActionMentionEveryone,
 	ActionCreateReaction, ActionPinMessage, ActionUnpinMessage, ActionDeleteAnyMessage,
 	ActionManageThreads, ActionJoinChannel, ActionSpeak, ActionVideo, ActionScreenShare,
 	ActionMuteParticipant, ActionCaptureReplay, ActionReadSoundboardSound, ActionManageWebhooks,

@@ -81,6 +81,7 @@ const (
 	ActionCreatePoll
 	ActionManageThreads
 	ActionMoveParticipant
+	ActionReplyInThreads
 	actionEnd // not an action: one more than the last one
 )
 
@@ -158,6 +159,7 @@ var actionNames = [actionEnd]string{
 	ActionCreatePoll:               "CREATE_POLL",
 	ActionManageThreads:            "MANAGE_THREADS",
 	ActionMoveParticipant:          "MOVE_PARTICIPANT",
+	ActionReplyInThreads:           "REPLY_IN_THREADS",
 }
 
 // String returns the name that clients see, such as "READ_MESSAGE".

@@ -132,6 +132,13 @@ type ReleaseMembers struct {
 	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
 }
 
+// KickRaiders is BanRaiders for moderators who can't ban. The users can join again, and their messages stay.
+type KickRaiders struct {
+	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
+	UserIDs     []UserID    `json:"userIds" rule:"arrayMax=1000,eachUUID,array"`
+	Reason      *string     `json:"reason" rule:"optional,string"`
+}
+
 // BanRaiders bans newcomers permanently, in one transaction.
 type BanRaiders struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
@@ -188,6 +195,10 @@ var (
 		Name: "raid.release", Method: "POST", Path: "/api/raid-protection/{communityId}/release", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged("userIds"),
 	})
+	RaidKick = Define[KickRaiders, BannedRaiders](Operation{
+		Name: "raid.kick", Method: "POST", Path: "/api/raid-protection/{communityId}/kick", Status: 200,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(), Revision: 2,
+	})
 	RaidBan = Define[BanRaiders, BannedRaiders](Operation{
 		Name: "raid.ban", Method: "POST", Path: "/api/raid-protection/{communityId}/ban", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser, Audit: Logged("deleteMessagesSince"),
@@ -201,3 +212,13 @@ var EventHoldChanged = DefineEvent[HoldChanged]("holdChanged")
 type HoldChanged struct {
 	CommunityID CommunityID `json:"communityId"`
 }
+
+// Lockdown is the part of RaidProtection that all members may see.
+type Lockdown struct {
+	CommunityID        CommunityID `json:"communityId"`
+	InvitesPausedUntil *Instant    `json:"invitesPausedUntil"`
+	HoldUntil          *Instant    `json:"holdUntil"`
+}
+
+// EventLockdownChanged goes to all members. There is no event when a lockdown expires.
+var EventLockdownChanged = DefineEvent[Lockdown]("lockdownChanged")

@@ -11,11 +11,11 @@ const (
 	MaxMessageRequestSize = 512 << 10
 )
 
-// hasMessage has the names of the operations that send or edit a message, and of the equally large ones for commands and rules.
+// hasMessage has the names of the operations that send or edit a message, and of others that are equally large.
 var hasMessage = map[string]bool{
 	MessageSend.Name: true, MessageEdit.Name: true, DirectSend.Name: true, ThreadReply.Name: true, PostCreate.Name: true,
 	InteractionAnswer.Name: true, InteractionFollowUp.Name: true, InteractionEditAnswer.Name: true,
-	CommandSet.Name: true, CommandSave.Name: true,
+	CommandSet.Name: true, CommandSave.Name: true, InstanceSetIcon.Name: true,
 	AutoModCreate.Name: true, AutoModUpdate.Name: true, AutoModDryRun.Name: true,
 }
 

@@ -21,6 +21,9 @@ type Role struct {
 
 	// BotID marks the role that a bot has got when it was added. Only that bot has it, and it is deleted when the bot leaves.
 	BotID *UserID `json:"botId,omitempty"`
+
+	Group   string `json:"group,omitempty"`   // the heading under which members choose a self-assignable role
+	PickOne bool   `json:"pickOne,omitempty"` // taking the role drops the others of its Group; the same for all of them
 }
 
 // RoleKind identifies a default role, whatever its name. It is empty for custom roles.
@@ -136,12 +139,17 @@ type (
 		// ExactActions says that Actions is the complete list. Without it, the role also gets or keeps the actions that were
 		// split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them.
 		ExactActions *bool `json:"exactActions" rule:"optional,bool"`
+		// ReplyInThreads decides about REPLY_IN_THREADS in Actions. Without it, that comes and goes with CREATE_MESSAGE.
+		ReplyInThreads *bool `json:"replyInThreads,omitempty" rule:"optional,bool"`
 
 		Position       *int    `json:"position" rule:"optional,int,min=1,max=100000"` // default: the lowest above Member
 		Color          *string `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
 		Hoist          *bool   `json:"hoist" rule:"optional,bool"` // default: true
 		Mentionable    *bool   `json:"mentionable" rule:"optional,bool"`
 		SelfAssignable *bool   `json:"selfAssignable" rule:"optional,bool"`
+
+		Group   *string `json:"group,omitempty" rule:"optional,name,max=50,string"` // empty: none
+		PickOne *bool   `json:"pickOne,omitempty" rule:"optional,bool"`             // applies to the whole group
 
 		ID RoleID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}
@@ -155,12 +163,17 @@ type (
 		// ExactActions says that Actions is the complete list. Without it, the role also gets or keeps the actions that were
 		// split from older ones, such as ATTACH_FILES from CREATE_MESSAGE, if the request seems not to know them.
 		ExactActions *bool `json:"exactActions" rule:"optional,bool"`
+		// ReplyInThreads decides about REPLY_IN_THREADS in Actions. Without it, that comes and goes with CREATE_MESSAGE.
+		ReplyInThreads *bool `json:"replyInThreads,omitempty" rule:"optional,bool"`
 
 		Position       *int          `json:"position" rule:"optional,int,min=1,max=100000"` // ignored for Member
 		Color          Patch[string] `json:"color" rule:"optional,pattern=^#[0-9a-fA-F]{6}$"`
 		Hoist          *bool         `json:"hoist" rule:"optional,bool"`
 		Mentionable    *bool         `json:"mentionable" rule:"optional,bool"`
 		SelfAssignable *bool         `json:"selfAssignable" rule:"optional,bool"`
+
+		Group   *string `json:"group,omitempty" rule:"optional,name,max=50,string"` // empty: none
+		PickOne *bool   `json:"pickOne,omitempty" rule:"optional,bool"`             // applies to the whole group
 	}
 	// DeleteRole deletes a role that is not a default role.
 	DeleteRole struct {
@@ -352,6 +365,22 @@ type RoleUnassigned struct {
 // NeededRevision implements RevisionDependent.
 func (r *DeleteInstanceRole) NeededRevision() Revision {
 	if r.Force == "true" {
+		return 2
+	}
+	return 0
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *CreateRole) NeededRevision() Revision {
+	if r.ReplyInThreads != nil || ValueOr(r.Group, "") != "" {
+		return 2
+	}
+	return 0
+}
+
+// NeededRevision implements RevisionDependent.
+func (r *UpdateRole) NeededRevision() Revision {
+	if r.ReplyInThreads != nil || ValueOr(r.Group, "") != "" {
 		return 2
 	}
 	return 0

@@ -12,6 +12,8 @@ type RoleSummary struct {
 	Color          *string  `json:"color"`
 	Mentionable    bool     `json:"mentionable"`
 	SelfAssignable bool     `json:"selfAssignable"`
+	Group          string   `json:"group,omitempty"`
+	PickOne        bool     `json:"pickOne,omitempty"`
 	Rank           int      `json:"rank"` // that the role gives; see MemberRoleIDs
 
 	BotID       *UserID `json:"botId,omitempty"`       // as in Role

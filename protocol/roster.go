@@ -9,6 +9,7 @@ type GetRoster struct {
 	CommunityID CommunityID `path:"communityId" json:"communityId" rule:"pathUUID"`
 	Offset      int         `query:"offset" json:"offset" rule:"queryOffset=0"`
 	Limit       int         `query:"limit" json:"limit" rule:"queryWindow=100"`
+	ChannelID   *ChannelID  `query:"channelId" json:"channelId,omitempty" rule:"optionalBlank,uuid"` // lists only those who see it, as the caller must
 }
 
 // Roster is a part of a community's member list.

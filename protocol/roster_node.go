@@ -29,12 +29,15 @@ type RosterQuery struct {
 	Readers []UserID      `json:"u"`
 	Ranges  []RosterRange `json:"r"`
 	Resort  bool          `json:"s"` // members may have joined or changed their names
+
+	Channels []ChannelID `json:"c,omitempty"` // for each reader, the Channel of their range
 }
 
 // RosterRange is a part of a member list, as in GetRoster.
 type RosterRange struct {
-	Offset int `json:"o"`
-	Limit  int `json:"l"`
+	Offset  int       `json:"o"`
+	Limit   int       `json:"l"`
+	Channel ChannelID `json:"c,omitzero"` // zero: all members
 }
 
 // RosterAnswer answers a RosterQuery.
@@ -44,4 +47,6 @@ type RosterAnswer struct {
 	MayShare []bool           `json:"a"`
 	Groups   []RosterGroup    `json:"g"`
 	Members  [][]RosterMember `json:"m"` // for each range
+
+	ChannelGroups map[int][]RosterGroup `json:"c,omitempty"` // in place of Groups, by the index of a range with a Channel
 }

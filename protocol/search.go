@@ -66,6 +66,11 @@ type SearchMessages struct {
 	After             Instant      `query:"after" json:"after" rule:"optionalBlank,isoDate"`
 	Before            Instant      `query:"before" json:"before" rule:"optionalBlank,isoDate"`
 	ContinuationToken string       `query:"continuationToken" json:"continuationToken" rule:"optional,max=100,string"`
+
+	AuthorIDs string  `query:"authorIds" json:"authorIds" rule:"optional,max=369,string"` // up to 10 more authors, separated by commas
+	Mentions  *UserID `query:"mentions" json:"mentions" rule:"optionalBlank,uuid"`        // a user whom the text mentions by name
+	HasLink   string  `query:"hasLink" json:"hasLink" rule:"optionalBlank,enum=true;false"`
+	Pinned    string  `query:"pinned" json:"pinned" rule:"optionalBlank,enum=true;false"`
 }
 
 // SearchPage is the reply to SearchMessages. SearchedBackTo and ContinuationToken are absent unless the search has stopped

@@ -39,6 +39,9 @@ type Start struct {
 
 	PendingCommunities []CommunityID `json:"pendingCommunities,omitempty"` // whose rules the user has yet to accept
 	OpenReports        []ReportCount `json:"openReports,omitempty"`        // as in report.counts
+
+	Preferences     []CommunityPreferences `json:"preferences,omitempty"`
+	FollowedThreads []FollowedThread       `json:"followedThreads,omitempty"` // as in thread.followed
 }
 
 // StartCommunity is a community of the user. Unread and Mentions are the sums for its channels that are not archived.
@@ -57,7 +60,7 @@ type StartChannel struct {
 	Unread            int        `json:"unread"` // unread messages; counting stops at 100 (MaxOverviewUnread)
 	Mentions          int        `json:"mentions"`
 	LastReadMessageID *MessageID `json:"lastReadMessageId"`
-	Level             *string    `json:"level" enum:"all,mentions,none"` // for notifications; null: the user's default
+	Level             *string    `json:"level" enum:"all,mentions,none"` // for notifications; null: that of the community
 }
 
 // StartGroup is a direct message group of the user.

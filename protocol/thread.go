@@ -76,7 +76,7 @@ var (
 	ThreadReply = Define[SendThreadReply, Message](Operation{
 		Name: "thread.reply", Method: "POST", Path: "/api/threads/{parentMessageId}/replies", Event: "sendThreadReply",
 		EventGroup: ThreadEvents, AckHasReply: true, AckHasError: true, Home: KindChannel, Key: "parentMessageId",
-		Locate: LocateMessage, Permission: ActionCreateMessage,
+		Locate: LocateMessage, Permission: ActionReplyInThreads,
 	})
 	ThreadList = DefineGranted[ListReplies, ThreadGrant, ThreadPage](Operation{
 		Name: "thread.list", Method: "GET", Path: "/api/threads/{parentMessageId}/replies", Rate: RateBurst,

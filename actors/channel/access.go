@@ -50,6 +50,9 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 		}
 	}
 	cached := &cachedAccess{Access: *a, receivedAt: now}
+	if !a.HasReplies {
+		cached.Actions, cached.Denied = rules.RepliesFollowing(a.Actions), rules.RepliesFollowing(a.Denied)
+	}
 	cached.Settings.Forum = nil // State.settings has it once for all users
 	c.users[user], c.mentionable, cached.Mentionable = cached, protocol.ValueOr(a.Mentionable, nil), nil
 	c.isScreened = a.Screened
@@ -87,7 +90,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 			return turn.Verdict{Allowed: s.ActionsOf(t.Caller).Has(op.Permission)}
 		}
 		err := rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, op.Permission))
-		if err == nil && changesOwnMessage(op) && a.Denied.Has(protocol.ActionCreateMessage) {
+		if err == nil && changesOwnMessage(op) && rules.DeniesWriting(a.Denied) {
 			err = rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, protocol.ActionCreateMessage))
 		}
 		return turn.Verdict{Allowed: err == nil, Err: err}
@@ -102,7 +105,8 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 
 // lacksSender reports whether a request may publish a protocol.Sender whose nickname and roles aren't cached.
 func (s *State) lacksSender(t turn.Turn, op *protocol.Operation) bool {
-	return op.Permission == protocol.ActionCreateMessage && t.Caller.Profile != nil && !s.settings.NotFound &&
+	sends := op.Permission == protocol.ActionCreateMessage || op.Permission == protocol.ActionReplyInThreads
+	return sends && t.Caller.Profile != nil && !s.settings.NotFound &&
 		s.access.get(t.Caller.UserID, t.Now) == nil
 }
 
@@ -231,6 +235,9 @@ func (s *State) MemberOf(user protocol.UserID) *protocol.SenderMember {
 	}
 	return nil
 }
+
+// SlowsThreads implements conversation.Rules.
+func (s *State) SlowsThreads() bool { return s.settings.SlowsThreads }
 
 // HasBots implements conversation.Rules.
 func (s *State) HasBots() bool { return s.settings.HasBots }

@@ -185,6 +185,7 @@ func (s *State) updateChannel(t turn.Turn, req protocol.UpdateChannel) (turn.Out
 	updated.Name = protocol.ValueOr(req.Name, updated.Name)
 	updated.Position = protocol.ValueOr(req.Position, updated.Position)
 	updated.SlowmodeSeconds = protocol.ValueOr(req.SlowmodeSeconds, updated.SlowmodeSeconds)
+	updated.SlowmodeInThreads = protocol.ValueOr(req.SlowmodeInThreads, updated.SlowmodeInThreads)
 	updated.IsPrivate = protocol.ValueOr(req.IsPrivate, updated.IsPrivate)
 	updated.Topic = nilIfEmpty(req.Topic.Or(old.Topic))
 	updated.UserLimit = protocol.ValueOr(req.UserLimit, updated.UserLimit)
@@ -242,7 +243,8 @@ func (s *State) channelUpdated(
 		events = append(events, s.permissionsUpdatedEvent(updated.ID).To(events[0].Topics...))
 	}
 	// The channel's actor caches the slow mode, the user limit, and what users may do, which archiving changes.
-	if updated.SlowmodeSeconds != old.SlowmodeSeconds || updated.UserLimit != old.UserLimit || archivingChanged {
+	slowmodeChanged := updated.SlowmodeSeconds != old.SlowmodeSeconds || updated.SlowmodeInThreads != old.SlowmodeInThreads
+	if slowmodeChanged || updated.UserLimit != old.UserLimit || archivingChanged {
 		thenReply := replyIfAcknowledged(turn.Outcome{Reply: &updated})
 		return s.invalidateAccessIn(t, []protocol.ChannelID{updated.ID}, allUsers, thenReply, events...)
 	}

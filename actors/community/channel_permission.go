@@ -11,12 +11,17 @@ type viewer struct {
 	rules.Member
 	timedOutUntil *protocol.Instant
 	hold          *protocol.Hold
+	lockdown      *protocol.Lockdown
+	newcomer      rules.Member                         // someone with only the role Member
 	everywhere    protocol.ActionSet                   // what the member may do even with channels that they can't read
 	postingRoles  map[*rules.Overrides][]protocol.Role // those found so far
 }
 
 func (s *State) viewerOf(m rules.Member, now protocol.Instant) viewer {
-	v := viewer{Member: m, postingRoles: map[*rules.Overrides][]protocol.Role{}}
+	v := viewer{Member: m, postingRoles: map[*rules.Overrides][]protocol.Role{}, newcomer: s.holderOf(protocol.Role{})}
+	if lockdown := s.lockdown(now); lockdown.InvitesPausedUntil != nil || lockdown.HoldUntil != nil {
+		v.lockdown = &lockdown
+	}
 	if until := s.timeouts[m.User]; until > now && !m.InstanceOwner {
 		v.TimedOut, v.timedOutUntil = true, &until
 	}
@@ -83,7 +88,7 @@ func (s *State) explainPermissions(t turn.Turn, req protocol.ExplainPermissions)
 func (s *State) communityPermissions(v viewer) *protocol.CommunityPermissions {
 	reply := &protocol.CommunityPermissions{
 		CommunityID: s.id, Actions: rules.CommunityActions(v.Member).Names(), Channels: []protocol.ChannelPermissions{},
-		OnlineCount: len(s.online), Hold: v.hold,
+		OnlineCount: len(s.online), Hold: v.hold, Lockdown: v.lockdown,
 	}
 	for _, c := range s.channels {
 		if rules.ListsChannel(v.Member, s.channelForViewer(c, v)) {
@@ -98,17 +103,19 @@ func (s *State) channelPermissions(v viewer, c protocol.Channel) protocol.Channe
 	has := actions.Has
 	p := protocol.ChannelPermissions{
 		ChannelID: c.ID, Actions: actions.Names(), TimedOutUntil: v.timedOutUntil,
-		View: has(protocol.ActionReadChannel), Post: has(protocol.ActionCreateMessage), ThreadReply: has(protocol.ActionCreateMessage),
+		View: has(protocol.ActionReadChannel), Post: has(protocol.ActionCreateMessage), ThreadReply: has(protocol.ActionReplyInThreads),
 		Attach: has(protocol.ActionAttachFiles), React: has(protocol.ActionCreateReaction), Connect: has(protocol.ActionJoinChannel),
 		Speak: has(protocol.ActionSpeak), Video: has(protocol.ActionVideo), Share: has(protocol.ActionScreenShare),
 		ManagePermissions: has(protocol.ActionManageChannelPermissions), Pin: has(protocol.ActionPinMessage),
 		DeleteAny: has(protocol.ActionDeleteAnyMessage), SeeRemoved: has(protocol.ActionDeleteAnyMessage),
 		PostingRoleNames: []string{}, PostingRoleIDs: []protocol.RoleID{},
 	}
+	o := s.overridesOf(c.ID)
+	p.Restricted = o.Hide() || !rules.ChannelActions(v.newcomer, rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
 	if p.Post || !p.View || c.ArchivedAt != nil {
 		return p
 	}
-	for _, r := range s.postingRoles(v, s.overridesOf(c.ID)) {
+	for _, r := range s.postingRoles(v, o) {
 		p.PostingRoleNames, p.PostingRoleIDs = append(p.PostingRoleNames, r.Name), append(p.PostingRoleIDs, r.ID)
 	}
 	return p

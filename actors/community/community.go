@@ -40,8 +40,8 @@ func (s *State) createCommunity(t turn.Turn, req protocol.CreateCommunity) (turn
 		founder := persistence.MemberGroup{Roles: []protocol.RoleID{rows.Admin}, Users: []protocol.UserID{rows.Founder}}
 		s.setRows(persistence.CommunityRows{
 			Community: &rows.Community, Channels: rows.Channels, Roles: rows.Roles, Members: []persistence.MemberGroup{founder},
-			Categories: rows.Categories,
-			Joining:    persistence.JoiningRows{Settings: rows.Joining},
+			Categories: rows.Categories, Protection: rows.Protection, AutoMod: rows.AutoMod,
+			Joining: persistence.JoiningRows{Settings: rows.Joining},
 		})
 		for _, change := range rows.Overrides {
 			s.applyOverrides(change)

@@ -86,6 +86,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MemberRoster, (*State).listMembersByRole)
 	turn.On(k, protocol.MemberRemove, (*State).removeMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.MemberLeave, (*State).leaveCommunity, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.MemberBrowse, authorizeMemberRead[protocol.BrowseMembers])
 	turn.On(k, protocol.MemberSearch, authorizeMemberRead[protocol.SearchMembers])
 	turn.On(k, protocol.MemberGet, (*State).getMember)
 	turn.On(k, protocol.MemberIDs, forMembers((*State).listMemberIDs))
@@ -108,6 +109,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.RaidSetLockdown, (*State).setLockdown, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RaidReview, (*State).grantNewcomers)
 	turn.On(k, protocol.RaidRelease, (*State).releaseMembers, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
+	turn.On(k, protocol.RaidKick, (*State).kickRaiders, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RaidBan, (*State).banRaiders, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).respondToRaid, turn.Structural, turn.NeedsAcknowledgement) // a timer
 	turn.OnMessage(k, (*State).updateRaidAlert)                                           // a timer
@@ -127,6 +129,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.RoleReset, (*State).resetRoles, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleAssign, (*State).assignRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleUnassign, (*State).unassignRole, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.RoleAssignMany, (*State).assignMany, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleSetOfMember, (*State).replaceMemberRoles, turn.Structural, turn.NeedsAcknowledgement)
 	turn.OnMessage(k, (*State).setMappedRole, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.RoleForceDelete, (*State).forceDeleteRole, turn.Structural, turn.NeedsAcknowledgement)

@@ -107,8 +107,18 @@ func (s *State) protectionChanged(t turn.Turn, p persistence.RaidProtection) (tu
 			affected = append(affected, user)
 		}
 	}
+	old := s.protection
 	s.protection = p
-	return s.publishHolds(t, affected, turn.Outcome{Reply: describeProtection(p, t.Now)})
+	out, err := s.publishHolds(t, affected, turn.Outcome{Reply: describeProtection(p, t.Now)})
+	if p.InvitesPausedUntil != old.InvitesPausedUntil || p.HoldUntil != old.HoldUntil {
+		out.Events = append(out.Events, s.toMembers(protocol.EventLockdownChanged.With(s.lockdown(t.Now))))
+	}
+	return out, err
+}
+
+func (s *State) lockdown(now protocol.Instant) protocol.Lockdown {
+	p := describeProtection(s.protection, now)
+	return protocol.Lockdown{CommunityID: s.id, InvitesPausedUntil: p.InvitesPausedUntil, HoldUntil: p.HoldUntil}
 }
 
 // areInvitesPaused includes a raid whose lockdown is still queued behind its joins.

@@ -42,6 +42,17 @@ func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, 
 		details.DeleteMessageSeconds = int((t.Now-ban.DeleteMessagesSince)/seconds(60)+1) * 60 // the log shows whole minutes
 	}
 	ban.Act.Metadata = details.JSON()
+	return s.removeRaiders(t, ban)
+}
+
+func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome, error) {
+	isSpared := func(user protocol.UserID) bool { return !s.roster.has(user) || !s.outranks(t.Caller, user) }
+	return s.removeRaiders(t, persistence.RaidBan{
+		Act: s.logEntry(t, protocol.UserID{}, protocol.LogKick, req.Reason), Users: slices.DeleteFunc(slices.Clone(req.UserIDs), isSpared),
+	})
+}
+
+func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcome, error) {
 	if last := s.protection.LastRaid; last != nil {
 		ban.Raid = new(*last)
 		ban.Raid.UndoneAt = new(protocol.ValueOr(last.UndoneAt, t.Now))
@@ -84,6 +95,9 @@ func (s *State) raidBanEvents(act persistence.ModerationAct, users []protocol.Us
 	for i, user := range users {
 		payload := protocol.UserBanned{CommunityID: s.id, UserID: user, ModeratorID: act.Moderator, Reason: act.Reason}
 		event := protocol.EventUserBanned.With(payload)
+		if act.Action == protocol.LogKick {
+			event = protocol.EventUserKicked.With(protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: act.Moderator, Reason: act.Reason})
+		}
 		if s.roster.has(user) {
 			events = append(events, event.To(protocol.UserTopic(user)))
 		}

@@ -133,6 +133,8 @@ func (s *State) newRole(t turn.Turn, req protocol.CreateRole) (role protocol.Rol
 	if !protocol.ValueOr(req.ExactActions, false) {
 		role.Actions = rules.NewRoleActions(req.Actions, s.grantable(t, role))
 	}
+	role.Actions = rules.DecideReplies(role.Actions, protocol.ActionSet{}, s.grantable(t, role), req.ReplyInThreads)
+	role = s.inGroup(role, req.Group, req.PickOne)
 	var sharesLast bool
 	if req.Position == nil {
 		role.Position, sharesLast = rules.PositionOfNewRole(s.roles, s.callerStanding(t.Caller))
@@ -143,7 +145,8 @@ func (s *State) newRole(t turn.Turn, req protocol.CreateRole) (role protocol.Rol
 	if !sharesLast {
 		moved = rules.MakeRoomFor(s.roles, role)
 	}
-	return role, moved, cmp.Or(err, rules.CheckSelfAssignable(role, protocol.ActionSet{} /* no overrides yet */))
+	moved, errGroup := s.withGroupOf(t, role, moved)
+	return role, moved, cmp.Or(s.checkCallerHasActions(t, role.Actions), err, errGroup, rules.CheckSelfAssignable(role, protocol.ActionSet{} /* no overrides yet */))
 }
 
 func lowerCase(color *string) *string {
@@ -202,6 +205,10 @@ func (s *State) updateRole(t turn.Turn, req protocol.UpdateRole) (turn.Outcome, 
 	if role.Position != old.Position {
 		changed = append(changed, rules.MakeRoomFor(s.roles, role)...)
 	}
+	changed, err := s.withGroupOf(t, role, changed)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
 	lostSight := s.lostSightByRoles(changed)
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.UpdateRoles(ctx, t.Lease, s.id, changed, nil /* no new roles */, lostSight)
@@ -224,14 +231,14 @@ func (s *State) changedRole(t turn.Turn, role protocol.Role, req protocol.Update
 	if role.Kind != protocol.RoleMember {
 		role.Position = protocol.ValueOr(req.Position, role.Position)
 	}
-	switch {
-	case req.Actions == nil:
-	case protocol.ValueOr(req.ExactActions, false):
-		role.Actions = rules.RoleActions(*req.Actions)
-	default:
-		role.Actions = rules.ChangedRoleActions(*req.Actions, protocol.ParseActionSet(role.Actions), s.grantable(t, role))
+	if req.Actions != nil {
+		actions, before := *req.Actions, protocol.ParseActionSet(role.Actions)
+		if !protocol.ValueOr(req.ExactActions, false) {
+			actions = rules.ChangedRoleActions(actions, before, s.grantable(t, role))
+		}
+		role.Actions = rules.DecideReplies(actions, before, s.grantable(t, role), req.ReplyInThreads)
 	}
-	return role
+	return s.inGroup(role, req.Group, req.PickOne)
 }
 
 // checkRoleChange returns an error unless the caller may turn the role old into role.

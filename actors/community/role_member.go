@@ -19,7 +19,7 @@ func (s *State) listRoleSummaries(t turn.Turn, req protocol.ListRoleSummaries) (
 	for i, r := range rules.HighestFirst(s.roles) {
 		list[i] = protocol.RoleSummary{
 			ID: r.ID, Name: r.Name, Kind: r.Kind, Position: r.Position, Color: r.Color, Mentionable: r.Mentionable,
-			SelfAssignable: s.isSelfAssignable(r), Rank: s.roster.order.Rank(r), BotID: r.BotID,
+			SelfAssignable: s.isSelfAssignable(r), Rank: s.roster.order.Rank(r), BotID: r.BotID, Group: r.Group, PickOne: r.PickOne,
 		}
 		if counts != nil {
 			list[i].MemberCount = new(counts[r.ID])
@@ -51,6 +51,9 @@ func (s *State) takeRole(t turn.Turn, req protocol.TakeRole) (turn.Outcome, erro
 	role, has, err := s.roleToChoose(t.Caller.UserID, req.RoleID)
 	if err != nil || has {
 		return turn.Outcome{}, err
+	}
+	if role.PickOne {
+		return s.pickRole(t, role)
 	}
 	return s.addAssignment(t, t.Caller.UserID, role)
 }

@@ -192,13 +192,21 @@ type memberList struct {
 	composedAt protocol.Instant
 	groups     []protocol.RosterGroup // without empty ones
 	users      []protocol.UserID
-	online     int // number of users who are online; they come first
+	online     int            // number of users who are online; they come first
+	classes    *memberClasses // filled when the list of a channel first needs them
 }
 
 // listMembersByRole replies with a page of the memberList.
 func (s *State) listMembersByRole(t turn.Turn, req protocol.GetRoster) (turn.Outcome, error) {
+	part := protocol.RosterRange{Offset: req.Offset, Limit: req.Limit, Channel: protocol.ValueOr(req.ChannelID, protocol.ChannelID{})}
+	if req.ChannelID != nil {
+		if _, exists := s.channelByID(part.Channel); !exists || !t.Caller.Owner && !s.mayListReaders(t.Caller.UserID, part.Channel) {
+			return turn.Outcome{}, protocol.ErrForbidden
+		}
+	}
 	return s.resortThenReply(t, func(l memberList) any {
-		return &protocol.RosterGrant{Groups: l.groups, Members: s.membersIn(l, protocol.RosterRange{Offset: req.Offset, Limit: req.Limit})}
+		groups, members := s.partOf(l, part)
+		return &protocol.RosterGrant{Groups: groups, Members: members}
 	})
 }
 
@@ -207,13 +215,18 @@ func (s *State) answerRosterQuery(t turn.Turn, q *protocol.RosterQuery) (turn.Ou
 	reply := func(l memberList) any {
 		answer := s.presenceAnswer()
 		answer.TooManyOnline = answer.TooManyOnline || l.isPolled() // l may be a second old, so the node must ask again
-		answer.Roster = &protocol.RosterAnswer{Groups: l.groups}
-		for _, u := range q.Readers {
+		answer.Roster = &protocol.RosterAnswer{Groups: l.groups, ChannelGroups: map[int][]protocol.RosterGroup{}}
+		for i, u := range q.Readers {
 			// Not as an instance owner: only a request of the user says reliably who is one.
-			answer.Roster.MayShare = append(answer.Roster.MayShare, s.roster.actions(u).Has(protocol.MemberRoster.Permission))
+			mayRead := s.roster.actions(u).Has(protocol.MemberRoster.Permission) && (i >= len(q.Channels) || s.mayListReaders(u, q.Channels[i]))
+			answer.Roster.MayShare = append(answer.Roster.MayShare, mayRead)
 		}
-		for _, r := range q.Ranges {
-			answer.Roster.Members = append(answer.Roster.Members, s.membersIn(l, r))
+		for i, r := range q.Ranges {
+			groups, members := s.partOf(l, r)
+			answer.Roster.Members = append(answer.Roster.Members, members)
+			if !r.Channel.IsZero() {
+				answer.Roster.ChannelGroups[i] = groups
+			}
 		}
 		return answer
 	}
@@ -251,17 +264,24 @@ func (s *State) currentList(now protocol.Instant) memberList {
 	return s.memberList
 }
 
-func (s *State) membersIn(l memberList, r protocol.RosterRange) []protocol.RosterMember {
-	from := min(r.Offset, len(l.users))
-	page := l.users[from:min(from+r.Limit, len(l.users))]
-	members := make([]protocol.RosterMember, len(page))
-	for i, u := range page {
-		members[i] = protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: from+i < l.online, Nickname: s.nicknames[u]}
-		if members[i].Online {
-			members[i].Availability = s.unavailable[u]
-		}
+func (s *State) partOf(l memberList, r protocol.RosterRange) ([]protocol.RosterGroup, []protocol.RosterMember) {
+	if !r.Channel.IsZero() {
+		return s.readersIn(l, r)
 	}
-	return members
+	members := make([]protocol.RosterMember, max(0, min(r.Limit, len(l.users)-r.Offset)))
+	for i := range members {
+		members[i] = s.memberAt(l, r.Offset+i)
+	}
+	return l.groups, members
+}
+
+func (s *State) memberAt(l memberList, row int) protocol.RosterMember {
+	u := l.users[row]
+	m := protocol.RosterMember{User: u, Roles: s.roster.rolesOf(u), Online: row < l.online, Nickname: s.nicknames[u]}
+	if m.Online {
+		m.Availability = s.unavailable[u]
+	}
+	return m
 }
 
 // composeList builds the memberList: a group for the online members of each hoisted role, one for the other online
@@ -280,7 +300,7 @@ func (s *State) composeList(now protocol.Instant) memberList {
 		}
 		groups[i] = append(groups[i], u)
 	}
-	l := memberList{composedAt: now, users: users, online: len(users) - len(groups[offline])}
+	l := memberList{composedAt: now, users: users, online: len(users) - len(groups[offline]), classes: &memberClasses{}}
 	copy(users[l.online:], groups[offline])
 	copy(users, slices.Concat(groups[:offline]...))
 	for i, members := range groups {

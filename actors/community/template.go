@@ -13,6 +13,9 @@ func applyTemplate(rows *persistence.NewCommunity, template rules.Template, lang
 	member := &rows.Roles[slices.IndexFunc(rows.Roles, func(r protocol.Role) bool { return r.Kind == protocol.RoleMember })]
 	member.Actions = template.MemberActions(member.Actions)
 	rows.Joining.Rules = nilIfEmpty(new(template.Rules.In(language)))
+	if template.IsGuarded {
+		rows.Protection, rows.AutoMod = &persistence.RaidProtection{Settings: rules.GuardedRaidSettings()}, rules.MentionSpamRules(language, rows.Roles)
+	}
 	rows.Channels = nil
 	for _, k := range template.Categories {
 		addTemplateCategory(rows, k, language)

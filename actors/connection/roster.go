@@ -188,7 +188,7 @@ func (r *sharedRoster) read(readers []rosterReader, resort bool) ([]rosterUpdate
 	defer cancel()
 	query, indexOf := &protocol.RosterQuery{Resort: resort}, map[protocol.RosterRange]int{}
 	for _, reader := range readers {
-		query.Readers = append(query.Readers, reader.user)
+		query.Readers, query.Channels = append(query.Readers, reader.user), append(query.Channels, reader.part.Channel)
 		if _, exists := indexOf[reader.part]; !exists {
 			indexOf[reader.part] = len(query.Ranges)
 			query.Ranges = append(query.Ranges, reader.part)

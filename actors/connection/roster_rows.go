@@ -49,6 +49,9 @@ func (c *rowCache) encode(answer *protocol.RosterAnswer, read readProfiles) ([]r
 			}
 		}
 		parts[i] = rosterPart{groups: groups, fullRows: full, compactRows: compact}
+		if own, exists := answer.ChannelGroups[i]; exists {
+			parts[i].groups, _ = json.Marshal(append([]protocol.RosterGroup{}, own...))
+		}
 	}
 	return parts, nil
 }

@@ -51,10 +51,11 @@ func (w *memberWindow) isRoster() bool { return w.operation == &protocol.MemberR
 // windowOptions is what a client sends to open, move or close a window.
 type windowOptions struct {
 	CommunityID protocol.CommunityID `json:"communityId"`
-	Count       int                  `json:"count"`   // rows; 0 closes the window
-	After       string               `json:"after"`   // the cursor at which a plain list begins, see protocol.ListMembers
-	Offset      *int                 `json:"offset"`  // number of the first row of a roster; nil for a plain list
-	Compact     bool                 `json:"compact"` // only for a roster: send moves instead of rows, no lastSeen, and no presence.count
+	Count       int                  `json:"count"`     // rows; 0 closes the window
+	After       string               `json:"after"`     // the cursor at which a plain list begins, see protocol.ListMembers
+	Offset      *int                 `json:"offset"`    // number of the first row of a roster; nil for a plain list
+	Compact     bool                 `json:"compact"`   // only for a roster: send moves instead of rows, no lastSeen, and no presence.count
+	ChannelID   protocol.ChannelID   `json:"channelId"` // only for a roster: list those who see this channel
 }
 
 func (o *windowOptions) valid() bool {
@@ -69,6 +70,9 @@ func (o *windowOptions) rowsOperation() (op *protocol.Operation, body json.RawMe
 		op, fields["after"] = &protocol.MemberList.Operation, o.After
 	} else {
 		op, fields["offset"] = &protocol.MemberRoster.Operation, *o.Offset
+		if !o.ChannelID.IsZero() {
+			fields["channelId"] = o.ChannelID
+		}
 	}
 	body, _ = json.Marshal(fields) // cannot fail for these types
 	return op, body
@@ -93,7 +97,7 @@ func (c *conn) setWindow(r *rookeryws.Request) *request {
 	op, body := options.rowsOperation()
 	window := &memberWindow{community: options.CommunityID, operation: op, body: body, online: -1, reading: true}
 	if window.isRoster() {
-		window.part, window.compact = protocol.RosterRange{Offset: *options.Offset, Limit: options.Count}, options.Compact
+		window.part, window.compact = protocol.RosterRange{Offset: *options.Offset, Limit: options.Count, Channel: options.ChannelID}, options.Compact
 	}
 	c.removeWindow(options.CommunityID) // the window that moves
 	if c.windows == nil {

@@ -18,6 +18,8 @@ type Rules interface {
 	// CheckSend returns an error if a moderator has timed the caller out, if a block between users forbids the message,
 	// or if slow mode requires a longer pause. lastSent is the time of the caller's last message, or 0.
 	CheckSend(t turn.Turn, lastSent protocol.Instant) error
+	// SlowsThreads reports whether thread replies count for slow mode.
+	SlowsThreads() bool
 	// CheckChange returns an error if the caller may not change anything now, for example add a reaction.
 	CheckChange(t turn.Turn) error
 	// CheckAttach returns an error if the caller may not add files to messages.
@@ -115,7 +117,7 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.MessageDeleteByModerator, stateOf, (*State).deleteByModerator, turn.WritesRows)
 	onOperation(k, protocol.MessageDeleteMany, stateOf, (*State).deleteMany, turn.WritesRows)
 	onOperation(k, protocol.ReactionClear, stateOf, (*State).clearReactions, turn.WritesRows)
-	onOperation(k, protocol.PinList, stateOf, (*State).listPins)
+	onOperation(k, protocol.PinList, stateOf, grantPins[protocol.ListPins])
 	onOperation(k, protocol.ThreadsInChannel, stateOf, (*State).listThreads)
 	onOperation(k, protocol.ThreadUpdate, stateOf, (*State).updateThread, turn.WritesRows)
 	onOperation(k, protocol.ThreadRemoveName, stateOf, (*State).removeThreadName, turn.WritesRows)
@@ -134,6 +136,8 @@ func RegisterChannel[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 // RegisterGroup registers the handlers that only direct message groups have.
 func RegisterGroup[S any](k *turn.Kind[S], stateOf func(*S) *State) {
 	onOperation(k, protocol.ReceiptPeers, stateOf, (*State).listPeerReceipts)
+	onOperation(k, protocol.DirectPin, stateOf, (*State).pinInGroup, turn.WritesRows)
+	onOperation(k, protocol.DirectPins, stateOf, grantPins[protocol.ListDirectPins])
 	onMessage(k, stateOf, (*State).announceCall, turn.WritesRows)
 }
 

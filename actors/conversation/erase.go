@@ -65,8 +65,8 @@ func (s *State) erase(t turn.Turn, req *protocol.EraseMessages, loaded storedMes
 	for _, id := range loaded.repliesFirst(req.Messages) {
 		wasInMemory := s.byID[id] != nil
 		if e := s.findWithParent(id, loaded); e != nil { // nil if the message is already hidden or deleted
-			if req.Expired && (e.msg.Pinned || e.msg.ReplyCount > 0) {
-				continue // pinned messages and messages with replies do not expire
+			if req.Expired && (e.msg.Pinned && s.channel != nil || e.msg.ReplyCount > 0) {
+				continue // the pins of channels and messages with replies do not expire
 			}
 			if e.msg.ReplyCount > 0 {
 				s.emptyLoaded(t, &out, e, loaded, true /* erased */)

@@ -239,10 +239,10 @@ func (s *State) deletionEvents(t turn.Turn, m *protocol.Message) []protocol.Even
 }
 
 // deletionEventsForAll is deletionEvents without the event for bots. If the message was pinned or may have had a pinned
-// reply, the first event is messageUnpinned, which makes clients fetch the list of pins again. Only channels have pins.
+// reply, the first event is messageUnpinned, which makes clients fetch the list of pins again. Groups lack that event.
 func (s *State) deletionEventsForAll(t turn.Turn, m *protocol.Message) []protocol.Event {
 	var events []protocol.Event
-	if mayHavePinnedReply := m.ReplyCount > 0 && s.channel != nil; m.Pinned || mayHavePinnedReply {
+	if mayHavePinnedReply := m.ReplyCount > 0; s.channel != nil && (m.Pinned || mayHavePinnedReply) {
 		events = append(events, s.messageUnpinnedEvent(t, m.ID))
 	}
 	events = append(events, s.messageDeletedEvent(t, m.ID, s.lastSeqWithout(m)))

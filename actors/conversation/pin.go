@@ -51,6 +51,28 @@ func (s *State) unpinMessage(t turn.Turn, req protocol.UnpinMessage) (turn.Outco
 	})
 }
 
+func (s *State) pinInGroup(t turn.Turn, req protocol.PinDirect) (turn.Outcome, error) {
+	return s.withMessage(t, req.MessageID, protocol.DirectPin.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+		if e == nil {
+			return turn.Outcome{}, errNoMessage
+		}
+		if err := s.rules.CheckChange(t); err != nil || e.msg.Pinned == req.Pinned {
+			return turn.Outcome{Reply: &protocol.None{}}, err
+		}
+		m, row := *e.msg, &persistence.PinRow{ID: req.MessageID, Pinned: req.Pinned}
+		if req.Pinned {
+			row.At, row.By = t.Now, t.Caller.UserID
+		}
+		m.Pinned, m.PinnedAt, m.PinnedBy = row.Pinned, row.At.Ptr(), row.By.Ptr()
+		s.replaceMessage(e, &m, e.reactions /* unchanged */)
+		return turn.Outcome{
+			Reply: &protocol.None{}, Rows: []persistence.Row{row},
+			Events:    s.pinEvents(t, e, s.recordEvent(t, protocol.EventUpdateMessage.WithEncoded(e.payload()))),
+			OnRefused: func(turn.Turn, error) turn.Outcome { return s.reloadMessage(m.ID) },
+		}, nil
+	})
+}
+
 // pinEvents returns the given pin or unpin event. For a thread reply it adds the event "updateThreadReply", because clients
 // do not apply pin events to the replies in a thread.
 func (s *State) pinEvents(t turn.Turn, e *entry, event protocol.Event) []protocol.Event {
@@ -65,7 +87,7 @@ func (s *State) messageUnpinnedEvent(t turn.Turn, id protocol.MessageID) protoco
 	return s.recordEvent(t, protocol.EventMessageUnpinned.With(protocol.MessageUnpinned{MessageID: id, ChannelID: s.place.Channel, UnpinnedBy: t.Caller.UserID}))
 }
 
-// listPins replies with a grant to read the pins from Postgres.
-func (s *State) listPins(t turn.Turn, _ protocol.ListPins) (turn.Outcome, error) {
+// grantPins replies with a grant to read the pins from Postgres.
+func grantPins[Req any](_ *State, t turn.Turn, _ Req) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.TimedGrant{Now: t.Now}, ReplyWhenStored: true}, nil
 }

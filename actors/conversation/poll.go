@@ -23,7 +23,11 @@ func (s *State) createPoll(t turn.Turn, req protocol.CreatePoll) (turn.Outcome, 
 	if (req.ChannelID == nil) == (req.DirectMessageGroupID == nil) {
 		return turn.Outcome{}, errNotOnePlace
 	}
-	if err := s.rules.CheckStillAllowed(t.Caller, protocol.MessageSend.Permission); err != nil {
+	sending := protocol.MessageSend.Permission
+	if req.ParentMessageID != nil {
+		sending = protocol.ThreadReply.Permission
+	}
+	if err := s.rules.CheckStillAllowed(t.Caller, sending); err != nil {
 		return turn.Outcome{}, err
 	}
 	if req.ParentMessageID != nil && req.ParentMessageID.IsZero() { // in a draft, it would mean "no thread"

@@ -63,6 +63,8 @@ func (r *testRules) MayMention(c protocol.Caller, span *protocol.Span) bool {
 	return rules.MayMention(span, protocol.EveryAction().Without(r.withheld[c.UserID]), nil)
 }
 
+func (r *testRules) SlowsThreads() bool { return false }
+
 func (r *testRules) CheckSend(t turn.Turn, lastSent protocol.Instant) error {
 	if err := r.CheckChange(t); err != nil {
 		return err

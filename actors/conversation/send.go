@@ -269,12 +269,12 @@ func (s *State) addMessage(t turn.Turn, message *protocol.Message, parent *entry
 	if isPoll(message) {
 		out.Rows = append(out.Rows, &persistence.PollRow{Message: message.ID, EndsAt: message.Extra.Poll.EndsAt})
 	}
+	if !isAnnouncement(message) && (parent == nil || s.rules.SlowsThreads()) {
+		s.lastSent.Add(author, message.SentAt) // for slow mode
+	}
 	if parent != nil {
 		s.addReply(t, e, parent, &out)
 	} else {
-		if !isAnnouncement(message) {
-			s.lastSent.Add(author, message.SentAt) // for slow mode
-		}
 		event := s.toStream(t, s.newMessageEvent().WithEncoded(e.payload()))
 		out.Events = []protocol.Event{s.asNewMessage(t, e, event)}
 	}

@@ -13,7 +13,7 @@ import (
 
 const (
 	maxNotRecent = 64   // messages in State.notRecent
-	maxLastSent  = 8192 // users in State.lastSent, each with the time of their last message outside of threads
+	maxLastSent  = 8192 // users in State.lastSent, each with the time of their last message that slow mode counts
 )
 
 // State is one conversation in memory.

@@ -27,7 +27,7 @@ func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outco
 	return s.sendDraft(t, draft)
 }
 
-// checkReply returns an error if the caller may not reply to a message. Slow mode does not apply to replies.
+// checkReply returns an error if the caller may not reply to a message.
 func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	switch {
 	case parent == nil:
@@ -37,6 +37,9 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	}
 	if err := rules.CheckUnlocked(parent.msg, s.rules.ActionsOf(t.Caller)); err != nil {
 		return err
+	}
+	if s.rules.SlowsThreads() {
+		return s.CheckSend(t)
 	}
 	return s.rules.CheckChange(t) // fails if the caller may not write now, for example during a timeout
 }

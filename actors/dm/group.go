@@ -67,6 +67,9 @@ func (s *State) CheckExists() error {
 	return nil
 }
 
+// SlowsThreads is false, because a group has no slow mode.
+func (s *State) SlowsThreads() bool { return false }
+
 // RenewAccess asks nothing, because a group knows its members.
 func (s *State) RenewAccess(turn.Turn) turn.Verdict { return turn.Verdict{} }
 

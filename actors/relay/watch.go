@@ -34,6 +34,7 @@ var changesMemberList = map[string]bool{
 	protocol.EventTimeoutRemoved.Name:         true,
 	protocol.EventRoleUpdated.Name:            true,
 	protocol.EventRoleDeleted.Name:            true,
+	protocol.EventRoleMembersChanged.Name:     true,
 	protocol.EventRoleAssigned.Name:           true,
 	protocol.EventRoleUnassigned.Name:         true,
 }

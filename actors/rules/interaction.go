@@ -16,7 +16,7 @@ func MayUseCommand(c *protocol.CommandDefinition, in protocol.Place, actions pro
 }
 
 // answering is what a bot may do without a permission of its own while it answers an interaction.
-var answering = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionAttachFiles, protocol.ActionEmbedLinks)
+var answering = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionAttachFiles, protocol.ActionEmbedLinks)
 
 // NeededAction returns the permission that a caller needs in a channel to perform an action. A bot may answer an
 // interaction wherever it can read.

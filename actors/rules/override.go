@@ -2,6 +2,7 @@ package rules
 
 import (
 	"bytes"
+	"iter"
 	"maps"
 	"slices"
 
@@ -120,6 +121,9 @@ func (o *Overrides) NameRole(id protocol.RoleID) bool { return o.orEmpty().roles
 
 // NameMember reports whether a member has an override.
 func (o *Overrides) NameMember(id protocol.UserID) bool { return o.orEmpty().members[id] != effect{} }
+
+// Members returns the users who have an override.
+func (o *Overrides) Members() iter.Seq[protocol.UserID] { return maps.Keys(o.orEmpty().members) }
 
 // AllowedTo returns what the override of a role allows.
 func (o *Overrides) AllowedTo(role protocol.RoleID) protocol.ActionSet {

@@ -39,13 +39,14 @@ var (
 	reading = viewing.Union(protocol.NewActionSet(protocol.ActionReadCommunity, protocol.ActionReadMember, protocol.ActionReadRole,
 		protocol.ActionReadAliasGroup, protocol.ActionReadAliasGroupMember))
 
+	replying        = protocol.NewActionSet(protocol.ActionReplyInThreads)
 	partsOfMessages = protocol.NewActionSet(protocol.ActionAttachFiles, protocol.ActionMentionEveryone, protocol.ActionEmbedLinks,
 		protocol.ActionCreatePoll)
 	speaking     = protocol.NewActionSet(protocol.ActionSpeak, protocol.ActionVideo, protocol.ActionScreenShare)
 	partsOfCalls = speaking.Union(protocol.NewActionSet(protocol.ActionCaptureReplay, protocol.ActionMuteParticipant,
 		protocol.ActionMoveParticipant, protocol.ActionReadSoundboardSound))
 
-	timeoutMask = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionCreateReaction).Union(partsOfMessages).Union(speaking)
+	timeoutMask = protocol.NewActionSet(protocol.ActionCreateMessage, protocol.ActionCreateReaction).Union(replying).Union(partsOfMessages).Union(speaking)
 	archiveMask = timeoutMask.Union(partsOfCalls).Union(protocol.NewActionSet(protocol.ActionJoinChannel,
 		protocol.ActionPinMessage, protocol.ActionUnpinMessage))
 	pendingMask = protocol.EveryAction().Without(reading).Without(protocol.NewActionSet(protocol.ActionJoinChannel))
@@ -121,7 +122,7 @@ func (d *decision) applyOverrides(m Member, o *Overrides) {
 		d.actions = d.actions.Union(viewing)
 	}
 	// Only overrides imply denials. A role that mutes others without being able to join calls keeps that permission.
-	if d.denied.Has(protocol.ActionCreateMessage) {
+	if DeniesWriting(d.denied) {
 		d.override(protocol.RuleImplied, effect{deny: partsOfMessages.Without(d.denied)})
 	}
 	if d.denied.Has(protocol.ActionJoinChannel) {
@@ -129,8 +130,30 @@ func (d *decision) applyOverrides(m Member, o *Overrides) {
 	}
 }
 
+// DeniesWriting reports whether denials cover both the channel itself and its threads.
+func DeniesWriting(denied protocol.ActionSet) bool {
+	return denied.Has(protocol.ActionCreateMessage) && denied.Has(protocol.ActionReplyInThreads)
+}
+
+// withReplies makes what an override says about sending apply to threads too, unless it names them.
+func (e effect) withReplies() effect {
+	if !e.named().Has(protocol.ActionReplyInThreads) {
+		e.allow, e.deny = RepliesFollowing(e.allow), RepliesFollowing(e.deny)
+	}
+	return e
+}
+
+// RepliesFollowing adds replying in threads to a set that has sending.
+func RepliesFollowing(s protocol.ActionSet) protocol.ActionSet {
+	if s.Has(protocol.ActionCreateMessage) {
+		return s.Union(replying)
+	}
+	return s
+}
+
 // override removes what is denied, and then adds what is allowed.
 func (d *decision) override(rule protocol.PermissionRule, e effect) {
+	e = e.withReplies()
 	d.actions = d.actions.Without(e.deny).Union(e.allow)
 	d.allowed = d.allowed.Without(e.deny).Union(e.allow)
 	d.denied = d.denied.Union(e.deny).Without(e.allow)
@@ -166,7 +189,7 @@ func Explain(m Member, c Channel, roles []protocol.Role) []protocol.PermissionDe
 	for i, a := range protocol.OverridableActions {
 		allowed, rule, deciding := d.actions.Has(a), d.decidedBy[a], []protocol.RoleID{}
 		for _, r := range roles {
-			if rule == protocol.RuleRoles && actionsOf(r).Has(a) || rule == protocol.RuleRole && c.Overrides.roles[r.ID].says(a, allowed) {
+			if rule == protocol.RuleRoles && actionsOf(r).Has(a) || rule == protocol.RuleRole && c.Overrides.roles[r.ID].withReplies().says(a, allowed) {
 				deciding = append(deciding, r.ID)
 			}
 		}

@@ -45,6 +45,7 @@ func activityOf(action protocol.Action) string {
 
 var activities = map[protocol.Action]string{
 	protocol.ActionCreateMessage:    "send messages",
+	protocol.ActionReplyInThreads:   "reply in threads",
 	protocol.ActionAttachFiles:      "attach files",
 	protocol.ActionMentionEveryone:  "mention everyone",
 	protocol.ActionCreatePoll:       "create polls",

@@ -44,6 +44,18 @@ func ChangedRoleActions(names []string, before, grantable protocol.ActionSet) []
 	return withSplitsOf(names, all)
 }
 
+// DecideReplies returns a role's new actions with or without REPLY_IN_THREADS. Unlike other splits, it works without its
+// parent and is newer than exact lists. So it comes and goes with CREATE_MESSAGE, unless the request says what is wanted.
+func DecideReplies(names []string, before, grantable protocol.ActionSet, wanted *bool) []string {
+	all := protocol.ParseActionSet(names)
+	gained, lost := RepliesFollowing(all.Without(before)), before.Without(all).Has(protocol.ActionCreateMessage)
+	byDefault := !lost && overlap(all.Union(before), replying) || overlap(gained, replying) && overlap(grantable, replying)
+	if protocol.ValueOr(wanted, byDefault) {
+		return withSplitsOf(names, all.Union(replying))
+	}
+	return withSplitsOf(names, all.Without(replying))
+}
+
 func overlap(a, b protocol.ActionSet) bool { return a.Without(b) != a }
 
 var selfAssignableActions = protocol.ParseActionSet(strings.Fields(memberActions)).WithSplits().

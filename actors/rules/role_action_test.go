@@ -41,3 +41,21 @@ func TestEveryNewerActionHasAnOlderParent(t *testing.T) {
 		t.Errorf("actions without a parent: %v", older)
 	}
 }
+
+func TestRepliesFollowSendingForOlderPrograms(t *testing.T) {
+	t.Parallel()
+	const send, reply, both = "CREATE_MESSAGE", "REPLY_IN_THREADS", "CREATE_MESSAGE REPLY_IN_THREADS"
+	for _, c := range []struct {
+		before, sent string
+		wanted       *bool
+		want         string
+	}{
+		{"", send, nil, both}, {both, send, nil, both}, {send, send, nil, send}, {both, reply, nil, ""}, {"", reply, nil, reply},
+		{both, send, new(false), send}, {both, "", new(true), reply},
+	} {
+		got := rules.DecideReplies(strings.Fields(c.sent), protocol.ParseActionSet(strings.Fields(c.before)), protocol.EveryAction(), c.wanted)
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%+v: got %v", c, got)
+		}
+	}
+}

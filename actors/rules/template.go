@@ -7,6 +7,7 @@ type Template struct {
 	Categories    []TemplateCategory
 	MembersInvite bool
 	Rules         Phrase // that new members must accept; empty: none
+	IsGuarded     bool   // it starts with GuardedRaidSettings and MentionSpamRules
 }
 
 // TemplateCategory is a category whose channels have its permissions.
@@ -88,7 +89,7 @@ func clubTemplate() Template {
 // Joins are not announced, because there can be too many.
 func publicTemplate() Template {
 	return Template{
-		MembersInvite: true,
+		MembersInvite: true, IsGuarded: true,
 		Rules: Phrase{
 			"1. Be respectful. No harassment or hate speech.\n2. No spam or advertising.\n" +
 				"3. Don't share anyone's private information.\n4. Follow the moderators' instructions.",
@@ -105,6 +106,28 @@ func publicTemplate() Template {
 			moderatorsCategory(Phrase{"Moderation", "Moderation"}, Phrase{"moderators", "moderation"}),
 		},
 	}
+}
+
+// GuardedRaidSettings hold the accounts of a raid. Invites stay open, because a rush of real people looks the same.
+func GuardedRaidSettings() protocol.RaidSettings {
+	s := protocol.DefaultRaidSettings
+	s.JoinThreshold, s.MessageThreshold, s.HoldNewcomers = 30, 5, true
+	return s
+}
+
+// MentionSpamRules returns new AutoMod rules with names in a language. They spare those of the roles that moderate.
+func MentionSpamRules(language string, roles []protocol.Role) []protocol.AutoModRule {
+	all := protocol.AutoModSettings{
+		Name: Phrase{"Mention spam", "Erwähnungs-Spam"}.In(language), Kind: protocol.AutoModMentions, Enabled: true, Limit: 10, Block: true, Alert: true,
+	}
+	for _, r := range roles {
+		if Moderates(actionsOf(r)) {
+			all.ExemptRoleIDs = append(all.ExemptRoleIDs, r.ID)
+		}
+	}
+	young := all
+	young.Name, young.Limit, young.AccountAgeHours = Phrase{"Mention spam by new accounts", "Erwähnungs-Spam neuer Konten"}.In(language), 5, 24
+	return []protocol.AutoModRule{{ID: protocol.NewID[protocol.AnyID](), AutoModSettings: all}, {ID: protocol.NewID[protocol.AnyID](), AutoModSettings: young}}
 }
 
 func generalChannel(announcesJoins bool) TemplateChannel {

@@ -5,7 +5,7 @@ import "github.com/rookery-chat/rookery/protocol"
 var (
 	// ActionManageWebhooks lets a webhook rename and delete itself. The edge names no other webhook for it.
 	webhookActions = protocol.NewActionSet(protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionAttachFiles,
-		protocol.ActionEmbedLinks, protocol.ActionManageWebhooks)
+		protocol.ActionReplyInThreads, protocol.ActionEmbedLinks, protocol.ActionManageWebhooks)
 	loudWebhookActions = webhookActions.Union(protocol.NewActionSet(protocol.ActionMentionEveryone))
 )
 

@@ -18,6 +18,9 @@ const (
 )
 
 func init() {
+	atEdge(protocol.DirectStrangers, func(s *Service, c command[protocol.None]) ([]protocol.Stranger, error) {
+		return s.cfg.DB.Strangers(c, c.Caller.UserID)
+	})
 	atEdge(protocol.PrivacyGet, (*Service).getPrivacySettings)
 	atEdge(protocol.PrivacySet, (*Service).setPrivacySettings)
 	// These can end what allowed two users to write to each other. So can a ban: see afterBan.

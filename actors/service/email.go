@@ -30,6 +30,9 @@ func init() {
 	changesOwnEmail(protocol.EmailSet, func(db *persistence.DB, c command[protocol.SetEmail]) error {
 		return db.RequestEmailConfirmation(c, emailRecipient(c.Caller.UserID, c.Req))
 	})
+	changesOwnEmail(protocol.EmailSetSummary, func(db *persistence.DB, c command[protocol.SetEmailSummary]) error {
+		return db.SetEmailSummary(c, c.Caller.UserID, c.Req.Summary)
+	})
 	changesOwnEmail(protocol.EmailRemove, func(db *persistence.DB, c command[protocol.None]) error {
 		return db.RemoveEmail(c, c.Caller.UserID)
 	})

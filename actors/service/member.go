@@ -3,6 +3,9 @@ package service
 import "github.com/rookery-chat/rookery/protocol"
 
 func init() {
+	afterActor(protocol.MemberBrowse, func(s *Service, c command[protocol.BrowseMembers], _ *protocol.MembersGrant) (protocol.FoundMembers, error) {
+		return s.cfg.DB.BrowseMembers(c, &c.Req)
+	})
 	atEdge(protocol.MemberMine, (*Service).ownMemberships)
 	atEdge(protocol.MemberOf, (*Service).membershipsOf)
 	afterActor(protocol.MemberList, (*Service).listMembers)

@@ -15,7 +15,10 @@ func init() {
 	atEdge(protocol.Search, (*Service).search)
 }
 
-var errSearchScope = protocol.BadRequest(protocol.ReasonValidationFailed, "Provide either communityId, with an optional channelId, or groupId")
+var (
+	errSearchAuthors = protocol.BadRequest(protocol.ReasonValidationFailed, "authorIds must be UUIDs, separated by commas")
+	errSearchScope   = protocol.BadRequest(protocol.ReasonValidationFailed, "Provide either communityId, with an optional channelId, or groupId")
+)
 
 func (s *Service) searchChannel(c command[protocol.SearchChannel], _ *protocol.SearchGrant) ([]protocol.Message, error) {
 	result, err := s.cfg.DB.SearchMessages(c, withFilters(persistence.MessageSearch{
@@ -43,6 +46,14 @@ func (s *Service) searchCommunity(c command[protocol.SearchCommunity], grant *pr
 }
 
 func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPage, error) {
+	var authors []protocol.UserID
+	for text := range strings.FieldsFuncSeq(c.Req.AuthorIDs, func(r rune) bool { return r == ',' || r == ' ' }) {
+		author, err := protocol.ParseID[protocol.UserID](text)
+		if err != nil {
+			return protocol.SearchPage{}, errSearchAuthors
+		}
+		authors = append(authors, author)
+	}
 	grant, err := s.askSearchGrant(c)
 	if err != nil {
 		return protocol.SearchPage{}, err
@@ -51,6 +62,7 @@ func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPag
 		Query: c.Req.Query, AnyText: strings.TrimSpace(c.Req.Query) == "",
 		Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset, Continuation: c.Req.ContinuationToken,
+		Authors: authors, Mentions: c.Req.Mentions, HasLink: optionalFlag(c.Req.HasLink), Pinned: optionalFlag(c.Req.Pinned),
 	}, c.Req.AuthorID, c.Req.HasAttachment))
 	return protocol.SearchPage{
 		Messages: withChannelNames(result.Messages, grant), SearchedBackTo: result.SearchedBackTo.Ptr(), ContinuationToken: result.Continuation,
@@ -89,11 +101,18 @@ func withChannelNames(list []protocol.Message, grant *protocol.SearchGrant) []pr
 
 // withFilters adds the optional filters to q and clamps its limit and offset. An empty hasAttachment means no filter.
 func withFilters(q persistence.MessageSearch, author *protocol.UserID, hasAttachment string) persistence.MessageSearch {
-	q.Author = protocol.ValueOr(author, protocol.UserID{})
-	if hasAttachment != "" {
-		q.HasAttachment = new(hasAttachment == "true")
+	if author != nil && !author.IsZero() {
+		q.Authors = append(q.Authors, *author)
 	}
+	q.HasAttachment = optionalFlag(hasAttachment)
 	q.Limit = max(1, min(q.Limit, protocol.MaxPage))
 	q.Offset = max(0, min(q.Offset, protocol.MaxSearchOffset))
 	return q
+}
+
+func optionalFlag(value string) *bool {
+	if value == "" {
+		return nil
+	}
+	return new(value == "true")
 }

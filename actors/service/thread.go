@@ -11,6 +11,9 @@ import (
 )
 
 func init() {
+	atEdge(protocol.ThreadFollowed, func(s *Service, c command[protocol.None]) ([]protocol.FollowedThread, error) {
+		return s.cfg.DB.FollowedThreads(c, c.Caller.UserID)
+	})
 	afterActorUntyped(protocol.ThreadReply, (*Service).loadResentMessage)
 	afterActor(protocol.ThreadList, (*Service).threadReplies)
 	afterActor(protocol.ThreadGet, (*Service).threadMetadata)

@@ -70,6 +70,7 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 			return db.DeleteUnusedSnowflakes(ctx, purgeLimit)
 		}},
 		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
+		{"email.summarize", "* * * * *", db.QueueSummaries},
 		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
 		{"report.expire", "5 * * * *", db.ExpireReports},
 		{"newcomer.sweep", "20 3 * * *", db.SweepNewcomers},

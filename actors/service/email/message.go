@@ -29,7 +29,10 @@ var htmlPart = template.Must(template.New("message").Parse(messageHTML))
 var errBadRecipient = errors.New("the recipient's address is not valid")
 
 // content is an email in the recipient's language.
-type content struct{ Language, Server, Subject, Body, Button, Link, Advice string }
+type content struct {
+	Language, Server, Subject, Body, Button, Link, Advice string
+	summary
+}
 
 func (c *Config) contentOf(e *persistence.Email, token string) (content, error) {
 	language := cmp.Or(catalogs[e.Language], catalogs[protocol.DefaultEmailLanguage])
@@ -43,6 +46,8 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/confirm-email?token=" + token
 	case persistence.EmailPasswordReset:
 		path = "/reset?token=" + token
+	case persistence.EmailSummary:
+		path = "/inbox"
 	case testKind:
 		path = "/"
 	default:
@@ -53,6 +58,7 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 	return content{
 		Language: e.Language, Server: server, Subject: text.subject, Body: fill(text.body), Link: c.PublicURL + path,
 		Button: cmp.Or(text.button, language.noticeButton), Advice: fill(cmp.Or(text.advice, language.noticeAdvice)),
+		summary: c.summaryOf(e, language),
 	}, nil
 }
 
@@ -68,7 +74,16 @@ func (c *Config) compose(e *persistence.Email, token string) (*mail.Msg, error) 
 	m.Subject(text.Server + ": " + text.Subject)
 	m.SetMessageIDWithValue(rand.Text() + "@" + c.ownHost())
 	m.SetGenHeader("Auto-Submitted", "auto-generated") // RFC 3834: no out-of-office replies
-	m.SetBodyString(mail.TypeTextPlain, fmt.Sprintf("%s\n\n%s:\n%s\n\n%s\n", text.Body, text.Button, text.Link, text.Advice))
+	var lines, footer strings.Builder
+	for _, line := range text.Lines {
+		fmt.Fprintf(&lines, "%s\n%s\n\n", line.Text, line.URL)
+	}
+	if end := text.Unsubscribe; end.URL != "" { // RFC 8058
+		m.SetGenHeaderPreformatted(mail.HeaderListUnsubscribe, "<"+end.URL+">")
+		m.SetGenHeader(mail.HeaderListUnsubscribePost, "List-Unsubscribe=One-Click")
+		fmt.Fprintf(&footer, "\n%s:\n%s\n", end.Text, end.URL)
+	}
+	m.SetBodyString(mail.TypeTextPlain, fmt.Sprintf("%s\n\n%s%s:\n%s\n\n%s\n%s", text.Body, &lines, text.Button, text.Link, text.Advice, &footer))
 	return m, errors.Join(m.From(names.ASCIIAddress(c.From)), m.AddAlternativeHTMLTemplate(htmlPart, text))
 }
 

@@ -28,6 +28,11 @@ func (s *Sender) Send(ctx context.Context, id protocol.AnyID) error {
 	if queued == nil {
 		return err
 	}
+	if queued.Kind == persistence.EmailSummary {
+		if queued.Missed, err = s.DB.SummaryLines(ctx, id, queued.EmailRecipient); err != nil || len(queued.Missed) == 0 {
+			return err
+		}
+	}
 	_, err = s.deliver(ctx, queued, token)
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), recordTimeout) // also while the node stops
 	defer cancel()

@@ -11,6 +11,8 @@ type wording struct {
 type catalog struct {
 	timeLayout                 string
 	noticeButton, noticeAdvice string
+	mentions, messages         [2]string // singular and plural
+	unsubscribe                string
 	texts                      map[persistence.EmailKind]wording
 }
 

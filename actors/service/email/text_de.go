@@ -6,7 +6,16 @@ var german = catalog{
 	timeLayout:   "2.1.2006 um 15:04 MST",
 	noticeButton: "Sicherheitseinstellungen prüfen",
 	noticeAdvice: "Das war am {time}. Wenn du das nicht warst, ändere sofort dein Passwort. Wenn du dich nicht anmelden kannst, frag die Admins.",
+	mentions:     [2]string{"Erwähnung", "Erwähnungen"},
+	messages:     [2]string{"Nachricht", "Nachrichten"},
+	unsubscribe:  "Abbestellen",
 	texts: map[persistence.EmailKind]wording{
+		persistence.EmailSummary: {
+			subject: "Du hast ungelesene Nachrichten",
+			body:    "Das hast du auf {server} verpasst:",
+			button:  "Eingang öffnen",
+			advice:  "Du hast diese Zusammenfassung in den Einstellungen deines Kontos {user} bestellt. Sie kommt höchstens einmal am Tag.",
+		},
 		persistence.EmailConfirmation: {
 			subject: "Bestätige deine E-Mail-Adresse",
 			body:    "Bestätige diese Adresse für das Konto {user} auf {server}. Dann kannst du damit dein Passwort zurücksetzen und bekommst Sicherheitshinweise.",

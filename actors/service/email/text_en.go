@@ -6,7 +6,16 @@ var english = catalog{
 	timeLayout:   "January 2, 2006 at 15:04 MST",
 	noticeButton: "Review security settings",
 	noticeAdvice: "This happened on {time}. If it wasn't you, change your password now. If you can't log in, contact a server admin.",
+	mentions:     [2]string{"mention", "mentions"},
+	messages:     [2]string{"message", "messages"},
+	unsubscribe:  "Unsubscribe",
 	texts: map[persistence.EmailKind]wording{
+		persistence.EmailSummary: {
+			subject: "You have unread messages",
+			body:    "This is what you missed on {server}:",
+			button:  "Open inbox",
+			advice:  "You asked for this summary in the notification settings of your account {user}. It comes at most once a day.",
+		},
 		persistence.EmailConfirmation: {
 			subject: "Confirm your email address",
 			body:    "Confirm this address for the account {user} on {server}. You can then use it to reset your password, and will get security notices here.",

@@ -1,0 +1,81 @@
+package community
+
+import (
+	"maps"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// memberClasses divides a memberList into members whom all overrides treat alike, so that the list of a channel needs one
+// decision for each class and not for each member.
+type memberClasses struct {
+	samples []rules.Member // one of each class
+	ofRow   []int32        // indexes of samples
+}
+
+func (s *State) classesOf(l memberList) *memberClasses {
+	c := l.classes
+	if c.ofRow != nil {
+		return c
+	}
+	isSpecial := maps.Clone(s.instanceOwners)
+	for _, o := range s.overrides {
+		for u := range o.Members() {
+			isSpecial[u] = true
+		}
+	}
+	c.ofRow = make([]int32, len(l.users))
+	ofSet := make(map[*roleSet]int32, len(s.roster.sets))
+	for row, u := range l.users {
+		set, special := s.roster.members[u], isSpecial[u]
+		class, exists := ofSet[set]
+		if special || !exists {
+			class, c.samples = int32(len(c.samples)), append(c.samples, s.member(u))
+		}
+		if !special && !exists {
+			ofSet[set] = class
+		}
+		c.ofRow[row] = class
+	}
+	return c
+}
+
+// readersIn is partOf for the members who see r.Channel.
+func (s *State) readersIn(l memberList, r protocol.RosterRange) (groups []protocol.RosterGroup, members []protocol.RosterMember) {
+	c, exists := s.channelByID(r.Channel)
+	if !exists {
+		return nil, nil
+	}
+	classes, entered := s.classesOf(l), s.privateMembers[c.ID]
+	sees, facts := make([]bool, len(classes.samples)), rules.Channel{Overrides: s.overridesOf(c.ID)}
+	for i, m := range classes.samples {
+		sees[i] = rules.ChannelActions(m, facts).Has(protocol.ActionReadChannel)
+	}
+	row, readers := 0, 0
+	for _, group := range l.groups {
+		before := readers
+		for end := row + group.Count; row < end; row++ {
+			if !sees[classes.ofRow[row]] || c.IsPrivate && !entered[l.users[row]] {
+				continue
+			}
+			if readers >= r.Offset && len(members) < r.Limit {
+				members = append(members, s.memberAt(l, row))
+			}
+			readers++
+		}
+		if group.Count = readers - before; group.Count > 0 {
+			groups = append(groups, group)
+		}
+	}
+	return groups, members
+}
+
+// mayListReaders reports whether a member sees a channel. The zero ID stands for the whole community.
+func (s *State) mayListReaders(user protocol.UserID, id protocol.ChannelID) bool {
+	if id.IsZero() {
+		return true
+	}
+	c, exists := s.channelByID(id)
+	return exists && s.channelActions(protocol.Caller{UserID: user}, c).Has(protocol.ActionReadChannel)
+}

@@ -1,0 +1,32 @@
+package httpapi
+
+import (
+	_ "embed"
+	"html/template"
+	"net/http"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+//go:embed unsubscribe.html
+var unsubscribeHTML string
+
+var unsubscribePage = template.Must(template.New("unsubscribe").Parse(unsubscribeHTML))
+
+// serveUnsubscribePage ends a user's email summaries on a POST, which mail apps send for one click (RFC 8058). A GET only
+// shows a button, because mail scanners open links.
+func (s *Server) serveUnsubscribePage(x *exchange) error {
+	query := x.r.URL.Query()
+	view := linkView{German: query.Get("language") == "de"}
+	token, err := protocol.ParseID[protocol.AnyID](query.Get("token"))
+	if err != nil {
+		return writeLinkPage(x, unsubscribePage, http.StatusBadRequest, view)
+	}
+	view.Token, view.Done = token.String(), x.r.Method == http.MethodPost
+	if view.Done {
+		if err := s.cfg.DB.Unsubscribe(x.r.Context(), token); err != nil {
+			return err
+		}
+	}
+	return writeLinkPage(x, unsubscribePage, http.StatusOK, view)
+}

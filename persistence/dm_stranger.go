@@ -1,0 +1,31 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// friendIDsOf returns a query. user is SQL text.
+func friendIDsOf(user string) string {
+	return `(SELECT user_b_id FROM friendship WHERE user_a_id = ` + user + ` AND status = 'ACCEPTED'
+		UNION ALL SELECT user_a_id FROM friendship WHERE user_b_id = ` + user + ` AND status = 'ACCEPTED')`
+}
+
+// selectStrangers counts a DM as answered if the user $1 wrote its first message or one of the last 50.
+var selectStrangers = query(`
+	SELECT own.group_id, other.user_id,
+		ARRAY (SELECT shared.community_id FROM membership shared WHERE shared.user_id = other.user_id
+			AND shared.community_id IN (` + permittedCommunities("$1", protocol.ActionReadMember) + `) ORDER BY 1),
+		ARRAY (` + friendIDsOf("$1") + ` INTERSECT ` + friendIDsOf("other.user_id") + ` ORDER BY 1 LIMIT 10)
+	FROM (SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY joined_at DESC LIMIT 100) AS own
+	JOIN direct_message_group g ON g.id = own.group_id AND NOT g.is_group
+	JOIN direct_message_group_member other ON other.group_id = g.id AND other.user_id <> $1
+	WHERE other.user_id NOT IN ` + friendIDsOf("$1") + `
+		AND other.user_id = (SELECT author_id FROM message WHERE direct_message_group_id = g.id ORDER BY seq LIMIT 1)
+		AND NOT ` + RowExists(`FROM (SELECT author_id FROM message WHERE direct_message_group_id = g.id ORDER BY seq DESC LIMIT 50) AS m WHERE m.author_id = $1`))
+
+// Strangers answers protocol.DirectStrangers.
+func (db *DB) Strangers(ctx context.Context, user protocol.UserID) ([]protocol.Stranger, error) {
+	return listRows(ctx, db, "list strangers", scanStruct[protocol.Stranger], selectStrangers, user)
+}

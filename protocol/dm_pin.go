@@ -1,0 +1,29 @@
+package protocol
+
+// Requests about the pins of a direct message group. Any member who may write there can pin and unpin. The event is updateMessage.
+type (
+	// PinDirect pins or unpins a message.
+	PinDirect struct {
+		ID        GroupID   `path:"id" json:"id" rule:"pathUUID"`
+		MessageID MessageID `path:"messageId" json:"messageId" rule:"pathUUID"`
+		Pinned    bool      `json:"pinned" rule:"nonempty,bool"`
+	}
+
+	// ListDirectPins is ListPins for a group.
+	ListDirectPins struct {
+		ID                GroupID `path:"id" json:"id" rule:"pathUUID"`
+		ContinuationToken string  `query:"continuationToken" json:"continuationToken"`
+	}
+)
+
+// These are separate operations, because Semaphore clients expect MessagePin to refuse direct messages.
+var (
+	DirectPin = Define[PinDirect, None](Operation{
+		Name: "dm.pin", Method: "PUT", Path: "/api/direct-messages/{id}/pins/{messageId}", Status: 204,
+		Home: KindDM, Key: "id", Permission: ActionCreateMessage, PeopleOnly: true, Revision: 2,
+	})
+	DirectPins = DefineGranted[ListDirectPins, TimedGrant, []PinnedMessage](Operation{
+		Name: "dm.pins", Method: "GET", Path: "/api/direct-messages/{id}/pins", Rate: RateBurst,
+		Home: KindDM, Key: "id", Permission: ActionReadMessage, PeopleOnly: true, Revision: 2,
+	})
+)

@@ -1,0 +1,14 @@
+package protocol
+
+// Stranger is a user who is not the caller's friend, and has begun a DM that the caller hasn't answered.
+type Stranger struct {
+	DirectMessageGroupID GroupID       `json:"directMessageGroupId"`
+	UserID               UserID        `json:"userId"`
+	CommunityIDs         []CommunityID `json:"communityIds"` // that both are in, and whose members the caller may see
+	FriendIDs            []UserID      `json:"friendIds"`    // up to 10 friends of both
+}
+
+// DirectStrangers returns the strangers among the caller's 100 newest DMs.
+var DirectStrangers = Define[None, []Stranger](Operation{
+	Name: "dm.strangers", Method: "GET", Path: "/api/strangers", Home: KindEdge, PeopleOnly: true,
+})

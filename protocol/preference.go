@@ -1,0 +1,86 @@
+package protocol
+
+// MaxFolderName is the length of the longest name of a folder, in characters.
+const MaxFolderName = 50
+
+// CommunityPreferences are a member's own settings for a community. They end with the membership.
+type CommunityPreferences struct {
+	CommunityID      CommunityID   `json:"communityId"`
+	Level            *string       `json:"level" enum:"all,mentions,none"` // for channels without their own; null: the user's default
+	SuppressEveryone bool          `json:"suppressEveryone"`               // @channel and @here don't notify
+	SuppressRoles    bool          `json:"suppressRoles"`                  // mentions of roles and alias groups don't notify
+	HideMuted        bool          `json:"hideMuted"`                      // clients leave muted channels out of their list
+	Mutes            []ChannelMute `json:"mutes"`                          // that are in effect
+	Position         *int          `json:"position"`                       // among the user's communities; null: after the others
+	Folder           *string       `json:"folder"`                         // communities with the same name here share a folder
+}
+
+// ChannelMute is a Mute of a channel, or of a category and whatever channels it has.
+type ChannelMute struct {
+	ID    AnyID    `json:"id"`
+	Until *Instant `json:"until"` // null: until the user unmutes it
+}
+
+// Preferences lists the communities in which a user has changed something.
+type Preferences struct {
+	Communities []CommunityPreferences `json:"communities"`
+}
+
+// ListedCommunity is an entry of ArrangeCommunities.
+type ListedCommunity struct {
+	CommunityID CommunityID `json:"communityId"`
+	Folder      string      `json:"folder"` // empty: none
+}
+
+// Requests that change the caller's CommunityPreferences.
+type (
+	// UpdatePreferences changes the given fields.
+	UpdatePreferences struct {
+		CommunityID      CommunityID   `path:"id" json:"id" rule:"pathUUID"`
+		Level            Patch[string] `json:"level" rule:"optional,enum=all;mentions;none"`
+		SuppressEveryone *bool         `json:"suppressEveryone" rule:"optional,bool"`
+		SuppressRoles    *bool         `json:"suppressRoles" rule:"optional,bool"`
+		HideMuted        *bool         `json:"hideMuted" rule:"optional,bool"`
+	}
+
+	// MuteChannel is MuteCommunity for one of its channels or categories.
+	MuteChannel struct {
+		CommunityID     CommunityID `path:"id" json:"id" rule:"pathUUID"`
+		TargetID        AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"`
+		DurationSeconds *int        `json:"durationSeconds" rule:"optional,max=31536000,min=60,int"`
+	}
+
+	// UnmuteChannel ends the mute of a channel or category.
+	UnmuteChannel struct {
+		CommunityID CommunityID `path:"id" json:"id" rule:"pathUUID"`
+		TargetID    AnyID       `path:"targetId" json:"targetId" rule:"pathUUID"`
+	}
+
+	// ArrangeCommunities replaces the order and the folders of the caller's communities. It ignores other communities.
+	ArrangeCommunities struct {
+		Communities []ListedCommunity `json:"communities" rule:"arrayMax=1000,array"`
+	}
+)
+
+// Operations on preferences. Only members can call them.
+var (
+	PreferenceUpdate = Define[UpdatePreferences, Preferences](Operation{
+		Name: "preference.update", Method: "PATCH", Path: "/api/notifications/communities/{id}",
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+	})
+	PreferenceMute = Define[MuteChannel, Preferences](Operation{
+		Name: "preference.mute", Method: "PUT", Path: "/api/notifications/communities/{id}/mute/{targetId}",
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+	})
+	PreferenceUnmute = Define[UnmuteChannel, Preferences](Operation{
+		Name: "preference.unmute", Method: "DELETE", Path: "/api/notifications/communities/{id}/mute/{targetId}",
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+	})
+	PreferenceArrange = Define[ArrangeCommunities, Preferences](Operation{
+		Name: "preference.arrange", Method: "PUT", Path: "/api/community-order",
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+	})
+)
+
+// EventPreferencesUpdated goes to the user's own devices. There is no event when a mute expires.
+var EventPreferencesUpdated = DefineEvent[Preferences]("preferencesUpdated")
