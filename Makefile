@@ -37,7 +37,7 @@ SERVER_TESTS := ./cmd/rookery/servertest
 SOAK_TESTS := Kill|Outage|Cluster|Network|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|ObjectAccess|FileMemory|OperationGrowth
 SOAK_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'rapid\.Check|pgtest\.(Size|IsSoak)' '*_test.go' ':!$(SERVER_TESTS)' ':!httpapi/web'))))
 MAIN_FLOW := Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence
-test test-packaging soak: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
+test test-packaging soak pictures: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery
 
 .PHONY: help
 help: ## show this help
@@ -80,6 +80,12 @@ race: programs-race runner ## run the tests of the packages with concurrency und
 .PHONY: web
 web: $(WEB)/node_modules ## build the web client into the files that the server includes
 	go run ./httpapi/web/bundle
+
+.PHONY: pictures
+pictures: test-tools ## take the screenshots of the guides again
+	shots=$$(mktemp -d) && trap 'rm -rf "$$shots"' EXIT && \
+		ROOKERY_TEST_PICTURES=$$shots bin/withpostgres go test -count=1 -vet=off ./httpapi/web -run TestBusyServer && \
+		cp $$shots/guide-*.png deploy/docs/images
 
 .PHONY: notices
 notices: go $(WEB)/node_modules ## collect the license texts of the dependencies in httpapi/license/notices.txt

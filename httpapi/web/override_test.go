@@ -8,7 +8,7 @@ import (
 )
 
 // TestChannelPermissions has the owner make a channel read-only, hide it, and show it to one member again. The member's
-// page follows each change. As an admin, the member then joins a private channel.
+// page follows each change. As an admin, the member then opens a private channel for a role.
 func TestChannelPermissions(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -33,8 +33,11 @@ func TestChannelPermissions(t *testing.T) {
 		pickRadio(bea, "Section", "Permissions")
 	}
 	openPermissions()
-	bea.Click("Moderators only")
+	pickRadio(bea, "Who can see this", "These roles and members")
+	bea.Click("Default")
+	bea.Click("Save")
 	oskar.SeeNot("tides")
+	bea.Click("Permission overrides")
 	bea.See("Can be assigned by Admin")
 	pickRadio(bea, "Section", "Check member")
 	bea.Fill("Member", "oskar")
@@ -56,6 +59,7 @@ func TestChannelPermissions(t *testing.T) {
 	bea.Until(`!sees("Exit view") && document.activeElement !== document.body`)
 
 	openPermissions()
+	bea.Click("Permission overrides")
 	bea.Fill("Add member", "oskar")
 	bea.Click("Add oskar")
 	pickRadio(bea, "View channel", "Allow")
@@ -84,8 +88,11 @@ func TestChannelPermissions(t *testing.T) {
 	oskar.See("You can give yourself access in the channel's settings.")
 	oskar.Click("Actions for budget")
 	oskar.Click("Channel settings")
-	oskar.Fill("Add members", "oskar")
-	oskar.Click("Add oskar")
+	pickRadio(oskar, "Section", "Permissions")
+	oskar.See("@bea")
+	oskar.Click("Admin")
+	oskar.Click("Save")
+	oskar.See("Permissions saved")
 	closeDialogs(oskar)
 	oskar.See("No messages yet")
 }

@@ -32,6 +32,7 @@ func TestRaid(t *testing.T) {
 	oskar.See("claim your free prize")
 	oskar.Screenshot("raid-held")
 	spammer.See("New members are on hold")
+	bea.See("Invites are paused until")
 
 	bea.Go(page)
 	bea.See("2 of 2 selected")
@@ -66,4 +67,8 @@ func TestRaid(t *testing.T) {
 	bea.Click("Release members")
 	bea.See("Trusted")
 	oskar.SeeNot("New members are on hold")
+	bea.Click("Select all")
+	bea.Click("Kick")
+	bea.Click("Kick 1 account")
+	oskar.See("You were removed")
 }

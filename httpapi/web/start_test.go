@@ -17,7 +17,7 @@ func TestSetUpAndFirstMessages(t *testing.T) {
 	bea.Fill("Password", webtest.Password)
 	bea.Fill("Community name", "Heron & Hull")
 	bea.Click("Create Heron & Hull")
-	bea.See("Welcome to Heron & Hull")
+	bea.See("No messages yet")
 	oskar := server.NewVisitor(t, webtest.Phone)
 	oskar.Open("/join/" + bea.Invite())
 	oskar.Fill("Username", "oskar")
@@ -34,4 +34,6 @@ func TestSetUpAndFirstMessages(t *testing.T) {
 	oskar.See("bea invited you to")
 	oskar.Click("Join Heron & Hull")
 	oskar.See("Is the kettle on?")
+	oskar.Go(oskar.PathOf("announcements"))
+	oskar.See("This channel is read-only.")
 }

@@ -17,7 +17,7 @@ func TestMainFlowInWebKit(t *testing.T) {
 	bea.Fill("Password", webtest.Password)
 	bea.Fill("Community name", "Heron")
 	bea.Click("Create Heron")
-	bea.See("Welcome to Heron")
+	bea.See("No messages yet")
 	code := bea.Until(`ask("GET", "/api/community/mine")
 		.then(([{ id }]) => ask("POST", "/api/invite", { communityIds: [id] })).then(({ code }) => code)`)
 

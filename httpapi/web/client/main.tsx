@@ -7,6 +7,7 @@ import "./moderation/removed";
 import { listenForNotifications } from "./notice/listen";
 import { App } from "./shell/app";
 import { makeRoomForKeyboard } from "./shell/keyboard";
+import { provideOfflinePage } from "./shell/offline-page";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { serviceWorker } from "./state/secure";
@@ -18,6 +19,7 @@ watchIdleness();
 keepAccessTokenFresh();
 listenForNotifications();
 void start().then(() => serviceWorker?.register("/worker.js").catch(() => undefined)); // the worker is optional
+provideOfflinePage();
 markWhenSettled();
 const root = document.getElementById("app");
 if (root) render(<App />, root);

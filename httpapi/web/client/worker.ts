@@ -1,10 +1,11 @@
-// The service worker makes the client installable, and shows push notifications while the client is closed. It does not
-// cache pages, because an old page may not work with a newer server.
+// The service worker makes the client installable, and shows push notifications while the client is closed. Without a
+// connection it shows a page that waits for one. It never caches the client, which may not work with a newer server.
 
 /** The part of a worker's global scope that is used here. The compiler knows only the global scope of pages. */
 interface Worker {
   registration: ServiceWorkerRegistration;
   navigator: Navigator;
+  caches: CacheStorage;
   skipWaiting(): Promise<void>;
   clients: {
     claim(): Promise<void>;
@@ -24,6 +25,8 @@ interface ExtendableEvent {
 interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
+  message: ExtendableEvent & { data: string };
+  fetch: { request: Request; respondWith(response: Promise<Response>): void };
   push: ExtendableEvent & { data: { json(): unknown } | null };
   pushsubscriptionchange: ExtendableEvent & { oldSubscription?: PushSubscription | null };
   notificationclick: ExtendableEvent & { notification: Notification };
@@ -47,18 +50,54 @@ interface Push {
 worker.addEventListener("install", () => void worker.skipWaiting());
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
 
+// From shell/offline-page.ts.
+worker.addEventListener("message", (event) => {
+  const page = new Response(event.data, { headers: { "Content-Type": "text/html; charset=utf-8" } });
+  event.waitUntil(worker.caches.open("offline").then((cache) => cache.put("/offline", page)));
+});
+
+worker.addEventListener("fetch", (event) => {
+  const { mode, method, url } = event.request;
+  const isChat = /^\/(c\/|dm\/|inbox|friends|settings|$)/.test(new URL(url).pathname);
+  if (mode === "navigate" && method === "GET" && isChat) event.respondWith(pageOrOffline(event.request));
+});
+
+/** A network that is connected but carries nothing counts as offline after this time, in ms. */
+const patience = 15_000;
+
+async function pageOrOffline(navigation: Request): Promise<Response> {
+  const loading = fetch(navigation);
+  const answer = await Promise.race([
+    loading.catch(() => undefined),
+    new Promise<undefined>((end) => setTimeout(end, patience)),
+  ]);
+  return answer && answer.status < 502 ? answer : ((await worker.caches.match("/offline")) ?? loading);
+}
+
+let lastPush: Promise<unknown> = Promise.resolve();
+
 worker.addEventListener("push", (event) => {
   if (!event.data) return;
-  const { title, body, tag, data } = event.data.json() as Push;
-  const notificationShown = worker.registration.showNotification(title, {
+  const push = event.data.json() as Push;
+  lastPush = lastPush.catch(() => undefined).then(() => show(push)); // in turn, because each counts those before it
+  event.waitUntil(Promise.all([lastPush, worker.navigator.setAppBadge?.().catch(() => undefined)]));
+});
+
+/** Shows one notification for each conversation. It replaces that of an open page (notice/alert.ts). */
+async function show({ title, body, tag: id, data }: Push) {
+  const conversation = data.messageId && (data.channelId ?? data.directMessageGroupId);
+  const tag = conversation || id;
+  const earlier = await worker.registration.getNotifications({ tag });
+  const ids = [...new Set([...earlier.flatMap((one) => one.data?.ids ?? []), id])].slice(-99);
+  for (const one of earlier) one.close(); // Safari doesn't replace by tag, and other browsers would do it silently
+  await worker.registration.showNotification(ids.length > 1 ? `${title} (${ids.length})` : title, {
     body,
-    tag, // replaces the notification that an open page may have shown for the same event
+    tag,
     icon: "/icon-192.png",
     badge: "/badge-96.png",
-    data: { path: pathOf(data) },
+    data: { path: pathOf(data), ids, conversation },
   });
-  event.waitUntil(Promise.all([notificationShown, worker.navigator.setAppBadge?.().catch(() => undefined)]));
-});
+}
 
 worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(resubscribe(event.oldSubscription)));
 

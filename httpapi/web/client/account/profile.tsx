@@ -1,13 +1,14 @@
-import { signal } from "@preact/signals";
 import { Camera, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
 import { Avatar, fileUrl } from "../parts/avatar";
-import { Button, IconButton } from "../parts/button";
+import { IconButton } from "../parts/button";
 import { Crop } from "../parts/crop";
 import { TextArea, TextField } from "../parts/field";
 import { FileButton } from "../parts/file-button";
-import { Form, FormActions, type Values } from "../parts/form";
+import { Form, type Values } from "../parts/form";
 import { toast, toastFailure } from "../parts/toast";
+import { useDraft } from "../settings/draft";
+import { SaveBar } from "../settings/save-bar";
 import { me, updateProfile } from "../state/me";
 import { uploadPicture } from "../state/picture";
 import { text } from "../text";
@@ -15,63 +16,41 @@ import { maxBio, maxDisplayName, maxStatus } from "../wire/limits";
 import type { PublicUser } from "../wire/types";
 import * as css from "./profile.module.css";
 
-/** The values that the user has typed and not saved. They stay when he goes to another page and returns. */
-const draft = signal<Values>({});
-
 /** The page on which the user edits his profile. */
 export function Profile() {
   const user = me.value;
-  const typed = draft.value;
+  const draft = useDraft({ displayName: user?.displayName ?? "", status: user?.status ?? "", bio: user?.bio ?? "" });
   if (!user) return null;
   const save = async ({ displayName = "", status = "", bio = "" }: Values) => {
     await updateProfile({ displayName: displayName.trim() || user.username, status, bio });
-    draft.value = {};
+    draft.reset();
     toast(text.form.saved);
-  };
-  const handleInput = ({ currentTarget: { name, value } }: InputEvent & { currentTarget: HTMLInputElement }) => {
-    draft.value = { ...draft.peek(), [name]: value };
   };
   return (
     <>
-      <ProfileCard user={{ ...user, ...typed }} />
+      <ProfileCard user={{ ...user, ...draft.values }} />
       <Form submit={save}>
-        {({ errors, busy }) => (
+        {({ errors }) => (
           <>
             <TextField
-              name="displayName"
+              {...draft.field("displayName")}
               label={text.account.displayName}
               hint={text.account.displayNameHint(user.username)}
               error={errors.displayName}
-              defaultValue={typed.displayName ?? user.displayName ?? ""}
               placeholder={user.username}
               autocomplete="nickname"
               maxLength={maxDisplayName}
-              onInput={handleInput}
             />
             <TextField
-              name="status"
+              {...draft.field("status")}
               label={text.account.status}
               error={errors.status}
-              defaultValue={typed.status ?? user.status ?? ""}
               placeholder={text.account.statusExample}
               autocomplete="off"
               maxLength={maxStatus}
-              onInput={handleInput}
             />
-            <TextArea
-              name="bio"
-              label={text.account.bio}
-              error={errors.bio}
-              defaultValue={typed.bio ?? user.bio ?? ""}
-              rows={4}
-              maxLength={maxBio}
-              onInput={handleInput}
-            />
-            <FormActions>
-              <Button type="submit" kind="primary" disabled={busy}>
-                {text.common.save}
-              </Button>
-            </FormActions>
+            <TextArea {...draft.field("bio")} label={text.account.bio} error={errors.bio} rows={4} maxLength={maxBio} />
+            <SaveBar {...draft.bar} />
           </>
         )}
       </Form>

@@ -14,6 +14,8 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { useDraft } from "../settings/draft";
+import { SaveBar } from "../settings/save-bar";
 import { may } from "../state/permission";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -91,23 +93,24 @@ function Url({ webhook, onChange }: Props) {
 
 function Settings({ webhook, onChange }: Props) {
   const { channelId, communityId } = webhook;
-  const [avatar, setAvatar] = useState<Picture>(webhook.avatarId);
+  const draft = useDraft({ name: webhook.name, secret: "", avatar: webhook.avatarId as Picture });
+  const { avatar } = draft.values;
   const preview = usePreview(avatar);
   const update = (change: object) => command("webhook.update", { ...idsOf(webhook), ...change }).then(onChange);
   const save = async ({ name, secret }: Values) => {
     const avatarId = await uploadPicture(avatar, channelId, "MESSAGE_AVATAR");
-    setAvatar(avatarId);
+    draft.set({ avatar: avatarId });
     await update({ name, secret: secret || undefined, ...(avatarId !== webhook.avatarId && { avatarId }) });
+    draft.reset();
     toast(text.webhook.saved);
   };
   return (
     <Form submit={save}>
-      {({ errors, busy }) => (
+      {({ errors }) => (
         <>
           <TextField
-            name="name"
+            {...draft.field("name")}
             label={text.webhook.name}
-            defaultValue={webhook.name}
             error={errors.name}
             required
             maxLength={maxWebhookName}
@@ -119,12 +122,12 @@ function Settings({ webhook, onChange }: Props) {
               label={text.webhook.avatar}
               hint={text.webhook.avatarHint}
               picture={avatar}
-              onChange={setAvatar}
+              onChange={draft.control("avatar").onChange}
             />
           </div>
           {!webhook.hasSecret && (
             <TextField
-              name="secret"
+              {...draft.field("secret")}
               label={text.webhook.secret}
               hint={text.webhook.secretHint}
               error={errors.secret}
@@ -134,11 +137,7 @@ function Settings({ webhook, onChange }: Props) {
               spellcheck={false}
             />
           )}
-          <FormActions>
-            <Button kind="primary" type="submit" disabled={busy}>
-              {text.common.save}
-            </Button>
-          </FormActions>
+          <SaveBar {...draft.bar} />
           <Rows>
             {webhook.hasSecret && (
               <Row title={text.webhook.secret} hint={text.webhook.hasSecret}>

@@ -3,3 +3,7 @@ import "./failure";
 
 export { CallBar, CallStrip } from "./bar";
 export { Stage, StageBesideChat } from "./stage";
+
+import "./awake";
+
+export { SelfView } from "./self-view";

@@ -176,7 +176,7 @@ function Tiles() {
       </div>
     );
   return (
-    <div class={css.stage}>
+    <div class={css.stage} data-stage>
       <div class={css.main}>{renderTile(large)}</div>
       <div class={css.rest}>
         {rest.map(renderTile)}

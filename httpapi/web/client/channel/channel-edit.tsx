@@ -1,19 +1,22 @@
 import { useState } from "preact/hooks";
-import { Button } from "../parts/button";
-import { DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import * as css from "../parts/page.module.css";
-import { toastFailure } from "../parts/toast";
+import { Rows } from "../parts/rows";
+import { SwitchRow } from "../parts/switch";
+import { toast, toastFailure } from "../parts/toast";
+import { useDraft } from "../settings/draft";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
+import { SaveBar } from "../settings/save-bar";
 import { channelOf } from "../state/channel";
 import { hasNamesake } from "../state/channel-name";
-import { may } from "../state/permission";
+import { may, mayInCommunity, permissionsOf } from "../state/permission";
 import { text } from "../text";
 import { explain, explainFacts } from "../text/failure";
 import { command } from "../wire/connection";
 import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
-import { CategoryField, PrivateSwitch, SlowMode, TopicField, UserLimit } from "./channel-fields";
+import { AudienceChoice } from "./audience";
+import { CategoryField, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { move } from "./move";
 import { DialogWithPermissions } from "./permission-tabs";
@@ -22,26 +25,20 @@ import { DialogWithPermissions } from "./permission-tabs";
 export function EditChannel(props: { channel: Channel; firstTab?: string; onClose: () => void }) {
   const { channel, firstTab, onClose } = props;
   const current = channelOf(channel.id) ?? channel;
-  const [name, setName] = useState(current.name);
-  const [topic, setTopic] = useState(current.topic ?? "");
-  const [categoryId, setCategoryId] = useState(current.categoryId ?? "");
-  const [isPrivate, setPrivate] = useState(current.isPrivate);
-  const [slowmodeSeconds, setSlowmodeSeconds] = useState(current.slowmodeSeconds);
-  const [userLimit, setUserLimit] = useState(current.userLimit ?? 0);
+  const { slowmodeInThreads = false, userLimit = 0 } = current;
+  const draft = useDraft({
+    ...current,
+    topic: current.topic ?? "",
+    categoryId: current.categoryId ?? "",
+    slowmodeInThreads,
+    userLimit,
+  });
+  const { name, categoryId } = draft.values;
   const [error, setError] = useState("");
-  const [messageRetentionDays, setMessageRetentionDays] = useState(current.messageRetentionDays);
-  const [fileRetentionDays, setFileRetentionDays] = useState(current.fileRetentionDays);
   const mayChange = may("UPDATE_CHANNEL", channel);
-  const isMoved = categoryId !== (current.categoryId ?? "");
-  const hasChanges =
-    isMoved ||
-    topic.trim() !== (current.topic ?? "") ||
-    name !== current.name ||
-    isPrivate !== current.isPrivate ||
-    slowmodeSeconds !== current.slowmodeSeconds ||
-    userLimit !== (current.userLimit ?? 0) ||
-    messageRetentionDays !== current.messageRetentionDays ||
-    fileRetentionDays !== current.fileRetentionDays;
+  // Users who can't manage permissions lack that tab. They can still limit a channel to a list of members.
+  const hasPermissionsTab = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId);
+  const isMoved = "categoryId" in draft.changes;
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
     const renamed = { ...current, name: name.trim() };
@@ -53,50 +50,56 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
     const rename = () =>
       isRenamedLast && command("channel.update", { id: channel.id, name: renamed.name }).catch(toastFailure);
     try {
-      const settings = { topic, userLimit, isPrivate, slowmodeSeconds, messageRetentionDays, fileRetentionDays };
+      const { categoryId: _, ...settings } = draft.changes;
       await command("channel.update", {
+        ...settings,
         id: channel.id,
         name: isRenamedLast ? current.name : renamed.name,
-        ...settings,
       });
       if (isMoved) await move(current, { categoryId: categoryId || undefined }, rename);
-      // If the channel has just become private, the dialog stays open, because it now shows the members.
-      if (current.isPrivate || !isPrivate) onClose();
+      setError("");
+      draft.reset();
+      toast(text.form.saved);
     } catch (reason) {
       setError(explain(reason));
     }
   };
-  const showsPeople = current.isPrivate && may("READ_MEMBER", channel);
+  const showsPeople = !hasPermissionsTab && current.isPrivate && may("READ_MEMBER", channel);
   const overview = (
     <div class={css.form}>
       {mayChange && (
         <form class={css.form} onSubmit={submit}>
           <TextField
-            name="name"
+            {...draft.field("name")}
             label={text.channel.channelName}
             error={error}
-            value={name}
             required
             maxLength={maxChannelName}
             autocomplete="off"
-            onInput={(event) => setName(event.currentTarget.value)}
           />
-          {channel.type === "TEXT" && <TopicField value={topic} onChange={setTopic} />}
-          <CategoryField communityId={channel.communityId} value={categoryId} onChange={setCategoryId} />
-          <PrivateSwitch value={isPrivate} onChange={setPrivate} />
-          {channel.type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
-          {channel.type === "VOICE" && <UserLimit value={userLimit} onChange={setUserLimit} />}
+          {channel.type === "TEXT" && <TopicField {...draft.control("topic")} />}
+          <CategoryField communityId={channel.communityId} {...draft.control("categoryId")} />
+          {!hasPermissionsTab && !permissionsOf(channel)?.restricted && (
+            <AudienceChoice isLimited={draft.values.isPrivate} onChange={(isPrivate) => draft.set({ isPrivate })} />
+          )}
+          {channel.type === "TEXT" && <SlowMode {...draft.control("slowmodeSeconds")} />}
+          {draft.values.slowmodeSeconds > 0 && (
+            <Rows>
+              <SwitchRow
+                label={text.channel.slowThreads}
+                checked={draft.values.slowmodeInThreads}
+                onChange={draft.control("slowmodeInThreads").onChange}
+              />
+            </Rows>
+          )}
+          {channel.type === "VOICE" && <UserLimit {...draft.control("userLimit")} />}
           {may("DELETE_CHANNEL", channel) && (
             <>
-              <KeepMessages value={messageRetentionDays} onChange={setMessageRetentionDays} />
-              <KeepFiles value={fileRetentionDays} onChange={setFileRetentionDays} />
+              <KeepMessages {...draft.control("messageRetentionDays")} />
+              <KeepFiles {...draft.control("fileRetentionDays")} />
             </>
           )}
-          <DialogActions>
-            <Button kind="primary" type="submit" disabled={!hasChanges}>
-              {text.common.save}
-            </Button>
-          </DialogActions>
+          <SaveBar {...draft.bar} />
         </form>
       )}
       {showsPeople && <ChannelPeople channel={current} />}

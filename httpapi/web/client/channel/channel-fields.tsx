@@ -1,7 +1,5 @@
 import { TextArea } from "../parts/field";
-import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
-import { SwitchRow } from "../parts/switch";
 import { categoriesIn } from "../state/category";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
@@ -67,10 +65,3 @@ export function CategoryField({ communityId, ...field }: TextProps & { community
     />
   );
 }
-
-/** The switch that makes a channel private. Then only people who are added can see it. */
-export const PrivateSwitch = ({ value, onChange }: { value: boolean; onChange: (value: boolean) => void }) => (
-  <Rows>
-    <SwitchRow label={text.channel.private} hint={text.channel.privateHint} checked={value} onChange={onChange} />
-  </Rows>
-);

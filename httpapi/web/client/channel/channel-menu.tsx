@@ -1,4 +1,4 @@
-import { Archive, ArchiveRestore, Settings, Trash2, Users } from "lucide";
+import { Archive, ArchiveRestore, Copy, Settings, Trash2, Users } from "lucide";
 import { openConfirm } from "../parts/confirm";
 import { MenuItem } from "../parts/menu";
 import { openDialogOnDemand } from "../parts/open";
@@ -11,6 +11,9 @@ import { MoveItems } from "./move-items";
 
 export const openChannelSettings = (channel: Channel, firstTab?: string) =>
   openDialogOnDemand(async () => (await import("./channel-edit")).EditChannel, { channel, firstTab });
+
+export const openNewChannel = (communityId: string, categoryId?: string, original?: Channel) =>
+  openDialogOnDemand(async () => (await import("./new-channel")).NewChannel, { communityId, categoryId, original });
 
 export const confirmChannelDeletion = ({ id, name }: Channel) =>
   openConfirm({
@@ -45,6 +48,11 @@ export function ManageChannelItems({ channel }: { channel: Channel }) {
       {(hasSettings || maySeePeople) && (
         <MenuItem icon={hasSettings ? Settings : Users} onClick={() => openChannelSettings(channel)}>
           {hasSettings ? text.channel.channelSettings : text.channel.channelPeople}
+        </MenuItem>
+      )}
+      {may("CREATE_CHANNEL", channel) && may("MANAGE_CHANNEL_PERMISSIONS", channel) && (
+        <MenuItem icon={Copy} onClick={() => openNewChannel(channel.communityId, undefined, channel)}>
+          {text.channel.duplicate}
         </MenuItem>
       )}
       {mayInCommunity("UPDATE_CHANNEL", channel.communityId) && <MoveItems item={channel} />}

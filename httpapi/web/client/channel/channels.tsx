@@ -10,16 +10,15 @@ import * as sortable from "../parts/sortable.module.css";
 import { channelGroupsIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { onKeys } from "../state/key";
-import { may, mayInCommunity } from "../state/permission";
+import { isRestricted, may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import type { Category, Channel } from "../wire/types";
 import { confirmCategoryDeletion, openCategorySettings, openNewCategory } from "./category-dialogs";
 import { followChannelDrags } from "./channel-drag";
-import { confirmChannelDeletion, openChannelSettings, setArchived } from "./channel-menu";
+import { confirmChannelDeletion, openChannelSettings, openNewChannel, setArchived } from "./channel-menu";
 import * as own from "./channels.module.css";
 import { step } from "./move";
-import { openNewChannel } from "./new-channel";
 import type { Movable } from "./place";
 
 /** The page on which the user edits and sorts the channels and categories of a community. */
@@ -146,10 +145,10 @@ const ChannelRows = ({ channels, handleOf }: { channels: Channel[]; handleOf?: (
   );
 
 function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentChildren }) {
-  const { name, isPrivate, slowmodeSeconds, archivedAt } = channel;
+  const { name, slowmodeSeconds, archivedAt } = channel;
   const icon = channelIcon(channel);
   const about = [
-    isPrivate && text.channel.private,
+    isRestricted(channel) && text.channel.private,
     slowmodeSeconds > 0 && text.channel.slow(formatDuration(slowmodeSeconds)),
   ].filter(Boolean);
   const mayChange = may("UPDATE_CHANNEL", channel);

@@ -1,12 +1,14 @@
 import { Plus, X } from "lucide";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useRef } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
-import { DialogActions } from "../parts/dialog";
 import { TextArea } from "../parts/field";
 import { Form } from "../parts/form";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
+import { toast } from "../parts/toast";
+import { useDraft } from "../settings/draft";
+import { SaveBar } from "../settings/save-bar";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -15,20 +17,21 @@ import type { Forum, ForumTag } from "../wire/types";
 import * as css from "./forum-settings.module.css";
 
 /** The form with the guidelines, the tags and the order of a forum. */
-export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum; onSaved: () => void }) {
-  const [draft, setDraft] = useState(forum);
-  const change = (part: Partial<Forum>) => setDraft((before) => ({ ...before, ...part }));
+export function ForumSettings({ id, forum }: { id: string; forum: Forum }) {
+  const { values: draft, set: change, bar, reset } = useDraft(forum);
   const tags = draft.tags.map((tag) => ({ ...tag, name: tag.name.trim() })).filter(({ name }) => name);
   const hasDuplicate = new Set(tags.map(({ name }) => name.toLowerCase())).size < tags.length;
   const canRequire = tags.some(({ moderated }) => !moderated);
   const tagRequired = draft.tagRequired && canRequire;
   const submit = async () => {
+    if (hasDuplicate) return;
     await command("forum.update", { id, ...draft, tags, tagRequired });
-    onSaved();
+    reset();
+    toast(text.form.saved);
   };
   return (
     <Form submit={submit}>
-      {({ errors, busy }) => (
+      {({ errors }) => (
         <>
           <TextArea
             name="guidelines"
@@ -56,11 +59,7 @@ export function ForumSettings({ id, forum, onSaved }: { id: string; forum: Forum
             options={(["ACTIVITY", "CREATION"] as const).map((value) => ({ value, name: text.forum.sorts[value] }))}
             onChange={(defaultSort) => change({ defaultSort })}
           />
-          <DialogActions>
-            <Button kind="primary" type="submit" disabled={busy || hasDuplicate || draft === forum}>
-              {text.common.save}
-            </Button>
-          </DialogActions>
+          <SaveBar {...bar} />
         </>
       )}
     </Form>

@@ -23,7 +23,7 @@ export function MarkReadItem({ conversations, mark }: MarkReadProps) {
   );
 }
 
-/** The menu entry that mutes a community or DM, or ends the mute. */
+/** The menu entry that mutes something, or ends the mute. */
 export function MuteItem({ target, anchor }: { target: MuteTarget; anchor: Element }) {
   const current = muteOf(target.id);
   return current ? (

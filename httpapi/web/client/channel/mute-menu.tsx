@@ -8,7 +8,7 @@ import { formatDuration } from "../text/duration";
 /** In minutes. */
 const durations = [15, 60, 3 * 60, 8 * 60, 24 * 60];
 
-/** The menu that asks for how long to mute a community or DM. */
+/** The menu that asks for how long to mute something. */
 export function MuteMenu({ target, ...menu }: MenuProps & { target: MuteTarget }) {
   return (
     <Menu label={text.notice.mute} titled {...menu}>

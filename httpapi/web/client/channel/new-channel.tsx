@@ -4,36 +4,55 @@ import { Button } from "../parts/button";
 import { Cards } from "../parts/cards";
 import { Dialog, DialogActions, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
+import { LoadError } from "../parts/load-error";
 import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
+import { toastFailure } from "../parts/toast";
+import { useLoad } from "../parts/use-load";
 import { mayInCommunity } from "../state/permission";
 import { go, pathOf } from "../state/route";
+import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
-import { CategoryField, PrivateSwitch, SlowMode, UserLimit } from "./channel-fields";
+import { loadAccess } from "./access";
+import { Audience, AudienceChoice } from "./audience";
+import { audienceOf, withAudience } from "./audience-draft";
+import { CategoryField, SlowMode, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
-import { type Preset, Presets, presetsFor } from "./presets";
+import type { Override } from "./override-draft";
+import { type Preset, Presets, presetOf, presetsFor, requestFor } from "./presets";
 
 interface Props {
   communityId: string;
   /** The category that is chosen at first. */
   categoryId?: string;
+  /** The channel whose settings and permissions the new one starts with. */
+  original?: Channel;
   onClose: () => void;
 }
 
 /** The dialog that creates a channel and opens it. */
-function NewChannel({ communityId, categoryId: firstCategory = "", onClose }: Props) {
-  const [categoryId, setCategoryId] = useState(firstCategory);
-  const [kind, setKind] = useState<"TEXT" | "FORUM" | "VOICE">("TEXT");
+export function NewChannel({ communityId, categoryId: firstCategory = "", original, onClose }: Props) {
+  const [categoryId, setCategoryId] = useState(original?.categoryId ?? firstCategory);
+  const [kind, setKind] = useState<"TEXT" | "FORUM" | "VOICE">(original?.forum ? "FORUM" : (original?.type ?? "TEXT"));
   const type = kind === "VOICE" ? "VOICE" : "TEXT";
-  const [chosenPreset, choosePreset] = useState<Preset>("NORMAL");
-  const preset = presetsFor(type).includes(chosenPreset) ? chosenPreset : "NORMAL";
+  const mayOverride = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId);
+  const model = original ?? (categoryId ? { id: categoryId, communityId } : undefined);
+  const access = useLoad("settings", `${model?.id} ${mayOverride}`, async () =>
+    model && mayOverride ? loadAccess(model) : null,
+  );
+  const [audience, setAudience] = useState<readonly Override[]>();
+  const inherited = access.value?.shown ?? [];
+  const inheritedPreset = presetOf(access.value?.preset ?? "NORMAL", inherited);
+  const [chosenPreset, choosePreset] = useState<Preset>();
+  const preset = presetsFor(type).find((one) => one === chosenPreset && one !== inheritedPreset);
+  const overrides = withAudience(preset ? [] : inherited, audienceOf(audience ?? inherited));
   const [isPrivate, setPrivate] = useState(false);
-  const [slowmodeSeconds, setSlowmodeSeconds] = useState(0);
-  const [userLimit, setUserLimit] = useState(0);
+  const [slowmodeSeconds, setSlowmodeSeconds] = useState(original?.slowmodeSeconds ?? 0);
+  const [userLimit, setUserLimit] = useState(original?.userLimit ?? 0);
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   const submit = async (event: SubmitEvent) => {
@@ -47,21 +66,24 @@ function NewChannel({ communityId, categoryId: firstCategory = "", onClose }: Pr
         name,
         type,
         categoryId: categoryId || undefined,
-        preset: preset === "NORMAL" ? undefined : preset,
-        isPrivate,
+        ...((original || audience || preset) && requestFor(inheritedPreset, overrides)),
+        isPrivate: isPrivate || !!access.value?.staysPrivate,
+        topic: original?.topic ?? undefined,
         slowmodeSeconds: slow,
         ...(type === "VOICE" && { userLimit }),
       });
+      if (preset && preset !== "NORMAL") await command("override.set", { id: channel.id, preset }).catch(toastFailure);
+      if (original) await copySettings(original, channel).catch(toastFailure);
       onClose();
       if (type === "TEXT") go(pathOf.channel(communityId, channel.id));
-      if (isPrivate) openDialog(ChannelEntry, { channel });
+      if (channel.isPrivate) openDialog(ChannelEntry, { channel });
     } catch (reason) {
       setError(explain(reason));
       setBusy(false);
     }
   };
   return (
-    <Dialog title={text.channel.newChannel} onClose={onClose}>
+    <Dialog title={original ? text.channel.duplicate : text.channel.newChannel} onClose={onClose}>
       <form class={css.form} onSubmit={submit}>
         <Cards
           label={text.channel.kind}
@@ -77,26 +99,42 @@ function NewChannel({ communityId, categoryId: firstCategory = "", onClose }: Pr
           name="name"
           label={text.channel.channelName}
           error={error}
+          defaultValue={original && text.channel.copyName(original.name)}
           autofocus
           required
           maxLength={maxChannelName}
           autocomplete="off"
         />
         <CategoryField communityId={communityId} value={categoryId} onChange={setCategoryId} />
-        {mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId) && (
-          <Presets type={type} value={preset} inherits={!!categoryId} onChoose={choosePreset} />
+        <LoadError of={access} />
+        {!mayOverride && <AudienceChoice isLimited={isPrivate} onChange={setPrivate} />}
+        {mayOverride && !access.value?.staysPrivate && (
+          <Audience communityId={communityId} overrides={overrides} onChange={setAudience} />
         )}
-        <PrivateSwitch value={isPrivate} onChange={setPrivate} />
+        {mayOverride && <Presets type={type} value={preset ?? inheritedPreset} onChoose={choosePreset} />}
         {type === "TEXT" && <SlowMode value={slowmodeSeconds} onChange={setSlowmodeSeconds} />}
         {type === "VOICE" && <UserLimit value={userLimit} onChange={setUserLimit} />}
-        <SubmitActions label={text.channel.create} disabled={busy} onCancel={onClose} />
+        <SubmitActions label={text.channel.create} disabled={busy || !access.isCurrent} onCancel={onClose} />
       </form>
     </Dialog>
   );
 }
 
-export const openNewChannel = (communityId: string, categoryId?: string) =>
-  openDialog(NewChannel, { communityId, categoryId });
+/** Copies the settings that a channel can't be created with. */
+async function copySettings(original: Channel, { id, forum, communityId }: Channel) {
+  const { slowmodeInThreads, messageRetentionDays, fileRetentionDays } = original;
+  const retention =
+    mayInCommunity("DELETE_CHANNEL", communityId) && (messageRetentionDays ?? fileRetentionDays)
+      ? { messageRetentionDays, fileRetentionDays }
+      : undefined;
+  if (slowmodeInThreads || retention) await command("channel.update", { id, slowmodeInThreads, ...retention });
+  if (forum && original.forum)
+    await command("forum.update", {
+      id,
+      ...original.forum,
+      tags: original.forum.tags.map((tag) => ({ ...tag, id: newUuid() })),
+    });
+}
 
 /** The dialog after creating a private channel, in which the user adds members. */
 function ChannelEntry({ channel, onClose }: { channel: Channel; onClose: () => void }) {

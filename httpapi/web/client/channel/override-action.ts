@@ -5,6 +5,7 @@ type Overridable = keyof Texts["override"]["actions"];
 
 const inText: Overridable[] = [
   "CREATE_MESSAGE",
+  "REPLY_IN_THREADS",
   "EMBED_LINKS",
   "ATTACH_FILES",
   "CREATE_POLL",

@@ -26,6 +26,8 @@ interface Props {
   /** The first one is for everyone. */
   overrides: readonly Override[];
   onChange: (overrides: readonly Override[]) => void;
+  /** Only the members of the channel see it, whatever an override allows. */
+  isPrivate: boolean;
   /** Closes the dialog; undefined while that would drop changes. */
   onLeave?: () => void;
 }
@@ -47,7 +49,7 @@ function deniesUser(overrides: readonly Override[], action: Action, communityId:
 }
 
 /** The list of those who have an override, and beside it the permissions of the selected one. */
-export function OverrideEditor({ communityId, type, overrides, onChange, onLeave }: Props) {
+export function OverrideEditor({ communityId, type, overrides, isPrivate, onChange, onLeave }: Props) {
   const [target, select] = useState(everyone);
   const roles = roleSummaries(communityId).value ?? [];
   const selected = overrides.find((override) => targetOf(override) === target) ?? (overrides[0] as Override);
@@ -116,13 +118,17 @@ export function OverrideEditor({ communityId, type, overrides, onChange, onLeave
         <h4>{text.override.overrideFor(titleOf(selected))}</h4>
         <Rows>
           {overridableIn(type).map((action) => (
-            <Row key={action} title={text.override.actions[action]} hint={warningAbout(action)}>
+            <Row
+              key={action}
+              title={text.override.actions[action]}
+              hint={action === "REPLY_IN_THREADS" ? text.override.followsSending : warningAbout(action)}
+            >
               <span class={css[stateOf(selected, action)]}>
                 <Choice
                   label={text.override.actions[action]}
                   options={states}
                   value={stateOf(selected, action)}
-                  disabled={!mayInCommunity(action, communityId)}
+                  disabled={(isPrivate && action === "READ_CHANNEL") || !mayInCommunity(action, communityId)}
                   onChange={(state) => replaceSelected(withState(selected, action, state))}
                 />
               </span>

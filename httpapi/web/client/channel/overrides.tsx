@@ -2,6 +2,7 @@ import { Link2, Link2Off } from "lucide";
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
+import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
@@ -14,94 +15,120 @@ import { channelsIn } from "../state/channel";
 import { reloadPermissions } from "../state/community-permission";
 import { text } from "../text";
 import { list } from "../text/format";
-import { command, read } from "../wire/connection";
+import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
-import type { Category, Channel, ChannelOverrides } from "../wire/types";
+import type { Category, Channel, SetOverrides } from "../wire/types";
+import { loadAccess } from "./access";
+import { Audience } from "./audience";
+import * as own from "./audience.module.css";
+import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
+import { ChannelPeople } from "./channel-people";
 import { OpeningRoles } from "./opening-roles";
-import { countChanges, type Override, withEveryone, withoutEmpty } from "./override-draft";
+import { countChanges, type Override, withEveryone } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
-import { type Preset, Presets, presetOf } from "./presets";
-
-type Saved = Pick<ChannelOverrides, "preset" | "overwrites"> & { permissionsSynced?: boolean };
+import { type Preset, Presets, presetOf, requestFor } from "./presets";
 
 /** Sends a change. With `keepAccess` the server refuses it if it would lock the user out. */
-type Change = (keepAccess: boolean) => Promise<Saved>;
+type Change = (keepAccess: boolean) => Promise<unknown>;
 
-/** The tab with the presets and permission overrides of a channel or category. */
+/** The tab that says who sees a channel or category, and what they can do there. */
 export function Overrides({ of, onClose }: { of: Channel | Category; onClose: () => void }) {
   const { id, communityId } = of;
   const channel = "type" in of ? of : undefined;
-  const source = useLoad<Saved>("settings", id, () =>
-    channel ? read("override.get", { id }) : read("override.getOfCategory", { communityId, id }),
-  );
+  const source = useLoad("settings", `${id} ${channel?.isPrivate}`, () => loadAccess(of));
   const [draft, setDraft] = useState<readonly Override[]>();
+  const [chosenPreset, choosePreset] = useState<Preset>();
   const saved = source.value;
   if (!saved) return <LoadError of={source} />;
-  const savedOverrides = saved.overwrites as Override[];
-  const changes = draft ? countChanges(savedOverrides, draft) : 0;
+  const overrides = draft ?? saved.shown;
+  const differs = (part: (all: readonly Override[]) => Override[]) =>
+    countChanges(part(saved.shown), part(overrides)) > 0;
+  const preset = presetOf(differs(withoutAudience) ? "CUSTOM" : saved.preset, overrides);
+  const changes = countChanges(saved.shown, overrides) + (chosenPreset ? 1 : 0);
 
-  const set =
-    (preset: Preset | "CUSTOM", overwrites?: Override[]): Change =>
-    (keepAccess) =>
-      channel
-        ? command("override.set", { id, preset, overwrites, keepAccess })
-        : command("override.setOfCategory", {
-            communityId,
-            id,
-            preset: preset as Saved["preset"],
-            overwrites,
-            keepAccess,
-          });
-  const store = (answer: Saved) => {
-    source.set(answer);
+  const undo = () => {
     setDraft(undefined);
+    choosePreset(undefined);
+  };
+  const finish = async () => {
+    await source.reload();
+    undo();
     reloadPermissions(communityId);
     toast(text.override.saved);
   };
   const apply = (change: Change) =>
-    change(true).then(store, (failure: Failure) => {
+    change(true).then(finish, (failure: Failure) => {
       if (failure.errorCode !== "LOCKS_OUT") throw failure;
       const { lockOutTitle, lockOutNote, lockOut } = text.override;
-      return confirm(lockOutTitle, lockOutNote, lockOut, () => change(false).then(store));
+      return confirm(lockOutTitle, lockOutNote, lockOut, () => change(false).then(finish));
     });
-  const replaceAll = (change: Change) => {
-    const isHidden = savedOverrides.some(({ deny }) => deny.includes("READ_CHANNEL"));
-    if (saved.preset !== "CUSTOM" && !isHidden && changes === 0) return apply(change).catch(toastFailure);
+  // This comes after the overrides, so that the channel is never open to everyone in between.
+  const endPrivate = async () =>
+    channel?.isPrivate && !saved.staysPrivate && command("channel.update", { id, isPrivate: false });
+  const save: Change = async (keepAccess) => {
+    const set = (request: Pick<SetOverrides, "preset" | "overwrites">) =>
+      channel
+        ? command("override.set", { id, keepAccess, ...request })
+        : command("override.setOfCategory", {
+            communityId,
+            id,
+            keepAccess,
+            ...request,
+            preset: request.preset as Category["preset"],
+          });
+    const audience = audienceOf(differs(audienceOf) ? overrides : saved.stored);
+    await set(requestFor(preset, withAudience(chosenPreset === "NORMAL" ? [] : overrides, audience)));
+    if (chosenPreset && chosenPreset !== "NORMAL") await set({ preset: chosenPreset });
+    if (differs(audienceOf)) await endPrivate();
+  };
+  const sync = () => {
     const { replaceTitle, replaceNote, replace } = text.override;
-    return confirm(replaceTitle, replaceNote, replace, () => apply(change));
+    const action = () => apply((keepAccess) => command("override.sync", { id, keepAccess }).then(endPrivate));
+    if (preset === "CUSTOM" || audienceOf(overrides).length + changes > 0)
+      confirm(replaceTitle, replaceNote, replace, action);
+    else action().catch(toastFailure);
   };
-  const saveDraft = () => {
-    const overwrites = withoutEmpty(draft ?? []);
-    return apply(set(overwrites.length > 0 ? "CUSTOM" : "NORMAL", overwrites));
-  };
-  const sync = () => replaceAll((keepAccess) => command("override.sync", { id, keepAccess }));
   return (
     <div class={css.form}>
       {channel ? (
-        <SyncState channel={channel} isSynced={!!saved.permissionsSynced} onSync={sync} />
+        <SyncState
+          channel={channel}
+          isSynced={saved.isSynced && (saved.staysPrivate || !channel.isPrivate)}
+          onSync={sync}
+        />
       ) : (
         <CategoryLead id={id} communityId={communityId} />
       )}
+      {channel && saved.staysPrivate ? (
+        <ChannelPeople channel={channel} />
+      ) : (
+        <Audience communityId={communityId} overrides={overrides} onChange={setDraft} />
+      )}
       <Presets
         type={channel?.type}
-        value={changes > 0 ? undefined : presetOf(saved)}
-        onChoose={(preset) => replaceAll(set(preset))}
+        value={chosenPreset ?? preset}
+        onChoose={(next) => choosePreset(next === preset ? undefined : next)}
       />
-      <div>
-        <h3>
-          <b>{text.override.overrides}</b>
-        </h3>
-        <p class={css.note}>{text.override.order}</p>
-      </div>
-      <OverrideEditor
-        communityId={communityId}
-        type={channel?.type}
-        overrides={draft ?? withEveryone(savedOverrides)}
-        onChange={setDraft}
-        onLeave={changes > 0 ? undefined : onClose}
-      />
-      <OpeningRoles communityId={communityId} overrides={draft ?? savedOverrides} />
-      <SaveBar changes={changes} onUndo={() => setDraft(undefined)} onSave={saveDraft} />
+      {chosenPreset && <p class={css.note}>{text.override.presetReplaces}</p>}
+      <details class={own.advanced} hidden={!!chosenPreset} open={presetOf(saved.preset, saved.stored) === "CUSTOM"}>
+        <summary>{text.override.overrides}</summary>
+        <div class={css.form}>
+          <p class={css.note}>{text.override.order}</p>
+          <OverrideEditor
+            communityId={communityId}
+            type={channel?.type}
+            overrides={withEveryone(overrides)}
+            isPrivate={saved.staysPrivate}
+            onChange={setDraft}
+            onLeave={changes > 0 ? undefined : onClose}
+          />
+          <OpeningRoles communityId={communityId} overrides={overrides} />
+        </div>
+      </details>
+      <p>
+        <HelpLink to="moderation#who-sees-a-channel" />
+      </p>
+      <SaveBar changes={changes} onUndo={undo} onSave={() => apply(save)} />
     </div>
   );
 }

@@ -51,7 +51,7 @@ export function DialogWithPermissions({ title, of, firstTab, onClose, children }
       <div hidden={tab !== "overview"}>{children}</div>
       {forum && (
         <div hidden={tab !== "forum"}>
-          <ForumSettings id={of.id} forum={forum} onSaved={onClose} />
+          <ForumSettings id={of.id} forum={forum} />
         </div>
       )}
       <div hidden={tab !== "permissions"}>{opened.has("permissions") && <Overrides of={of} onClose={onClose} />}</div>

@@ -1,43 +1,51 @@
-import { BookOpen, Hand, type IconNode, Megaphone, Shield, Users } from "lucide";
+import { BookOpen, Hand, type IconNode, Megaphone, Users } from "lucide";
 import { Icon } from "../parts/icon";
 import { text } from "../text";
-import type { Channel, ChannelOverrides } from "../wire/types";
+import type { Channel } from "../wire/types";
+import { withoutAudience } from "./audience-draft";
+import type { Override } from "./override-draft";
 import * as css from "./presets.module.css";
 
-export type Preset = Exclude<Channel["preset"], "CUSTOM"> | "STAGE";
+export type Preset = Exclude<Channel["preset"], "CUSTOM" | "MODS_ONLY"> | "STAGE";
 
 /** The preset that is in effect. The server has no label for a stage. */
-export const presetOf = ({ preset, overwrites }: Pick<ChannelOverrides, "preset" | "overwrites">) =>
-  preset === "CUSTOM" && overwrites.some(({ targetType, deny }) => targetType === "EVERYONE" && deny?.includes("SPEAK"))
+export function presetOf(label: Channel["preset"], overrides: readonly Override[]): Preset | "CUSTOM" {
+  if (withoutAudience(overrides).length === 0) return "NORMAL";
+  if (label === "READ_ONLY" || label === "ANNOUNCEMENT") return label;
+  return overrides.some(({ targetType, deny }) => targetType === "EVERYONE" && deny.includes("SPEAK"))
     ? "STAGE"
-    : preset;
+    : "CUSTOM";
+}
+
+/** The fields of a request that stores overrides, with the label by which the server remembers their preset. */
+export function requestFor(preset: Preset | "CUSTOM", overwrites: Override[]) {
+  const hasLabel = preset !== "STAGE" && preset !== "NORMAL" && withoutAudience(overwrites).length > 0;
+  return { overwrites, preset: hasLabel ? preset : overwrites.length > 0 ? "CUSTOM" : "NORMAL" } as const;
+}
 
 const icons: Record<Preset, IconNode> = {
   NORMAL: Users,
   READ_ONLY: BookOpen,
   ANNOUNCEMENT: Megaphone,
   STAGE: Hand,
-  MODS_ONLY: Shield,
 };
 
 /** The presets that make sense for a type of channel, or without a type for a category. */
 export const presetsFor = (type?: Channel["type"]): Preset[] =>
-  type === "VOICE" ? ["NORMAL", "STAGE", "MODS_ONLY"] : ["NORMAL", "READ_ONLY", "ANNOUNCEMENT", "MODS_ONLY"];
+  type === "VOICE" ? ["NORMAL", "STAGE"] : ["NORMAL", "READ_ONLY", "ANNOUNCEMENT"];
 
 interface Props {
   type?: Channel["type"];
   value: Preset | "CUSTOM" | undefined;
-  /** For a new channel in a category: without a preset it gets the category's overrides. */
-  inherits?: boolean;
   onChoose: (preset: Preset) => void;
 }
 
-/** The usual sets of overrides. They aren't radio buttons, because each arrow key would then apply one. */
-export const Presets = ({ type, value, inherits, onChoose }: Props) => (
+/** The usual sets of overrides about writing and speaking. */
+export const Presets = ({ type, value, onChoose }: Props) => (
   <fieldset class={css.presets}>
     <legend>{text.override.access}</legend>
     {presetsFor(type).map((preset) => {
-      const [name, hint] = inherits && preset === "NORMAL" ? text.override.likeCategory : text.override.presets[preset];
+      const [name, hint] = text.override.presets[preset];
       return (
         <button key={preset} type="button" aria-pressed={preset === value} onClick={() => onChoose(preset)}>
           <Icon of={icons[preset]} />

@@ -1,13 +1,10 @@
-import { MessagesSquare, Pin, Search as SearchIcon, Users } from "lucide";
 import { useEffect, useMemo } from "preact/hooks";
 import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
 import { SearchPanel } from "../find/search-panel"; // not on demand: what is typed after Ctrl+F would go to the text box
-import { NotificationLevel } from "../notice/level";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
-import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { onDemand } from "../parts/on-demand";
@@ -20,7 +17,7 @@ import { botIn, nameOfGroup } from "../state/group";
 import { onKeys } from "../state/key";
 import { phase } from "../state/me";
 import { threadWithUnseenMention } from "../state/notification";
-import { panel, togglePanel } from "../state/panel";
+import { panel } from "../state/panel";
 import { lacks } from "../state/permission";
 import { route } from "../state/route";
 import { openMessage, openTimeline, timelineOf } from "../state/timeline";
@@ -33,6 +30,7 @@ import { DeleteMessage } from "./delete-message";
 import { Dock } from "./dock";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
+import { PanelButtons } from "./panel-buttons";
 import { Pins } from "./pins";
 import { Thread } from "./thread";
 import { ThreadList } from "./thread-list";
@@ -98,41 +96,8 @@ export function Chat({ where, communityId, messageId }: Props) {
         </h1>
         {channel?.topic && <Topic name={name} topic={channel.topic} />}
         <div class={css.tools}>
-          {where.kind === "channel" ? (
-            <NotificationLevel channelId={where.id} />
-          ) : (
-            !bot && <CallButton groupId={where.id} />
-          )}
-          {communityId && !channel?.forum && (
-            <IconButton
-              icon={MessagesSquare}
-              label={text.chat.threads}
-              pressed={openPanel?.show === "threads"}
-              onClick={() => togglePanel({ show: "threads" })}
-            />
-          )}
-          {communityId && !channel?.forum && (
-            <IconButton
-              icon={Pin}
-              label={text.chat.pins}
-              pressed={openPanel?.show === "pins"}
-              onClick={() => togglePanel({ show: "pins" })}
-            />
-          )}
-          {showsMembers && (
-            <IconButton
-              icon={Users}
-              label={text.chat.members}
-              pressed={openPanel?.show === "members"}
-              onClick={() => togglePanel({ show: "members" })}
-            />
-          )}
-          <IconButton
-            icon={SearchIcon}
-            label={text.chat.search}
-            pressed={openPanel?.show === "search"}
-            onClick={() => togglePanel({ show: "search" })}
-          />
+          {where.kind === "group" && !bot && <CallButton groupId={where.id} />}
+          <PanelButtons channel={channel} isDirect={!communityId} showsMembers={showsMembers} />
         </div>
       </header>
       <div class={css.columns}>
@@ -159,7 +124,7 @@ export function Chat({ where, communityId, messageId }: Props) {
             <Members communityId={communityId} conversationId={where.id} />
           )}
           {openPanel?.show === "search" && <SearchPanel where={where} communityId={communityId} />}
-          {openPanel?.show === "pins" && communityId && <Pins channelId={where.id} communityId={communityId} />}
+          {openPanel?.show === "pins" && <Pins id={where.id} communityId={communityId} />}
           {openPanel?.show === "threads" && communityId && <ThreadList channelId={where.id} />}
           {openPanel?.show === "thread" && <Thread {...openPanel} communityId={communityId} />}
         </Boundary>

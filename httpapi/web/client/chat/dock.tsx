@@ -7,10 +7,11 @@ import { openDialog } from "../parts/open";
 import { HoldNotice } from "../safety/hold-notice";
 import { isBlocked } from "../state/block";
 import { hasBots } from "../state/bot-answer";
+import { channelOf } from "../state/channel";
 import { holdIn } from "../state/community-permission";
 import { groupOf, nameOfGroup, othersIn } from "../state/group";
 import { isPendingIn } from "../state/joining";
-import { lacks } from "../state/permission";
+import { lacks, may } from "../state/permission";
 import { replyTargetOf } from "../state/reply";
 import { slowModeIn } from "../state/slow-mode";
 import { timeoutIn } from "../state/timeout";
@@ -22,6 +23,7 @@ import { PrivacyNote } from "./privacy-note";
 import { ReadOnlyNote } from "./read-only";
 import { ReplyBar } from "./reply";
 import { SlowModeNote } from "./slow-mode";
+import { StrangerNote } from "./stranger-note";
 
 interface Props {
   messages: MessageWindow;
@@ -38,16 +40,18 @@ export function Dock({ messages, communityId, name }: Props) {
   if (communityId && isPendingIn(communityId)) return <PendingNotice communityId={communityId} />;
   if (communityId && timeoutIn(communityId)) return <TimeoutNotice communityId={communityId} />;
   if (communityId && holdIn(communityId)) return <HoldNotice communityId={communityId} />;
-  if (channel && lacks("CREATE_MESSAGE", channel)) return <ReadOnlyNote channel={channel} />;
+  if (channel && lacks(parent ? "REPLY_IN_THREADS" : "CREATE_MESSAGE", channel))
+    return may("CREATE_MESSAGE", channel) ? <Note>{text.override.noReplies}</Note> : <ReadOnlyNote channel={channel} />;
   if (group && !group.isGroup && othersIn(group).some(isBlocked))
     return <Note>{`${text.people.youBlocked(nameOfGroup(where.id))} ${text.trouble.noWriting}`}</Note>;
-  const slowMode = parent ? 0 : slowModeIn(where.id);
+  const slowMode = parent && !channelOf(where.id)?.slowmodeInThreads ? 0 : slowModeIn(where.id);
   const createPoll = () => openDialog(NewPoll, { where, parentId: parent });
   const replyTarget = replyTargetOf(parent ?? where.id);
   return (
     <>
       {group?.otherUserDeleted && <Note>{text.people.otherUserDeleted}</Note>}
       {group?.members.length === 2 && <PrivacyNote key={group.id} groupId={group.id} />}
+      {group && !group.isGroup && !parent && <StrangerNote key={`stranger ${group.id}`} messages={messages} />}
       {slowMode > 0 && <SlowModeNote seconds={slowMode} messages={messages} />}
       {replyTarget && <ReplyBar draftId={parent ?? where.id} target={replyTarget} />}
       <Boundary key={parent ?? where.id}>

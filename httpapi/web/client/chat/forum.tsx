@@ -1,4 +1,4 @@
-import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings } from "lucide";
+import { BookOpen, CheckCheck, ChevronDown, Plus, Search, Settings, SlidersHorizontal } from "lucide";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { openChannelSettings } from "../channel/channel-menu";
 import { PendingNotice } from "../community/welcome";
@@ -18,7 +18,7 @@ import { isBlocked } from "../state/block";
 import { holdIn } from "../state/community-permission";
 import { isPendingIn } from "../state/joining";
 import { onKeys } from "../state/key";
-import { panel } from "../state/panel";
+import { narrow, panel } from "../state/panel";
 import { lacks, may } from "../state/permission";
 import { followPosts, loadMorePosts, loadPosts } from "../state/post";
 import { type PostList, type PostQuery, shownPosts } from "../state/post-list";
@@ -66,6 +66,7 @@ export function Forum({ channel, forum, messages }: Props) {
   useFocusAfterPost(links);
 
   const { communityId } = channel;
+  const [showsFilters, setShowsFilters] = useState(false);
   const mayPost = !lacks("CREATE_MESSAGE", channel) && !isPendingIn(communityId) && !timeoutIn(communityId);
   const clearFilters = () => {
     setTyped("");
@@ -102,7 +103,7 @@ export function Forum({ channel, forum, messages }: Props) {
   });
   return (
     <div ref={root} class={css.forum}>
-      <div class={css.controls}>
+      <div class={`${css.controls} ${showsFilters ? "" : css.folded}`}>
         <div class={css.bar}>
           <label class={css.search}>
             <Icon of={Search} />
@@ -116,6 +117,15 @@ export function Forum({ channel, forum, messages }: Props) {
               onKeyDown={onKeys({ ArrowDown: move(1) })}
             />
           </label>
+          {narrow.value && (
+            <IconButton
+              icon={SlidersHorizontal}
+              label={text.forum.filters}
+              aria-expanded={showsFilters}
+              pressed={!!solved || tags.length > 0}
+              onClick={() => setShowsFilters(!showsFilters)}
+            />
+          )}
           {mayPost && (
             <Button kind="primary" icon={Plus} onClick={write}>
               {text.forum.newPost}

@@ -28,7 +28,7 @@ import { startEdit } from "../state/editing";
 import { me } from "../state/me";
 import { panel } from "../state/panel";
 import { may } from "../state/permission";
-import { pin, unpin } from "../state/pin";
+import { setPinned } from "../state/pin";
 import { addReaction } from "../state/reaction";
 import { setReplyTarget } from "../state/reply";
 import { pathOf } from "../state/route";
@@ -65,6 +65,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
   const mayDelete = channel && may("DELETE_MESSAGE", channel) && !mayModerate;
   const isInThread = messages.parent !== undefined;
   const isLockedOut = isInThread && thread.value?.parent.extra?.thread?.locked && !allowed("MANAGE_THREADS");
+  const mayWrite = allowed(isInThread ? "REPLY_IN_THREADS" : "CREATE_MESSAGE");
   const all: (MessageAction | false | undefined)[] = [
     allowed("CREATE_REACTION") && {
       icon: SmilePlus,
@@ -74,7 +75,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       run: (anchor) => react(message, anchor),
     },
     !isLockedOut &&
-      allowed("CREATE_MESSAGE") && {
+      mayWrite && {
         icon: Reply,
         label: text.chat.reply,
         key: "R",
@@ -82,7 +83,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
         run: (anchor) => startReply(message, messages, anchor),
       },
     !isInThread &&
-      allowed("CREATE_MESSAGE") && {
+      allowed("REPLY_IN_THREADS") && {
         icon: MessagesSquare,
         label: text.chat.replyInThread,
         key: "T",
@@ -102,7 +103,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       !message.extra?.announces &&
       !message.extra?.poll &&
       !message.extra?.thread?.emptied &&
-      allowed("CREATE_MESSAGE") && {
+      (mayWrite || allowed("CREATE_MESSAGE")) && {
         icon: Pencil,
         label: text.chat.edit,
         inToolbar: true,
@@ -111,12 +112,11 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
     { icon: Copy, label: text.chat.copyText, key: "C", run: () => copyAndConfirm(sourceText(message.spans)) },
     { icon: Link, label: text.chat.copyLink, key: "L", run: () => copyAndConfirm(linkTo(message, communityId)) },
     message.parentMessageId === null &&
-      channel &&
-      may(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && {
+      allowed(message.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE") && {
         icon: message.pinned ? PinOff : Pin,
         label: message.pinned ? text.chat.unpin : text.chat.pin,
         key: "P",
-        run: () => (message.pinned ? unpin(message) : pin(message)).catch(toastFailure),
+        run: () => setPinned(message, !message.pinned).catch(toastFailure),
       },
     !isInThread && {
       icon: MailOpen,

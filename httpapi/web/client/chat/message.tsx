@@ -160,7 +160,7 @@ function Text({ message, mayEdit }: { message: Message; mayEdit: boolean }) {
   if (announcement(message)) return <p class={css.announcement}>{announcement(message)}</p>;
   if (pollIn(message))
     return (
-      <div class={css.poll} style={{ "--answers": message.extra?.poll?.answers.length ?? 0 }}>
+      <div class={css.poll}>
         <PollCard message={message} />
       </div>
     );

@@ -52,7 +52,7 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
             <Icon of={CircleAlert} />
             <b>{text.trouble.refused}</b>
             {reason && <span>{explainRefusal(reason)}</span>}
-            {reason && (
+            {reason && reason.errorCode !== "AUTOMOD_BLOCKED" && (
               <Button size="small" onClick={() => sendAgain(nonce)}>
                 {text.common.retry}
               </Button>

@@ -1,6 +1,7 @@
 import { X } from "lucide";
 import { useLayoutEffect } from "preact/hooks";
 import { Markdown } from "../markdown/markdown";
+import { pathOfNotification } from "../notice/place";
 import { Avatar } from "../parts/avatar";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
@@ -11,8 +12,8 @@ import { nameHere } from "../state/nickname";
 import { panel } from "../state/panel";
 import type { ChannelRef } from "../state/permission";
 import { may } from "../state/permission";
-import { pinsIn, unpin } from "../state/pin";
-import { go, pathOf } from "../state/route";
+import { pinsIn, setPinned } from "../state/pin";
+import { go } from "../state/route";
 import { shownNameOf } from "../state/spoiler";
 import { deletedUser, isDeleted } from "../state/user";
 import { text } from "../text";
@@ -24,9 +25,9 @@ const close = () => {
   panel.value = undefined;
 };
 
-/** The panel with the pinned messages of a channel. */
-export function Pins({ channelId, communityId }: { channelId: string; communityId: string }) {
-  const pins = pinsIn(channelId);
+/** The panel with the pinned messages of a conversation. */
+export function Pins({ id, communityId }: { id: string; communityId?: string }) {
+  const pins = pinsIn(id);
   useLayoutEffect(() => () => pins.clear(), [pins]);
   return (
     <aside class={css.pins} aria-label={text.chat.pins} onKeyDown={onKeys({ Escape: close })}>
@@ -39,7 +40,7 @@ export function Pins({ channelId, communityId }: { channelId: string; communityI
       <ul class={css.list}>
         {pins.value?.map((message) => (
           <MessageBoundary key={message.id} resetOn={message}>
-            <PinnedRow message={message} channel={{ id: channelId, communityId }} />
+            <PinnedRow message={message} channel={communityId ? { id, communityId } : undefined} />
           </MessageBoundary>
         ))}
       </ul>
@@ -47,11 +48,11 @@ export function Pins({ channelId, communityId }: { channelId: string; communityI
   );
 }
 
-function PinnedRow({ message, channel }: { message: PinnedMessage; channel: ChannelRef }) {
+function PinnedRow({ message, channel }: { message: PinnedMessage; channel?: ChannelRef }) {
   const author = message.author && !isDeleted(message.authorId) ? message.author : deletedUser();
   const show = () => {
     if (innerWidth <= 720) close();
-    go(pathOf.channel(channel.communityId, channel.id, message.id));
+    go(pathOfNotification({ ...message, communityId: channel?.communityId, messageId: message.id }));
   };
   return (
     <li class={css.pin}>
@@ -68,8 +69,8 @@ function PinnedRow({ message, channel }: { message: PinnedMessage; channel: Chan
         <Button size="small" onClick={show}>
           {text.chat.jump}
         </Button>
-        {may("UNPIN_MESSAGE", channel) && (
-          <Button size="small" kind="quiet" onClick={() => unpin(message).catch(toastFailure)}>
+        {(!channel || may("UNPIN_MESSAGE", channel)) && (
+          <Button size="small" kind="quiet" onClick={() => setPinned(message, false).catch(toastFailure)}>
             {text.chat.unpin}
           </Button>
         )}

@@ -1,5 +1,5 @@
 import { SmilePlus } from "lucide";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
@@ -77,20 +77,18 @@ const maxNames = 8;
 function NamesTooltip({ reaction }: { reaction: Reaction }) {
   const names = reaction.userIds.slice(0, maxNames).map((id) => nameHere(userOf(id)) || text.common.somebody);
   const others = countOf(reaction) - names.length;
+  const tooltip = useRef<HTMLSpanElement>(null);
+  // Not while rendering: a closing menu returns the focus to the reaction, and no popover may open until it has closed.
+  useEffect(() => {
+    const tip = tooltip.current;
+    const button = tip?.parentElement?.getBoundingClientRect();
+    if (!tip?.isConnected || !button) return;
+    if (!tip.matches(":popover-open")) tip.showPopover();
+    tip.style.left = `${Math.max(8, Math.min(button.left, innerWidth - tip.offsetWidth - 8))}px`;
+    tip.style.top = `${button.top - tip.offsetHeight - 6}px`;
+  });
   return (
-    <span
-      class={css.who}
-      role="tooltip"
-      popover="manual"
-      ref={(tip) => {
-        if (!tip?.isConnected || tip.matches(":popover-open")) return;
-        tip.showPopover();
-        const button = tip.parentElement?.getBoundingClientRect();
-        if (!button) return;
-        tip.style.left = `${Math.max(8, Math.min(button.left, innerWidth - tip.offsetWidth - 8))}px`;
-        tip.style.top = `${button.top - tip.offsetHeight - 6}px`;
-      }}
-    >
+    <span class={css.who} role="tooltip" popover="manual" ref={tooltip}>
       {list(others > 0 ? [...names, text.chat.others(others)] : names)}
     </span>
   );

@@ -6,7 +6,7 @@ import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
 import { may } from "../state/permission";
-import { pin, unpin } from "../state/pin";
+import { setPinned } from "../state/pin";
 import { pathOf } from "../state/route";
 import {
   changeThread,
@@ -65,7 +65,7 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
       {isPost && may(first.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && (
         <MenuItem
           icon={first.pinned ? PinOff : Pin}
-          onClick={() => (first.pinned ? unpin(first) : pin(first)).catch(toastFailure)}
+          onClick={() => setPinned(first, !first.pinned).catch(toastFailure)}
         >
           {first.pinned ? text.forum.unpin : text.forum.pin}
         </MenuItem>

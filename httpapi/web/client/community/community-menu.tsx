@@ -1,11 +1,12 @@
 import { Bell, BookOpen, Eye, FolderPlus, LogOut, Pencil, Plus, Settings, Tags, UserPlus } from "lucide";
+import type { ComponentChildren } from "preact";
 import { openNewCategory } from "../channel/category-dialogs";
+import { openNewChannel } from "../channel/channel-menu";
 import { MarkReadItem, MuteItem } from "../channel/mark-items";
-import { openNewChannel } from "../channel/new-channel";
 import { ChangeNickname } from "../moderation/nickname";
 import { openConfirm } from "../parts/confirm";
 import { Menu, MenuItem } from "../parts/menu";
-import { type MenuProps, openDialog } from "../parts/open";
+import { type MenuProps, openDialog, openDialogOnDemand } from "../parts/open";
 import { SelfRolesDialog } from "../role/self-roles";
 import { ChooseViewedRole } from "../role/view-as-role";
 import { firstPage } from "../settings/community-pages";
@@ -23,7 +24,11 @@ import { openInvite } from "./invite";
 import { Welcome } from "./welcome";
 
 /** The menu of a community. The community need not be the open one. */
-export function CommunityMenu({ communityId, ...menu }: MenuProps & { communityId: string }) {
+export function CommunityMenu({
+  communityId,
+  children,
+  ...menu
+}: MenuProps & { communityId: string; children?: ComponentChildren }) {
   const name = communityOf(communityId)?.name ?? "";
   const firstSettingsPage = firstPage(communityId);
   return (
@@ -70,9 +75,15 @@ export function CommunityMenu({ communityId, ...menu }: MenuProps & { communityI
         </MenuItem>
       )}
       <MuteItem target={{ kind: "community", id: communityId }} anchor={menu.anchor} />
-      <MenuItem icon={Bell} onClick={() => go("/settings/notifications")}>
+      <MenuItem
+        icon={Bell}
+        onClick={() =>
+          openDialogOnDemand(async () => (await import("./notifications")).CommunityNotifications, { communityId })
+        }
+      >
         {text.community.notifications}
       </MenuItem>
+      {children}
       <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
         {text.community.leave}
       </MenuItem>

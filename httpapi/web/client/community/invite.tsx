@@ -7,6 +7,7 @@ import { Dialog } from "../parts/dialog";
 import { LocalLinkWarning } from "../parts/local-link-warning";
 import { openDialog } from "../parts/open";
 import { Qr } from "../parts/qr";
+import { LockdownBar } from "../safety/lockdown-bar";
 import { communityOf } from "../state/community";
 import { findOrCreateInvite, type InviteTerms, linkOf } from "../state/invite";
 import { instance } from "../state/me";
@@ -52,6 +53,7 @@ function InvitePeople({ communityId, onClose }: { communityId: string; onClose: 
   const link = invite ? linkOf(invite) : "";
   return (
     <Dialog title={text.invite.inviteTo(communityOf(communityId)?.name ?? "")} onClose={onClose} wide>
+      <LockdownBar communityId={communityId} onLeave={onClose} />
       <div class={css.invite}>
         <figure class={css.code}>
           <div class={css.square}>{link && <Qr of={link} label={text.invite.qr} />}</div>

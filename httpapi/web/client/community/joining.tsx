@@ -1,8 +1,8 @@
-import { useState } from "preact/hooks";
 import { TextArea } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
 import { SelectField } from "../parts/select";
+import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
@@ -17,15 +17,13 @@ type Settings = Record<"rules" | "joinChannelId", string>;
 /** The page with the rules of a community, and the channel that announces new members. */
 export function Joining({ communityId }: { communityId: string }) {
   const source = joiningOf(communityId);
-  const [draft, setDraft] = useState<Partial<Settings>>({});
+  const stored: Settings = { rules: source.value?.rules ?? "", joinChannelId: source.value?.joinChannelId ?? "" };
+  const draft = useDraft(stored);
   if (!source.value) return <LoadError of={source} />;
-  const stored: Settings = { rules: source.value.rules ?? "", joinChannelId: source.value.joinChannelId ?? "" };
-  const current = { ...stored, ...draft };
-  const changed = (Object.keys(draft) as (keyof Settings)[]).filter((key) => draft[key] !== stored[key]);
   const save = async () => {
-    const changes = Object.fromEntries(changed.map((key) => [key, current[key] || null]));
+    const changes = Object.fromEntries(Object.entries(draft.changes).map(([key, value]) => [key, value || null]));
     source.set(await command("joining.update", { communityId, ...changes }));
-    setDraft({});
+    draft.reset();
   };
   const channels = (channelsIn(communityId).value ?? []).filter(
     (channel) => channel.id === stored.joinChannelId || (channel.type === "TEXT" && may("CREATE_MESSAGE", channel)),
@@ -39,19 +37,16 @@ export function Joining({ communityId }: { communityId: string }) {
           { value: "", name: text.joining.noChannel },
           ...channels.map((c) => ({ value: c.id, name: `#${distinctName(c)}` })),
         ]}
-        value={current.joinChannelId}
-        onChange={(joinChannelId) => setDraft({ ...draft, joinChannelId })}
+        {...draft.control("joinChannelId")}
       />
       <TextArea
-        name="rules"
         label={text.joining.rules}
         hint={text.joining.rulesHint}
         rows={10}
         maxLength={maxCommunityRules}
-        value={current.rules}
-        onInput={(event) => setDraft({ ...draft, rules: event.currentTarget.value })}
+        {...draft.field("rules")}
       />
-      <SaveBar changes={changed.length} onUndo={() => setDraft({})} onSave={save} />
+      <SaveBar {...draft.bar} onSave={save} />
     </div>
   );
 }

@@ -1,57 +1,149 @@
 import { Ellipsis } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import type { ComponentChildren } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ModerationItems } from "../moderation/moderate";
 import { Button, IconButton } from "../parts/button";
 import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
+import { openDialog } from "../parts/open";
 import * as css from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { roleName } from "../role/role-name";
 import { PersonRow } from "../settings/person";
-import { rolesOf } from "../state/member-role";
-import { memberPages } from "../state/member-search";
-import { nameIn } from "../state/nickname";
+import { roleSummaries, rolesOf } from "../state/member-role";
+import { keepMembers, nameIn } from "../state/nickname";
+import { mayInCommunity } from "../state/permission";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
-import { moment } from "../text/format";
-import { on } from "../wire/connection";
-import type { Membership } from "../wire/types";
+import { moment, number } from "../text/format";
+import { on, read } from "../wire/connection";
+import type { BrowseMembers, Membership } from "../wire/types";
+import type { MemberSelection } from "./bulk-roles";
+import { BulkRoles } from "./bulk-roles";
+import * as own from "./members.module.css";
 import { PendingMember } from "./pending";
 
 const pageSize = 50;
 
-/** The page on which moderators find members and see their roles. */
+const noMembers: MemberSelection = { isAll: false, toggled: [] };
+
+const optionsOf = <T extends string>(names: Record<T, string>) =>
+  (Object.entries(names) as [T, string][]).map(([value, name]) => ({ value, name }));
+
+const Checkbox = ({ label, ...input }: { label: string; checked: boolean; onChange: () => void }) => (
+  <label class={own.check}>
+    <input type="checkbox" aria-label={label} {...input} />
+  </label>
+);
+
+/** The page on which moderators find members and change their roles. */
 export function Members({ communityId }: { communityId: string }) {
   const [query, setQuery] = useState("");
   const search = useDebounced(query.trim(), 150);
+  const [filter, setFilter] = useState("");
+  const [order, setOrder] = useState<keyof typeof text.member.orders>("newest");
+  const wanted: BrowseMembers = {
+    communityId,
+    query: search,
+    order,
+    [filter in text.member.statuses ? "status" : "roleId"]: filter || undefined,
+  };
+  const key = JSON.stringify(wanted);
   const {
     rows: members,
     source,
     more,
-  } = usePages("members", `${communityId} ${search}`, memberPages(communityId, search, pageSize));
+  } = usePages("members", key, async (offset = "0") => {
+    const found = await read("member.browse", { ...wanted, offset: Number(offset), limit: pageSize });
+    keepMembers(communityId, found.members);
+    const end = Number(offset) + pageSize;
+    return {
+      rows: found.members.map((member) => ({ ...member, total: found.total })),
+      next: end < found.total ? `${end}` : undefined,
+    };
+  });
   const departedIds = useDeparted(communityId);
-  const shown = members?.filter(({ userId }) => !departedIds.has(userId));
+  const distinct = members && [...new Map(members.map((member) => [member.userId, member])).values()]; // a join shifts the pages
+  const shown = distinct?.filter(({ userId }) => !departedIds.has(userId));
+  const total = (members?.[0]?.total ?? 0) - (distinct?.length ?? 0) + (shown?.length ?? 0);
+  const [selection, select] = useState(noMembers);
+  // The members of several searches can be collected, but "all" means those of one.
+  useLayoutEffect(() => select((before) => (before.isAll ? noMembers : before)), [key]);
+  const count = selection.isAll ? total - selection.toggled.length : selection.toggled.length;
+  const toggle = (id: string) =>
+    select(({ isAll, toggled }) => ({
+      isAll,
+      toggled: toggled.includes(id) ? toggled.filter((other) => other !== id) : [...toggled, id],
+    }));
+  const onDone = () => {
+    select(noMembers);
+    source.invalidate();
+  };
+  const mayAssign = mayInCommunity("UPDATE_MEMBER", communityId);
+  const roles = roleSummaries(communityId).value?.filter((role) => !isMemberRole(role)) ?? [];
   return (
     <>
-      <div class={css.toolbar}>
+      <div class={own.filters}>
         <TextField
           name="query"
           type="search"
           label={text.member.findMember}
           value={query}
+          maxLength={100}
           autocomplete="off"
           onInput={(event) => setQuery(event.currentTarget.value)}
         />
+        <SelectField
+          label={text.member.filter}
+          value={filter}
+          onChange={setFilter}
+          options={[
+            ...optionsOf(text.member.statuses),
+            ...roles.map((role) => ({ value: role.id, name: `@${roleName(role)}` })),
+          ]}
+        />
+        <SelectField
+          label={text.member.order}
+          value={order}
+          onChange={setOrder}
+          options={optionsOf(text.member.orders)}
+        />
+      </div>
+      <div class={own.actions}>
+        {mayAssign && (
+          <Checkbox
+            label={text.raid.selectAll}
+            checked={selection.isAll}
+            onChange={() => select({ isAll: !selection.isAll, toggled: [] })}
+          />
+        )}
+        <span role="status">
+          {count > 0 ? text.member.selected(number(count)) : members && text.member.total(number(total))}
+        </span>
+        {count > 0 && (
+          <Button onClick={() => openDialog(BulkRoles, { wanted, selection, count, onDone })}>
+            {text.member.bulkRoles}
+          </Button>
+        )}
       </div>
       <LoadError of={source} />
       {shown?.length === 0 && <p class={css.none}>{text.member.nobodyFound}</p>}
       <Rows>
         {shown?.map((member) => (
-          <MemberRow key={member.userId} communityId={communityId} member={member} />
+          <MemberRow key={member.userId} communityId={communityId} member={member}>
+            {mayAssign && (
+              <Checkbox
+                label={text.raid.select(member.user?.username ?? "")}
+                checked={selection.isAll !== selection.toggled.includes(member.userId)}
+                onChange={() => toggle(member.userId)}
+              />
+            )}
+          </MemberRow>
         ))}
       </Rows>
       {more && (
@@ -83,13 +175,21 @@ function useDeparted(communityId: string): ReadonlySet<string> {
 }
 
 /** A member with his roles and a menu. */
-function MemberRow({ communityId, member }: { communityId: string; member: Membership }) {
+function MemberRow({
+  communityId,
+  member,
+  children,
+}: {
+  communityId: string;
+  member: Membership;
+  children: ComponentChildren;
+}) {
   const [anchor, setAnchor] = useState<Element>();
   const id = member.userId;
   const name = nameIn(communityId, userOf(id));
   const roles = rolesOf(communityId, id).filter((role) => !isMemberRole(role));
   return (
-    <PersonRow userId={id} linkIn={communityId} about={text.member.since(moment(member.joinedAt))}>
+    <PersonRow before={children} userId={id} linkIn={communityId} about={text.member.since(moment(member.joinedAt))}>
       {member.pending && <PendingMember communityId={communityId} userId={id} name={name} />}
       <span class={css.tags}>
         {roles.map((role) => (

@@ -1,5 +1,5 @@
 import { Plus, UserPlus } from "lucide";
-import { openNewChannel } from "../channel/new-channel";
+import { openNewChannel } from "../channel/channel-menu";
 import { Button } from "../parts/button";
 import { ViewedRoleBar } from "../role/view-as-role";
 import { isAloneIn } from "../state/alone";

@@ -24,6 +24,17 @@ export interface Recorded {
  * if nothing was recorded, or if the reason to stop is "discard".
  */
 export async function record(stop: AbortSignal, onProgress: (seconds: number) => void): Promise<Recorded | undefined> {
+  // iOS records only in this type of session. If it stayed, later sounds would play quietly through the earpiece.
+  const { audioSession = { type: "" } } = navigator as { audioSession?: { type: string } };
+  audioSession.type = "play-and-record";
+  try {
+    return await recordMicrophone(stop, onProgress);
+  } finally {
+    audioSession.type = "auto";
+  }
+}
+
+async function recordMicrophone(stop: AbortSignal, onProgress: (seconds: number) => void) {
   const microphone = await capture("audio", preference.value.audioinput).catch(
     (reason) => void toast(explainDevice(reason, text.device.noMicrophone), "error"),
   );

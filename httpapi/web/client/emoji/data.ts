@@ -6,7 +6,7 @@ import { text } from "../text";
 export interface Emoji {
   char: string;
   name: string;
-  /** All words by which a search finds the emoji, in lower case, each after a space. */
+  /** All words by which a search finds the emoji, in lower case, each after a space. Keywords follow a line break. */
   words: string;
   /** The number of its Unicode group. */
   group: number;
@@ -32,21 +32,28 @@ async function load() {
     .map(({ unicode, label, tags = [], hexcode, group = 0, skins = [] }) => ({
       char: unicode,
       name: label,
-      words: ` ${[shortcodes[hexcode] ?? [], label, tags].flat().join(" ")}`.toLowerCase(),
+      words: ` ${[shortcodes[hexcode] ?? [], label, "\n", tags].flat().join(" ")}`.toLowerCase(),
       group,
       // An emoji with several people has more skins. This keeps those with a single tone (1F3FB to 1F3FF).
       tones: skins.filter((skin) => skin.hexcode.split("-1F3F").length === 2).map((skin) => skin.unicode),
     }));
 }
 
-/** Finds the emoji by the beginnings of their words. Those whose first word fits best come first. */
+/** Emoji that people use most, roughly in that order. */
+const common = "❤👍😂🔥🎉🙏👀😭😊✅👎🤣😍👋👏🤔💯✨💀😅🙂😄😉😎😢🥳💪👌🚀⭐";
+
+/** Finds the emoji by the beginnings of their words: first by their whole name, then common ones, then by their first word. */
 export function findEmoji(query: string, limit = Number.POSITIVE_INFINITY): Emoji[] {
   const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
-  const byRank: Emoji[][] = [[], [], []];
-  for (const candidate of emoji.value ?? []) {
-    if (!wanted.every((word) => candidate.words.includes(` ${word}`))) continue;
-    const rank = candidate.words.startsWith(` ${wanted[0]} `) ? 0 : candidate.words.startsWith(` ${wanted[0]}`) ? 1 : 2;
-    byRank[rank]?.push(candidate);
-  }
-  return byRank.flat().slice(0, limit);
+  const rankOf = ({ char, words }: Emoji) => {
+    if (words.startsWith(` ${wanted[0]} `)) return -1;
+    const isFirstWord = words.startsWith(` ${wanted[0]}`);
+    const names = words.slice(0, words.lastIndexOf("\n")); // without the keywords, of which faces have many
+    const place = names.includes(` ${wanted[0]}`) ? common.indexOf(char.replace("\ufe0f", "")) : -1;
+    return place >= 0 ? place : common.length + (isFirstWord ? 0 : 1);
+  };
+  return (emoji.value ?? [])
+    .filter(({ words }) => wanted.every((word) => words.includes(` ${word}`)))
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, limit);
 }

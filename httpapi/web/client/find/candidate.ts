@@ -1,16 +1,20 @@
 import { channelsIn } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { communities } from "../state/community";
+import { relations, relationTo } from "../state/friend";
 import { groups, nameOfGroup, othersIn, writeTo } from "../state/group";
 import { fold, type Match, match } from "../state/match";
 import { me } from "../state/me";
+import { unseenRepliesTo } from "../state/notification";
 import { isShown, lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
 import { type Action, actions } from "../state/shortcut";
+import { strangerIn, strangers } from "../state/stranger";
 import { peekUnread } from "../state/unread";
 import { nameOf, type User } from "../state/user";
 import { text } from "../text";
 import type { Channel, Community } from "../wire/types";
+import { followedIn } from "./followed";
 import { recent } from "./recent";
 
 /** An entry of the quick switcher: a channel, community, conversation, person or action. */
@@ -23,6 +27,7 @@ export interface Candidate {
     | { kind: "channel"; channel: Channel }
     | { kind: "community"; community: Community }
     | { kind: "group" }
+    | { kind: "thread" }
     | { kind: "person"; user: User }
     | { kind: "action"; action: Action };
   /** Opens the entry, or runs the action. */
@@ -61,6 +66,17 @@ const channelsAndCommunities = (): Candidate[] =>
       run: () => go(pathOf.community(community.id)),
     },
   ]);
+
+const threadsIn = ({ target, name }: Candidate): Candidate[] =>
+  target.kind === "channel"
+    ? followedIn(target.channel.id).map(({ id, channelId, title }) => ({
+        key: id,
+        name: title || text.chat.thread,
+        detail: `#${name}`,
+        target: { kind: "thread" },
+        run: () => go(pathOf.thread(target.channel.communityId, channelId, id)),
+      }))
+    : [];
 
 /** The user's direct messages, and people whom the server has found. */
 const conversationsAndPeople = (found: User[]): Candidate[] => {
@@ -111,7 +127,7 @@ export function hitsFor(typed: string, found: User[]): Record<Section, Hit[]> {
       ? []
       : bestHits(all(), wanted, recentOrder, onlySection ? 20 : maxHits[section], !!onlySection);
   return {
-    goTo: pick("goTo", channelsAndCommunities),
+    goTo: pick("goTo", () => channelsAndCommunities().flatMap((one) => [one, ...threadsIn(one)])),
     people: pick("people", () => conversationsAndPeople(found)),
     actions: wanted || onlySection ? pick("actions", actionCandidates) : [],
   };
@@ -122,7 +138,7 @@ export const isNewContact = ({ key, target }: Candidate) => target.kind === "per
 
 /**
  * Finds the channels, conversations and people to which the user can send a message. "#" and "@" choose one kind. Forums
- * are left out, because a post needs a title and tags.
+ * are left out, because a post needs a title and tags. A stranger is listed only for their whole username.
  */
 export function destinationsFor(typed: string, found: User[]): Hit[] {
   const wanted = fold(typed.replace(/^[#@]/, "")).trim();
@@ -131,7 +147,14 @@ export function destinationsFor(typed: string, found: User[]): Hit[] {
   const isWritable = ({ target }: Candidate) =>
     target.kind === "channel" && !target.channel.forum && !lacks("CREATE_MESSAGE", target.channel);
   const channels = typed.startsWith("@") ? [] : channelsAndCommunities().filter(isWritable);
-  const people = typed.startsWith("#") ? [] : conversationsAndPeople(found);
+  const friends = [...(relations.value?.values() ?? [])]
+    .filter(({ relation }) => relation === "friends")
+    .map(({ user }) => user);
+  const isMeant = (user: User) => fold(user.username) === wanted;
+  const contacts = [...friends, ...found.filter((user) => isMeant(user) && relationTo(user.id) !== "friends")];
+  const isKnown = ({ key, target }: Candidate) =>
+    target.kind !== "person" || isMeant(target.user) || (!!strangers.value && !strangerIn(key));
+  const people = typed.startsWith("#") ? [] : conversationsAndPeople(contacts).filter(isKnown);
   // New contacts arrive later. They come last, so that they don't change what Enter chooses.
   return [channels, people.filter((one) => !isNewContact(one)), people.filter(isNewContact)].flatMap(best);
 }
@@ -154,7 +177,7 @@ function bestHits(
     const { messages, mentions } = peekUnread(candidate.key);
     if (!wanted) {
       if (recentPlace === 0) continue; // it is open now
-      const score = recentBonus + (mentions ? 60 : 0) + (messages ? 5 : 0);
+      const score = recentBonus + (mentions || unseenRepliesTo(candidate.key) ? 60 : 0) + (messages ? 5 : 0);
       if (score > 0 || includeAll) scored.push({ hit: candidate, score });
       continue;
     }

@@ -13,7 +13,19 @@ export type Files = "any" | NonNullable<SearchMessages["fileType"]>;
 
 /** The filters of a search as the server takes them. */
 export type Conditions = Partial<
-  Pick<SearchMessages, "authorId" | "channelId" | "hasAttachment" | "fileType" | "after" | "before">
+  Pick<
+    SearchMessages,
+    | "authorId"
+    | "authorIds"
+    | "mentions"
+    | "hasLink"
+    | "pinned"
+    | "channelId"
+    | "hasAttachment"
+    | "fileType"
+    | "after"
+    | "before"
+  >
 >;
 
 /** A typed filter whose value means nothing, or several things. */
@@ -40,12 +52,30 @@ const maxAuthors = 20;
 
 type Resolve = (value: string, communityId?: string) => Conditions | undefined | Promise<Conditions | undefined>;
 
+async function idOfUser(name: string, communityId?: string) {
+  if (/^(me|mir|mich)$/i.test(name)) return me.peek()?.id;
+  const users = await findAuthors(name, communityId, maxAuthors);
+  return findNamed(name, users, (user) => [user.username, nameIn(communityId, user), nameOf(user)])?.id;
+}
+
 const resolvers: Record<FilterName, Resolve> = {
   async from(name, communityId) {
-    if (/^(me|mir)$/i.test(name)) return { authorId: me.peek()?.id };
-    const users = await findAuthors(name, communityId, maxAuthors);
-    const author = findNamed(name, users, (user) => [user.username, nameIn(communityId, user), nameOf(user)]);
-    return author && { authorId: author.id };
+    const authorIds = await idOfUser(name, communityId);
+    return authorIds ? { authorId: undefined, authorIds } : undefined;
+  },
+  async mentions(name, communityId) {
+    const mentions = await idOfUser(name, communityId);
+    return mentions ? { mentions } : undefined;
+  },
+  pinned: (value) =>
+    /^(true|yes|ja)$/i.test(value)
+      ? { pinned: "true" }
+      : /^(false|no|nein)$/i.test(value)
+        ? { pinned: "false" }
+        : undefined,
+  during(date) {
+    const period = periodOf(date);
+    return period && { after: new Date(period.start.getTime() - 1).toISOString(), before: period.end.toISOString() };
   },
   in(name, communityId) {
     const open = route.peek();
@@ -58,6 +88,7 @@ const resolvers: Record<FilterName, Resolve> = {
       : undefined;
   },
   has(name) {
+    if (/^links?$/i.test(name)) return { hasLink: "true" };
     const [files] = findNamed(name, namesOfFiles, ([, ...names]) => names) ?? [];
     return files && filesCondition(files);
   },
@@ -71,15 +102,16 @@ const resolvers: Record<FilterName, Resolve> = {
   },
 };
 
-/** Turns typed filters into conditions, or finds the first one that it can't. */
+/** Turns typed filters into conditions, or finds the first one that it can't. Except for authors, the last of a kind counts. */
 export async function resolveFilters(
   values: TypedSearch["values"],
   communityId?: string,
 ): Promise<Conditions | UnknownValue> {
   const conditions: Conditions = {};
-  for (const [filter, value] of Object.entries(values) as [FilterName, string][]) {
+  for (const [filter, value] of values) {
     const resolved = await resolvers[filter](value, communityId);
     if (!resolved) return { filter, value };
+    if (resolved.authorIds && conditions.authorIds) resolved.authorIds += `,${conditions.authorIds}`;
     Object.assign(conditions, resolved);
   }
   return conditions;

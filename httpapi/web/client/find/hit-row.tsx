@@ -1,4 +1,4 @@
-import { ArrowRight, Users } from "lucide";
+import { ArrowRight, MessagesSquare, Users } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
 import { Avatar } from "../parts/avatar";
 import { Badge } from "../parts/badge";
@@ -44,7 +44,9 @@ export function HitRow({ id, hit, isActive, onClick }: Props) {
         )}
         {username && <small> ({username})</small>}
       </span>
-      {hit.target.kind === "channel" && <small class={css.detail}>{hit.detail}</small>}
+      {(hit.target.kind === "channel" || hit.target.kind === "thread") && (
+        <small class={css.detail}>{hit.detail}</small>
+      )}
       <Badge count={mentions} label={text.chat.mentions(mentions)} />
       {keys && (
         <span class={css.keys}>
@@ -65,6 +67,8 @@ function HitIcon({ of: { target } }: { of: Hit }) {
       return <Tile community={target.community} size="small" />;
     case "person":
       return <Avatar user={target.user} size="tiny" presence />;
+    case "thread":
+      return <Icon of={MessagesSquare} />;
     case "group":
       return <Icon of={Users} />;
     case "action":

@@ -43,6 +43,7 @@ export function PersonChooser({ communityId, onChoose, onClose }: Props) {
       >
         <TextField
           name="person"
+          type="search"
           label={text.find.personName}
           autocomplete="off"
           autofocus

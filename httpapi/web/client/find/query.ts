@@ -35,7 +35,7 @@ export const filters = signal<Filters>({});
 const parsed = computed(() => parseSearch(typed.value));
 /** What the user has typed, without the filters. */
 export const words = computed(() => parsed.value.words);
-export const hasFilters = computed(() => Object.values({ ...filters.value, ...parsed.value.values }).some(Boolean));
+export const hasFilters = computed(() => parsed.value.values.length > 0 || Object.values(filters.value).some(Boolean));
 /** The typed filter that has prevented the search. */
 export const unknownValue = signal<UnknownValue | undefined>(undefined);
 /** The messages that were found; undefined before the first search. */

@@ -1,10 +1,13 @@
 import { ArrowLeft, Search, X } from "lucide";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { focusTextBox } from "../composer/focus";
+import { Avatar } from "../parts/avatar";
 import { Nest } from "../parts/bird";
 import { MessageBoundary } from "../parts/boundary";
 import { Button, IconButton } from "../parts/button";
+import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
+import { useId } from "../parts/use-id";
 import type { Conversation } from "../state/conversation";
 import { onKeys } from "../state/key";
 import { fold } from "../state/match";
@@ -15,6 +18,7 @@ import { moment } from "../text/format";
 import { maxSearchQuery } from "../wire/limits";
 import { pendingWork } from "../wire/pending-work";
 import { FilterChips } from "./filter-chips";
+import { useFilterSuggestions } from "./filter-suggestions";
 import {
   busy,
   complete,
@@ -69,6 +73,23 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
     else links[next]?.focus();
   };
   const handleKey = onKeys({ Escape: close, ArrowDown: move(1), ArrowUp: move(-1) });
+  const id = useId();
+  const suggestions = useFilterSuggestions(typed.value, { where, communityId });
+  const [steps, setSteps] = useState(0);
+  const active = suggestions.at(steps % suggestions.length);
+  const setTyped = (value: string) => {
+    typed.value = value;
+    setSteps(0);
+    input.current?.focus();
+  };
+  const suggestionKeys =
+    active &&
+    onKeys({
+      ArrowDown: () => setSteps(steps + 1),
+      ArrowUp: () => setSteps(steps - 1),
+      Enter: () => setTyped(active.completed),
+      Tab: () => setTyped(active.completed),
+    });
   const handleScroll = (event: Event) => {
     const { scrollTop, scrollHeight, clientHeight } = event.currentTarget as Element;
     if (scrollHeight - scrollTop - clientHeight < loadDistance) void loadMore();
@@ -87,9 +108,11 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
             enterkeyhint="search"
             autocomplete="off"
             maxLength={maxSearchQuery}
-            onInput={(event) => {
-              typed.value = event.currentTarget.value;
-            }}
+            aria-autocomplete="list"
+            aria-controls={active && id}
+            aria-activedescendant={active && `${id}-${suggestions.indexOf(active)}`}
+            onInput={(event) => setTyped(event.currentTarget.value)}
+            onKeyDown={suggestionKeys}
           />
           <IconButton
             icon={X}
@@ -101,9 +124,32 @@ export function SearchPanel({ where, communityId }: { where: Conversation; commu
             }}
           />
         </div>
+        {active && (
+          <div id={id} class={css.people} role="listbox" aria-label={text.find.suggestions}>
+            {suggestions.map((one, i) => (
+              <button
+                key={one.completed}
+                id={`${id}-${i}`}
+                type="button"
+                role="option"
+                tabIndex={-1}
+                aria-selected={one === active}
+                onClick={() => setTyped(one.completed)}
+              >
+                {one.user ? (
+                  <Avatar user={one.user} size="tiny" />
+                ) : (
+                  one.channel && <Icon of={channelIcon(one.channel)} />
+                )}
+                <b>{one.name}</b>
+                {one.user?.username !== one.name && <small>{one.user?.username}</small>}
+              </button>
+            ))}
+          </div>
+        )}
         <FilterChips communityId={communityId} />
       </search>
-      <SearchStatus />
+      {!(active && unknownValue.value) && <SearchStatus />}
       <ul ref={list} class={css.list} onScroll={handleScroll} aria-busy={busy.value}>
         {results.value?.map((result) => (
           <MessageBoundary key={result.id}>
@@ -135,7 +181,7 @@ function SearchStatus() {
   if (unknown)
     return (
       <p class={css.hint} role="status">
-        {text.find.unknown[unknown.filter](unknown.value)}
+        {text.find.unknown[unknown.filter === "mentions" ? "from" : unknown.filter](unknown.value)}
       </p>
     );
   if (!found) return busy.value ? null : <p class={css.hint}>{text.find.searchHint}</p>;

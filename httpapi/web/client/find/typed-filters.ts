@@ -1,28 +1,43 @@
 import { rankByName, sameName } from "../state/match";
 
 /** The filters that can be typed into the search field, as in `from:bea`. */
-export type FilterName = "from" | "in" | "has" | "before" | "after";
+const names = ["from", "mentions", "in", "has", "pinned", "before", "after", "during"] as const;
+export type FilterName = (typeof names)[number];
 
 export interface TypedSearch {
   /** What remains without the filters. */
   words: string;
-  values: Partial<Record<FilterName, string>>;
+  values: [FilterName, string][];
 }
 
-/** Matches a phrase, in which nothing is a filter, or else a filter. A value with spaces needs quotation marks. */
-const phraseOrFilter =
-  /["“„][^"“”]*["“”]|(?<=^|\s)(from|in|has|before|after):(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\S*))/gi;
+const anyName = names.join("|");
 
-/** Separates the filters from the words. The last filter of a kind counts, and one without a value is ignored. */
+/** Matches a phrase, in which nothing is a filter, or else a filter. A value with spaces needs quotation marks. */
+const phraseOrFilter = new RegExp(
+  `["“„][^"“”]*["“”]|(?<=^|\\s)(${anyName}):(?: +(?! |(?:${anyName}):))?(?:[@#]?["“„]([^"“”]*)["“”]?|[@#]?(\\S*))`,
+  "gi",
+);
+
+/** Separates the filters from the words. A filter without a value is ignored. */
 export function parseSearch(typed: string): TypedSearch {
-  const values: TypedSearch["values"] = {};
+  const values: TypedSearch["values"] = [];
   const words = typed.replace(phraseOrFilter, (all, name?: string, quoted?: string, plain?: string) => {
     if (!name) return all;
     const value = (quoted ?? plain)?.trim();
-    if (value) values[name.toLowerCase() as FilterName] = value;
+    if (value) values.push([name.toLowerCase() as FilterName, value]);
     return "";
   });
   return { words: words.replace(/\s+/g, " ").trim(), values };
+}
+
+/** The filter at the end of the text, which the user is still typing. */
+export function openFilter(typed: string) {
+  const last = [...typed.matchAll(phraseOrFilter)].at(-1);
+  if (!last?.[1] || last.index + last[0].length < typed.length) return undefined;
+  const name = last[1].toLowerCase() as FilterName;
+  const completed = (value: string) =>
+    `${typed.slice(0, last.index)}${name}:${/\s/.test(value) ? `"${value}"` : value} `;
+  return { name, part: last[2] ?? last[3] ?? "", completed };
 }
 
 /** The time from `start` until just before `end`. */

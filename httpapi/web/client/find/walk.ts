@@ -1,9 +1,12 @@
 import { focusTextBox } from "../composer/focus";
 import { channelsIn } from "../state/channel";
-import { communities, communityHere } from "../state/community";
+import { communityHere } from "../state/community";
+import { communityOrder } from "../state/community-order";
+import { preferencesIn } from "../state/community-preference";
 import { groups, isClosed } from "../state/group";
 import { badgeOfGroup, marksOfChannel } from "../state/marks";
-import { muteOf } from "../state/mute";
+import { isMuted, muteOf } from "../state/mute";
+import { isLookedAt } from "../state/notification";
 import { isShown } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 
@@ -18,6 +21,10 @@ const channelLinksIn = (communityId: string): ConversationLink[] =>
   (channelsIn(communityId).value ?? [])
     .filter(isShown)
     .filter(({ archivedAt }) => !archivedAt)
+    .filter(
+      (one) =>
+        !preferencesIn(communityId)?.hideMuted || !isMuted(one) || marksOfChannel(one).mentions > 0 || isLookedAt(one),
+    )
     .map((channel) => {
       const { isUnread, mentions } = marksOfChannel(channel);
       return {
@@ -40,7 +47,7 @@ export function openNext(step: 1 | -1) {
 
 /** Opens the next conversation with unread messages above (-1) or below (1) the open one, in all communities. */
 export function openNextUnread(step: 1 | -1) {
-  const all = [...directMessages(), ...(communities.peek() ?? []).flatMap(({ id }) => channelLinksIn(id))];
+  const all = [...directMessages(), ...communityOrder.peek().flatMap(({ communityId }) => channelLinksIn(communityId))];
   openNextWanted(all, step, ({ isMarked }) => isMarked);
 }
 

@@ -1,7 +1,5 @@
-import { useState } from "preact/hooks";
-import { Button } from "../parts/button";
 import { TextArea, TextField } from "../parts/field";
-import { Form, FormActions, type Values } from "../parts/form";
+import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { Period } from "../parts/period";
 import { Rows } from "../parts/rows";
@@ -9,6 +7,8 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
+import { useDraft } from "../settings/draft";
+import { SaveBar } from "../settings/save-bar";
 import { PageHead } from "../settings/table";
 import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
@@ -18,6 +18,7 @@ import { command } from "../wire/connection";
 import { maxInstanceDescription, maxInstanceName } from "../wire/limits";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
+import { ServerIcon } from "./server-icon";
 
 const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;
 
@@ -27,34 +28,43 @@ export function General() {
   return (
     <>
       <PageHead title={text.instance.settings} />
-      {settings.value ? <SettingsForm settings={settings.value} /> : <LoadError of={settings} />}
+      {settings.value ? (
+        <SettingsForm settings={settings.value} onSaved={(next) => settings.set(next)} />
+      ) : (
+        <LoadError of={settings} />
+      )}
+      {settings.value && mayOnServer("UPDATE_INSTANCE_SETTINGS") && <ServerIcon />}
       {settings.value && <FactorPolicy />}
     </>
   );
 }
 
-function SettingsForm({ settings }: { settings: InstanceSettings }) {
-  const [mode, setMode] = useState(settings.registrationMode);
-  const [memberInvites, setMemberInvites] = useState(settings.memberInvites);
-  const [messageRetentionDays, setMessageRetentionDays] = useState(settings.messageRetentionDays);
-  const [fileRetentionDays, setFileRetentionDays] = useState(settings.fileRetentionDays);
-  const [logRetentionDays, setLogRetentionDays] = useState(settings.logRetentionDays);
+function SettingsForm({
+  settings,
+  onSaved,
+}: {
+  settings: InstanceSettings;
+  onSaved: (next: InstanceSettings) => void;
+}) {
   const isReadOnly = !mayOnServer("UPDATE_INSTANCE_SETTINGS");
-  // The fields show rounded sizes. A size that the user does not change keeps its exact value.
-  const quota = String(Math.round(settings.defaultStorageQuotaBytes / gigabyte));
-  const largest = String(Math.round(settings.maxFileSizeBytes / megabyte));
-  const save = async (values: Values) => {
-    const { name, registrationMode, maxFileSizeBytes } = await command("instance.update", {
-      name: values.name?.trim(),
-      description: values.description,
-      registrationMode: mode,
-      memberInvites,
-      defaultStorageQuotaBytes: values.quota === quota ? undefined : Math.round(Number(values.quota) * gigabyte),
-      maxFileSizeBytes: values.largest === largest ? undefined : Number(values.largest) * megabyte,
-      messageRetentionDays,
-      fileRetentionDays,
-      logRetentionDays,
+  const draft = useDraft({
+    ...settings,
+    description: settings.description ?? "",
+    quota: String(Math.round(settings.defaultStorageQuotaBytes / gigabyte)),
+    largest: String(Math.round(settings.maxFileSizeBytes / megabyte)),
+  });
+  const mode = draft.values.registrationMode;
+  const save = async () => {
+    // The fields show rounded sizes. A size that the user does not change keeps its exact value.
+    const { quota, largest, ...changes } = draft.changes;
+    const saved = await command("instance.update", {
+      ...changes,
+      defaultStorageQuotaBytes: quota ? Math.round(Number(quota) * gigabyte) : undefined,
+      maxFileSizeBytes: largest ? Number(largest) * megabyte : undefined,
     });
+    onSaved(saved);
+    draft.reset();
+    const { name, registrationMode, memberInvites, maxFileSizeBytes, messageRetentionDays } = saved;
     instance.value = {
       ...instance.value,
       name,
@@ -67,22 +77,20 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
   };
   return (
     <Form submit={save}>
-      {({ errors, busy }) => (
+      {({ errors }) => (
         <>
           <TextField
-            name="name"
+            {...draft.field("name")}
             label={text.instance.name}
             error={errors.name}
-            defaultValue={settings.name}
             disabled={isReadOnly}
             required
             maxLength={maxInstanceName}
           />
           <TextArea
-            name="description"
+            {...draft.field("description")}
             label={text.instance.description}
             error={errors.description}
-            defaultValue={settings.description ?? ""}
             disabled={isReadOnly}
             rows={3}
             maxLength={maxInstanceDescription}
@@ -91,8 +99,7 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             label={text.instance.mode}
             hint={text.instance.modeHints[mode]}
             options={modes.map((value) => ({ value, name: text.instance.modes[value] }))}
-            value={mode}
-            onChange={setMode}
+            {...draft.control("registrationMode")}
             disabled={isReadOnly}
           />
           {mode === "INVITE_ONLY" && (
@@ -100,19 +107,18 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
               <SwitchRow
                 label={text.instance.memberInvites}
                 hint={text.instance.memberInvitesHint}
-                checked={memberInvites}
-                onChange={setMemberInvites}
+                checked={draft.values.memberInvites}
+                onChange={(memberInvites) => draft.set({ memberInvites })}
                 disabled={isReadOnly}
               />
             </Rows>
           )}
           <TextField
-            name="quota"
+            {...draft.field("quota")}
             type="number"
             label={text.instance.quota}
             hint={text.instance.quotaHint}
             error={errors.quota ?? errors.defaultStorageQuotaBytes}
-            defaultValue={quota}
             end="GB"
             min={0}
             step="any"
@@ -120,11 +126,10 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             required
           />
           <TextField
-            name="largest"
+            {...draft.field("largest")}
             type="number"
             label={text.instance.largest}
             error={errors.largest ?? errors.maxFileSizeBytes}
-            defaultValue={largest}
             end="MB"
             min={1}
             max={1024}
@@ -135,33 +140,24 @@ function SettingsForm({ settings }: { settings: InstanceSettings }) {
             label={text.instance.keepMessages}
             hint={text.instance.keepMessagesHint}
             endless={text.instance.forEver}
-            value={messageRetentionDays}
-            onChange={setMessageRetentionDays}
+            {...draft.control("messageRetentionDays")}
             disabled={isReadOnly}
           />
           <Period
             label={text.instance.keepFiles}
             hint={text.instance.keepFilesHint}
             endless={text.instance.withMessages}
-            value={fileRetentionDays}
-            onChange={setFileRetentionDays}
+            {...draft.control("fileRetentionDays")}
             disabled={isReadOnly}
           />
           <Period
             label={text.instance.keepLogs}
             hint={text.instance.keepLogsHint}
             endless={text.instance.forEver}
-            value={logRetentionDays}
-            onChange={setLogRetentionDays}
+            {...draft.control("logRetentionDays")}
             disabled={isReadOnly}
           />
-          {!isReadOnly && (
-            <FormActions>
-              <Button type="submit" kind="primary" disabled={busy}>
-                {text.common.save}
-              </Button>
-            </FormActions>
-          )}
+          <SaveBar {...draft.bar} />
         </>
       )}
     </Form>

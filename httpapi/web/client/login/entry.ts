@@ -1,8 +1,8 @@
-import { toast } from "../parts/toast";
+import { toast, toastFailure } from "../parts/toast";
 import { text } from "../text";
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
-import type { OnboardingStatus, SetupInstance } from "../wire/types";
+import type { CreateCommunity, OnboardingStatus, SetupInstance } from "../wire/types";
 import { logInWithPassword } from "./finish";
 
 /**
@@ -10,17 +10,23 @@ import { logInWithPassword } from "./finish";
  * created the account. Then the server refuses the name as taken, but the login works. Returns whether the request
  * itself has created the account.
  */
-async function logInAfter(created: Promise<unknown>, username: string, password: string, displayName = "") {
+async function logInAfter(
+  created: Promise<unknown>,
+  username: string,
+  password: string,
+  displayName = "",
+  prepare?: () => Promise<unknown>,
+) {
   const refusal: Failure | undefined = await created.then(
     () => undefined,
     (reason) => reason,
   );
   if (refusal?.temporary || refusal?.status === 400) throw refusal;
-  await logInWithPassword(username, password, () => setDisplayName(displayName.trim() || username, username)).catch(
-    (reason) => {
-      throw refusal ?? reason;
-    },
-  );
+  await logInWithPassword(username, password, () =>
+    setDisplayName(displayName.trim() || username, username).then(prepare),
+  ).catch((reason) => {
+    throw refusal ?? reason;
+  });
   return !refusal;
 }
 
@@ -36,10 +42,12 @@ async function setDisplayName(displayName: string, username: string) {
   );
 }
 
-/** Sets up a new instance, with the user as its owner. */
-export async function setUp(settings: SetupInstance, displayName?: string) {
+/** Sets up a new instance, with the user as its owner, and creates the first community. */
+export async function setUp(settings: SetupInstance, community: CreateCommunity, displayName?: string) {
   // If the server gives out the token, it may have replaced it since the page was opened.
   const { setupToken = settings.setupToken } = await rest<OnboardingStatus>("GET", "/api/onboarding/status");
   const setupRequest = rest("POST", "/api/onboarding/setup", { ...settings, setupToken });
-  await logInAfter(setupRequest, settings.adminUsername, settings.adminPassword, displayName);
+  await logInAfter(setupRequest, settings.adminUsername, settings.adminPassword, displayName, () =>
+    rest("POST", "/api/community", community).catch(toastFailure),
+  );
 }

@@ -1,5 +1,7 @@
 import { CornerDownLeft, Hash, Plus, Volume2 } from "lucide";
 import { useState } from "preact/hooks";
+import type { Template } from "../community/template";
+import { newCommunity, TemplateCards } from "../community/template";
 import { Mark, Nest } from "../parts/bird";
 import { Button } from "../parts/button";
 import { TextField } from "../parts/field";
@@ -19,18 +21,17 @@ import * as css from "./setup.module.css";
 /** The first page of a new instance. The user who submits it becomes the owner. */
 export function Setup() {
   const [community, setCommunity] = useState("");
+  const [template, setTemplate] = useState<Template>("FRIENDS");
   const submit = async ({ username = "", password = "", community = "", link = "", displayName }: Values) => {
     const settings = {
       adminUsername: username.trim(),
       adminPassword: password,
       instanceName: community,
-      defaultCommunityName: community,
-      createDefaultCommunity: true,
+      createDefaultCommunity: false,
       createInvite: false,
-      membersMayInvite: true,
       setupToken: setupToken.value || setupTokenIn(link),
     };
-    await setUp(settings, displayName);
+    await setUp(settings, newCommunity(community, template), displayName);
     setupToken.value = "";
     go("/", { replace: true });
   };
@@ -78,6 +79,7 @@ export function Setup() {
                   maxLength={maxCommunityName}
                   autocomplete="off"
                 />
+                <TemplateCards value={template} onChange={setTemplate} />
               </fieldset>
               <footer>
                 <Button type="submit" kind="primary" size="large" disabled={busy}>
@@ -125,7 +127,7 @@ const Preview = ({ community }: { community: string }) => (
         </span>
         <span>
           <Icon of={Volume2} />
-          voice-chat
+          lounge
         </span>
       </div>
       <div class={css.main}>

@@ -1,7 +1,12 @@
 import type { ComponentChildren } from "preact";
 import { channelOf } from "../state/channel";
-import { groupOf } from "../state/group";
+import { distinctName } from "../state/channel-name";
+import { communityHere, communityOf } from "../state/community";
+import { groupOf, nameOfGroup } from "../state/group";
+import { parse as parseRoute } from "../state/route";
+import { text } from "../text";
 import * as css from "./markdown.module.css";
+import * as mention from "./mention.module.css";
 
 const allowed = new Set(["http:", "https:", "mailto:"]);
 
@@ -24,6 +29,9 @@ export function Link({ to, text = "", children }: Props) {
     address.origin === location.origin || (channelId && channelOf(channelId)) || (groupId && groupOf(groupId));
   if (isHere && !address.pathname.startsWith("/api/")) {
     const path = address.hash.startsWith("#/") ? address.hash.slice(1) : address.pathname + address.search;
+    const target = parseRoute(path);
+    if (text === to && (channelId || groupId) && "messageId" in target && target.messageId)
+      return <MessageChip path={path} id={channelId || groupId} />;
     // A path that begins with two slashes would lead to another server.
     return <a href={path.replace(/^[/\\]+/, "/")}>{children}</a>;
   }
@@ -35,6 +43,20 @@ export function Link({ to, text = "", children }: Props) {
       </a>
       {text && !beginsWith(text, destination) && <small class={css.host}> ({destination})</small>}
     </>
+  );
+}
+
+/** A link to a message. It names only what the reader's own lists have, and asks the server nothing. */
+function MessageChip({ path, id }: { path: string; id: string }) {
+  const channel = channelOf(id);
+  const elsewhere = channel && channel.communityId !== communityHere.value && communityOf(channel.communityId)?.name;
+  const name = channel
+    ? `${elsewhere ? `${elsewhere} › ` : ""}#${distinctName(channel)}`
+    : groupOf(id) && nameOfGroup(id);
+  return (
+    <a class={mention.mention} href={path}>
+      {name ? `${name} › ${text.chat.message}` : text.chat.unknownMessage}
+    </a>
   );
 }
 

@@ -1,5 +1,8 @@
 import { excerpt } from "../markdown/excerpt";
+import { channelOf } from "../state/channel";
+import { conversationOf } from "../state/conversation";
 import { recall, remember } from "../state/memory";
+import { unreadItems } from "../state/notification";
 import { desktopNotifications, locks, serviceWorker } from "../state/secure";
 import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
@@ -12,17 +15,18 @@ import { playSound } from "./sound";
 
 /** Plays a sound and shows a notification on the desktop, if the user wants that. */
 export async function alertUser(notice: NewNotification) {
-  if (!(await soundAlert(notice.notificationId, notice.communityId ?? notice.directMessageGroupId))) return;
+  const { id } = conversationOf(notice);
+  if (!(await soundAlert(notice.notificationId, id, channelOf(id)?.categoryId ?? null, notice.communityId))) return;
   const author = notice.authorNickname || nameOf(notice.author ?? undefined) || text.common.somebody;
   const title = `${author} ${text.notice.did(notice.type)}${notice.channelName ? ` · #${notice.channelName}` : ""}`;
   const body = excerpt(notice.message?.spans ?? [], notice.communityId);
-  // A push notification for the same event has the same tag, and replaces this one.
-  await showOnDesktop(title, body, notice.notificationId, pathOfNotification(notice));
+  // A push notification for the same conversation has the same tag, and replaces this one.
+  await showOnDesktop(title, body, id || notice.notificationId, pathOfNotification(notice), id);
 }
 
-/** Plays a sound, if the user wants one from this community or group. Returns whether to notify on the desktop too. */
-export async function soundAlert(id: string, from: string | null): Promise<boolean> {
-  if (isSilenced(from)) return false;
+/** Plays a sound, if the user wants one from these places. Returns whether to notify on the desktop too. */
+export async function soundAlert(id: string, ...from: (string | null)[]): Promise<boolean> {
+  if (isSilenced(...from)) return false;
   const settings = await preference.settled();
   if (!settings || isQuiet(settings, timeOfDay(new Date()))) return false; // without them, it may be a quiet hour
   if (!(await isFirst(id))) return false;
@@ -53,8 +57,23 @@ async function isFirstByStorage(id: string): Promise<boolean> {
   return (recall("alert") ?? entry) === entry;
 }
 
-export async function showOnDesktop(title: string, body: string, tag: string, path: string) {
+export async function showOnDesktop(title: string, body: string, tag: string, path: string, conversation?: string) {
   if (desktopNotifications?.permission !== "granted") return;
   const worker = await serviceWorker?.getRegistration();
-  await worker?.showNotification(title, { body, tag, icon: "/icon-192.png", data: { path }, silent: true });
+  for (const earlier of (await worker?.getNotifications({ tag })) ?? []) earlier.close(); // a replacement would not pop up
+  await worker?.showNotification(title, {
+    body,
+    tag,
+    icon: "/icon-192.png",
+    data: { path, conversation },
+    silent: true,
+  });
+}
+
+/** Closes the device's notifications about conversations that have been read, here or elsewhere. */
+export async function closeRead() {
+  if (desktopNotifications?.permission !== "granted") return;
+  const open = (await (await serviceWorker?.getRegistration())?.getNotifications()) ?? [];
+  const unread = new Set(unreadItems.peek()?.map((item) => conversationOf(item).id));
+  for (const one of open) if (one.data?.conversation && !unread.has(one.data.conversation)) one.close();
 }

@@ -15,6 +15,8 @@ import { text } from "../text";
 import { day, startOfDay } from "../text/format";
 import type { ShownNotification } from "../wire/types";
 import * as css from "./inbox.module.css";
+import type { InboxRow } from "./inbox-row";
+import { inboxRows } from "./inbox-row";
 import { complete, failure, followInbox, loadMore, loadNewest, markAllRead, notifications } from "./list";
 import { NoticeRow } from "./notice-row";
 import { QuietHours } from "./quiet-hours";
@@ -85,28 +87,28 @@ function List({ of: notifications }: { of: ShownNotification[] | undefined }) {
     );
   return (
     <>
-      {[...byDay(notifications)].map(([date, sameDay]) => (
-        <Day key={date} notices={sameDay} />
+      {[...byDay(inboxRows(notifications))].map(([date, sameDay]) => (
+        <Day key={date} rows={sameDay} />
       ))}
       <LoadMore key={notifications.length} />
     </>
   );
 }
 
-function byDay(notices: ShownNotification[]): Map<string, ShownNotification[]> {
-  const days = new Map<string, ShownNotification[]>();
-  for (const notice of notices) {
-    const date = new Date(notice.createdAt).toDateString();
+function byDay(rows: InboxRow[]): Map<string, InboxRow[]> {
+  const days = new Map<string, InboxRow[]>();
+  for (const row of rows) {
+    const date = new Date(row.notice.createdAt).toDateString();
     const sameDay = days.get(date);
-    if (sameDay) sameDay.push(notice);
-    else days.set(date, [notice]);
+    if (sameDay) sameDay.push(row);
+    else days.set(date, [row]);
   }
   return days;
 }
 
-function Day({ notices }: { notices: ShownNotification[] }) {
-  const at = notices[0]?.createdAt ?? "";
-  const unread = notices.filter(({ read }) => !read).length;
+function Day({ rows }: { rows: InboxRow[] }) {
+  const at = rows[0]?.notice.createdAt ?? "";
+  const unread = rows.flatMap(({ all }) => all).filter(({ read }) => !read).length;
   return (
     <section>
       <h2 class={css.day}>
@@ -114,9 +116,9 @@ function Day({ notices }: { notices: ShownNotification[] }) {
         <Badge count={unread} label={text.notice.unread(unread)} />
       </h2>
       <ul class={css.card} {...useKeptFocus<HTMLUListElement>()}>
-        {notices.map((notice) => (
-          <MessageBoundary key={notice.id} resetOn={notice}>
-            <NoticeRow notice={notice} />
+        {rows.map((row) => (
+          <MessageBoundary key={row.notice.parentMessageId ?? row.notice.id} resetOn={row.notice}>
+            <NoticeRow row={row} />
           </MessageBoundary>
         ))}
       </ul>

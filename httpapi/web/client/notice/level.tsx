@@ -1,48 +1,48 @@
 import { Bell, BellOff, BellRing } from "lucide";
+import { MuteItem } from "../channel/mark-items";
 import { IconButton } from "../parts/button";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
-import { type Level, levelOf, setLevel } from "../state/level";
-import { narrow } from "../state/panel";
+import { preferencesIn } from "../state/community-preference";
+import { allLevels, type Level, levelOf, setLevel } from "../state/level";
+import { isMuted } from "../state/mute";
 import { text } from "../text";
+import type { Channel } from "../wire/types";
 import { preference } from "./preference";
 
 const icons = { all: BellRing, mentions: Bell, none: BellOff };
 
-export const openLevelMenu = (anchor: Element, channelId: string) => openMenu(LevelMenu, anchor, { channelId });
+export const openLevelMenu = (anchor: Element, channel: Channel) => openMenu(LevelMenu, anchor, { channel });
 
-/** The button in the header of a channel that sets which messages notify the user. */
-export function NotificationLevel({ channelId }: { channelId: string }) {
-  if (narrow.value) return null; // it would leave no room for the name; the channel's menu has the same
-  const level = levelOf(channelId);
+/** The button in the header of a channel that mutes it, or sets which messages notify the user. */
+export function NotificationLevel({ channel }: { channel: Channel }) {
+  const level = levelOf(channel.id);
   return (
     <IconButton
-      icon={icons[level ?? "mentions"]}
+      icon={isMuted(channel) ? BellOff : icons[level ?? levelIn(channel.communityId)]}
       label={level ? `${text.notice.level}: ${text.notice.levelOf(level)}` : text.notice.level}
       aria-haspopup="menu"
-      onClick={(event) => openLevelMenu(event.currentTarget, channelId)}
+      onClick={(event) => openLevelMenu(event.currentTarget, channel)}
     />
   );
 }
 
-const levels: Level[] = ["all", "mentions", "none"];
+/** The level that the channels of a community inherit. */
+const levelIn = (communityId: string) =>
+  (preferencesIn(communityId)?.level ?? preference.value?.defaultChannelLevel ?? "mentions") as Level;
 
-/** The menu that sets which messages of a channel notify the user. */
-function LevelMenu({ channelId, ...menu }: MenuProps & { channelId: string }) {
-  const level = levelOf(channelId) ?? null;
-  const choose = (next: Level | null) => () => setLevel(channelId, next).catch(toastFailure);
+function LevelMenu({ channel: { id, communityId }, ...menu }: MenuProps & { channel: Channel }) {
+  const level = levelOf(id) ?? null;
   return (
     <Menu label={text.notice.level} titled {...menu}>
-      <MenuItem checked={level === null} onClick={choose(null)}>
-        {text.notice.levelDefault(preference.value?.defaultChannelLevel ?? "mentions")}
-      </MenuItem>
-      {levels.map((option) => (
-        <MenuItem key={option} checked={option === level} onClick={choose(option)}>
-          {text.notice.levelOf(option)}
+      {[null, ...allLevels].map((option) => (
+        <MenuItem key={option} checked={option === level} onClick={() => setLevel(id, option).catch(toastFailure)}>
+          {option ? text.notice.levelOf(option) : text.notice.levelDefault(levelIn(communityId))}
         </MenuItem>
       ))}
+      <MuteItem target={{ kind: "channel", id, communityId }} anchor={menu.anchor} />
     </Menu>
   );
 }

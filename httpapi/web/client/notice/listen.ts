@@ -1,9 +1,9 @@
 import { phase } from "../state/me";
-import { isBeingRead } from "../state/notification";
+import { isBeingRead, unreadItems } from "../state/notification";
 import { go } from "../state/route";
 import { desktopNotifications, serviceWorker } from "../state/secure";
 import { on, onResync } from "../wire/connection";
-import { alertUser } from "./alert";
+import { alertUser, closeRead } from "./alert";
 import { renewPush, unregister } from "./device";
 import { alertReviewer } from "./report";
 
@@ -12,6 +12,7 @@ export function listenForNotifications() {
   on("newNotification", (notice) => {
     if (!notice.read && !isBeingRead(notice)) void alertUser(notice);
   });
+  unreadItems.follow(() => void closeRead());
   on("reportsChanged", (change) => void alertReviewer(change));
   onResync(() => {
     // If this fails, the settings show whether push notifications are still on, and the next connection tries again.

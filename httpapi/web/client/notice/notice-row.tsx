@@ -7,13 +7,17 @@ import { IconButton } from "../parts/button";
 import { Icon } from "../parts/icon";
 import { toastFailure } from "../parts/toast";
 import { distinctNameOf } from "../state/channel-name";
+import { communityOf } from "../state/community";
 import { nameIn } from "../state/nickname";
 import { go } from "../state/route";
+import { markThreadRead } from "../state/unread";
 import { userOf } from "../state/user";
 import { text } from "../text";
 import { clock, moment } from "../text/format";
+import { patiently } from "../wire/patiently";
 import type { ShownNotification, Span } from "../wire/types";
 import * as css from "./inbox.module.css";
+import type { InboxRow } from "./inbox-row";
 import { dismiss, markNoticeRead } from "./list";
 import { pathOfNotification } from "./place";
 
@@ -25,11 +29,19 @@ const icons: Record<ShownNotification["type"], IconNode> = {
   THREAD_REPLY: Reply,
 };
 
-/** A notification in the inbox. A click opens its message. */
-export function NoticeRow({ notice }: { notice: ShownNotification }) {
+/** A row of the inbox: one notification, or all of a thread. A click opens the message that it shows. */
+export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const author = userOf(notice.authorId) ?? notice.author;
   const channelName = distinctNameOf(notice.channelId);
-  const markRead = () => (notice.read ? undefined : markNoticeRead(notice.id).catch(toastFailure));
+  const threadId = notice.parentMessageId;
+  const where = [communityOf(notice.communityId ?? "")?.name, channelName && `#${channelName}`, notice.threadName]
+    .filter(Boolean)
+    .join(" › ");
+  const markRead = () =>
+    notice.read ? undefined : threadId ? markThreadRead(threadId) : markNoticeRead(notice.id).catch(toastFailure);
+  const dismissAll = async () => {
+    for (const { id } of all) await patiently(() => dismiss(id));
+  };
   const open = (event: MouseEvent) => {
     void markRead();
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // the browser opens a new tab
@@ -49,8 +61,9 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
           <span>
             <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(notice.type)}
           </span>
-          {channelName && <small>{channelName}</small>}
+          {all.length > 1 && <small>{text.notice.inThread(all.length)}</small>}
         </span>
+        {where && <small class={css.where}>{where}</small>}
         {notice.message && (
           <span class={css.quote}>
             <Excerpt spans={notice.message.spans} />
@@ -61,7 +74,7 @@ export function NoticeRow({ notice }: { notice: ShownNotification }) {
         {clock(notice.createdAt)}
       </time>
       {notice.read ? (
-        <IconButton icon={X} label={text.notice.dismiss} onClick={() => dismiss(notice.id).catch(toastFailure)} />
+        <IconButton icon={X} label={text.notice.dismiss} onClick={() => dismissAll().catch(toastFailure)} />
       ) : (
         <IconButton icon={Check} label={text.notice.markRead} onClick={markRead} />
       )}

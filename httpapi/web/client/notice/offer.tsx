@@ -10,45 +10,54 @@ import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
 import { on } from "../wire/connection";
 import { askPermission, enablePush } from "./device";
+import { canInstall, install, isTouchDevice, mustInstallByHand } from "./install";
 import { changePreference } from "./preference";
 
-/** Whether the page offers to turn on notifications. It does after a mention, until the user has answered once. */
-export const offersNotifications = signal(false);
-
-/** The localStorage entry that exists once the user has answered in this browser. */
-const answeredKey = "notificationOffer";
+/** What the page offers after a mention. Each is also the localStorage entry that exists once the user has answered. */
+export const currentOffer = signal<"notificationOffer" | "installOffer">();
 
 function offer() {
-  offersNotifications.value = desktopNotifications?.permission === "default" && !recall(answeredKey);
+  if (!mustInstallByHand && desktopNotifications?.permission === "default" && !recall("notificationOffer"))
+    currentOffer.value = "notificationOffer";
+  else if (canInstall() && isTouchDevice && !recall("installOffer")) currentOffer.value = "installOffer";
 }
 
 function endOffer() {
-  remember(answeredKey, "answered");
-  offersNotifications.value = false;
+  if (currentOffer.value) remember(currentOffer.value, "answered");
+  currentOffer.value = undefined;
 }
 
-on("newNotification", ({ type }) => type.endsWith("_MENTION") && offer());
+on("newNotification", ({ type }) => (type.endsWith("_MENTION") || mustInstallByHand) && offer());
 // The mention may have come while the client was closed.
 onInitialData(({ communities }) => {
   if (communities.some(({ channels }) => channels?.some(({ mentions }) => mentions > 0))) offer();
 });
 
 async function turnOn() {
-  endOffer();
   if (!(await askPermission())) return toast(text.notice.notAllowed);
   await changePreference({ desktopEnabled: true });
   await enablePush();
   toast(text.notice.turnedOn);
 }
 
-/** Offers to turn on notifications. Browsers ask for their permission only after a click. */
-export const OfferBar = () => (
-  <div class={css.bar}>
-    <Icon of={BellRing} />
-    <p role="status">{text.notice.offer}</p>
-    <Button size="small" kind="primary" onClick={() => turnOn().catch(toastFailure)}>
-      {text.notice.turnOn}
-    </Button>
-    <IconButton icon={X} label={text.login.notNow} onClick={endOffer} />
-  </div>
-);
+/** Offers to turn on notifications, or to install the app. Browsers allow both only after a click. */
+export function OfferBar() {
+  const isAboutApp = currentOffer.value === "installOffer";
+  const accept = () => {
+    endOffer();
+    if (isAboutApp) install();
+    else turnOn().catch(toastFailure);
+  };
+  return (
+    <div class={css.bar}>
+      <Icon of={BellRing} />
+      <p role="status">{text.notice[mustInstallByHand ? "installOnIPhone" : isAboutApp ? "installOffer" : "offer"]}</p>
+      {!mustInstallByHand && (
+        <Button size="small" kind="primary" onClick={accept}>
+          {isAboutApp ? text.notice.install : text.notice.turnOn}
+        </Button>
+      )}
+      <IconButton icon={X} label={text.login.notNow} onClick={endOffer} />
+    </div>
+  );
+}

@@ -6,7 +6,10 @@ import { Row, Rows } from "../parts/rows";
 import { Select } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
+import { allLevels } from "../state/level";
+import { instance } from "../state/me";
 import { desktopNotifications } from "../state/secure";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -33,7 +36,7 @@ export function NotificationSettings() {
           <Select
             label={text.notice.channels}
             value={settings.defaultChannelLevel as "all" | "mentions" | "none"}
-            options={(["all", "mentions", "none"] as const).map((value) => ({
+            options={allLevels.map((value) => ({
               value,
               name: text.notice.levelOf(value),
             }))}
@@ -49,6 +52,7 @@ export function NotificationSettings() {
       <Heading>{text.notice.how}</Heading>
       <Rows>
         <PushSwitch />
+        {instance.value?.passwordResetEnabled && <SummarySwitch />}
         <SwitchRow
           label={text.notice.desktop}
           hint={isSecureContext ? text.notice.desktopHint : text.notice.deviceHint.insecure}
@@ -119,6 +123,24 @@ function PushSwitch() {
         </Row>
       )}
     </>
+  );
+}
+
+function SummarySwitch() {
+  const email = useRead("settings", "email.get", {});
+  const { isConfirmed = true, summary = false } = email.value ?? {};
+  return (
+    <SwitchRow
+      label={text.notice.summary}
+      hint={isConfirmed ? text.notice.summaryHint : text.notice.summaryNeedsAddress}
+      checked={summary && isConfirmed}
+      disabled={!email.value?.isConfirmed}
+      onChange={(isOn) =>
+        command("email.setSummary", { summary: isOn })
+          .catch(toastFailure)
+          .then(() => email.reload())
+      }
+    />
   );
 }
 

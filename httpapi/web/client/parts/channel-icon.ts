@@ -1,5 +1,5 @@
 import { Archive, Hash, type IconNode, Lock, MessagesSquare, Volume2 } from "lucide";
-import { isRestricted } from "../state/channel";
+import { isRestricted } from "../state/permission";
 import type { Channel } from "../wire/types";
 
 /** The icon of a channel. */

@@ -1,9 +1,10 @@
 import { X } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { text } from "../text";
 import { Button, IconButton } from "./button";
 import * as css from "./dialog.module.css";
+import { useDiscardGuard } from "./discard-guard";
 
 interface Props {
   title: string;
@@ -33,7 +34,16 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
   }, []);
   // The event also follows the removal of this component, which may only have made room for another dialog.
   const handleClose = () => dialog.current && onClose();
-  const closeIfOutside = (event: MouseEvent) => !sticky && event.target === dialog.current && onClose();
+  const guard = useDiscardGuard(dialog);
+  const [isAsking, setAsking] = useState(false);
+  const askOrClose = () => (guard.wouldLose() ? setAsking(true) : onClose());
+  // A second Escape discards. Browsers wouldn't let the page prevent that.
+  const handleCancel = (event: Event) => {
+    if (event.target !== dialog.current || isAsking || !guard.wouldLose()) return;
+    event.preventDefault();
+    setAsking(true);
+  };
+  const closeIfOutside = (event: MouseEvent) => !sticky && event.target === dialog.current && askOrClose();
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape
     <dialog
@@ -42,13 +52,27 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
       class={`${css.dialog} ${wide ? css.wide : ""}`}
       aria-label={title}
       onClose={handleClose}
+      onCancel={handleCancel}
       onClick={closeIfOutside}
+      onInput={() => setAsking(false)}
+      {...guard.props}
     >
       <div class={css.inside}>
         <header class={css.head}>
           <h2>{title}</h2>
-          <IconButton icon={X} label={text.common.close} onClick={onClose} />
+          <IconButton icon={X} label={text.common.close} onClick={askOrClose} />
         </header>
+        {isAsking && (
+          <div class={css.discard}>
+            <b role="alert">{text.form.discardChanges}</b>
+            <Button kind="quiet" onClick={() => setAsking(false)}>
+              {text.form.keepEditing}
+            </Button>
+            <Button kind="danger" onClick={onClose}>
+              {text.form.discard}
+            </Button>
+          </div>
+        )}
         {children}
       </div>
     </dialog>

@@ -15,6 +15,8 @@ interface CommonProps {
   minLength?: number;
   maxLength?: number;
   placeholder?: string;
+  /** The id of a datalist. */
+  list?: string;
   autofocus?: boolean;
   disabled?: boolean;
   readOnly?: boolean;

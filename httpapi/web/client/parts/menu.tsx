@@ -40,8 +40,8 @@ export function Menu({ anchor, label, titled, onClose, children }: Props) {
     return () => {
       opening.abort();
       sizeObserver.disconnect();
-      // An entry may have moved the focus to the text box ("Reply") or to the emoji picker.
-      const hasMovedOn = document.activeElement?.matches("textarea, [role=dialog] *");
+      // An entry may have moved the focus to the text box ("Reply"), the search or the emoji picker.
+      const hasMovedOn = document.activeElement?.matches("textarea, search input, [role=dialog] *");
       if (previousFocus?.isConnected && !hasMovedOn) previousFocus.focus();
     };
   }, [anchor]);

@@ -15,9 +15,16 @@ import * as css from "./member-list.module.css";
 import { BlankRow, Loading, MemberRow } from "./member-row";
 import { SidePanel } from "./panel";
 
+interface Props {
+  communityId: string;
+  /** Lists only those who see this channel. */
+  channelId?: string;
+}
+
 /** The panel with the members of a community, by role and presence, and a search field. */
-export function MemberList({ communityId }: { communityId: string }) {
+export function MemberList({ communityId, channelId }: Props) {
   const [part, setPart] = useState("");
+  const searchLabel = channelId ? text.people.findInCommunity : text.people.findMember;
   return (
     <SidePanel label={text.people.members}>
       <label class={css.search}>
@@ -25,20 +32,24 @@ export function MemberList({ communityId }: { communityId: string }) {
         <input
           type="search"
           value={part}
-          placeholder={text.people.findMember}
-          aria-label={text.people.findMember}
+          placeholder={searchLabel}
+          aria-label={searchLabel}
           autocomplete="off"
           onInput={(event) => setPart(event.currentTarget.value)}
         />
       </label>
-      {part.trim() ? <FoundMembers communityId={communityId} part={part.trim()} /> : <All communityId={communityId} />}
+      {part.trim() ? (
+        <FoundMembers communityId={communityId} part={part.trim()} />
+      ) : (
+        <All communityId={communityId} channelId={channelId} />
+      )}
     </SidePanel>
   );
 }
 
 /** All members, with a heading above each group. Headings and members are rows of the same list. */
-function All({ communityId }: { communityId: string }) {
-  const roster = useMemo(() => new Roster(communityId), [communityId]);
+function All({ communityId, channelId }: Props) {
+  const roster = useMemo(() => new Roster(communityId, channelId), [communityId, channelId]);
   useEffect(() => roster.follow(), [roster]);
   const groups = roster.groups;
   if (!groups) return roster.failure ? <LoadError of={roster} /> : <Loading />;

@@ -1,4 +1,5 @@
 import { channelOf } from "../state/channel";
+import { isRestricted } from "../state/permission";
 import { ChannelPeople } from "./channel-people";
 import { GroupPeople } from "./group-people";
 import { MemberList } from "./member-list";
@@ -13,6 +14,13 @@ interface Props {
 export function Members({ communityId, conversationId }: Props) {
   const channel = channelOf(conversationId);
   if (channel?.isPrivate) return <ChannelPeople channel={channel} />;
-  if (communityId) return <MemberList key={communityId} communityId={communityId} />;
+  if (communityId)
+    return (
+      <MemberList
+        key={communityId}
+        communityId={communityId}
+        channelId={channel && isRestricted(channel) ? channel.id : undefined}
+      />
+    );
   return <GroupPeople groupId={conversationId} />;
 }

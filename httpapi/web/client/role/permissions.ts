@@ -10,6 +10,7 @@ const actionsByPermission = {
   talking: {
     read: ["READ_COMMUNITY", "READ_CHANNEL", "READ_MESSAGE"],
     write: ["CREATE_MESSAGE"],
+    reply: ["REPLY_IN_THREADS"],
     embed: ["EMBED_LINKS"],
     attach: ["ATTACH_FILES"],
     polls: ["CREATE_POLL"],
@@ -77,6 +78,7 @@ const powerful = new Set<Permission>(["giveRoles", "overrides", "roles", "delete
 
 /** The permissions that a self-assignable role can have. */
 const everyday = new Set<Permission>([
+  "reply",
   "read",
   "write",
   "embed",

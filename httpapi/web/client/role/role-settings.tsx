@@ -1,16 +1,20 @@
+import { TextField } from "../parts/field";
 import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SwitchRow } from "../parts/switch";
 import { readableColor } from "../state/role-color";
 import { text } from "../text";
+import { maxRoleGroup } from "../wire/limits";
 import type { Role } from "../wire/types";
 import * as css from "./role-color.module.css";
 
-export type Settings = Pick<Role, "color" | "hoist" | "mentionable" | "selfAssignable">;
+export type Settings = Required<Pick<Role, "color" | "hoist" | "mentionable" | "selfAssignable" | "group" | "pickOne">>;
 
 interface Props {
   name: string;
   role: Pick<Role, "isDefault" | "kind" | "botId"> | undefined;
+  /** The roles whose groups this one can join. */
+  others: readonly Role[];
   settings: Settings;
   disabled: boolean;
   /** Why the role can't become self-assignable. */
@@ -22,8 +26,13 @@ interface Props {
 const palette = ["#e5484d", "#f07b1d", "#e2a400", "#30a46c", "#12a594", "#3e7bfa", "#8e4ec6", "#d6409f"];
 
 /** The color and the switches of a role. */
-export function RoleSettings({ name, role, settings, disabled, notSelfAssignable, onChange }: Props) {
-  const row = (key: Exclude<keyof Settings, "color">, reason?: string) => (
+export function RoleSettings({ name, role, others, settings, disabled, notSelfAssignable, onChange }: Props) {
+  const joinGroup = (group: string) =>
+    onChange({
+      group,
+      pickOne: others.some((other) => other.pickOne && other.group?.toLowerCase() === group.trim().toLowerCase()),
+    });
+  const row = (key: Exclude<keyof Settings, "color" | "group">, reason?: string) => (
     <SwitchRow
       label={text.role[key]}
       hint={reason ?? text.role[`${key}Hint`]}
@@ -43,6 +52,27 @@ export function RoleSettings({ name, role, settings, disabled, notSelfAssignable
             !role?.botId &&
             row("selfAssignable", settings.selfAssignable ? undefined : notSelfAssignable)}
         </Rows>
+      )}
+      {settings.selfAssignable && (
+        <>
+          <TextField
+            name="group"
+            label={text.role.group}
+            hint={text.role.groupHint}
+            value={settings.group}
+            list="role-groups"
+            disabled={disabled}
+            maxLength={maxRoleGroup}
+            autocomplete="off"
+            onInput={(event) => joinGroup(event.currentTarget.value)}
+          />
+          <datalist id="role-groups">
+            {[...new Set(others.map(({ group }) => group))].map(
+              (group) => group && <option key={group} value={group} />,
+            )}
+          </datalist>
+          {settings.group && <Rows>{row("pickOne")}</Rows>}
+        </>
       )}
     </>
   );

@@ -2,12 +2,13 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextField } from "../parts/field";
+import { HelpLink } from "../parts/help-link";
 import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SaveBar } from "../settings/save-bar";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";
-import { createRole, holderCounts, isMemberRole } from "../state/role";
+import { createRole, holderCounts, isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { maxRoleName } from "../wire/limits";
@@ -22,20 +23,39 @@ interface Props {
   communityId: string;
   /** The role to edit; undefined: a new role. */
   role: Role | undefined;
+  /** The role that a new one starts as a copy of. */
+  original?: Role;
+  onDuplicate: () => void;
   /** Called with the id of the new role. */
   onCreate: (id: string) => void;
 }
 
-const newSettings: Settings = { color: null, hoist: false, mentionable: false, selfAssignable: false };
+const newSettings: Settings = {
+  color: null,
+  hoist: false,
+  mentionable: false,
+  selfAssignable: false,
+  group: "",
+  pickOne: false,
+};
+
+const settingsOf = ({ color, hoist, mentionable, selfAssignable, group = "", pickOne = false }: Role): Settings => ({
+  color,
+  hoist,
+  mentionable,
+  selfAssignable,
+  group,
+  pickOne,
+});
 
 /** The form for the name, the settings and the permissions of a role. */
-export function RoleEditor({ communityId, role, onCreate }: Props) {
+export function RoleEditor({ communityId, role, original, onCreate, onDuplicate }: Props) {
   const savedActions = new Set(role?.actions);
   const savedName = role?.name ?? "";
-  const saved: Settings = role ?? newSettings;
-  const [name, setName] = useState(savedName);
-  const [actions, setActions] = useState<ReadonlySet<Action>>(savedActions);
-  const [edited, setEdited] = useState<Partial<Settings>>({});
+  const saved = role ? settingsOf(role) : newSettings;
+  const [name, setName] = useState(original ? text.role.copyName(roleName(original)).slice(0, maxRoleName) : savedName);
+  const [actions, setActions] = useState<ReadonlySet<Action>>(new Set((original ?? role)?.actions));
+  const [edited, setEdited] = useState<Partial<Settings>>(original ? settingsOf(original) : {});
   const settings = { ...saved, ...edited };
   const all = permissions().flatMap(({ entries }) => entries);
   const isChanged = (of: Action[]) => of.some((action) => actions.has(action) !== savedActions.has(action));
@@ -59,10 +79,15 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
   };
   const save = async () => {
     const change = { communityId, name: name.trim(), ...edited };
+    // The field is refused during an upgrade, so it is sent only if replies don't simply follow sending.
+    const follows = (all: ReadonlySet<Action>) => all.has("REPLY_IN_THREADS") === all.has("CREATE_MESSAGE");
+    const replyInThreads = follows(actions) && follows(savedActions) ? undefined : actions.has("REPLY_IN_THREADS");
     // A role without a position comes from a node that doesn't know all actions, so the list lacks some.
-    const whole = { ...change, actions: [...actions], exactActions: role?.position !== 0 };
+    const whole = { ...change, actions: [...actions], exactActions: role?.position !== 0, replyInThreads };
     if (role) await command("role.update", { roleId: role.id, ...(changedPermissions > 0 ? whole : change) });
     else onCreate((await createRole({ ...newSettings, ...whole })).id);
+    await rolesIn(communityId).reload();
+    setEdited({}); // the server may spell the group differently
   };
   return (
     <div class={page.form}>
@@ -86,6 +111,7 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
       <RoleSettings
         name={role?.isDefault ? roleName(role) : name}
         role={role}
+        others={rolesIn(communityId).value ?? []}
         settings={settings}
         disabled={!!whyLocked}
         notSelfAssignable={moderating.length > 0 ? text.role.turnOffFirst(moderating.join(", ")) : undefined}
@@ -109,15 +135,21 @@ export function RoleEditor({ communityId, role, onCreate }: Props) {
           </Rows>
         </section>
       ))}
-      {role &&
-        !role.isDefault &&
-        !role.botId &&
-        mayInCommunity("DELETE_ROLE", communityId) &&
-        isAboveRole(communityId, role) && (
-          <div>
-            <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
-          </div>
+      <div class={css.buttons}>
+        {role && mayInCommunity("CREATE_ROLE", communityId) && !exceedsUser && (
+          <Button data-leaves onClick={onDuplicate}>
+            {text.role.duplicate}
+          </Button>
         )}
+        {role &&
+          !role.isDefault &&
+          !role.botId &&
+          mayInCommunity("DELETE_ROLE", communityId) &&
+          isAboveRole(communityId, role) && (
+            <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
+          )}
+        <HelpLink to="moderation#roles" />
+      </div>
       <SaveBar changes={name.trim() ? changes : 0} onUndo={undo} onSave={save} />
     </div>
   );

@@ -7,6 +7,7 @@ import { mayInCommunity } from "../state/permission";
 import { isAboveRole } from "../state/rank";
 import { holderCounts, isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
+import type { Role } from "../wire/types";
 import { RoleEditor } from "./role";
 import { RoleDot } from "./role-dot";
 import { roleName } from "./role-name";
@@ -20,6 +21,12 @@ const newRole = "new";
 /** The page with the roles of a community, and the permissions and members of the chosen one. */
 export function Roles({ communityId }: { communityId: string }) {
   const [chosen, setChosen] = useState<string>();
+  const [original, setOriginal] = useState<Role>();
+  const create = (like?: Role) => {
+    setOriginal(like);
+    setChosen(newRole);
+    document.querySelector("main")?.scrollTo(0, 0);
+  };
   const roles = rolesIn(communityId).value;
   if (!roles) return <LoadError of={rolesIn(communityId)} />;
   const role = roles.find(({ id }) => id === chosen) ?? (chosen === newRole ? undefined : roles[0]);
@@ -35,7 +42,7 @@ export function Roles({ communityId }: { communityId: string }) {
         ))}
         <div class={css.buttons}>
           {mayInCommunity("CREATE_ROLE", communityId) && (
-            <Button icon={Plus} size="small" onClick={() => setChosen(newRole)}>
+            <Button icon={Plus} size="small" onClick={() => create()}>
               {text.role.newRole}
             </Button>
           )}
@@ -47,7 +54,14 @@ export function Roles({ communityId }: { communityId: string }) {
             )}
         </div>
       </nav>
-      <RoleEditor key={role?.id ?? newRole} communityId={communityId} role={role} onCreate={setChosen} />
+      <RoleEditor
+        key={role?.id ?? newRole}
+        communityId={communityId}
+        role={role}
+        original={role ? undefined : original}
+        onCreate={setChosen}
+        onDuplicate={() => create(role)}
+      />
       {role && !isMemberRole(role) && <RolePeople key={role.id} communityId={communityId} role={role} />}
     </div>
   );

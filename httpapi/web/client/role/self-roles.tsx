@@ -1,3 +1,4 @@
+import { Fragment } from "preact";
 import { Dialog } from "../parts/dialog";
 import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
@@ -18,30 +19,37 @@ export function SelfRoles({ communityId }: { communityId: string }) {
   );
   const ownIds = own.value;
   const roles = selfAssignableRoles(communityId);
-  const show = ({ id }: RoleSummary, has: boolean) =>
-    own.change((ids) => (has ? [...ids, id] : ids.filter((other) => other !== id)));
+  const inGroup = (name: string | undefined) => roles.filter(({ group }) => group === name);
   const choose = (role: RoleSummary, has: boolean) => {
-    show(role, has);
+    const dropped = (has && role.pickOne ? inGroup(role.group) : [role]).map(({ id }) => id);
+    own.change((ids) => [...ids.filter((id) => !dropped.includes(id)), ...(has ? [role.id] : [])]);
     command(has ? "role.take" : "role.drop", { communityId, roleId: role.id }).catch((reason) => {
-      show(role, !has);
+      own.set(ownIds ?? []);
       toastFailure(reason);
     });
   };
   if (!ownIds || roles.length === 0) return <LoadError of={own.failure ? own : roleSummaries(communityId)} />;
-  return (
-    <Rows>
-      {roles.map((role) => (
-        <Row key={role.id} title={role.name} for={role.id} start={<RoleDot color={role.color} />}>
-          <Switch
-            id={role.id}
-            label={role.name}
-            checked={ownIds.includes(role.id)}
-            onChange={(has) => choose(role, has)}
-          />
-        </Row>
-      ))}
-    </Rows>
-  );
+  return [...new Set([undefined, ...roles.map(({ group }) => group)])].map((group) => (
+    <Fragment key={group}>
+      {group && (
+        <h3>
+          <b>{group}</b> {inGroup(group)[0]?.pickOne && <span class={page.tag}>{text.role.pickOne}</span>}
+        </h3>
+      )}
+      <Rows>
+        {inGroup(group).map((role) => (
+          <Row key={role.id} title={role.name} for={role.id} start={<RoleDot color={role.color} />}>
+            <Switch
+              id={role.id}
+              label={role.name}
+              checked={ownIds.includes(role.id)}
+              onChange={(has) => choose(role, has)}
+            />
+          </Row>
+        ))}
+      </Rows>
+    </Fragment>
+  ));
 }
 
 /** The dialog in which members choose their roles. */

@@ -1,6 +1,7 @@
 import { AtSign, Copy, type IconNode, Link, Pencil, Plus, Ticket, UserPlus, WholeWord } from "lucide";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { IconButton } from "../parts/button";
+import { HelpLink } from "../parts/help-link";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import * as css from "../parts/page.module.css";
@@ -75,7 +76,9 @@ export function AutoMod({ communityId }: { communityId: string }) {
         <RuleEditor communityId={communityId} stored={open} onClose={close} />
       ) : (
         <div class={css.form}>
-          <p class={css.lead}>{text.autoMod.lead}</p>
+          <p class={css.lead}>
+            {text.autoMod.lead} <HelpLink to="automod" />
+          </p>
           <LoadError of={list} />
           {list.value?.length === 0 && <p class={css.none}>{text.autoMod.none}</p>}
           <Rows>

@@ -22,13 +22,14 @@ import { command, read } from "../wire/connection";
 import type { Newcomer, RaidProtection } from "../wire/types";
 import { BanRaiders } from "./raid-ban";
 import * as css from "./raid-review.module.css";
+import { SanctionRaiders } from "./raid-sanction";
 import { inBatches, openRaid, suspectsOf } from "./raid-selection";
 
 /** In minutes. */
 const periods = [10, 60, 1440, 7 * 1440, 30 * 1440];
 const sinceLastRaid = 0;
 
-/** The recent joins, of which a moderator bans or releases many at once. Only rows that match the search are affected. */
+/** The recent joins, of which a moderator sanctions or releases many at once. Only rows that match the search are affected. */
 export function RaidReview({ communityId, protection }: { communityId: string; protection: RaidProtection }) {
   const { lastRaid, holdUntil, settings } = protection;
   const raid = openRaid(protection);
@@ -75,6 +76,8 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
       action: release,
     });
   const mayBan = mayInCommunity("BAN_USER", communityId);
+  const sanction = (kind: "kick" | "timeout") => () =>
+    openDialog(SanctionRaiders, { kind, communityId, userIds, onDone });
   const ban = () => openDialog(BanRaiders, { communityId, userIds, since, onDone });
   return (
     <section class={page.section}>
@@ -116,10 +119,19 @@ export function RaidReview({ communityId, protection }: { communityId: string; p
               <span role="status">{text.raid.selected(userIds.length, shown.length)}</span>
             </label>
             <Button
+              kind="quiet"
               disabled={userIds.length === 0}
               onClick={() => (userIds.length > 1 ? confirmRelease() : release().catch(toastFailure))}
             >
               {text.raid.release}
+            </Button>
+            {mayInCommunity("TIMEOUT_USER", communityId) && (
+              <Button disabled={userIds.length === 0} onClick={sanction("timeout")}>
+                {text.moderation.timeout}
+              </Button>
+            )}
+            <Button kind={mayBan ? undefined : "danger"} disabled={userIds.length === 0} onClick={sanction("kick")}>
+              {text.moderation.kick}
             </Button>
             {mayBan && (
               <Button kind="danger" disabled={userIds.length === 0} onClick={ban}>

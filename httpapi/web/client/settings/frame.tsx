@@ -15,6 +15,9 @@ import { accountGroup, type Group, instanceGroup, type Section } from "./section
 
 export type { Section };
 
+/** On phones, choosing another group shows its list of pages. */
+let keepsListOpen = false;
+
 interface Props extends Group {
   /** The open page. */
   here: string;
@@ -24,17 +27,21 @@ interface Props extends Group {
 }
 
 /**
- * The frame around a settings page, with links to all other settings pages at the side. On phones a button opens the
+ * The frame around a settings page, with links to the other pages of its group at the side. On phones a button opens the
  * links.
  */
 export function Frame({ here, wide, children, ...group }: Props) {
   const [isListOpen, setIsListOpen] = useState(false);
-  useEffect(() => setIsListOpen(false), [here, group.base]);
+  useEffect(() => {
+    setIsListOpen(keepsListOpen);
+    keepsListOpen = false;
+  }, [here, group.base]);
   useLayoutEffect(() => onPageKeys({ Escape: leaveByEscape }), []);
   const currentRoute = route.value;
-  // All pages show the same links, so that they do not move when the user goes from page to page.
   const communityId = currentRoute.at === "manage" ? currentRoute.communityId : originCommunity();
-  const groups = [accountGroup(), ...(communityId ? [communityGroup(communityId)] : []), instanceGroup()];
+  const groups = [accountGroup(), ...(communityId ? [communityGroup(communityId)] : []), instanceGroup()].filter(
+    ({ sections }) => sections.length > 0,
+  );
   const name = group.sections.find(({ page }) => page === here)?.name;
   return (
     <div class={css.frame}>
@@ -54,9 +61,24 @@ export function Frame({ here, wide, children, ...group }: Props) {
           </button>
         </header>
         <div class={css.groups}>
-          {groups.map((linkGroup) => (
-            <Links key={linkGroup.base} group={linkGroup} here={linkGroup.base === group.base ? here : undefined} />
-          ))}
+          {groups.some(({ base }) => base !== group.base) && (
+            <div class={css.scopes}>
+              {groups.map(({ title, base, sections }) => (
+                <a
+                  key={base}
+                  class={css.link}
+                  href={`${base}/${sections[0]?.page}`}
+                  aria-current={base === group.base || undefined}
+                  onClick={() => {
+                    keepsListOpen = isListOpen && base !== group.base;
+                  }}
+                >
+                  <span>{title}</span>
+                </a>
+              ))}
+            </div>
+          )}
+          <Links group={group} here={here} />
           <a class={css.link} href="/notices.txt" target="_blank" rel="noopener">
             <Icon of={Scale} />
             <span>{text.account.licenses}</span>
@@ -78,8 +100,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
 
 const Links = ({ group: { title, base, sections }, here }: { group: Group; here?: string }) =>
   sections.length > 0 && (
-    <section>
-      <h2>{title}</h2>
+    <section aria-label={title}>
       <ul>
         {sections.map(({ page, name, icon }) => (
           <li key={page}>

@@ -23,17 +23,24 @@ interface RowProps {
   about?: ComponentChildren;
   /** The community whose member page the name leads to. */
   linkIn?: string;
+  /** A checkbox before the picture. */
+  before?: ComponentChildren;
   /** Buttons at the end of the row. */
   children?: ComponentChildren;
 }
 
 /** A person in a list on a settings page. */
-export function PersonRow({ userId: id, about, linkIn, children }: RowProps) {
+export function PersonRow({ userId: id, about, linkIn, before, children }: RowProps) {
   const user = userOf(id);
   const face = <Avatar user={user ?? { id, avatarUrl: null }} size="small" />;
   return (
     <Row
-      start={face}
+      start={
+        <>
+          {before}
+          {face}
+        </>
+      }
       title={
         <>
           {user && linkIn ? <MemberLink communityId={linkIn} userId={id} /> : nameHere(user) || text.common.somebody}{" "}

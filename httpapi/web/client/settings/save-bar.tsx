@@ -1,6 +1,7 @@
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { onPageKeys } from "../state/key";
+import { holdHistory } from "../state/route";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import * as css from "./save-bar.module.css";
@@ -9,18 +10,20 @@ interface Props {
   /** The number of unsaved changes. The bar is hidden while it is 0. */
   changes: number;
   onUndo: () => void;
-  onSave: () => Promise<unknown>;
+  /** Without it, the bar submits the form that it is in. */
+  onSave?: () => Promise<unknown>;
 }
 
-/** A bar at the bottom of a page that saves or undoes changes. The user can't leave the page before. */
+/** The one way to save a form of settings. The user can't leave the page before, and a dialog asks. */
 export function SaveBar({ changes, onUndo, onSave }: Props) {
   const [error, setError] = useState("");
   const [busy, setBusy] = useState(false);
   /** Whether the user has tried to leave the page. */
   const [wasHeld, setWasHeld] = useState(false);
+  const bar = useRef<HTMLDivElement>(null);
   const hasChanges = changes > 0;
   const save = async () => {
-    if (busy) return;
+    if (busy || !onSave) return;
     setBusy(true);
     setError("");
     await onSave().catch((reason) => setError(explain(reason)));
@@ -38,27 +41,26 @@ export function SaveBar({ changes, onUndo, onSave }: Props) {
       event.stopPropagation();
       setWasHeld(true);
     };
-    const save = () => document.getElementById("save")?.click();
+    const save = () => bar.current?.querySelector<HTMLElement>("button:last-child")?.click();
     const releaseKeys = onPageKeys({ Escape: holdBack, "Ctrl+S": save }, { capture: true });
-    // All links in <nav> lead to another page or another role, which would drop the changes.
-    const handleClick = (event: MouseEvent) => (event.target as Element).closest("nav") && holdBack(event);
-    // In a dialog, the browser handles Escape.
-    const handleCancel = (event: Event) => (event.target as Element).querySelector("#save") && holdBack(event);
+    // These lead to another page or another role, which would drop the changes.
+    const handleClick = (event: MouseEvent) =>
+      (event.target as Element).closest("nav, a:not([target], [download]), [data-leaves]") && holdBack(event);
+    const releaseHistory = holdHistory(() => setWasHeld(true));
     // The browser asks the user before it closes or reloads the page.
     const handleUnload = (event: BeforeUnloadEvent) => event.preventDefault();
     addEventListener("click", handleClick, { capture: true });
-    addEventListener("cancel", handleCancel, { capture: true });
     addEventListener("beforeunload", handleUnload);
     return () => {
       releaseKeys();
       removeEventListener("click", handleClick, { capture: true });
-      removeEventListener("cancel", handleCancel, { capture: true });
+      releaseHistory();
       removeEventListener("beforeunload", handleUnload);
     };
   }, [hasChanges, busy]);
   if (!hasChanges) return null;
   return (
-    <div class={`${css.bar} ${wasHeld ? css.held : ""}`} role="status">
+    <div class={`${css.bar} ${wasHeld ? css.held : ""}`} ref={bar} role="status" data-unsaved>
       {error ? (
         <span class={css.error}>{error}</span>
       ) : (
@@ -67,7 +69,7 @@ export function SaveBar({ changes, onUndo, onSave }: Props) {
       <Button kind="quiet" onClick={onUndo}>
         {text.form.undo}
       </Button>
-      <Button kind="primary" id="save" disabled={busy} onClick={save}>
+      <Button kind="primary" type={onSave ? "button" : "submit"} disabled={busy} onClick={save}>
         {text.common.save}
       </Button>
     </div>

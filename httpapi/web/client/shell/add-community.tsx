@@ -1,7 +1,7 @@
-import { Globe, Hash, Smile, Users } from "lucide";
 import { useState } from "preact/hooks";
+import type { Template } from "../community/template";
+import { newCommunity, TemplateCards } from "../community/template";
 import { Button } from "../parts/button";
-import { Cards } from "../parts/cards";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -80,21 +80,10 @@ function JoinForm({ open }: FormProps) {
   );
 }
 
-const templates = [
-  { value: "FRIENDS", icon: Smile },
-  { value: "CLUB", icon: Users },
-  { value: "PUBLIC", icon: Globe },
-  { value: "NONE", icon: Hash },
-] as const;
-
 function CreateForm({ open }: FormProps) {
-  const [template, setTemplate] = useState<(typeof templates)[number]["value"]>("FRIENDS");
+  const [template, setTemplate] = useState<Template>("FRIENDS");
   const submit = async ({ name = "" }: Values) => {
-    const { id } = await createCommunity({
-      name,
-      template: template === "NONE" ? undefined : template,
-      language: text.language.ofServer,
-    });
+    const { id } = await createCommunity(newCommunity(name, template));
     open(pathOf.community(id));
   };
   return (
@@ -108,12 +97,7 @@ function CreateForm({ open }: FormProps) {
             required
             maxLength={maxCommunityName}
           />
-          <Cards
-            label={text.community.template}
-            value={template}
-            onChange={setTemplate}
-            options={templates.map((option) => ({ ...option, ...text.community.templates[option.value] }))}
-          />
+          <TemplateCards value={template} onChange={setTemplate} />
           <DialogActions>
             <Button type="submit" disabled={busy}>
               {text.community.found}

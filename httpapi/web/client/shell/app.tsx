@@ -1,19 +1,20 @@
 import { Menu } from "lucide";
-import { CallStrip, Stage } from "../call/current";
+import { CallStrip, SelfView, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
 import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
-import { OfferBar, offersNotifications } from "../notice/offer";
+import { currentOffer, OfferBar } from "../notice/offer";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { LoadErrorBar } from "../parts/load-error";
 import { onDemand } from "../parts/on-demand";
 import { Toasts } from "../parts/toast";
 import { ProfileCard } from "../people/card";
+import { LockdownBar } from "../safety/lockdown-bar";
 import { FactorBar } from "../settings/factor-bar";
 import { LinkNewsBar } from "../settings/link-events";
-import { call } from "../state/call";
+import { call, cameraOn } from "../state/call";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
 import { needsFactor, phase } from "../state/me";
@@ -28,6 +29,7 @@ import { Rail } from "./rail";
 import { Sidebar } from "./sidebar";
 import { useTitle } from "./title";
 import { ConnectionBar, Starting, Unreachable } from "./trouble";
+import { UpdateBar } from "./update";
 
 const Account = onDemand(async () => (await import("../account/account")).Account);
 const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
@@ -49,6 +51,7 @@ export function App() {
         <Page />
       </Boundary>
       {phase.value === "in" && isSettings(route.value) && <ConnectionBar floating />}
+      {call.value && cameraOn.value && <SelfView />}
       <LoadErrorBar />
       <Toasts />
     </>
@@ -94,9 +97,11 @@ function LoggedIn() {
         <Boundary resetOn={currentRoute}>
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
           {needsFactor.value && <FactorBar />}
-          {offersNotifications.value && <OfferBar />}
+          {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
+          <UpdateBar />
+          {currentRoute.at === "community" && <LockdownBar communityId={currentRoute.communityId} />}
           <CommunityNotice />
           <NewMemberGreeting />
         </Boundary>

@@ -1,7 +1,8 @@
 import { CheckCheck, Plus, Settings, Trash2 } from "lucide";
 import { confirmCategoryDeletion, openCategorySettings } from "../channel/category-dialogs";
+import { openNewChannel } from "../channel/channel-menu";
+import { MuteItem } from "../channel/mark-items";
 import { MoveItems } from "../channel/move-items";
-import { openNewChannel } from "../channel/new-channel";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -25,6 +26,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
       <MenuItem icon={CheckCheck} onClick={() => markRead().catch(toastFailure)}>
         {text.notice.markAsRead}
       </MenuItem>
+      {channels.length > 0 && <MuteItem target={{ kind: "channel", ...category }} anchor={menu.anchor} />}
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId, category.id)}>
           {text.channel.newChannel}

@@ -1,8 +1,9 @@
-import { ChevronDown, Ellipsis, Plus } from "lucide";
+import { BellOff, ChevronDown, Ellipsis, Plus } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { VoiceChannel } from "../call/channel";
-import { openNewChannel } from "../channel/new-channel";
+import { openNewChannel } from "../channel/channel-menu";
+import { followedIn } from "../find/followed";
 import { Badge } from "../parts/badge";
 import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
@@ -11,10 +12,12 @@ import { Icon } from "../parts/icon";
 import { openMenu } from "../parts/open";
 import { useScrolledIntoView } from "../parts/scrolled-into-view";
 import { categoriesIn, groupChannels } from "../state/category";
-import { isMuted } from "../state/level";
+import { preferencesIn } from "../state/community-preference";
 import { marksOfChannel } from "../state/marks";
 import { me } from "../state/me";
 import { recall, remember } from "../state/memory";
+import { isMuted, muteOf } from "../state/mute";
+import { unseenRepliesTo } from "../state/notification";
 import { mayInCommunity } from "../state/permission";
 import { pathOf } from "../state/route";
 import { peopleInCall } from "../state/voice";
@@ -23,6 +26,7 @@ import type { Category, Channel } from "../wire/types";
 import { CategoryMenu } from "./category-menu";
 import { ChannelMenu } from "./channel-menu";
 import * as css from "./channels.module.css";
+import { FollowedThreads } from "./followed-threads";
 
 // The attributes data-category, data-heading and data-channel are for channel/channel-drag.ts.
 
@@ -38,7 +42,12 @@ export function ChannelList({ communityId, channels, openChannel }: Props) {
   const categories = categoriesIn(communityId);
   const [loose, ...groups] = groupChannels(categories.value ?? [], channels);
   const uncategorized = loose?.channels ?? [];
-  const shown = groups.filter(({ channels }) => channels.length > 0 || mayInCommunity("UPDATE_CHANNEL", communityId));
+  const hidesMuted = preferencesIn(communityId)?.hideMuted;
+  const isListed = (channel: Channel) =>
+    !hidesMuted || !isMuted(channel) || channel.id === openChannel || needsAttention(channel);
+  const shown = groups.filter(({ channels }) =>
+    channels.length > 0 ? channels.some(isListed) : mayInCommunity("UPDATE_CHANNEL", communityId),
+  );
   const archived = channels.filter(({ archivedAt }) => archivedAt);
   // A channel that has become visible can be in a category that the user couldn't see before.
   const unknownCategory = categories.value && uncategorized.find(({ categoryId }) => categoryId)?.categoryId;
@@ -47,9 +56,11 @@ export function ChannelList({ communityId, channels, openChannel }: Props) {
   }, [unknownCategory]);
 
   const rows = (list: Channel[]) => (isExpanded: boolean) =>
-    list.map((channel) => (
-      <ChannelRow key={channel.id} channel={channel} isOpen={channel.id === openChannel} isExpanded={isExpanded} />
-    ));
+    list
+      .filter(isListed)
+      .map((channel) => (
+        <ChannelRow key={channel.id} channel={channel} isOpen={channel.id === openChannel} isExpanded={isExpanded} />
+      ));
   const sectionOfType = (type: Channel["type"], name: string) => {
     const list = uncategorized.filter((channel) => channel.type === type);
     const id = `${communityId}:${type.toLowerCase()}`;
@@ -106,6 +117,7 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
         <button type="button" aria-expanded={isExpanded} title={category?.name} onClick={toggle}>
           <Icon of={ChevronDown} />
           <span class={css.name}>{name}</span>
+          {category && muteOf(category.id) && <Icon of={BellOff} />}
         </button>
         {category && mayInCommunity("CREATE_CHANNEL", category.communityId) && (
           <IconButton
@@ -120,16 +132,24 @@ function Section({ id, name, category, isArchive, rows }: SectionProps) {
   );
 }
 
+function needsAttention(channel: Channel): boolean {
+  const { isUnread, mentions } = marksOfChannel(channel);
+  return isUnread || mentions > 0 || followedIn(channel.id).some(({ id }) => unseenRepliesTo(id));
+}
+
 /** A channel with its menu. A collapsed section shows it only if it is open, unread, or has a call. */
 function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen: boolean; isExpanded: boolean }) {
-  const { isUnread, mentions } = marksOfChannel(channel);
   const isVoice = channel.type === "VOICE";
-  const isActive =
-    isUnread || mentions > 0 || (isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0);
-  if (!isExpanded && !isOpen && !isActive) return null;
+  const hasCall = isVoice && peopleInCall({ kind: "channel", id: channel.id }).length > 0;
+  if (!isExpanded && !isOpen && !hasCall && !needsAttention(channel)) return null;
   const showMenu = (anchor: Element) => openMenu(ChannelMenu, anchor, { channel });
   return (
-    <li class={css.item} data-channel={channel.id} {...contextMenu(showMenu)}>
+    <li
+      class={css.item}
+      data-channel={channel.id}
+      data-mentions={marksOfChannel(channel).mentions || undefined}
+      {...contextMenu(showMenu)}
+    >
       {!isVoice || channel.archivedAt ? (
         <TextChannel channel={channel} isOpen={isOpen} />
       ) : (
@@ -143,6 +163,7 @@ function ChannelRow({ channel, isOpen, isExpanded }: { channel: Channel; isOpen:
           onClick={(event) => showMenu(event.currentTarget)}
         />
       </span>
+      {!channel.archivedAt && <FollowedThreads channel={channel} onlyUnread={!isExpanded || isMuted(channel)} />}
     </li>
   );
 }
@@ -152,7 +173,7 @@ function TextChannel({ channel, isOpen }: { channel: Channel; isOpen: boolean })
   return (
     <a
       ref={useScrolledIntoView<HTMLAnchorElement>(isOpen)}
-      class={`${css.channel} ${isMuted(channel.id) ? css.muted : isUnread && !isOpen ? css.unread : ""}`}
+      class={`${css.channel} ${isMuted(channel) ? css.muted : isUnread && !isOpen ? css.unread : ""}`}
       href={pathOf.channel(channel.communityId, channel.id)}
       title={channel.name}
       aria-label={isUnread && !isOpen && !mentions ? `${channel.name}, ${text.common.unread}` : undefined}

@@ -1,6 +1,6 @@
 import { Bell, Link } from "lucide";
 import { ManageChannelItems } from "../channel/channel-menu";
-import { MarkReadItem } from "../channel/mark-items";
+import { MarkReadItem, MuteItem } from "../channel/mark-items";
 import { openLevelMenu } from "../notice/level";
 import { copyAndConfirm } from "../parts/clipboard";
 import { Menu, MenuItem } from "../parts/menu";
@@ -16,7 +16,8 @@ export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel
   return (
     <Menu label={channel.name} titled {...menu}>
       <MarkReadItem conversations={[channel]} mark={() => markConversationRead({ kind: "channel", id: channel.id })} />
-      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel.id)}>
+      <MuteItem target={{ kind: "channel", ...channel }} anchor={menu.anchor} />
+      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel)}>
         {text.notice.settings}
       </MenuItem>
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>

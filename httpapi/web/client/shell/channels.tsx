@@ -1,14 +1,12 @@
-import { Inbox, Search } from "lucide";
+import { Search } from "lucide";
 import { useEffect, useRef } from "preact/hooks";
 import { followChannelDrags } from "../channel/channel-drag";
 import { CommunityTitle, openCommunityMenu } from "../community/community-title";
 import { openSwitcher } from "../find/switcher";
-import { Badge } from "../parts/badge";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { channelsIn } from "../state/channel";
-import { unreadNotifications } from "../state/notification";
 import { isShown, mayInCommunity } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { keyNamesOf } from "../state/shortcut";
@@ -16,6 +14,7 @@ import { text } from "../text";
 import type { Channel } from "../wire/types";
 import { ChannelList } from "./channel-list";
 import * as css from "./channels.module.css";
+import { MentionPointers } from "./mention-pointers";
 
 interface Props {
   communityId: string;
@@ -23,7 +22,7 @@ interface Props {
   openChannel: string | undefined;
 }
 
-/** The sidebar of a community: its name, the quick switcher, the inbox and its channels. */
+/** The sidebar of a community: its name, the quick switcher and its channels. */
 export function Channels({ communityId, openChannel }: Props) {
   const list = channelsIn(communityId);
   const channels = list.value?.filter(isShown);
@@ -43,12 +42,13 @@ export function Channels({ communityId, openChannel }: Props) {
           ))}
         </span>
       </button>
-      <div class={css.list} ref={useDragging(communityId)}>
-        <InboxLink />
-        {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
-        {channels && <ChannelList communityId={communityId} channels={channels} openChannel={openChannel} />}
-        <div class={css.rest} {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))} />
-      </div>
+      <MentionPointers>
+        <div class={css.list} ref={useDragging(communityId)}>
+          {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
+          {channels && <ChannelList communityId={communityId} channels={channels} openChannel={openChannel} />}
+          <div class={css.rest} {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))} />
+        </div>
+      </MentionPointers>
     </>
   );
 }
@@ -74,19 +74,6 @@ function useLastChannel(communityId: string, openChannel: string | undefined, ch
     if (hasNoChannel && next) go(pathOf.channel(communityId, next.id), { replace: true });
     if (openChannel) sessionStorage.setItem(key, openChannel);
   }, [hasNoChannel, next, communityId, openChannel, key]);
-}
-
-function InboxLink() {
-  const currentRoute = route.value;
-  const isOpen = currentRoute.at === "page" && currentRoute.page === "inbox";
-  const unread = unreadNotifications.value;
-  return (
-    <a class={`${css.channel} ${unread ? css.unread : ""}`} href="/inbox" aria-current={isOpen ? "page" : undefined}>
-      <Icon of={Inbox} />
-      <span class={css.name}>{text.notice.inbox}</span>
-      <Badge count={unread} label={text.notice.unread(unread)} />
-    </a>
-  );
 }
 
 const Loading = () => (

@@ -1,20 +1,16 @@
-import { Plus } from "lucide";
-import { openCommunityMenu } from "../community/community-title";
+import { Inbox } from "lucide";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
-import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
-import { openDialog } from "../parts/open";
-import { useScrolledIntoView } from "../parts/scrolled-into-view";
-import { Tile } from "../parts/tile";
-import { communities, communityHere } from "../state/community";
-import { badgeOfDirectMessages, marksOfCommunity } from "../state/marks";
+import { communityHere } from "../state/community";
+import { badgeOfDirectMessages } from "../state/marks";
+import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { reportCounts } from "../state/report";
-import { go, pathOf } from "../state/route";
+import { go, route } from "../state/route";
 import { text } from "../text";
-import type { Community } from "../wire/types";
-import { AddCommunity } from "./add-community";
+import { CommunityList, labelOf } from "./community-list";
+import { MentionPointers } from "./mention-pointers";
 import * as css from "./rail.module.css";
 import { ReportsLink } from "./reports-link";
 
@@ -23,26 +19,34 @@ export function Rail() {
   return (
     <nav class={css.rail} aria-label={text.chat.communities}>
       <DirectMessagesLink />
+      <InboxLink />
       {!!reportCounts.value?.length && <ReportsLink />}
       <hr />
-      {communities.value?.map((community) => (
-        <CommunityLink key={community.id} community={community} isOpen={communityHere.value === community.id} />
-      ))}
-      <button
-        type="button"
-        class={css.add}
-        aria-label={text.chat.addCommunity}
-        title={text.chat.addCommunity}
-        onClick={() => openDialog(AddCommunity, {})}
-      >
-        <Icon of={Plus} />
-      </button>
+      <MentionPointers compact>
+        <CommunityList />
+      </MentionPointers>
     </nav>
   );
 }
 
-/** The label for screen readers: the name, and what is unread. */
-const labelOf = (name: string, unreadText: string | false) => (unreadText ? `${name}, ${unreadText}` : name);
+function InboxLink() {
+  const isOpen = route.value.at === "page" && route.value.page === "inbox";
+  const unread = unreadNotifications.value;
+  return (
+    <a
+      class={css.entry}
+      href="/inbox"
+      title={text.notice.inbox}
+      aria-label={labelOf(text.notice.inbox, unread > 0 && text.notice.unread(unread))}
+      aria-current={isOpen && "page"}
+    >
+      <span class={isOpen ? css.homeHere : css.home}>
+        <Icon of={Inbox} />
+      </span>
+      <Badge class={css.badge} count={unread} />
+    </a>
+  );
+}
 
 /** On phones the conversations are listed in the drawer, which would close and leave only the page of friends. */
 function keepDrawerOpen(event: MouseEvent) {
@@ -69,24 +73,6 @@ function DirectMessagesLink() {
         <Mark />
       </span>
       <Badge class={css.badge} count={count} />
-    </a>
-  );
-}
-
-function CommunityLink({ community, isOpen }: { community: Community; isOpen: boolean }) {
-  const { isUnread, mentions } = marksOfCommunity(community.id);
-  return (
-    <a
-      ref={useScrolledIntoView<HTMLAnchorElement>(isOpen)}
-      class={`${css.entry} ${isUnread ? css.unread : ""}`}
-      href={pathOf.community(community.id)}
-      title={community.name}
-      aria-label={labelOf(community.name, mentions > 0 ? text.chat.mentions(mentions) : isUnread && text.common.unread)}
-      aria-current={isOpen}
-      {...contextMenu((anchor) => openCommunityMenu(anchor, community.id))}
-    >
-      <Tile community={community} />
-      <Badge class={css.badge} count={mentions} />
     </a>
   );
 }

@@ -1,4 +1,5 @@
-import { Circle, CircleCheck, CircleMinus, Moon } from "lucide";
+import { Circle, CircleCheck, CircleHelp, CircleMinus, Download, Moon } from "lucide";
+import { canInstall, install } from "../notice/install";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -13,7 +14,7 @@ const choices = [
   { value: "invisible", icon: Circle, hint: "invisibleHint" },
 ] as const;
 
-/** Chooses how the user appears to others. */
+/** The user menu: how the user appears to others, and help. */
 export function StatusMenu({ anchor, onClose }: MenuProps) {
   return (
     <Menu anchor={anchor} label={text.common.setStatus} titled onClose={onClose}>
@@ -30,6 +31,14 @@ export function StatusMenu({ anchor, onClose }: MenuProps) {
           </span>
         </MenuItem>
       ))}
+      {canInstall() && (
+        <MenuItem icon={Download} onClick={install}>
+          {text.notice.install}
+        </MenuItem>
+      )}
+      <MenuItem icon={CircleHelp} onClick={() => open("/help", "_blank", "noopener")}>
+        {text.common.help}
+      </MenuItem>
     </Menu>
   );
 }

@@ -42,7 +42,3 @@ on("channelsReordered", ({ communityId, channels }) =>
   changeChannels(communityId, (all) => [...all.filter(({ id }) => !channels.some((c) => c.id === id)), ...channels]),
 );
 on("memberAddedToCommunity", ({ communityId }) => lists.find(communityId)?.invalidate());
-
-/** Whether a channel is marked with a lock. */
-export const isRestricted = ({ isPrivate, preset }: Pick<Channel, "isPrivate" | "preset">) =>
-  isPrivate || preset === "MODS_ONLY";

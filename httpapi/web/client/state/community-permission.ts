@@ -8,7 +8,7 @@ import { route } from "./route";
 // The server computes what the user may do in a community and in each of its channels. Only the answers that the page
 // shows are kept up to date; the others load again when they are read.
 
-export interface Permissions extends Pick<CommunityPermissions, "actions" | "onlineCount" | "hold"> {
+export interface Permissions extends Pick<CommunityPermissions, "actions" | "onlineCount" | "hold" | "lockdown"> {
   channels: ReadonlyMap<string, ChannelPermissions>;
 }
 
@@ -128,6 +128,7 @@ on("channelDeleted", ({ communityId, channelId }) => {
     return { ...all, channels };
   });
 });
+on("lockdownChanged", (lockdown) => own.find(lockdown.communityId)?.change((all) => ({ ...all, lockdown })));
 on("holdChanged", reloadSoon);
 on("roleUpdated", reloadSoon);
 on("roleDeleted", (event) => {

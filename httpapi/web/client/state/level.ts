@@ -6,7 +6,9 @@ import { resource } from "./loader";
 /** Which messages of a channel the user is notified of. */
 export type Level = SetChannelOverride["level"];
 
-/** The levels of single channels; null: the channel has the user's default level. */
+export const allLevels: Level[] = ["all", "mentions", "none"];
+
+/** The levels of single channels; null: the channel has the level of its community. */
 const levels = resource<Level | null>({
   subject: "settings",
   enabled: hasInitialData,
@@ -17,7 +19,7 @@ const levels = resource<Level | null>({
 export const levelOf = (channelId: string) => levels.at(channelId).value;
 
 /** Whether a channel never notifies the user; false until that is known. It sends no request: lists ask it per row. */
-export const isMuted = (channelId: string) => levels.all().get(channelId)?.peek() === "none";
+export const neverNotifies = (channelId: string) => levels.all().get(channelId)?.peek() === "none";
 
 onInitialData(({ communities }) => {
   for (const { channels } of communities) for (const { id, level } of channels ?? []) levels.at(id).fill(level);

@@ -2,8 +2,7 @@ import type { Channel, DirectGroup } from "../wire/types";
 import { channelsIn } from "./channel";
 import { openRequestCount } from "./friend-request";
 import { groups, isClosed } from "./group";
-import { isMuted } from "./level";
-import { muteOf } from "./mute";
+import { isMuted, muteOf } from "./mute";
 import { unreadOf } from "./unread";
 
 // Which unread messages the lists show. Whatever is muted shows only its mentions, and archived channels show nothing.
@@ -14,10 +13,10 @@ export interface Marks {
   mentions: number;
 }
 
-export function marksOfChannel({ id, archivedAt }: Pick<Channel, "id" | "archivedAt">): Marks {
-  if (archivedAt) return { isUnread: false, mentions: 0 };
-  const { messages, mentions } = unreadOf(id);
-  return { isUnread: messages > 0 && !isMuted(id), mentions };
+export function marksOfChannel(channel: Pick<Channel, "id" | "archivedAt"> & Partial<Channel>): Marks {
+  if (channel.archivedAt) return { isUnread: false, mentions: 0 };
+  const { messages, mentions } = unreadOf(channel.id);
+  return { isUnread: messages > 0 && !isMuted(channel), mentions };
 }
 
 export function marksOfCommunity(id: string): Marks {

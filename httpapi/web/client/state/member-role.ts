@@ -3,6 +3,7 @@ import { systemClock } from "../wire/clock";
 import { on, read } from "../wire/connection";
 import type { MemberRoleIDs, RoleSummary } from "../wire/types";
 import { inBatches } from "./batch";
+import { crowdDelay } from "./community-permission";
 import { resource } from "./loader";
 import { me } from "./me";
 import { readableColor } from "./role-color";
@@ -104,7 +105,18 @@ on("userBanned", forgetMember);
 // A user who rejoins has missed the events in between.
 on("memberAddedToCommunity", ({ communityId }) => {
   summaries.find(communityId)?.invalidate();
+  reloadMemberRoles(communityId);
+});
+
+export function reloadMemberRoles(communityId: string) {
   for (const [key, member] of members.all()) if (key.startsWith(communityId)) member.invalidate();
+}
+
+// A change of many members is a series of these events, so the client waits for the last.
+const bulkTimers = new Map<string, number>();
+on("roleMembersChanged", ({ communityId }) => {
+  clearTimeout(bulkTimers.get(communityId));
+  bulkTimers.set(communityId, setTimeout(reloadMemberRoles, 2000 + crowdDelay(communityId), communityId));
 });
 onSender(({ user, member }) => {
   if (!user || !member) return;

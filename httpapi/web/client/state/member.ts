@@ -8,7 +8,10 @@ import { isRefusal } from "./resource";
 
 declare module "../wire/types" {
   interface Operations {
-    "member.window": { in: { communityId: string; offset: number; count: number; compact: true }; out: Reply };
+    "member.window": {
+      in: { communityId: string; channelId?: string; offset: number; count: number; compact: true };
+      out: Reply;
+    };
   }
 }
 
@@ -26,6 +29,7 @@ export class Roster {
   readonly subject = "members";
 
   readonly #community: string;
+  readonly #channel: string | undefined;
   readonly #shown = signal<Reply | undefined>(undefined);
   readonly #failure = signal<Failure | undefined>(undefined);
   #wanted = { offset: 0, count: firstCount };
@@ -34,7 +38,8 @@ export class Roster {
   #isBusy = false;
   #retryTimer = 0;
 
-  constructor(communityId: string) {
+  constructor(communityId: string, channelId?: string) {
+    this.#channel = channelId;
     this.#community = communityId;
   }
 
@@ -112,7 +117,12 @@ export class Roster {
     while (this.#isStale && followed === this && !document.hidden && connectionState.peek() === "online") {
       this.#isStale = false;
       clearTimeout(this.#retryTimer);
-      await command("member.window", { communityId: this.#community, ...this.#wanted, compact: true }).then(
+      await command("member.window", {
+        communityId: this.#community,
+        channelId: this.#channel,
+        ...this.#wanted,
+        compact: true,
+      }).then(
         (reply) => this.#fill(reply),
         (failure: Failure) => this.#fail(failure),
       );

@@ -51,6 +51,9 @@ export const lacks = (permission: Action, channel: ChannelRef) =>
 /** Whether the page shows a channel of the user's list. "View as role" leaves out those that the role can't see. */
 export const isShown = (channel: ChannelRef) => !isViewedAsRole(channel.communityId) || !!permissionsOf(channel);
 
+/** Whether not every member sees a channel. */
+export const isRestricted = (channel: Channel) => channel.isPrivate || !!permissionsOf(channel)?.restricted;
+
 /** Owners of the server have every permission everywhere. */
 export const isServerOwner = (user: { role?: string } | undefined) => user?.role === "OWNER";
 

@@ -73,3 +73,4 @@ function reloadHolders({ communityId, roleId }: { communityId: string; roleId: s
 }
 on("roleAssigned", reloadHolders);
 on("roleUnassigned", reloadHolders);
+on("roleMembersChanged", reloadHolders);

@@ -81,6 +81,8 @@ export function parse(address: string): Route {
 export const pathOf = {
   channel: (communityId: string, channelId: string, messageId = "") =>
     `/c/${communityId}/${channelId}${messageId && `/${messageId}`}`,
+  thread: (communityId: string, channelId: string, parentId: string) =>
+    `/c/${communityId}/${channelId}?thread=${parentId}`,
   community: (communityId: string) => `/c/${communityId}`,
   group: (groupId: string, messageId = "") => `/dm/${groupId}${messageId && `/${messageId}`}`,
   manage: (communityId: string, page: string) => `/c/${communityId}/settings/${page}`,
@@ -107,7 +109,21 @@ export function go(
   route.value = next;
 }
 
+const holds = new Set<{ address: string; state: unknown; onHeld: () => void }>();
+
+/** Undoes the browser's Back and Forward, until the returned function is called. */
+export function holdHistory(onHeld: () => void): () => void {
+  const hold = { address: location.href, state: history.state, onHeld };
+  holds.add(hold);
+  return () => holds.delete(hold);
+}
+
 addEventListener("popstate", () => {
+  const [hold] = holds;
+  if (hold) {
+    history.pushState(hold.state, "", hold.address);
+    return hold.onHeld();
+  }
   isFromHistory = true;
   route.value = parse(location.pathname + location.hash);
 });
@@ -122,7 +138,7 @@ document.addEventListener("click", (event) => {
   const opensElsewhere = event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
   if (event.defaultPrevented || opensElsewhere) return;
   // The server answers these paths, not the client.
-  if (/^\/(api|api-docs|reset|rtc)(\/|$)/.test(link.pathname)) return;
+  if (/^\/(api|api-docs|help|reset|rtc)(\/|$)/.test(link.pathname)) return;
   event.preventDefault();
   go(link.pathname + link.search);
 });

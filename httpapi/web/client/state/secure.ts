@@ -4,7 +4,7 @@
 
 const available: Partial<Navigator> = globalThis.navigator ?? {};
 
-export const { clipboard, locks, mediaDevices, serviceWorker } = available;
+export const { clipboard, locks, mediaDevices, serviceWorker, wakeLock } = available;
 
 /** Over plain HTTP, some browsers have this class but deny every request for permission. */
 export const desktopNotifications: typeof Notification | undefined = globalThis.isSecureContext

@@ -1,5 +1,5 @@
 import { muteOf } from "./mute";
 import { ownAvailability } from "./presence";
 
-/** Whether the user wants no sounds and no desktop notifications from a community or group. */
-export const isSilenced = (id: string | null) => ownAvailability() === "dnd" || !!muteOf(id ?? "");
+/** Whether the user wants no sounds and no desktop notifications from one of some places, such as a channel and its category. */
+export const isSilenced = (...ids: (string | null)[]) => ownAvailability() === "dnd" || ids.some(muteOf);

@@ -1,4 +1,4 @@
-import { effect, signal } from "@preact/signals";
+import { batch, effect, signal } from "@preact/signals";
 import { command, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
@@ -33,9 +33,11 @@ export async function openThread(id: string): Promise<void> {
     read("thread.get", { parentMessageId: id }),
   ]);
   if (openedId !== id || thread.peek()?.parent.id === id) return;
-  subscribed.value = details.isSubscribed;
   const replies = new MessageWindow(conversationOf(parent), repliesOf(id), id);
-  thread.value = { parent, replies };
+  batch(() => {
+    subscribed.value = details.isSubscribed;
+    thread.value = { parent, replies };
+  });
   await replies.toEnd();
 }
 

@@ -1,19 +1,57 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { findNamed, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
+import { findNamed, openFilter, parseSearch, periodOf, type TypedSearch } from "../find/typed-filters";
 
 test("typed filters are separated from the words", () => {
   const cases: [typed: string, words: string, values: TypedSearch["values"]][] = [
-    ["kettle", "kettle", {}],
-    ["from:bea", "", { from: "bea" }],
-    ["old From:@bea kettle in:#general", "old kettle", { from: "bea", in: "general" }],
-    ['from:"Jo Marie" has:image', "", { from: "Jo Marie", has: "image" }],
-    ["from:„Jo Marie“ tea", "tea", { from: "Jo Marie" }],
-    ['from:"Jo Ma', "", { from: "Jo Ma" }],
-    ["before:2024-03 after:2023 after:2022", "", { before: "2024-03", after: "2022" }],
-    ["kettle from:", "kettle", {}],
-    ['"sent from:home" tea', '"sent from:home" tea', {}],
-    ["login:failed https://example.org/in:x", "login:failed https://example.org/in:x", {}],
+    ["kettle", "kettle", []],
+    ["from:bea", "", [["from", "bea"]]],
+    [
+      "old From:@bea kettle in:#general",
+      "old kettle",
+      [
+        ["from", "bea"],
+        ["in", "general"],
+      ],
+    ],
+    [
+      'from:"Jo Marie" has:image',
+      "",
+      [
+        ["from", "Jo Marie"],
+        ["has", "image"],
+      ],
+    ],
+    ["from:„Jo Marie“ tea", "tea", [["from", "Jo Marie"]]],
+    ['from:"Jo Ma', "", [["from", "Jo Ma"]]],
+    [
+      "before:2024-03 after:2023 after:2022",
+      "",
+      [
+        ["before", "2024-03"],
+        ["after", "2023"],
+        ["after", "2022"],
+      ],
+    ],
+    [
+      "from: bea from:  @jo tea",
+      "tea",
+      [
+        ["from", "bea"],
+        ["from", "jo"],
+      ],
+    ],
+    [
+      "from: has:link during:2024",
+      "",
+      [
+        ["has", "link"],
+        ["during", "2024"],
+      ],
+    ],
+    ["kettle from:", "kettle", []],
+    ['"sent from:home" tea', '"sent from:home" tea', []],
+    ["login:failed https://example.org/in:x", "login:failed https://example.org/in:x", []],
   ];
   for (const [typed, words, values] of cases) assert.deepEqual(parseSearch(typed), { words, values }, typed);
 });
@@ -59,4 +97,16 @@ test("a channel is found without its decoration", () => {
       channels[name],
       typed,
     );
+});
+
+test("a suggestion completes the filter at the end", () => {
+  const cases = {
+    "tea from:": 'tea from:"Jo M" ',
+    "in: j": 'in:"Jo M" ',
+    "from: ": 'from:"Jo M" ',
+    "from:jo ": undefined,
+    '"a from:b"': undefined,
+  };
+  for (const [typed, completed] of Object.entries(cases))
+    assert.equal(openFilter(typed)?.completed("Jo M"), completed, typed);
 });

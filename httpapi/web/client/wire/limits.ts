@@ -1,6 +1,8 @@
 // Written by `make web` from the limits of package protocol (bundle/limits.go). Do not edit.
 
+export const iconSize = 512;
 export const maxAliasName = 50;
+export const maxAssigned = 250;
 export const maxAttachments = 10;
 export const maxAutoModExplanation = 300;
 export const maxAutoModRuleName = 100;
@@ -22,6 +24,7 @@ export const maxEmojiSide = 1024;
 export const maxExportFileName = 200;
 export const maxExportSize = 107374182400;
 export const maxFileDescription = 1024;
+export const maxFolderName = 50;
 export const maxForumTags = 20;
 export const maxGIFQuery = 100;
 export const maxGroupMembers = 50;
@@ -51,6 +54,7 @@ export const maxProviderName = 50;
 export const maxReason = 500;
 export const maxReportComment = 1000;
 export const maxReportsPerRequest = 100;
+export const maxRoleGroup = 50;
 export const maxRoleMappings = 100;
 export const maxRoleName = 50;
 export const maxSearchQuery = 512;

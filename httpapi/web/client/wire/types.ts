@@ -113,9 +113,12 @@ export interface Operations {
   "dm.list": { in: Record<string, never>; out: DirectGroup[] };
   "dm.messages": { in: GetDirectMessages; out: MessagePage };
   "dm.mute": { in: MuteDirect; out: MuteUpdated };
+  "dm.pin": { in: PinDirect; out: unknown };
+  "dm.pins": { in: ListDirectPins; out: PinnedMessage[] };
   "dm.refusal": { in: GetDirectRefusal; out: DirectRefusal };
   "dm.reopen": { in: ReopenDirect; out: unknown };
   "dm.send": { in: SendMessage; out: Sent };
+  "dm.strangers": { in: Record<string, never>; out: Stranger[] };
   "dm.unmute": { in: UnmuteDirect; out: MuteUpdated };
   "dm.update": { in: UpdateDirect; out: DirectGroup };
   "email.cancel": { in: Record<string, never>; out: AccountEmail };
@@ -126,6 +129,7 @@ export interface Operations {
   "email.resetPassword": { in: ResetPassword; out: Text };
   "email.set": { in: SetEmail; out: AccountEmail };
   "email.setLanguage": { in: SetEmailLanguage; out: AccountEmail };
+  "email.setSummary": { in: SetEmailSummary; out: AccountEmail };
   "email.status": { in: Record<string, never>; out: EmailStatus };
   "email.test": { in: SendTestEmail; out: TestEmailResult };
   "emoji.create": { in: CreateEmoji; out: CustomEmoji };
@@ -159,6 +163,7 @@ export interface Operations {
   "instance.factorPolicy": { in: Record<string, never>; out: FactorPolicy };
   "instance.public": { in: GetPublicSettings; out: PublicSettings };
   "instance.requireFactor": { in: FactorPolicy; out: FactorPolicy };
+  "instance.setIcon": { in: SetIcon; out: unknown };
   "instance.settings": { in: GetInstanceSettings; out: InstanceSettings };
   "instance.stats": { in: Record<string, never>; out: InstanceStats };
   "instance.update": { in: UpdateInstanceSettings; out: InstanceSettings };
@@ -185,6 +190,7 @@ export interface Operations {
   "joining.get": { in: GetJoining; out: Joining };
   "joining.update": { in: UpdateJoining; out: Joining };
   "member.add": { in: AddMember; out: Membership };
+  "member.browse": { in: BrowseMembers; out: FoundMembers };
   "member.describe": { in: DescribeMembers; out: MemberDetails[] };
   "member.get": { in: GetMember; out: Membership };
   "member.ids": { in: ListMemberIDs; out: string[] };
@@ -279,6 +285,10 @@ export interface Operations {
   "post.list": { in: ListPosts; out: PostPage };
   "post.markAllRead": { in: MarkPostsRead; out: unknown };
   "post.markRead": { in: MarkPostRead; out: unknown };
+  "preference.arrange": { in: ArrangeCommunities; out: Preferences };
+  "preference.mute": { in: MuteChannel; out: Preferences };
+  "preference.unmute": { in: UnmuteChannel; out: Preferences };
+  "preference.update": { in: UpdatePreferences; out: Preferences };
   "presence.bulk": { in: ListOnline; out: Presences };
   "presence.community": { in: GetCommunityPresence; out: CommunityPresence };
   "presence.get": { in: GetPresence; out: PresenceOf };
@@ -301,6 +311,7 @@ export interface Operations {
   "push.unsubscribe": { in: Unsubscribe; out: PushDone };
   "raid.ban": { in: BanRaiders; out: BannedRaiders };
   "raid.get": { in: GetRaidProtection; out: RaidProtection };
+  "raid.kick": { in: KickRaiders; out: BannedRaiders };
   "raid.release": { in: ReleaseMembers; out: unknown };
   "raid.review": { in: ReviewNewcomers; out: NewcomerReview };
   "raid.setLockdown": { in: SetLockdown; out: RaidProtection };
@@ -329,6 +340,7 @@ export interface Operations {
   "report.message": { in: ReportMessage; out: unknown };
   "report.user": { in: ReportUser; out: unknown };
   "role.assign": { in: AssignRole; out: unknown };
+  "role.assignMany": { in: AssignMany; out: RoleMembersChanged };
   "role.create": { in: CreateRole; out: Role };
   "role.delete": { in: DeleteRole; out: unknown };
   "role.drop": { in: DropRole; out: unknown };
@@ -392,6 +404,7 @@ export interface Operations {
   "storage.recount": { in: RecountUserStorage; out: UserStorage };
   "storage.settings": { in: UpdateStorageSettings; out: Success };
   "thread.addFollower": { in: AddFollower; out: unknown };
+  "thread.followed": { in: Record<string, never>; out: FollowedThread[] };
   "thread.followers": { in: ListFollowers; out: Follower[] };
   "thread.get": { in: GetThread; out: ThreadMetadata };
   "thread.inChannel": { in: ListThreads; out: ChannelThreads };
@@ -487,6 +500,7 @@ export interface Events {
   "interactionCreated": Interaction;
   "lastMessageDeleted": LastMessageDeleted;
   "linkEventAdded": LinkEventAdded;
+  "lockdownChanged": Lockdown;
   "memberAddedToCommunity": MemberAdded;
   "memberApproved": MemberApproved;
   "memberChanged": MemberChanged;
@@ -507,6 +521,7 @@ export interface Events {
   "pollUpdated": PollUpdated;
   "pollVoteUpdated": PollVoteUpdated;
   "postRead": PostRead;
+  "preferencesUpdated": Preferences;
   "presence.count": OnlineCount;
   "presence.window": PresenceWindow;
   "privateAnswer": NewMessage;
@@ -522,6 +537,7 @@ export interface Events {
   "roleAssigned": RoleAssigned;
   "roleCreated": RoleChanged;
   "roleDeleted": RoleDeleted;
+  "roleMembersChanged": RoleChanged;
   "roleUnassigned": RoleUnassigned;
   "roleUpdated": RoleChanged;
   "soundboardSoundCreated": SoundChanged;
@@ -578,6 +594,7 @@ export interface AccountEmail {
   language: "en" | "de";
   pendingAddress: string | null;
   wasRefused: boolean;
+  summary: boolean;
 }
 
 export interface AccountPage {
@@ -585,7 +602,7 @@ export interface AccountPage {
   continuationToken?: string;
 }
 
-export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT";
+export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | "DELETE_INVITE" | "DELETE_USER" | "DELETE_ROLE" | "DELETE_ALIAS_GROUP" | "DELETE_ALIAS_GROUP_MEMBER" | "DELETE_INSTANCE_INVITE" | "DELETE_MEMBER" | "DELETE_REACTION" | "CREATE_MESSAGE" | "CREATE_CHANNEL" | "CREATE_COMMUNITY" | "CREATE_INVITE" | "CREATE_ROLE" | "CREATE_ALIAS_GROUP" | "CREATE_ALIAS_GROUP_MEMBER" | "CREATE_INSTANCE_INVITE" | "CREATE_MEMBER" | "CREATE_REACTION" | "JOIN_CHANNEL" | "READ_MESSAGE" | "READ_CHANNEL" | "READ_COMMUNITY" | "READ_ALL_COMMUNITIES" | "READ_USER" | "READ_ROLE" | "READ_ALIAS_GROUP" | "READ_ALIAS_GROUP_MEMBER" | "READ_INSTANCE_INVITE" | "READ_MEMBER" | "UPDATE_COMMUNITY" | "UPDATE_CHANNEL" | "UPDATE_USER" | "UPDATE_ROLE" | "UPDATE_ALIAS_GROUP" | "UPDATE_ALIAS_GROUP_MEMBER" | "UPDATE_INSTANCE_INVITE" | "UPDATE_MEMBER" | "CAPTURE_REPLAY" | "READ_INSTANCE_SETTINGS" | "UPDATE_INSTANCE_SETTINGS" | "READ_INSTANCE_STATS" | "MANAGE_USER_STORAGE" | "BAN_USER" | "KICK_USER" | "TIMEOUT_USER" | "UNBAN_USER" | "PIN_MESSAGE" | "UNPIN_MESSAGE" | "DELETE_ANY_MESSAGE" | "VIEW_BAN_LIST" | "VIEW_MODERATION_LOGS" | "MUTE_PARTICIPANT" | "MANAGE_EMOJIS" | "CREATE_SOUNDBOARD_SOUND" | "DELETE_SOUNDBOARD_SOUND" | "READ_SOUNDBOARD_SOUND" | "ATTACH_FILES" | "SPEAK" | "VIDEO" | "SCREEN_SHARE" | "MANAGE_CHANNEL_PERMISSIONS" | "MANAGE_WEBHOOKS" | "MENTION_EVERYONE" | "CHANGE_NICKNAME" | "MANAGE_NICKNAMES" | "EMBED_LINKS" | "CREATE_POLL" | "MANAGE_THREADS" | "MOVE_PARTICIPANT" | "REPLY_IN_THREADS";
 
 export interface ActionRow {
   id?: number;
@@ -736,9 +753,20 @@ export interface AroundPage {
   newerContinuationToken?: string;
 }
 
+export interface ArrangeCommunities {
+  communities: ListedCommunity[];
+}
+
 export interface AssignInstanceRole {
   roleId: string;
   userId: string;
+}
+
+export interface AssignMany {
+  communityId: string;
+  roleId: string;
+  userIds: string[];
+  assigned: boolean;
 }
 
 export interface AssignRole {
@@ -784,7 +812,7 @@ export interface AuditEntry {
   changes: AuditChange[];
 }
 
-export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
+export type AuditKind = "account.removeFactors" | "account.resetLink" | "account.setPassword" | "alias.addMember" | "alias.create" | "alias.delete" | "alias.removeMember" | "alias.rename" | "alias.setMembers" | "automod.create" | "automod.delete" | "automod.update" | "bot.add" | "bot.remove" | "category.create" | "category.delete" | "category.move" | "category.rename" | "channel.create" | "channel.delete" | "channel.move" | "channel.moveDown" | "channel.moveUp" | "channel.update" | "channelmember.add" | "channelmember.remove" | "community.create" | "community.delete" | "community.remove" | "community.update" | "communityInvite.create" | "communityInvite.delete" | "communityInvite.revoke" | "email.test" | "emoji.create" | "emoji.delete" | "emoji.rename" | "forum.create" | "forum.update" | "import.create" | "import.delete" | "import.semaphore" | "import.start" | "instance.requireFactor" | "instance.setIcon" | "instance.update" | "instanceRole.assign" | "instanceRole.create" | "instanceRole.delete" | "instanceRole.unassign" | "instanceRole.update" | "invite.create" | "invite.delete" | "joining.approve" | "joining.update" | "member.add" | "member.remove" | "message.delete" | "message.pin" | "message.remove" | "message.removeMany" | "message.unpin" | "moderation.addNote" | "moderation.ban" | "moderation.deafen" | "moderation.deleteNote" | "moderation.kick" | "moderation.mute" | "moderation.removeTimeout" | "moderation.timeout" | "moderation.unban" | "moderation.undeafen" | "moderation.unmute" | "nickname.set" | "node.drain" | "override.change" | "override.changeOfCategory" | "override.set" | "override.setOfCategory" | "override.sync" | "placeholder.link" | "placeholder.memberLink" | "poll.end" | "preview.remove" | "raid.ban" | "raid.detect" | "raid.kick" | "raid.release" | "raid.setLockdown" | "raid.updateSettings" | "reaction.clear" | "report.close" | "report.closeOnServer" | "report.deleteMessage" | "role.assign" | "role.assignMany" | "role.create" | "role.delete" | "role.forceDelete" | "role.reorder" | "role.reset" | "role.setOfMember" | "role.unassign" | "role.update" | "session.revokeAll" | "sound.create" | "sound.delete" | "sound.update" | "sso.deleteProvider" | "sso.require" | "sso.saveProvider" | "storage.quota" | "storage.recount" | "storage.settings" | "thread.addFollower" | "thread.remove" | "thread.removeFollower" | "thread.removeName" | "thread.update" | "user.ban" | "user.delete" | "user.erase" | "user.role" | "voice.disconnect" | "voice.move" | "voice.mute" | "voice.setSpeaker" | "webhook.create" | "webhook.delete" | "webhook.renew" | "webhook.test" | "webhook.update";
 
 export interface AuditLog {
   entries: AuditEntry[];
@@ -963,6 +991,16 @@ export interface BrokenRule {
   limit?: number;
 }
 
+export interface BrowseMembers {
+  communityId: string;
+  query?: string;
+  roleId?: string | null;
+  status?: "new" | "noRole" | "pending" | "timedOut" | "bot";
+  order?: "newest" | "oldest" | "name";
+  offset?: number;
+  limit?: number;
+}
+
 export interface CallDeclined {
   dmGroupId: string;
   userId: string;
@@ -1073,6 +1111,7 @@ export interface Channel {
   permissionsSynced: boolean;
   forum?: Forum;
   userLimit?: number;
+  slowmodeInThreads?: boolean;
 }
 
 export interface ChannelChanged {
@@ -1097,6 +1136,11 @@ export interface ChannelMembership {
   joinedAt: string;
   addedBy?: string;
   user?: PublicUser;
+}
+
+export interface ChannelMute {
+  id: string;
+  until: string | null;
 }
 
 export interface ChannelOverride {
@@ -1131,6 +1175,7 @@ export interface ChannelPermissions {
   pin: boolean;
   deleteAny: boolean;
   seeRemoved: boolean;
+  restricted?: boolean;
   timedOutUntil: string | null;
   postingRoleNames: string[];
   postingRoleIds: string[];
@@ -1351,6 +1396,18 @@ export interface CommunityPermissions {
   channels: ChannelPermissions[];
   onlineCount: number;
   hold?: Hold;
+  lockdown?: Lockdown;
+}
+
+export interface CommunityPreferences {
+  communityId: string;
+  level: "all" | "mentions" | "none" | null;
+  suppressEveryone: boolean;
+  suppressRoles: boolean;
+  hideMuted: boolean;
+  mutes: ChannelMute[];
+  position: number | null;
+  folder: string | null;
 }
 
 export interface CommunityPresence {
@@ -1633,11 +1690,14 @@ export interface CreateRole {
   name: string;
   actions: Action[];
   exactActions?: boolean | null;
+  replyInThreads?: boolean | null;
   position?: number | null;
   color?: string | null;
   hoist?: boolean | null;
   mentionable?: boolean | null;
   selfAssignable?: boolean | null;
+  group?: string | null;
+  pickOne?: boolean | null;
 }
 
 export interface CreateSemaphoreImport {
@@ -2093,6 +2153,12 @@ export interface FollowUp {
   content: unknown;
 }
 
+export interface FollowedThread {
+  id: string;
+  channelId: string;
+  title: string;
+}
+
 export interface Follower {
   userId: string;
   since: string;
@@ -2134,6 +2200,11 @@ export interface Forwarded {
   messageId?: string;
   title?: string;
   deleted?: boolean;
+}
+
+export interface FoundMembers {
+  members: Membership[];
+  total: number;
 }
 
 export interface FoundMessage {
@@ -2413,6 +2484,7 @@ export interface GetRoster {
   communityId: string;
   offset?: number;
   limit?: number;
+  channelId?: string | null;
 }
 
 export interface GetStart {
@@ -2714,6 +2786,12 @@ export interface KickMember {
   reason?: string | null;
 }
 
+export interface KickRaiders {
+  communityId: string;
+  userIds: string[];
+  reason?: string | null;
+}
+
 export interface LastDirectMessage {
   id: string;
   authorId: string | null;
@@ -2871,6 +2949,11 @@ export interface ListDeafenedMembers {
   communityId: string;
   search?: string;
   limit?: number;
+  continuationToken?: string;
+}
+
+export interface ListDirectPins {
+  id: string;
   continuationToken?: string;
 }
 
@@ -3134,6 +3217,17 @@ export interface ListWebhookDeliveries {
 
 export interface ListWebhooks {
   channelId: string;
+}
+
+export interface ListedCommunity {
+  communityId?: string;
+  folder?: string;
+}
+
+export interface Lockdown {
+  communityId: string;
+  invitesPausedUntil: string | null;
+  holdUntil: string | null;
 }
 
 export interface Login {
@@ -3483,6 +3577,12 @@ export interface Mute {
   until: string | null;
 }
 
+export interface MuteChannel {
+  id: string;
+  targetId: string;
+  durationSeconds?: number | null;
+}
+
 export interface MuteCommunity {
   id: string;
   durationSeconds?: number | null;
@@ -3556,6 +3656,7 @@ export interface NewNotification {
   read: boolean;
   parentMessageId?: string;
   authorNickname?: string;
+  threadName?: string;
 }
 
 export interface Newcomer {
@@ -3711,6 +3812,7 @@ export interface OutlineChannel {
   permissionsSynced: boolean;
   forum?: Forum;
   userLimit?: number;
+  slowmodeInThreads?: boolean;
   overwrites: Override[];
   memberIds: string[];
 }
@@ -3755,6 +3857,12 @@ export interface PermissionExplanation {
   channelId: string;
   userId: string;
   decisions: PermissionDecision[];
+}
+
+export interface PinDirect {
+  id: string;
+  messageId: string;
+  pinned: boolean;
 }
 
 export interface PinMessage {
@@ -3849,6 +3957,10 @@ export interface PostRead {
   channelId: string;
   postId: string | null;
   through: string;
+}
+
+export interface Preferences {
+  communities: CommunityPreferences[];
 }
 
 export interface PresenceOf {
@@ -4440,6 +4552,8 @@ export interface Role {
   mentionable: boolean;
   selfAssignable: boolean;
   botId?: string;
+  group?: string;
+  pickOne?: boolean;
 }
 
 export interface RoleAssigned {
@@ -4473,6 +4587,13 @@ export interface RoleMapping {
   communityId?: string | null;
 }
 
+export interface RoleMembersChanged {
+  communityId: string;
+  roleId: string;
+  userIds: string[];
+  assigned: boolean;
+}
+
 export interface RoleSummary {
   id: string;
   name: string;
@@ -4481,6 +4602,8 @@ export interface RoleSummary {
   color: string | null;
   mentionable: boolean;
   selfAssignable: boolean;
+  group?: string;
+  pickOne?: boolean;
   rank: number;
   botId?: string;
   memberCount?: number;
@@ -4650,6 +4773,10 @@ export interface SearchMessages {
   after?: string;
   before?: string;
   continuationToken?: string;
+  authorIds?: string;
+  mentions?: string | null;
+  hasLink?: "true" | "false";
+  pinned?: "true" | "false";
 }
 
 export interface SearchPage {
@@ -4786,6 +4913,14 @@ export interface SetEmailLanguage {
   language: "en" | "de";
 }
 
+export interface SetEmailSummary {
+  summary: boolean;
+}
+
+export interface SetIcon {
+  image?: string;
+}
+
 export interface SetLockdown {
   communityId: string;
   pauseSeconds?: number | null;
@@ -4892,6 +5027,7 @@ export interface ShownNotification {
   channel: NoticeChannel | null;
   communityId: string | null;
   channelName?: string;
+  threadName?: string;
 }
 
 export interface SignedURL {
@@ -4968,6 +5104,8 @@ export interface Start {
   closedDirectMessages: string[];
   pendingCommunities?: string[];
   openReports?: ReportCount[];
+  preferences?: CommunityPreferences[];
+  followedThreads?: FollowedThread[];
 }
 
 export interface StartCall {
@@ -4994,6 +5132,7 @@ export interface StartChannel {
   permissionsSynced: boolean;
   forum?: Forum;
   userLimit?: number;
+  slowmodeInThreads?: boolean;
   unread: number;
   mentions: number;
   lastReadMessageId: string | null;
@@ -5082,6 +5221,13 @@ export interface StorageDistribution {
   under75Percent: number;
   under90Percent: number;
   over90Percent: number;
+}
+
+export interface Stranger {
+  directMessageGroupId: string;
+  userId: string;
+  communityIds: string[];
+  friendIds: string[];
 }
 
 export interface SubmitModal {
@@ -5260,6 +5406,11 @@ export interface UnlinkSSO {
   id: string;
 }
 
+export interface UnmuteChannel {
+  id: string;
+  targetId: string;
+}
+
 export interface UnmuteCommunity {
   id: string;
 }
@@ -5338,6 +5489,7 @@ export interface UpdateChannel {
   isPrivate?: boolean | null;
   archived?: boolean | null;
   userLimit?: number | null;
+  slowmodeInThreads?: boolean | null;
   topic?: string | null;
   messageRetentionDays?: number | null;
   fileRetentionDays?: number | null;
@@ -5410,6 +5562,14 @@ export interface UpdateNotificationSettings {
   dndTimezone?: string | null;
 }
 
+export interface UpdatePreferences {
+  id: string;
+  level?: "all" | "mentions" | "none" | null;
+  suppressEveryone?: boolean | null;
+  suppressRoles?: boolean | null;
+  hideMuted?: boolean | null;
+}
+
 export interface UpdateProfile {
   displayName?: string | null;
   avatar?: string | null;
@@ -5436,11 +5596,14 @@ export interface UpdateRole {
   name?: string | null;
   actions?: Action[] | null;
   exactActions?: boolean | null;
+  replyInThreads?: boolean | null;
   position?: number | null;
   color?: string | null;
   hoist?: boolean | null;
   mentionable?: boolean | null;
   selfAssignable?: boolean | null;
+  group?: string | null;
+  pickOne?: boolean | null;
 }
 
 export interface UpdateSound {

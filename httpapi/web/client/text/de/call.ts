@@ -163,4 +163,5 @@ export const call: Texts["call"] = {
   invite: "Das Wort geben",
   toAudience: "Ins Publikum verschieben",
   stepDown: "Zurück ins Publikum",
+  selfView: "Deine Kamera ist an",
 };

@@ -20,8 +20,6 @@ export const channel: Texts["channel"] = {
   channelTitle: (name) => `Kanal ${name}`,
   create: "Anlegen",
   private: "Privat",
-  privateHint:
-    "Nur seine Mitglieder sehen ihn. Wer über dir steht, behält bestehenden Zugriff, und die höchste Rolle kann immer beitreten.",
   slowMode: "Langsamer Modus",
   userLimit: "Benutzerlimit",
   userLimitHint: "Moderatoren kommen auch in einen vollen Kanal.",
@@ -68,4 +66,7 @@ export const channel: Texts["channel"] = {
   deleteChannelTitle: (name) => `${name} löschen?`,
   deleteChannelNote:
     "Alle Nachrichten und Dateien darin werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
+  slowThreads: "Langsamer Modus gilt auch in Threads",
+  duplicate: "Kanal duplizieren",
+  copyName: (name) => `${name}-kopie`,
 };

@@ -84,4 +84,6 @@ export const chat: Texts["chat"] = {
   settings: "Einstellungen",
   logout: "Abmelden",
   communityName: "Name der Community",
+  unknownMessage: "Link zu einer Nachricht",
+  conversationMenu: "Optionen der Unterhaltung",
 };

@@ -28,4 +28,6 @@ export const common: Texts["common"] = {
   move: (name) => `${name} verschieben`,
   position: (at, of) => `Platz ${at} von ${of}`,
   deleteNamed: (name) => `${name} löschen`,
+  help: "Hilfe (Englisch)",
+  learnMore: "Mehr dazu (Englisch)",
 };

@@ -62,4 +62,10 @@ export const community: Texts["community"] = {
   found: "Gründen",
   leaveNote: "Deine Nachrichten bleiben. Zurück kommst du mit einer Einladung.",
   rules: "Regeln",
+  moveToFolder: "In Ordner verschieben",
+  editFolder: "Ordner bearbeiten",
+  folderName: "Name des Ordners",
+  newFolder: "Neuer Ordner",
+  removeFolder: "Ordner auflösen",
+  leaveFolder: "Aus dem Ordner nehmen",
 };

@@ -34,11 +34,13 @@ export const find: Texts["find"] = {
   key: { Ctrl: "Strg", Shift: "Umschalt", Alt: "Alt", Enter: "Enter", Escape: "Esc" },
 
   searchHint:
-    "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, in:, has:, before: oder after:.",
+    "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, mentions:, in:, has:, pinned:, during:, before: oder after:.",
   unknown: {
     from: (name) => `Unklar, wer „${name}“ ist. Gib den ganzen Benutzernamen ein.`,
     in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein oder wähle ihn oben aus.`,
-    has: () => "Verwende has: mit Datei, Bild, Video, Audio oder Dokument.",
+    has: () => "Verwende has: mit Link, Datei, Bild, Video, Audio oder Dokument.",
+    during: () => "Verwende during: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
+    pinned: () => "Verwende pinned: mit ja oder nein.",
     before: () => "Verwende before: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
     after: () => "Verwende after: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
   },
@@ -56,4 +58,5 @@ export const find: Texts["find"] = {
   removeFilter: "Diesen Filter entfernen",
   fromWhom: "Wer hat es geschrieben?",
   personName: "Name",
+  suggestions: "Vorschläge",
 };

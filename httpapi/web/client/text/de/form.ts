@@ -26,4 +26,7 @@ export const form: Texts["form"] = {
   saveFirst: "Speichere oder verwirf erst deine Änderungen.",
   undo: "Verwerfen",
   typeName: (name) => `Tippe zur Bestätigung ${name}`,
+  discardChanges: "Änderungen verwerfen?",
+  keepEditing: "Weiter bearbeiten",
+  discard: "Verwerfen",
 };

@@ -76,4 +76,5 @@ export const forum: Texts["forum"] = {
   threadGone: "Dieser Thread wurde gelöscht, oder du darfst ihn nicht sehen.",
   unsentReply: "Deine nicht gesendete Antwort",
   inThread: "diesen Thread",
+  filters: "Filter und Optionen",
 };

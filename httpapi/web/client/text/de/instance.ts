@@ -98,7 +98,7 @@ export const instance: Texts["instance"] = {
   forEver: "Für immer",
   keepMessages: "Nachrichten und ihre Dateien aufbewahren",
   keepMessagesHint:
-    "Ältere werden gelöscht, in Communitys und Direktnachrichten, außer angehefteten. Von den Fristen von Server, Community und Kanal gilt die kürzeste.",
+    "Ältere werden gelöscht, in Communitys und Direktnachrichten, außer in Kanälen angehefteten. Von den Fristen von Server, Community und Kanal gilt die kürzeste.",
   keepFiles: "Dateien aufbewahren",
   withMessages: "So lange wie ihre Nachrichten",
   keepFilesHint:
@@ -146,4 +146,6 @@ export const instance: Texts["instance"] = {
   changeQuota: (name) => `Platz für ${name}`,
   room: "Platz für Dateien",
   roomHint: "Ist es weniger als belegt, wird nichts gelöscht; neue Dateien werden abgelehnt.",
+  icon: "App-Symbol",
+  iconHint: "Für Startbildschirme und Browser-Tabs. Es ist öffentlich.",
 };

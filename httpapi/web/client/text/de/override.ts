@@ -12,18 +12,13 @@ export const override: Texts["override"] = {
   webhooks: "Webhooks",
   checkMember: "Mitglied prüfen",
 
-  access: "Zugriff",
   presets: {
     NORMAL: ["Standard", "Die Rollen entscheiden"],
     READ_ONLY: ["Nur lesen", "Mitglieder lesen nur"],
     ANNOUNCEMENT: ["Ankündigungen", "Mitglieder lesen und reagieren"],
     STAGE: ["Bühne", "Mitglieder melden sich zu Wort"],
-    MODS_ONLY: ["Nur Moderatoren", "Für Mitglieder unsichtbar"],
   },
-  likeCategory: ["Wie die Kategorie", "Bleibt synchronisiert"],
   replaceTitle: "Ausnahmen ersetzen?",
-  replaceNote:
-    "Die bisherigen Ausnahmen werden ersetzt. Dadurch können mehr Mitglieder den Kanal sehen, außer bei „Nur lesen“, „Ankündigungen“ und „Bühne“.",
   replace: "Ausnahmen ersetzen",
   saved: "Rechte gespeichert",
 
@@ -62,6 +57,7 @@ export const override: Texts["override"] = {
   actions: {
     READ_CHANNEL: "Kanal sehen",
     CREATE_MESSAGE: "Nachrichten senden",
+    REPLY_IN_THREADS: "In Threads antworten",
     EMBED_LINKS: "Links einbetten",
     ATTACH_FILES: "Dateien anhängen",
     CREATE_POLL: "Umfragen erstellen",
@@ -106,4 +102,12 @@ export const override: Texts["override"] = {
   role: "Rolle",
   viewingAs: (role) => `Du siehst diese Community als ${role}. Was du sendest, sendest du unter deinem Namen.`,
   exitView: "Ansicht beenden",
+  access: "Wer mitreden darf",
+  whoSees: "Wer das sehen darf",
+  onlyThese: "Diese Rollen und Mitglieder",
+  exceptDenied: "Außer denen, für die eine Ausnahme es verbietet.",
+  replaceNote: "Die bisherigen Ausnahmen werden ersetzt. Dadurch können mehr Mitglieder den Kanal sehen.",
+  presetReplaces: "Das ersetzt die übrigen Ausnahmen. Wer den Kanal sieht, ändert sich nicht.",
+  followsSending: "Ohne eigene Wahl gilt, was hier für „Nachrichten senden“ steht.",
+  noReplies: "Du darfst hier nicht in Threads antworten.",
 };

@@ -96,4 +96,10 @@ export const people: Texts["people"] = {
   leaveGroupNote:
     "Du kannst hier erst wieder mitlesen, wenn dich jemand hinzufügt. Was du geschrieben hast, bleibt stehen.",
   leaveNow: "Verlassen",
+  stranger: (name, username) => `Du bist nicht mit ${name} (@${username}) befreundet.`,
+  sharedCommunities: (names) => `Ihr seid beide in ${names}.`,
+  noSharedCommunity: "Ihr habt keine gemeinsame Community.",
+  mutualFriends: (names) => `Gemeinsame Freunde: ${names}.`,
+  reportStranger: "Melden",
+  findInCommunity: "In Community suchen",
 };

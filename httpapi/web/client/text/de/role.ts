@@ -34,7 +34,8 @@ export const role: Texts["role"] = {
   },
   permissions: {
     read: ["Lesen", "Die Kanäle sehen und was darin steht. Private nur, wenn man hereingelassen wurde."],
-    write: ["Schreiben", "Nachrichten senden und in Threads antworten."],
+    write: ["Schreiben", "In Kanälen und Foren schreiben."],
+    reply: ["In Threads antworten", "Threads beginnen und in Threads und Beiträgen antworten."],
     embed: ["Links einbetten", "Links bekommen eine Vorschau, und GIFs lassen sich senden."],
     attach: ["Dateien anhängen", "Dateien, Sprachnachrichten und Clips mitschicken."],
     polls: ["Umfragen erstellen", "Zum Abstimmen ist keine Berechtigung nötig."],
@@ -114,4 +115,10 @@ export const role: Texts["role"] = {
 
   choose: "Rollen wählen",
   chooseNote: "Änderungen gelten sofort.",
+  duplicate: "Rolle duplizieren",
+  copyName: (name) => `${name} (Kopie)`,
+  group: "Gruppe",
+  groupHint: "Optional. Unter dieser Überschrift wählen Mitglieder, etwa Region.",
+  pickOne: "Nur eine wählen",
+  pickOneHint: "Mitglieder können nur eine Rolle dieser Gruppe wählen.",
 };

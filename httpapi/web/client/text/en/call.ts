@@ -155,4 +155,5 @@ export const call = {
   invite: "Invite to speak",
   toAudience: "Move to audience",
   stepDown: "Return to audience",
+  selfView: "Your camera is on",
 };

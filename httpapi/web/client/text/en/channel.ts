@@ -20,8 +20,6 @@ export const channel = {
   channelTitle: (name: string) => `Channel ${name}`,
   create: "Create channel",
   private: "Private",
-  privateHint:
-    "Only its members can see this channel. Members above you keep access they already have, and the top role can always join.",
   slowMode: "Slow mode",
   userLimit: "User limit",
   userLimitHint: "Moderators can join a full channel.",
@@ -66,4 +64,7 @@ export const channel = {
   deleteChannel: "Delete channel",
   deleteChannelTitle: (name: string) => `Delete ${name}?`,
   deleteChannelNote: "All its messages and files will be deleted for everyone. This can't be undone.",
+  slowThreads: "Slow mode also covers threads",
+  duplicate: "Duplicate channel",
+  copyName: (name: string) => `${name}-copy`,
 };

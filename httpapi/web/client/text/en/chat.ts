@@ -82,4 +82,6 @@ export const chat = {
   settings: "Settings",
   logout: "Log out",
   communityName: "Community name",
+  unknownMessage: "Link to a message",
+  conversationMenu: "Conversation options",
 };

@@ -26,4 +26,6 @@ export const common = {
   move: (name: string) => `Move ${name}`,
   position: (at: number, of: number) => `Position ${at} of ${of}`,
   deleteNamed: (name: string) => `Delete ${name}`,
+  help: "Help",
+  learnMore: "Learn more",
 };

@@ -64,4 +64,10 @@ export const community = {
   found: "Create community",
   leaveNote: "Your messages will stay. You'll need an invite to rejoin.",
   rules: "Rules",
+  moveToFolder: "Move to folder",
+  editFolder: "Edit folder",
+  folderName: "Folder name",
+  newFolder: "New folder",
+  removeFolder: "Remove folder",
+  leaveFolder: "Remove from folder",
 };

@@ -39,11 +39,14 @@ export const find = {
   next: "Next result",
   key: { Ctrl: "Ctrl", Shift: "Shift", Alt: "Alt", Enter: "Enter", Escape: "Esc" } as Record<string, string>,
 
-  searchHint: "Search messages and file names. Choose a filter, or type from:, in:, has:, before: or after:.",
+  searchHint:
+    "Search messages and file names. Choose a filter, or type from:, mentions:, in:, has:, pinned:, during:, before: or after:.",
   unknown: {
     from: (name: string) => `Couldn't tell who “${name}” is. Type a full username.`,
     in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name, or choose it above.`,
-    has: (_kind: string) => "Use has: with file, image, video, audio or document.",
+    has: (_kind: string) => "Use has: with link, file, image, video, audio or document.",
+    during: (_date: string) => "Use during: with a date such as 2025-03-14, 2025-03 or yesterday.",
+    pinned: (_value: string) => "Use pinned: with true or false.",
     before: (_date: string) => "Use before: with a date such as 2025-03-14, 2025-03 or yesterday.",
     after: (_date: string) => "Use after: with a date such as 2025-03-14, 2025-03 or yesterday.",
   },
@@ -61,4 +64,5 @@ export const find = {
   removeFilter: "Remove filter",
   fromWhom: "Sent by",
   personName: "Name",
+  suggestions: "Suggestions",
 };

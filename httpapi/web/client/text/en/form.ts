@@ -25,4 +25,7 @@ export const form = {
   saveFirst: "Save or reset your changes first.",
   undo: "Reset",
   typeName: (name: string) => `Type ${name} to confirm`,
+  discardChanges: "Discard changes?",
+  keepEditing: "Keep editing",
+  discard: "Discard",
 };

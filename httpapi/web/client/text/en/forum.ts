@@ -74,4 +74,5 @@ export const forum = {
   threadGone: "This thread was deleted, or you can't see it.",
   unsentReply: "Your unsent reply",
   inThread: "in this thread",
+  filters: "Filters and options",
 };

@@ -97,7 +97,7 @@ export const instance = {
   forEver: "Forever",
   keepMessages: "Message retention",
   keepMessagesHint:
-    "Deletes older messages and their files in communities and DMs, except pinned ones. The shortest period (server, community or channel) applies.",
+    "Deletes older messages and their files in communities and DMs, except those pinned in channels. The shortest period (server, community or channel) applies.",
   keepFiles: "File retention",
   withMessages: "Same as messages",
   keepFilesHint: "Deletes older files but keeps their messages. A community or channel can set a shorter period.",
@@ -144,4 +144,6 @@ export const instance = {
   changeQuota: (name: string) => `Storage quota for ${name}`,
   room: "Storage quota",
   roomHint: "Going over the quota blocks new uploads. No files are deleted.",
+  icon: "App icon",
+  iconHint: "For home screens and browser tabs. Anyone can see it.",
 };

@@ -11,18 +11,13 @@ export const override = {
   webhooks: "Webhooks",
   checkMember: "Check member",
 
-  access: "Access",
   presets: {
     NORMAL: ["Default", "Roles decide"],
     READ_ONLY: ["Read-only", "Members only read"],
     ANNOUNCEMENT: ["Announcements", "Members read and react"],
     STAGE: ["Stage", "Members raise a hand to speak"],
-    MODS_ONLY: ["Moderators only", "Hidden from members"],
   },
-  likeCategory: ["Same as category", "Stays synced"],
   replaceTitle: "Replace overrides?",
-  replaceNote:
-    "The current overrides will be replaced, which can show the channel to more members. Read-only, Announcements and Stage keep who can see it.",
   replace: "Replace overrides",
   saved: "Permissions saved",
 
@@ -60,6 +55,7 @@ export const override = {
   actions: {
     READ_CHANNEL: "View channel",
     CREATE_MESSAGE: "Send messages",
+    REPLY_IN_THREADS: "Reply in threads",
     EMBED_LINKS: "Embed links",
     ATTACH_FILES: "Attach files",
     CREATE_POLL: "Create polls",
@@ -104,4 +100,12 @@ export const override = {
   role: "Role",
   viewingAs: (role: string) => `You're viewing this community as ${role}. Anything you send is sent as you.`,
   exitView: "Exit view",
+  access: "Who can take part",
+  whoSees: "Who can see this",
+  onlyThese: "These roles and members",
+  exceptDenied: "Except for those whom an override denies it.",
+  replaceNote: "The current overrides will be replaced, which can show the channel to more members.",
+  presetReplaces: "This replaces the other overrides. It doesn't change who sees the channel.",
+  followsSending: "Inherit follows this override's Send messages.",
+  noReplies: "You don't have permission to reply in threads here.",
 };

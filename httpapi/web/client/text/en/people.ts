@@ -94,4 +94,10 @@ export const people = {
   leaveGroup: "Leave group",
   leaveGroupNote: "You'll lose access unless someone adds you back. Your messages will stay.",
   leaveNow: "Leave",
+  stranger: (name: string, username: string) => `${name} (@${username}) isn't your friend.`,
+  sharedCommunities: (names: string) => `You're both in ${names}.`,
+  noSharedCommunity: "You have no communities in common.",
+  mutualFriends: (names: string) => `Mutual friends: ${names}.`,
+  reportStranger: "Report",
+  findInCommunity: "Search community",
 };

@@ -30,7 +30,8 @@ export const role = {
   /** The name of each permission, and a hint. */
   permissions: {
     read: ["View channels", "Read channels and their messages. Private channels also require membership."],
-    write: ["Send messages", "Post in channels and reply in threads."],
+    write: ["Send messages", "Post in channels and forums."],
+    reply: ["Reply in threads", "Start threads, and reply in threads and posts."],
     embed: ["Embed links", "Links get previews, and GIFs can be sent."],
     attach: ["Attach files", "Add files, voice messages and clips to messages."],
     polls: ["Create polls", "Voting needs no permission."],
@@ -102,4 +103,10 @@ export const role = {
 
   choose: "Choose roles",
   chooseNote: "Changes apply immediately.",
+  duplicate: "Duplicate role",
+  copyName: (name: string) => `${name} (copy)`,
+  group: "Group",
+  groupHint: "Optional. Members choose from roles under this heading, such as Region.",
+  pickOne: "Pick one",
+  pickOneHint: "Members can choose only one role of this group.",
 };

@@ -1,0 +1,62 @@
+import { Bell, Ellipsis, MessagesSquare, Pin, Search, Users } from "lucide";
+import { NotificationLevel, openLevelMenu } from "../notice/level";
+import { IconButton } from "../parts/button";
+import { Menu, MenuItem } from "../parts/menu";
+import type { MenuProps } from "../parts/open";
+import { openMenu } from "../parts/open";
+import { narrow, panel, togglePanel } from "../state/panel";
+import { text } from "../text";
+import type { Channel } from "../wire/types";
+
+const icons = { threads: MessagesSquare, pins: Pin, members: Users, search: Search };
+type Name = keyof typeof icons;
+
+interface Props {
+  channel: Channel | undefined;
+  isDirect: boolean;
+  showsMembers: boolean;
+}
+
+/** The buttons in the header of a conversation. On phones they share a menu, which leaves room for the name. */
+export function PanelButtons({ channel, isDirect, showsMembers }: Props) {
+  const offered = { threads: !isDirect && !channel?.forum, pins: !channel?.forum, members: showsMembers, search: true };
+  const names = (Object.keys(icons) as Name[]).filter((name) => offered[name]);
+  if (narrow.value)
+    return (
+      <IconButton
+        icon={Ellipsis}
+        label={text.chat.conversationMenu}
+        aria-haspopup="menu"
+        onClick={(event) => openMenu(PanelMenu, event.currentTarget, { names, channel })}
+      />
+    );
+  return (
+    <>
+      {channel && <NotificationLevel channel={channel} />}
+      {names.map((show) => (
+        <IconButton
+          key={show}
+          icon={icons[show]}
+          label={text.chat[show]}
+          pressed={panel.value?.show === show}
+          onClick={() => togglePanel({ show })}
+        />
+      ))}
+    </>
+  );
+}
+
+const PanelMenu = ({ names, channel, ...menu }: MenuProps & { names: Name[]; channel: Channel | undefined }) => (
+  <Menu label={text.chat.conversationMenu} {...menu}>
+    {names.map((show) => (
+      <MenuItem key={show} icon={icons[show]} onClick={() => togglePanel({ show })}>
+        {text.chat[show]}
+      </MenuItem>
+    ))}
+    {channel && (
+      <MenuItem icon={Bell} opensMenu onClick={() => openLevelMenu(menu.anchor, channel)}>
+        {text.notice.level}
+      </MenuItem>
+    )}
+  </Menu>
+);

@@ -1,0 +1,41 @@
+import { ReportDialog } from "../moderation/report-dialog";
+import { Button } from "../parts/button";
+import { openDialog } from "../parts/open";
+import { BlockDialog } from "../people/block-dialog";
+import { communityOf } from "../state/community";
+import { me } from "../state/me";
+import { strangerIn } from "../state/stranger";
+import { nameOf, userOf } from "../state/user";
+import type { MessageWindow } from "../state/window";
+import { text } from "../text";
+import { list } from "../text/format";
+import * as css from "./dock.module.css";
+
+/** In a DM from a stranger: what the two have in common, and the ways out. */
+export function StrangerNote({ messages }: { messages: MessageWindow }) {
+  const rows = messages.rows.value;
+  const last = rows.at(-1);
+  if (!last || rows.some(({ authorId }) => authorId === me.value?.id)) return null;
+  const stranger = strangerIn(messages.conversation.id);
+  const user = stranger && userOf(stranger.userId);
+  if (!user) return null;
+  const places = stranger.communityIds.flatMap((id) => communityOf(id)?.name ?? []);
+  const friends = stranger.friendIds.map((id) => nameOf(userOf(id)));
+  const some = (names: string[]) =>
+    names.length > 3 ? `${names.slice(0, 3).join(", ")} +${names.length - 3}` : list(names);
+  return (
+    <section class={css.stranger}>
+      <p>
+        <b>{text.people.stranger(nameOf(user), user.username)}</b>{" "}
+        {places.length > 0 ? text.people.sharedCommunities(some(places)) : text.people.noSharedCommunity}{" "}
+        {friends.length > 0 && text.people.mutualFriends(some(friends))}
+      </p>
+      <Button size="small" onClick={() => openDialog(BlockDialog, { user })}>
+        {text.people.block}
+      </Button>
+      <Button size="small" onClick={() => openDialog(ReportDialog, { about: { message: last } })}>
+        {text.people.reportStranger}
+      </Button>
+    </section>
+  );
+}

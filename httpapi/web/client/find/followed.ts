@@ -1,0 +1,50 @@
+import { effect, untracked } from "@preact/signals";
+import { excerpt } from "../markdown/excerpt";
+import { hasInitialData, onInitialData } from "../state/initial-data";
+import { loadable } from "../state/loader";
+import { subscribed, thread } from "../state/thread";
+import { command, on, read } from "../wire/connection";
+import type { FollowedThread, Message } from "../wire/types";
+
+const followed = loadable<readonly FollowedThread[]>({
+  subject: "threads",
+  enabled: hasInitialData,
+  load: () => read("thread.followed", {}),
+});
+onInitialData((data) => followed.fill(data.followedThreads ?? []));
+
+/** The recently active threads and posts that the user follows in a channel. */
+export const followedIn = (channelId: string) => followed.value?.filter((one) => one.channelId === channelId) ?? [];
+
+const remove = (id: string) => followed.change((all) => all.filter((one) => one.id !== id));
+const isListed = (id: string) => followed.peek()?.some((one) => one.id === id);
+
+/** A listed thread keeps its place, so that it doesn't move away under a click. */
+function put(first: Message) {
+  const next = {
+    id: first.id,
+    channelId: first.channelId ?? "",
+    title: first.extra?.thread?.name || excerpt(first.spans).slice(0, 100),
+  };
+  followed.change((all) =>
+    all.some(({ id }) => id === next.id) ? all.map((one) => (one.id === next.id ? next : one)) : [next, ...all],
+  );
+}
+
+export async function unfollow(parentMessageId: string) {
+  await command("thread.unsubscribe", { parentMessageId });
+  if (thread.peek()?.parent.id === parentMessageId) subscribed.value = false;
+  remove(parentMessageId);
+}
+
+effect(() => {
+  const [first, isFollowed] = [thread.value?.parent, subscribed.value];
+  if (first) untracked(() => (isFollowed ? put(first) : remove(first.id)));
+});
+on("newNotification", ({ type, channelId, parentMessageId: id, threadName: title }) => {
+  if (type !== "THREAD_REPLY" || !channelId || !id || isListed(id)) return;
+  if (title) followed.change((all) => [{ id, channelId, title }, ...all.filter((one) => one.id !== id)]);
+  else followed.invalidate();
+});
+on("updateMessage", ({ message }) => isListed(message.id) && put(message));
+on("deleteMessage", ({ messageId }) => isListed(messageId) && remove(messageId));

@@ -1,0 +1,22 @@
+import type { ShownNotification } from "../wire/types";
+
+export interface InboxRow {
+  /** The one to show: the newest unread mention, else the newest unread one, else the newest. */
+  notice: ShownNotification;
+  all: ShownNotification[];
+}
+
+const weightOf = ({ read, type }: ShownNotification) => (read ? 0 : type === "THREAD_REPLY" ? 1 : 2);
+
+/** Makes one row of all notifications from a thread. Both lists have the newest first. */
+export function inboxRows(notices: readonly ShownNotification[]): InboxRow[] {
+  const rows = new Map<string, InboxRow>();
+  for (const notice of notices) {
+    const key = notice.parentMessageId ?? notice.id;
+    const row = rows.get(key) ?? { notice, all: [] };
+    row.all.push(notice);
+    if (weightOf(notice) > weightOf(row.notice)) row.notice = notice;
+    rows.set(key, row);
+  }
+  return [...rows.values()].sort((a, b) => b.notice.createdAt.localeCompare(a.notice.createdAt));
+}
