@@ -112,6 +112,7 @@ func (db *DB) RemoveEmail(ctx context.Context, user protocol.UserID) error {
 	err := db.InTx(ctx, func(tx pgx.Tx) error {
 		b := &pgx.Batch{}
 		b.Queue(updateUserEmail, user, nil)
+		b.Queue(endSummary, user)
 		b.Queue(deleteKnownDevices, user)
 		if err := tx.SendBatch(ctx, b).Close(); err != nil {
 			return err

@@ -16,7 +16,7 @@ const EmailSummary EmailKind = "SUMMARY"
 // maxQueuedSummaries bounds how long a reset link waits behind summaries. As many users are checked in a minute.
 const maxQueuedSummaries = 200
 
-const wantsSummary = `EXISTS (SELECT FROM email_summary WHERE user_id = $1)`
+const wantsSummary = `EXISTS (SELECT FROM email_summary WHERE user_id = $1 AND due_at IS NOT NULL)`
 
 // missedNotifications selects the notifications n of the subscriber e, with their channels c, that a summary may name.
 var missedNotifications = ` FROM notification n LEFT JOIN channel c ON c.id = n.channel_id
@@ -26,9 +26,11 @@ var missedNotifications = ` FROM notification n LEFT JOIN channel c ON c.id = n.
 		AND ` + acceptsPushes("n.user_id", "c.community_id", "n.channel_id", "n.direct_message_group_id")
 
 var (
-	insertSummary        = query(`INSERT INTO email_summary (user_id) VALUES ($1) ON CONFLICT DO NOTHING`)
-	deleteSummary        = query(`DELETE FROM email_summary WHERE user_id = $1`)
-	deleteSummaryByToken = query(`DELETE FROM email_summary WHERE token = $1`)
+	insertSummary = query(`
+		INSERT INTO email_summary AS e (user_id) VALUES ($1)
+		ON CONFLICT (user_id) DO UPDATE SET due_at = now(), covered_until = now() WHERE e.due_at IS NULL`)
+	endSummary        = query(`UPDATE email_summary SET due_at = NULL WHERE user_id = $1`)
+	endSummaryByToken = query(`UPDATE email_summary SET due_at = NULL WHERE token = $1`)
 
 	// claimSummaries postpones the next subscribers, and returns those who have missed something.
 	claimSummaries = query(`
@@ -42,18 +44,20 @@ var (
 		SELECT e.user_id, address, language FROM due e JOIN confirmed_email USING (user_id)
 		WHERE ` + RowExists(missedNotifications+` AND n.created_at > e.covered_until AND n.created_at < now() - interval '1 hour'`))
 
-	advanceSummary = query(`UPDATE email_summary SET covered_from = covered_until, covered_until = now(), due_at = now() + interval '1 day' WHERE user_id = $1`)
+	advanceSummary = query(`
+		UPDATE email_summary SET covered_from = covered_until, covered_until = now(), due_at = now() + interval '1 day'
+		WHERE user_id = $1 AND due_at IS NOT NULL`)
 
 	selectMissed = query(`
 		SELECT e.token, p.channel_id, p.direct_message_group_id, p.community_id, coalesce(co.name, ''),
-			coalesce(p.name, g.name, u.display_name, u.username, ''), p.count
+			coalesce(p.name, '@' || u.username, ''), p.count
 		FROM email_summary e JOIN confirmed_email a ON a.user_id = e.user_id AND a.address = $2 CROSS JOIN LATERAL (
 			SELECT n.channel_id, n.direct_message_group_id, c.community_id, c.name, count(*), max(n.created_at) AS at,
 				(array_agg(n.author_id))[1] AS author` + missedNotifications + ` AND n.created_at > e.covered_from AND n.created_at <= e.covered_until
 			GROUP BY 1, 2, 3, 4
 		) AS p LEFT JOIN community co ON co.id = p.community_id
-		LEFT JOIN direct_message_group g ON g.id = p.direct_message_group_id LEFT JOIN app_user u ON u.id = p.author
-		WHERE e.user_id = $1 ORDER BY p.at DESC LIMIT 20`)
+		LEFT JOIN app_user u ON u.id = p.author
+		WHERE e.user_id = $1 AND e.due_at IS NOT NULL ORDER BY p.at DESC LIMIT 20`)
 
 	deleteEmail = query(`DELETE FROM outgoing_email WHERE id = $1`)
 )
@@ -64,7 +68,7 @@ type Missed struct {
 	In               protocol.Place
 	Community        protocol.CommunityID
 	CommunityName    string
-	Name             string // of the channel, the group or the author
+	Name             string // of the channel, or a DM author's username: strangers choose the names of groups
 	Count            int
 }
 
@@ -72,7 +76,7 @@ type Missed struct {
 func (db *DB) SetEmailSummary(ctx context.Context, user protocol.UserID, isWanted bool) error {
 	switch {
 	case !isWanted:
-		return db.exec(ctx, "end email summaries", deleteSummary, user)
+		return db.exec(ctx, "end email summaries", endSummary, user)
 	case !db.hasEmail():
 		return protocol.ErrEmailNotConfigured
 	}
@@ -81,7 +85,7 @@ func (db *DB) SetEmailSummary(ctx context.Context, user protocol.UserID, isWante
 
 // Unsubscribe ends the summaries that have a token. It ignores an unknown one.
 func (db *DB) Unsubscribe(ctx context.Context, token protocol.AnyID) error {
-	return db.exec(ctx, "end email summaries", deleteSummaryByToken, token)
+	return db.exec(ctx, "end email summaries", endSummaryByToken, token)
 }
 
 // QueueSummaries checks the next subscribers.

@@ -52,7 +52,7 @@ func (db *DB) UpdatePreferences(ctx context.Context, user protocol.UserID, p pro
 
 // SetChannelMute is SetMute for a channel or category. It ignores one that the user can't read.
 func (db *DB) SetChannelMute(ctx context.Context, user protocol.UserID, in protocol.CommunityID, m protocol.ChannelMute, isMuted bool) error {
-	return db.changeNoise(ctx, user, muteChannel, in, isMuted, m.Until, m.ID)
+	return db.changeNoise(ctx, user, muteChannel, in, isMuted, m.Until, zeroNotNull(m.ID))
 }
 
 // changeNoise runs a statement that changes what notifies the user $1, and returns ErrForbidden if it finds no row.

@@ -63,7 +63,7 @@ type MessageSearch struct {
 	Group    protocol.GroupID     // if not zero, this group is searched instead of Channels
 
 	Authors       []protocol.UserID // nil: any
-	Mentions      *protocol.UserID  // nil: any
+	Mentions      protocol.UserID   // zero: any
 	HasLink       *bool             // nil: any
 	Pinned        *bool             // nil: any
 	HasAttachment *bool             // nil: any
@@ -192,7 +192,7 @@ func (s *search) searchUnindexed(ctx context.Context) error {
 	addHits := func(rows pgx.Rows) error { return s.addHits(rows, nil /* takenFrom: they are not candidates */) }
 	b := &pgx.Batch{}
 	b.Queue(setSearchTimeout, fmt.Sprint(searchTimeout.Milliseconds()))
-	if s.request.Mentions != nil || protocol.ValueOr(s.request.Pinned, false) { // Postgres has an index for each, so no segment is read
+	if s.request.Mentions != (protocol.UserID{}) || protocol.ValueOr(s.request.Pinned, false) { // Postgres has an index for each, so no segment is read
 		limit := maxCandidateRows
 		if s.request.AnyText {
 			limit = s.wanted

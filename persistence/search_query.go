@@ -28,7 +28,7 @@ const searchFilters = ` m.deleted_at IS NULL AND (m.search_text IS NOT NULL OR E
 	AND ($2::timestamptz IS NULL OR m.sent_at > $2) AND ($3::timestamptz IS NULL OR m.sent_at < $3)
 	AND ($4::boolean IS NULL OR $4 = EXISTS (SELECT FROM ` + attachedFiles + `))
 	AND ($5::text IS NULL OR EXISTS (SELECT FROM ` + attachedFiles + ` AND f.file_type = $5))
-	AND ($6::boolean IS NULL OR $6 = coalesce(m.search_text ~* 'https?://', false)) AND ($7::boolean IS NULL OR $7 = m.pinned)
+	AND ($6::boolean IS NULL OR $6 = coalesce(m.search_text ~* 'https?://\w', false)) AND ($7::boolean IS NULL OR $7 = m.pinned)
 	AND ($8::uuid IS NULL OR (SELECT true FROM message_mention x WHERE x.message_id = m.id AND x.user_id = $8 LIMIT 1))`
 
 var searches = forChannelsAndGroups(func(column string) searchStatements { // column: where a message has its conversation ID
@@ -43,7 +43,7 @@ var searches = forChannelsAndGroups(func(column string) searchStatements { // co
 		WHERE c.context_id = ANY ($9::uuid[]) AND` + searchFilters + ` LIMIT $10`),
 
 		marked: query(`SELECT m.` + column + `, ` + searchedColumns + ` FROM (
-			SELECT message_id FROM message_mention WHERE user_id = $8::uuid
+			(SELECT message_id FROM message_mention WHERE user_id = $8::uuid ORDER BY message_id DESC LIMIT 30000)
 			UNION SELECT id FROM message WHERE $8::uuid IS NULL AND pinned AND ` + column + ` = ANY ($9::uuid[])
 		) AS marked, LATERAL (SELECT * FROM message WHERE id = marked.message_id OFFSET 0) AS m
 		WHERE m.` + column + ` = ANY ($9::uuid[]) AND` + searchFilters + ` ORDER BY m.sent_at DESC LIMIT $10`),

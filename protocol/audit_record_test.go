@@ -14,7 +14,7 @@ import (
 // everydayActions are the permissions with which members read, and change only what is their own.
 var everydayActions = NewActionSet(
 	ActionReadCommunity, ActionReadChannel, ActionReadMessage, ActionReadMember, ActionJoinChannel, ActionChangeNickname,
-	ActionCreateMessage, ActionDeleteMessage, ActionCreateReaction, ActionDeleteReaction, ActionCreatePoll,
+	ActionCreateMessage, ActionDeleteMessage, ActionCreateReaction, ActionDeleteReaction, ActionCreatePoll, ActionReplyInThreads,
 )
 
 func TestPrivilegedOperationsAreLogged(t *testing.T) {

@@ -15,10 +15,10 @@ type BrowseMembers struct {
 // FoundMembers is the reply to BrowseMembers.
 type FoundMembers struct {
 	Members []Membership `json:"members"`
-	Total   int          `json:"total"` // on all pages
+	Total   int          `json:"total"` // on all pages; counted only for the first
 }
 
-// MemberBrowse lists members for those who manage them.
+// MemberBrowse lists members for those who also have a permission to manage or sanction them.
 var MemberBrowse = DefineGranted[BrowseMembers, MembersGrant, FoundMembers](Operation{
 	Name: "member.browse", Method: "GET", Path: "/api/membership/community/{communityId}/browse",
 	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember, Revision: 2,

@@ -195,13 +195,13 @@ var (
 		Name: "raid.release", Method: "POST", Path: "/api/raid-protection/{communityId}/release", Status: 204,
 		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged("userIds"),
 	})
-	RaidKick = Define[KickRaiders, BannedRaiders](Operation{
-		Name: "raid.kick", Method: "POST", Path: "/api/raid-protection/{communityId}/kick", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(), Revision: 2,
-	})
 	RaidBan = Define[BanRaiders, BannedRaiders](Operation{
 		Name: "raid.ban", Method: "POST", Path: "/api/raid-protection/{communityId}/ban", Status: 200,
 		Home: KindCommunity, Key: "communityId", Permission: ActionBanUser, Audit: Logged("deleteMessagesSince"),
+	})
+	RaidKick = Define[KickRaiders, BannedRaiders](Operation{
+		Name: "raid.kick", Method: "POST", Path: "/api/raid-protection/{communityId}/kick", Status: 200,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(), Revision: 2,
 	})
 )
 

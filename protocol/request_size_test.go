@@ -19,6 +19,8 @@ func TestRequestsWithSpansHaveRoomForAMessage(t *testing.T) {
 			want = MaxMessageRequestSize // their content has the spans, and commands are as large
 		case AutoModCreate.Name, AutoModUpdate.Name, AutoModDryRun.Name:
 			want = MaxMessageRequestSize // a rule can have a thousand phrases
+		case InstanceSetIcon.Name:
+			want = MaxMessageRequestSize
 		}
 		if got := MaxBody(op.Name); got != want {
 			t.Errorf("%s accepts %d bytes, want %d", op.Name, got, want)

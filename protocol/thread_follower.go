@@ -31,12 +31,12 @@ var (
 	})
 	ThreadAddFollower = DefineGranted[AddFollower, FollowerGrant, None](Operation{
 		Name: "thread.addFollower", Method: "PUT", Path: "/api/threads/{parentMessageId}/followers/{userId}", Status: 204,
-		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReplyInThreads,
 		Audit: Logged(),
 	})
 	ThreadRemoveFollower = Define[RemoveFollower, None](Operation{
 		Name: "thread.removeFollower", Method: "DELETE", Path: "/api/threads/{parentMessageId}/followers/{userId}", Status: 204,
-		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionCreateMessage,
+		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReplyInThreads,
 		Audit: Logged(),
 	})
 )

@@ -89,6 +89,9 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		if t.Caller.Webhook != nil { // the community has no permissions for it, but has sent the roles that it may mention
 			return turn.Verdict{Allowed: s.ActionsOf(t.Caller).Has(op.Permission)}
 		}
+		if servesThreadsToo[op.Name] && a.Actions.Has(protocol.ActionReplyInThreads) {
+			return turn.Allow
+		}
 		err := rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, op.Permission))
 		if err == nil && changesOwnMessage(op) && rules.DeniesWriting(a.Denied) {
 			err = rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, protocol.ActionCreateMessage))
@@ -101,6 +104,12 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		Ask:         &ask,
 		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) },
 	}
+}
+
+// servesThreadsToo has the operations for which replying in threads can stand in for sending. Their handlers check the place.
+var servesThreadsToo = map[string]bool{
+	protocol.FileForMessage.Name: true, protocol.ThreadUpdate.Name: true, protocol.CommandUse.Name: true, protocol.CommandComplete.Name: true,
+	protocol.TypingShow.Name: true,
 }
 
 // lacksSender reports whether a request may publish a protocol.Sender whose nickname and roles aren't cached.

@@ -86,7 +86,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.MemberRoster, (*State).listMembersByRole)
 	turn.On(k, protocol.MemberRemove, (*State).removeMember, turn.Structural, turn.NeedsAcknowledgement)
 	turn.On(k, protocol.MemberLeave, (*State).leaveCommunity, turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.MemberBrowse, authorizeMemberRead[protocol.BrowseMembers])
+	turn.On(k, protocol.MemberBrowse, (*State).authorizeBrowsing)
 	turn.On(k, protocol.MemberSearch, authorizeMemberRead[protocol.SearchMembers])
 	turn.On(k, protocol.MemberGet, (*State).getMember)
 	turn.On(k, protocol.MemberIDs, forMembers((*State).listMemberIDs))

@@ -320,3 +320,14 @@ func (s *State) channelIDs() []protocol.ChannelID {
 	}
 	return ids
 }
+
+var memberManagement = protocol.NewActionSet(protocol.ActionCreateMember, protocol.ActionUpdateMember, protocol.ActionManageNicknames,
+	protocol.ActionKickUser, protocol.ActionBanUser, protocol.ActionTimeoutUser)
+
+// authorizeBrowsing is for staff only, because a filter can read every member.
+func (s *State) authorizeBrowsing(t turn.Turn, req protocol.BrowseMembers) (turn.Outcome, error) {
+	if !t.Caller.Owner && memberManagement.Without(s.callerActions(t.Caller)) == memberManagement {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return authorizeMemberRead(s, t, req)
+}

@@ -42,9 +42,14 @@ func (s *State) banRaiders(t turn.Turn, req protocol.BanRaiders) (turn.Outcome, 
 		details.DeleteMessageSeconds = int((t.Now-ban.DeleteMessagesSince)/seconds(60)+1) * 60 // the log shows whole minutes
 	}
 	ban.Act.Metadata = details.JSON()
+	if last := s.protection.LastRaid; last != nil {
+		ban.Raid = new(*last)
+		ban.Raid.UndoneAt = new(protocol.ValueOr(last.UndoneAt, t.Now))
+	}
 	return s.removeRaiders(t, ban)
 }
 
+// kickRaiders leaves the raid and its alert open, for someone who can ban the accounts and delete their messages.
 func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome, error) {
 	isSpared := func(user protocol.UserID) bool { return !s.roster.has(user) || !s.outranks(t.Caller, user) }
 	return s.removeRaiders(t, persistence.RaidBan{
@@ -53,10 +58,6 @@ func (s *State) kickRaiders(t turn.Turn, req protocol.KickRaiders) (turn.Outcome
 }
 
 func (s *State) removeRaiders(t turn.Turn, ban persistence.RaidBan) (turn.Outcome, error) {
-	if last := s.protection.LastRaid; last != nil {
-		ban.Raid = new(*last)
-		ban.Raid.UndoneAt = new(protocol.ValueOr(last.UndoneAt, t.Now))
-	}
 	return turn.AwaitResult(func(ctx context.Context) (persistence.BannedRaiders, error) {
 		return s.db.BanRaiders(ctx, t.Lease, ban)
 	}, func(t turn.Turn, banned persistence.BannedRaiders) (turn.Outcome, error) {
@@ -70,7 +71,9 @@ func (s *State) raidersBanned(t turn.Turn, ban persistence.RaidBan, banned persi
 	if len(banned.Users) == 0 {
 		return success, nil
 	}
-	s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil
+	if ban.Act.Action != protocol.LogKick {
+		s.protection.LastRaid, s.detector.joins, s.detector.texts = ban.Raid, nil, nil
+	}
 	events := s.raidBanEvents(ban.Act, banned.Users)
 	members := slices.DeleteFunc(slices.Clone(banned.Users), func(user protocol.UserID) bool { return !s.roster.has(user) })
 	for _, user := range members {

@@ -47,7 +47,7 @@ func TestExactActionsAreStored(t *testing.T) {
 	t.Parallel()
 	w, admin := newWorldWithCommunity(t)
 	role, actions := w.roleNamed("Community Admin"), []string{"UPDATE_ROLE", "CREATE_MESSAGE", "SPEAK"}
-	w.mustSucceed(w.changeRole(admin, role.ID, protocol.UpdateRole{Actions: &actions, ExactActions: new(true), Color: protocol.To("#AA00ff")}))
+	w.mustSucceed(w.changeRole(admin, role.ID, protocol.UpdateRole{Actions: &actions, ExactActions: new(true), ReplyInThreads: new(false), Color: protocol.To("#AA00ff")}))
 	w.reload()
 	if got := w.roleNamed(role.Name); !slices.Equal(got.Actions, actions) || protocol.ValueOr(got.Color, "") != "#aa00ff" {
 		t.Errorf("role = %+v", got)

@@ -255,7 +255,7 @@ func TestResetRolesNeedsActions(t *testing.T) {
 	w.updateRole(admin, w.roleNamed("Member").ID, "", "READ_CHANNEL")
 	wantError(t, reset(clerk), protocol.Forbidden(protocol.ReasonPermissionNotHeld, "Cannot grant permissions you do not have: "+
 		"DELETE_REACTION, CREATE_MESSAGE, CREATE_REACTION, JOIN_CHANNEL, READ_MESSAGE, READ_COMMUNITY, READ_ALIAS_GROUP, READ_ALIAS_GROUP_MEMBER, READ_MEMBER, CAPTURE_REPLAY, "+
-		"READ_SOUNDBOARD_SOUND, ATTACH_FILES, SPEAK, VIDEO, SCREEN_SHARE, MENTION_EVERYONE, CHANGE_NICKNAME, EMBED_LINKS, CREATE_POLL"))
+		"READ_SOUNDBOARD_SOUND, ATTACH_FILES, SPEAK, VIDEO, SCREEN_SHARE, MENTION_EVERYONE, CHANGE_NICKNAME, EMBED_LINKS, CREATE_POLL, REPLY_IN_THREADS"))
 	if err := reset(admin); err != nil || !slices.Contains(w.roleNamed("Member").Actions, "READ_MESSAGE") {
 		t.Errorf("what an admin has: %v, %v", err, w.roleNamed("Member").Actions)
 	}

@@ -202,7 +202,7 @@ func (st *storage) messageAndFiles(
 
 // checkUploadForMessage checks, before a file is uploaded, that the caller may attach it to the message.
 func (s *State) checkUploadForMessage(t turn.Turn, req protocol.UploadForMessage) (turn.Outcome, error) {
-	return s.withMessage(t, req.MessageID, protocol.FileForMessage.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	return s.withMessage(t, req.MessageID, protocol.ActionReadMessage, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		return turn.Outcome{Reply: &protocol.None{}}, cmp.Or(s.checkOwnMessage(t, e), s.rules.CheckAttach(t.Caller))
 	})
 }

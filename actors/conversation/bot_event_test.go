@@ -61,7 +61,7 @@ func TestEventsForBots(t *testing.T) {
 	for _, hasBots := range []bool{true, false} {
 		conv := env.newChannel(t)
 		conv.rules.hasBots = hasBots
-		conv.rules.allow(ada, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionCreateReaction, protocol.ActionDeleteReaction,
+		conv.rules.allow(ada, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionCreateReaction, protocol.ActionDeleteReaction,
 			protocol.ActionPinMessage, protocol.ActionDeleteAnyMessage)
 		first, second, third := conv.send(ada, "one").ID, conv.send(ada, "two").ID, conv.send(ada, "three").ID
 		poll := conv.createPoll(ada, allowMultiple).ID

@@ -118,7 +118,7 @@ func (env *environment) newConversation(t testingT, place protocol.Place) *testC
 	}
 	conv.restart()
 	for _, u := range env.users {
-		conv.rules.allow(u, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionCreateReaction, protocol.ActionDeleteReaction)
+		conv.rules.allow(u, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionCreateReaction, protocol.ActionDeleteReaction)
 	}
 	return conv
 }

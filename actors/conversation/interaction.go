@@ -24,10 +24,13 @@ func grantInteraction[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, erro
 
 // grantCommand allows a command where the caller could send a message, apart from slow mode.
 func (s *State) grantCommand(t turn.Turn, req protocol.UseCommand) (turn.Outcome, error) {
+	if err := s.checkWritesIn(t, req.ParentMessageID != nil); err != nil {
+		return turn.Outcome{}, err
+	}
 	if req.ParentMessageID == nil {
 		return grantInteraction(s, t, req)
 	}
-	return s.withMessage(t, *req.ParentMessageID, protocol.CommandUse.Permission, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
+	return s.withMessage(t, *req.ParentMessageID, protocol.ThreadReply.Permission, func(t turn.Turn, parent *entry) (turn.Outcome, error) {
 		return s.interactionGrant(t), s.checkReply(t, parent)
 	})
 }

@@ -123,6 +123,9 @@ func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	case e.msg.IsForward():
 		return errForwardNotEditable
 	}
+	if err := s.checkWritesIn(t, e.msg.ParentMessageID != nil); err != nil {
+		return err
+	}
 	return s.rules.CheckChange(t) // also fails if the caller may not change anything at present, as during a timeout
 }
 

@@ -20,7 +20,7 @@ func wantError(t *testing.T, err error, want *protocol.Error) {
 func storedPins(t *testing.T, conv *testConversation) []protocol.PinnedMessage {
 	t.Helper()
 	conv.flush()
-	list, err := conv.db.Pins(conv.ctx, conv.channel, protocol.MessageID{}, 10)
+	list, err := conv.db.Pins(conv.ctx, protocol.InChannel(conv.channel), protocol.MessageID{}, 10)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +58,7 @@ func TestPins(t *testing.T) {
 	if len(list) != 2 || list[0].ID != second.ID || list[1].ID != first.ID || list[0].Author.ID != env.users[2] || *list[0].PinnedBy != mod.UserID || len(list[0].Spans) != 1 {
 		t.Fatalf("pins = %+v", list)
 	}
-	if next, err := conv.db.Pins(conv.ctx, conv.channel, second.ID, 10); err != nil || len(next) != 1 || next[0].ID != first.ID {
+	if next, err := conv.db.Pins(conv.ctx, protocol.InChannel(conv.channel), second.ID, 10); err != nil || len(next) != 1 || next[0].ID != first.ID {
 		t.Errorf("second page of pins: %+v, %v", next, err)
 	}
 	if page := conv.list(protocol.ListMessages{Limit: 10}); !page.Messages[0].Pinned || page.Messages[0].PinnedAt == nil {

@@ -140,7 +140,7 @@ func TestModerateNamedThread(t *testing.T) {
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	alice, bob, moderator := env.users[0], env.users[1], env.users[2]
-	conv.rules.allow(moderator, protocol.ActionCreateMessage, protocol.ActionManageThreads)
+	conv.rules.allow(moderator, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionManageThreads)
 	first := conv.send(alice, "Plank 3")
 	update := func(u protocol.UserID, req protocol.UpdateThread) {
 		t.Helper()

@@ -22,7 +22,7 @@ func newPreviewScene(t *testing.T, env *environment) *previewScene {
 	s := &previewScene{
 		testConversation: env.newChannel(t), author: env.users[0], other: env.users[1], requests: make(chan protocol.PreviewRequest, 10),
 	}
-	s.rules.allow(s.author, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionEmbedLinks)
+	s.rules.allow(s.author, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionEmbedLinks)
 	s.state.fetchPreviews = func(r protocol.PreviewRequest) { s.requests <- r }
 	s.id = s.send(s.author, linkA+" "+linkB).ID
 	s.flush()

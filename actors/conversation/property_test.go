@@ -24,7 +24,7 @@ func TestMemoryMatchesPostgres(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			rapid.Check(t, func(r *rapid.T) {
 				rt := &randomTest{testConversation: newConversation(r), r: r, env: env, moderator: env.users[3]}
-				rt.rules.allow(rt.moderator, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionDeleteAnyMessage,
+				rt.rules.allow(rt.moderator, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionDeleteAnyMessage,
 					protocol.ActionCreateReaction, protocol.ActionDeleteReaction)
 				r.Repeat(rt.actions())
 				rt.check()

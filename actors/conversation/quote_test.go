@@ -43,7 +43,7 @@ func (conv *testConversation) mustEdit(m *protocol.Message, to string) {
 
 func (conv *testConversation) mustRemove(moderator protocol.UserID, m protocol.MessageID) {
 	conv.t.Helper()
-	conv.rules.allow(moderator, protocol.ActionDeleteAnyMessage, protocol.ActionReadMessage, protocol.ActionCreateMessage)
+	conv.rules.allow(moderator, protocol.ActionDeleteAnyMessage, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads)
 	conv.mustPerform(conv.state.deleteByModerator(conv.turn(by(moderator)), protocol.RemoveMessage{MessageID: m}))
 }
 
@@ -100,7 +100,7 @@ func TestQuoteFollowsItsOriginal(t *testing.T) {
 			author := newUserID()
 			env.exec(t, `INSERT INTO app_user (id, username, password_hash) VALUES ($1::uuid, 'user-' || $1, 'x')`, author)
 			s := scene{testConversation: env.newChannel(t)}
-			s.rules.allow(author, protocol.ActionReadMessage, protocol.ActionCreateMessage)
+			s.rules.allow(author, protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads)
 			s.parent = s.send(alice, "parent")
 			s.original = s.reply(author, s.parent.ID, "secret")
 			if !isInMemory {
@@ -183,7 +183,7 @@ func TestRefusedInlineReplies(t *testing.T) {
 	env := newEnvironment(t)
 	conv, other := env.newChannel(t), env.newGroup(t)
 	alice, writer := env.users[0], newUserID()
-	conv.rules.allow(writer, protocol.ActionCreateMessage)
+	conv.rules.allow(writer, protocol.ActionCreateMessage, protocol.ActionReplyInThreads)
 	present, deleted, removed := conv.send(alice, "a"), conv.send(alice, "b"), conv.send(alice, "c")
 	conv.mustDelete(by(alice), deleted.ID)
 	conv.mustRemove(alice, removed.ID)

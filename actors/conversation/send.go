@@ -158,10 +158,11 @@ func (s *State) checkDraft(t turn.Turn, d *draft, parent *entry) ([]protocol.Spa
 	if err != nil {
 		return nil, err
 	}
-	if d.parent.IsZero() {
-		err = s.CheckSend(t)
-	} else {
+	if !d.parent.IsZero() {
 		err = s.checkReply(t, parent)
+	}
+	if err == nil && (d.parent.IsZero() || s.rules.SlowsThreads()) {
+		err = s.CheckSend(t)
 	}
 	if err == nil && len(d.files)+d.pendingUploads > 0 {
 		err = s.rules.CheckAttach(t.Caller)

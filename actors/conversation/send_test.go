@@ -137,7 +137,7 @@ func TestMessageOfDeletedAccount(t *testing.T) {
 	env := newEnvironment(t)
 	conv := env.newChannel(t)
 	deleted := newUserID()
-	conv.rules.allow(deleted, protocol.ActionCreateMessage, protocol.ActionCreateReaction)
+	conv.rules.allow(deleted, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionCreateReaction)
 	m := conv.send(deleted, "boo")
 	conv.addReaction(deleted, m.ID, "x")
 	conv.flush()

@@ -64,7 +64,7 @@ func TestSlowmode(t *testing.T) {
 	conv := env.newChannel(t)
 	alice, mod := env.users[0], env.users[1]
 	env.exec(t, `UPDATE channel SET slowmode_seconds = 60 WHERE id = $1`, conv.channel)
-	conv.rules.allow(mod, protocol.ActionCreateMessage, protocol.ActionUpdateChannel)
+	conv.rules.allow(mod, protocol.ActionCreateMessage, protocol.ActionReplyInThreads, protocol.ActionUpdateChannel)
 	conv.send(alice, "one")
 	conv.restart()
 	for _, c := range []struct {

@@ -27,7 +27,7 @@ func (s *State) sendReply(t turn.Turn, req protocol.SendThreadReply) (turn.Outco
 	return s.sendDraft(t, draft)
 }
 
-// checkReply returns an error if the caller may not reply to a message.
+// checkReply returns an error if the caller may not reply to a message, apart from the permission and slow mode.
 func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	switch {
 	case parent == nil:
@@ -38,10 +38,20 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 	if err := rules.CheckUnlocked(parent.msg, s.rules.ActionsOf(t.Caller)); err != nil {
 		return err
 	}
-	if s.rules.SlowsThreads() {
-		return s.CheckSend(t)
-	}
 	return s.rules.CheckChange(t) // fails if the caller may not write now, for example during a timeout
+}
+
+// checkWritesIn refuses a caller who may write only outside of threads, or only in them, in the other place. The channel
+// lets both use the operations that serve either.
+func (s *State) checkWritesIn(t turn.Turn, isThread bool) error {
+	needed, other := protocol.ActionCreateMessage, protocol.ActionReplyInThreads
+	if isThread {
+		needed, other = other, needed
+	}
+	if !s.rules.ActionsOf(t.Caller).Has(other) {
+		return nil
+	}
+	return s.rules.CheckStillAllowed(t.Caller, needed)
 }
 
 // addReply updates the parent's reply count in memory, and adds the events and subscriptions of the new reply to out.

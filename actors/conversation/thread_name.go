@@ -9,8 +9,11 @@ import (
 
 // updateThread names a thread, or changes its name, tags or state.
 func (s *State) updateThread(t turn.Turn, req protocol.UpdateThread) (turn.Outcome, error) {
-	return s.withMessage(t, req.ParentMessageID, protocol.ThreadUpdate.Permission, func(t turn.Turn, e *entry) (turn.Outcome, error) {
+	return s.withMessage(t, req.ParentMessageID, protocol.ActionReadMessage, func(t turn.Turn, e *entry) (turn.Outcome, error) {
 		if err := s.checkReply(t, e); err != nil {
+			return turn.Outcome{}, err
+		}
+		if err := s.checkWritesIn(t, true /* isThread */); err != nil && e.msg.Thread() == nil { // a post's author needs no replies to change it
 			return turn.Outcome{}, err
 		}
 		thread, err := rules.ChangeThread(e.msg, req, s.rules.Forum(), t.Caller.UserID, s.rules.ActionsOf(t.Caller), t.Now)

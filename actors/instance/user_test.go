@@ -53,7 +53,7 @@ func TestRegister(t *testing.T) {
 	}
 	for _, c := range []protocol.CommunityID{first, barn} {
 		m, err := w.db.Member(t.Context(), c, u.ID)
-		if err != nil || m.Membership == nil || len(m.Roles) != 1 || m.Roles[0].Name != "Member" || len(m.Roles[0].Actions) != 20 {
+		if err != nil || m.Membership == nil || len(m.Roles) != 1 || m.Roles[0].Name != "Member" || len(m.Roles[0].Actions) != 21 {
 			t.Errorf("member = %+v, %v", m, err)
 		}
 	}

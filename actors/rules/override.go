@@ -70,7 +70,7 @@ func (o *Overrides) orEmpty() *Overrides {
 
 func (o *Overrides) ofRoles(roles []protocol.RoleID) (all effect) {
 	for _, id := range roles {
-		all = all.with(o.roles[id])
+		all = all.with(o.roles[id].withReplies())
 	}
 	return all
 }
@@ -212,7 +212,7 @@ func (e OverrideEditor) CheckChange(before, after *Overrides) error {
 	if named.Has(protocol.ActionReadChannel) {
 		named = named.Union(viewing)
 	}
-	if err := CheckGrant(false /* instance owners are not checked at all */, e.Actions, named.Names()); err != nil {
+	if err := CheckGrant(false /* instance owners are not checked at all */, e.Actions, RepliesFollowing(named).Names()); err != nil {
 		return err
 	}
 	for i, r := range slices.Concat(e.RolesAbove, e.PeerRoles) {

@@ -128,7 +128,7 @@ func TestCheckOverrides(t *testing.T) {
 }
 
 func TestOverrideEditor(t *testing.T) {
-	actions := strings.Fields("READ_CHANNEL READ_MESSAGE CREATE_MESSAGE")
+	actions := strings.Fields("READ_CHANNEL READ_MESSAGE CREATE_MESSAGE REPLY_IN_THREADS")
 	above, own := protocol.Role{ID: roleA, Actions: actions}, protocol.Role{ID: roleB, Actions: actions}
 	editor := rules.OverrideEditor{
 		Actions: protocol.ParseActionSet(actions), RolesAbove: []protocol.Role{above}, PeerRoles: []protocol.Role{own},

@@ -15,7 +15,7 @@ import (
 // Clients and stored data rely on the permissions of the default roles.
 func TestDefaultRoles(t *testing.T) {
 	want := map[string]int{
-		"Community Admin": 59, "Moderator": 40, "Member": 20,
+		"Community Admin": 60, "Moderator": 41, "Member": 21,
 		"Instance Admin": 12, "Community Creator": 40, "User Manager": 6, "Invite Manager": 4,
 	}
 	all := append(rules.DefaultCommunityRoles(1), rules.DefaultInstanceRoles(1)...)
@@ -49,7 +49,7 @@ func TestOrderOfDefaultRoles(t *testing.T) {
 		}
 	}
 	admin := rules.DefaultCommunityRoles(1)[0].Actions
-	if got := admin[len(admin)-1]; got != "MOVE_PARTICIPANT" {
+	if got := admin[len(admin)-1]; got != "REPLY_IN_THREADS" {
 		t.Errorf("last action of the admin is %s", got)
 	}
 }

@@ -62,7 +62,8 @@ func (s *Service) search(c command[protocol.SearchMessages]) (protocol.SearchPag
 		Query: c.Req.Query, AnyText: strings.TrimSpace(c.Req.Query) == "",
 		Channels: grant.Channels, Group: protocol.ValueOr(c.Req.GroupID, protocol.GroupID{}), FileType: c.Req.FileType,
 		After: c.Req.After, Before: c.Req.Before, Limit: c.Req.Limit, Offset: c.Req.Offset, Continuation: c.Req.ContinuationToken,
-		Authors: authors, Mentions: c.Req.Mentions, HasLink: optionalFlag(c.Req.HasLink), Pinned: optionalFlag(c.Req.Pinned),
+		Authors: authors, Mentions: protocol.ValueOr(c.Req.Mentions, protocol.UserID{}),
+		HasLink: optionalFlag(c.Req.HasLink), Pinned: optionalFlag(c.Req.Pinned),
 	}, c.Req.AuthorID, c.Req.HasAttachment))
 	return protocol.SearchPage{
 		Messages: withChannelNames(result.Messages, grant), SearchedBackTo: result.SearchedBackTo.Ptr(), ContinuationToken: result.Continuation,

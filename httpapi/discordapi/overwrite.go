@@ -128,6 +128,9 @@ func withBits(stored []protocol.Override, target protocol.Override, w discord.Ov
 		return (discord.PermissionsOf(before)&^changed | bits&changed).Apply(before).Without(notOverridable)
 	}
 	allow, deny := apply(target.Allow, w.Allow), apply(target.Deny, w.Deny)
+	if deny.Without(protocol.ParseActionSet(target.Deny)).Has(protocol.ActionCreateMessage) { // a bot's lock covers threads
+		allow = allow.Without(protocol.NewActionSet(protocol.ActionReplyInThreads))
+	}
 	target.Allow, target.Deny = allow.Names(), deny.Without(allow).Names()
 	return target
 }

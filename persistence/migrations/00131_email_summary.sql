@@ -7,6 +7,6 @@ CREATE TABLE email_summary (
     token         uuid           NOT NULL UNIQUE DEFAULT gen_random_uuid(), -- in every summary, and good only for unsubscribing
     covered_from  timestamptz(3) NOT NULL DEFAULT now(),                    -- the period of the last summary
     covered_until timestamptz(3) NOT NULL DEFAULT now(),
-    due_at        timestamptz(3) NOT NULL DEFAULT now()                     -- of the next check
+    due_at        timestamptz(3) DEFAULT now()                              -- of the next check; null: unsubscribed. The row stays, for the links in old emails
 );
 CREATE INDEX email_summary_due_at_idx ON email_summary (due_at);

@@ -86,6 +86,7 @@ var refetchedGroups = map[string][]string{
 	"roleDeleted":            {"roles"},
 	"roleAssigned":           {"all"},
 	"roleUnassigned":         {"all"},
+	"roleMembersChanged":     {"all"},
 	"userBanned":             {"all"},
 	"userKicked":             {"all"},
 	"userTimedOut":           {"moderation"},

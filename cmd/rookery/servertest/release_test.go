@@ -163,6 +163,9 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	if lacksSplits := r == firstRelease || r == secondRelease; lacksSplits && is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
 		addNewerActions(before)
 	}
+	if r == previousRelease {
+		dropReplyAction(now)
+	}
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
 		lost = append(lost, was.Path+" has another content")
@@ -192,6 +195,24 @@ func addNewerActions(answer any) {
 		}
 		role["actions"] = actions
 	}
+}
+
+// dropReplyAction removes what an upgrade adds to the actions and decisions in an answer: REPLY_IN_THREADS beside
+// CREATE_MESSAGE, from which it was split.
+func dropReplyAction(value any) any {
+	switch v := value.(type) {
+	case map[string]any:
+		for name, field := range v {
+			v[name] = dropReplyAction(field)
+		}
+	case []any:
+		maySend := slices.Contains(v, any("CREATE_MESSAGE"))
+		return slices.DeleteFunc(v, func(item any) bool {
+			decision, _ := dropReplyAction(item).(map[string]any)
+			return maySend && item == "REPLY_IN_THREADS" || decision["action"] == "REPLY_IN_THREADS"
+		})
+	}
+	return value
 }
 
 func sortByConversation(list any) {

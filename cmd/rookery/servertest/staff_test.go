@@ -38,9 +38,9 @@ func TestStaffTools(t *testing.T) {
 	s.owner.call("POST", "/api/membership", map[string]any{"userId": id, "communityId": s.Community}, nil) // fails for a banned user
 }
 
-func (s staffStage) expectBob(reason, path string, body map[string]any) {
+func (s staffStage) expectBob(reason, method, path string, body map[string]any) {
 	s.t.Helper()
-	if err := s.asBob.Call(within(s.t), "POST", path, body, nil); (err == nil) != (reason == "") || !strings.Contains(fmt.Sprint(err), reason) {
+	if err := s.asBob.Call(within(s.t), method, path, body, nil); (err == nil) != (reason == "") || !strings.Contains(fmt.Sprint(err), reason) {
 		s.t.Errorf("%s: got %v, want %q", path, err, reason)
 	}
 }
@@ -52,6 +52,7 @@ func (s staffStage) setOverrides(list ...protocol.Override) {
 func (s staffStage) testReplies() {
 	message := load.MessageBody(s.General, "Hello")
 	replies, reply := "/api/threads/"+s.owner.send(message)+"/replies", map[string]any{"spans": message["spans"]}
+	own := "/api/messages/" + s.bob.send(message)
 	for _, c := range []struct{ allow, deny, sending, replying string }{
 		{"", "CREATE_MESSAGE", "DENIED_IN_CHANNEL", "DENIED_IN_CHANNEL"},
 		{"REPLY_IN_THREADS", "CREATE_MESSAGE", "DENIED_IN_CHANNEL", ""},
@@ -59,13 +60,14 @@ func (s staffStage) testReplies() {
 		{"", "CREATE_POLL EMBED_LINKS", "", ""},
 	} {
 		s.setOverrides(protocol.Override{TargetType: "EVERYONE", Allow: strings.Fields(c.allow), Deny: strings.Fields(c.deny)})
-		s.expectBob(c.sending, "/api/messages", message)
-		s.expectBob(c.replying, replies, reply)
+		s.expectBob(c.sending, "POST", "/api/messages", message)
+		s.expectBob(c.sending, "PATCH", own, reply)
+		s.expectBob(c.replying, "POST", replies, reply)
 	}
 	s.owner.call("PATCH", "/api/channels/"+s.General, map[string]any{"slowmodeSeconds": 3600}, nil)
-	s.expectBob("", replies, reply)
+	s.expectBob("", "POST", replies, reply)
 	s.owner.call("PATCH", "/api/channels/"+s.General, map[string]any{"slowmodeInThreads": true}, nil)
-	s.expectBob("SLOWMODE", replies, reply)
+	s.expectBob("SLOWMODE", "POST", replies, reply)
 }
 
 func (s staffStage) testRolesAndReaders() {
