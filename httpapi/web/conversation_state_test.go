@@ -41,10 +41,13 @@ func TestConversationSaysWhatIsPossible(t *testing.T) {
 	oskar.SeeNot("Slow mode")
 	bea.See("Second")
 
+	oskar.Click("Conversation options")
 	oskar.Until(`find("control", "Members")`)
+	oskar.Press("Escape")
 	allow()
 	oskar.See("You don't have permission to send messages in this channel.")
-	oskar.Until(`!document.querySelector("main textarea") && !find("control", "Members")`)
+	oskar.Click("Conversation options")
+	oskar.Until(`!document.querySelector("main textarea") && sees("Threads") && !find("control", "Members")`)
 
 	allow("CREATE_MESSAGE", "UPDATE_CHANNEL")
 	private := webtest.Ask[struct{ ID string }](bea, "POST", "/api/channels",

@@ -32,7 +32,9 @@ func TestForum(t *testing.T) {
 	bea.Fill("Name of tag 2", "Sails")
 	bea.Screenshot("forum-settings")
 	bea.Click("Save")
-	bea.Until(`!document.querySelector("dialog[open]")`)
+	bea.SeeNot("unsaved change")
+	bea.Click("Close")
+	oskar.Click("Filters and options")
 	oskar.See("Sails")
 
 	bea.Click("New post")

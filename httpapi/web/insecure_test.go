@@ -43,7 +43,7 @@ func TestPlainHTTP(t *testing.T) {
 	bea.Press("c")
 	bea.Until(`globalThis.copied === "The plan" && document.activeElement.matches("main li")`)
 
-	bea.Click("voice-chat")
+	bea.Click("lounge")
 	bea.See("Calls need HTTPS")
 	bea.Screenshot("insecure-call")
 
@@ -80,7 +80,7 @@ func setUpWithLink(t *testing.T, server *webtest.Server, bea *webtest.Person) {
 	bea.Open(server.SetupPath(t))
 	bea.Until(`find("field", "Password") && !find("field", "Setup link") && location.hash === ""`)
 	submit()
-	bea.See("Welcome to Heron & Hull")
+	bea.See("No messages yet")
 	if invites := webtest.Ask[[]any](bea, "GET", "/api/invite", nil); len(invites) > 0 {
 		t.Errorf("the setup left the invites %v, want none", invites)
 	}

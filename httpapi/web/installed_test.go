@@ -6,7 +6,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// TestInstalledApp gives the server an icon, and starts the app while the server is down.
+// TestInstalledApp gives the server an icon, starts the app while the server is down, and returns to it after an upgrade.
 func TestInstalledApp(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -26,4 +26,17 @@ func TestInstalledApp(t *testing.T) {
 	bea.Screenshot("offline")
 	server.Launch(t)
 	bea.See("Welcome to Heron")
+
+	const returnLater = `(async (from, to) => {
+		const [realFetch, now, page] = [fetch, Date.now, await (await fetch("/")).text()];
+		globalThis.later = (globalThis.later ?? now()) + 7_200_000;
+		[globalThis.fetch, Date.now] = [async () => new Response(page.replace(from, to)), () => later];
+		document.dispatchEvent(new Event("visibilitychange"));
+		[globalThis.fetch, Date.now] = [realFetch, now];
+		return true;
+	})`
+	webtest.Eval[bool](bea, returnLater+`("boot-", "boot-NEW")`)
+	bea.See("A new version is available.")
+	webtest.Eval[bool](bea, returnLater+`("", "")`) // as after a rollback
+	bea.SeeNot("A new version is available.")
 }

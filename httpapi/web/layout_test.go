@@ -58,6 +58,8 @@ func TestArrangeCommunity(t *testing.T) {
 	bea.Fill("Channel topic", "**Tides** are at https://tides.example. "+strings.Repeat("Ebb and flow. ", 8)+"Bring boots.")
 	bea.Screenshot("channel-settings")
 	bea.Click("Save")
+	bea.SeeNot("unsaved change")
+	bea.Click("Close")
 	oskar.Until(`document.querySelector("header a[href^='https://tides.example']")`)
 	bea.Screenshot("categories")
 

@@ -17,10 +17,9 @@ func TestManageCommunity(t *testing.T) {
 
 	bea.Click("Create channel")
 	bea.Fill("Channel name", "harbour-masters")
-	bea.Click("Private")
+	pickRadio(bea, "Who can see this", "These roles and members")
 	bea.Click("Create channel")
-	bea.See("Channel members")
-	bea.Click("Close")
+	bea.SeeNot("Channel name")
 
 	bea.Click("Invite people")
 	bea.Until(`find("field", "Link")?.value`)

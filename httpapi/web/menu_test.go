@@ -70,6 +70,7 @@ func TestContextMenus(t *testing.T) {
 	expectEntries(t, oskar, "Leave community", "Community settings", "Create channel")
 	oskar.Screenshot("menu-community-phone")
 	oskar.Open(bea.PathOf("announcements")) // it has no messages, so only the member list has the name
+	oskar.Click("Conversation options")
 	oskar.Click("Members")
 	oskar.LongPress("bea")
 	expectEntries(t, oskar, "Add friend", "Kick", "Ban", "Edit roles")
@@ -136,6 +137,7 @@ func TestNewcomerOnPhone(t *testing.T) {
 	oskar.Until(`document.querySelector("dialog:modal")?.ariaLabel === "two.png"`)
 	oskar.Click("Close")
 
+	oskar.Click("Conversation options")
 	oskar.Click("Threads")
 	oskar.See("No threads yet")
 	menu(bea, "Which plan is right?")

@@ -1,6 +1,7 @@
 package web_test
 
 import (
+	"fmt"
 	"path"
 	"testing"
 
@@ -8,7 +9,7 @@ import (
 )
 
 // TestChannelPermissions has the owner make a channel read-only, hide it, and show it to one member again. The member's
-// page follows each change. As an admin, the member then opens a private channel for a role.
+// page follows each change. As an admin, the member then joins a private channel, and opens it for a role.
 func TestChannelPermissions(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
@@ -90,9 +91,15 @@ func TestChannelPermissions(t *testing.T) {
 	oskar.Click("Channel settings")
 	pickRadio(oskar, "Section", "Permissions")
 	oskar.See("@bea")
-	oskar.Click("Admin")
+	oskar.Fill("Add members", "oskar")
+	oskar.Click("Add oskar")
 	oskar.Click("Save")
-	oskar.See("Permissions saved")
+	oskar.SeeNot("unsaved")
+	isPrivate := `ask("GET", "/api/channels/" + location.pathname.split("/")[3]).then((c) => c.isPrivate === %t)`
+	oskar.Until(fmt.Sprintf(isPrivate, true))
+	oskar.Click("Moderator")
+	oskar.Click("Save")
+	oskar.Until(fmt.Sprintf(isPrivate, false))
 	closeDialogs(oskar)
 	oskar.See("No messages yet")
 }

@@ -40,7 +40,8 @@ func TestRetentionSettings(t *testing.T) {
 	choose(bea, "Message retention", "90")
 	choose(bea, "File retention", "30")
 	bea.Click("Save")
-	bea.Until(`!document.querySelector("dialog")`)
+	bea.SeeNot("unsaved change")
+	bea.Click("Close")
 
 	bea.Click("Overview")
 	choose(bea, "Message retention", "1 y")

@@ -82,7 +82,10 @@ func TestRepliesAndForwards(t *testing.T) {
 
 	bea.Press("f")
 	bea.Until(`document.querySelector("dialog [role=option]")?.innerText.includes("general")`)
-	bea.Fill("Channel or DM", "@osk") // they have no DM yet
+	bea.Fill("Channel or DM", "@osk")
+	bea.Settle()
+	bea.Until(`!document.querySelector("dialog [role=option]")`) // they are neither friends nor have a DM
+	bea.Fill("Channel or DM", "@oskar")
 	bea.Until(`document.querySelector("dialog [aria-selected=true]")?.innerText.includes("oskar")`)
 	bea.Press("Enter")
 	bea.See("Forwarded to oskar")

@@ -150,7 +150,7 @@ var screens = []screen{
 	{"soundboard", openPath("C/settings/soundboard", "No sounds yet"), pane},
 	{"AutoMod", openPath("C/settings/automod", "No rules yet"), pane},
 	{"AutoMod rule", clickControls("Allowed words", "Add rule: Blocked words"), pane},
-	{"alias groups", openPath("C/settings/groups", "crew"), pane},
+	{"alias groups", func(p *webtest.Person) { p.Click("Reset"); openPath("C/settings/groups", "crew")(p) }, pane},
 	{"invites of the community", openPath("C/settings/invites", "Everyone's invite links"), pane},
 	{"bans", openPath("C/settings/bans", "noor"), pane},
 	{"log", openPath("C/settings/log", "noor"), pane},

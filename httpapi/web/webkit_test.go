@@ -55,4 +55,7 @@ func TestMainFlowInWebKit(t *testing.T) {
 	bea.Until(showsReply)
 	bea.See("100%")
 	bea.Until(showsPicture)
+	bea.Click("Jump to")
+	bea.Fill("Jump to", "p")
+	bea.Until(`document.querySelector("dialog [role=listbox]").clientHeight > 60`)
 }

@@ -1,12 +1,15 @@
 import { Choice } from "../parts/choice";
+import { LoadError } from "../parts/load-error";
 import * as page from "../parts/page.module.css";
 import { PersonPicker } from "../settings/person";
 import { me } from "../state/me";
 import { roleName, roleSummaries, rolesOf } from "../state/member-role";
 import { nameIn } from "../state/nickname";
+import { isServerOwner } from "../state/permission";
 import { isMemberRole } from "../state/role";
 import { userOf } from "../state/user";
 import { text } from "../text";
+import { list } from "../text/format";
 import * as css from "./audience.module.css";
 import { limitedTo, withoutAudience, withViewer } from "./audience-draft";
 import type { Override } from "./override-draft";
@@ -41,7 +44,8 @@ interface Props {
 
 /** Says who sees a channel: everyone, or some roles and members. */
 export function Audience({ communityId, overrides, onChange }: Props) {
-  const all = roleSummaries(communityId).value ?? [];
+  const all = roleSummaries(communityId).value;
+  if (!all) return <LoadError of={roleSummaries(communityId)} />;
   const roles = all.filter((role) => !isMemberRole(role));
   const isLimited = isDenied(
     overrides,
@@ -57,8 +61,11 @@ export function Audience({ communityId, overrides, onChange }: Props) {
   const ownId = me.value?.id ?? "";
   const own = rolesOf(communityId, ownId).find((role) => !role.selfAssignable && !isMemberRole(role));
   const first = roles
-    .filter((role) => !role.selfAssignable && role.rank >= (own?.rank ?? 0))
+    .filter((role) => !role.selfAssignable && !role.botId && role.rank >= ((own ?? roles[0])?.rank ?? 0))
     .map(({ id }) => emptyOverride("ROLE", id));
+  const missing = isServerOwner(me.value)
+    ? []
+    : roles.filter(({ id, rank, botId }) => own && rank > own.rank && !botId && !viewerIds.has(id));
   if (!own) first.push(emptyOverride("MEMBER", ownId));
   return (
     <>
@@ -92,6 +99,8 @@ export function Audience({ communityId, overrides, onChange }: Props) {
                 ),
             )}
           </fieldset>
+          {missing.length > 0 && <p role="status">{text.override.needsHigher(list(missing.map(roleName)))}</p>}
+          <p class={page.note}>{text.override.ownersSee}</p>
           <PersonPicker
             label={text.channel.letIn}
             communityId={communityId}

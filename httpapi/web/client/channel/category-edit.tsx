@@ -1,6 +1,9 @@
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
+import { useDraft } from "../settings/draft";
+import { SaveBar } from "../settings/save-bar";
+import { categoriesIn } from "../state/category";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -17,30 +20,31 @@ interface Props {
 
 /** The dialog that creates a category or changes its settings. */
 export function EditCategory({ communityId, category, onClose }: Props) {
+  const draft = useDraft({ name: categoriesIn(communityId).value?.find(({ id }) => id === category?.id)?.name ?? "" });
   const submit = async ({ name = "" }: Values) => {
     if (category) await command("category.rename", { communityId, id: category.id, name });
     else await command("category.create", { communityId, name });
-    onClose();
+    if (category) draft.reset();
+    else onClose();
   };
   const form = (
     <Form submit={submit}>
       {({ errors, busy }) => (
         <>
           <TextField
-            name="name"
+            {...draft.field("name")}
             label={text.channel.categoryName}
             hint={category ? undefined : text.channel.newCategoryHint}
-            defaultValue={category?.name}
             error={errors.name}
             required
             maxLength={maxCategoryName}
             autocomplete="off"
           />
-          <SubmitActions
-            label={category ? text.common.save : text.channel.newCategory}
-            disabled={busy}
-            onCancel={onClose}
-          />
+          {category ? (
+            <SaveBar {...draft.bar} />
+          ) : (
+            <SubmitActions label={text.channel.newCategory} disabled={busy} onCancel={onClose} />
+          )}
         </>
       )}
     </Form>

@@ -82,6 +82,7 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
           {!hasPermissionsTab && !permissionsOf(channel)?.restricted && (
             <AudienceChoice isLimited={draft.values.isPrivate} onChange={(isPrivate) => draft.set({ isPrivate })} />
           )}
+          {draft.changes.isPrivate && <p class={css.note}>{text.channel.privateHint}</p>}
           {channel.type === "TEXT" && <SlowMode {...draft.control("slowmodeSeconds")} />}
           {draft.values.slowmodeSeconds > 0 && (
             <Rows>

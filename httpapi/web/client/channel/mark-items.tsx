@@ -25,14 +25,18 @@ export function MarkReadItem({ conversations, mark }: MarkReadProps) {
 
 /** The menu entry that mutes something, or ends the mute. */
 export function MuteItem({ target, anchor }: { target: MuteTarget; anchor: Element }) {
-  const current = muteOf(target.id);
-  return current ? (
+  return muteOf(target.id) ? (
     <MenuItem icon={Bell} onClick={() => unmute(target).catch(toastFailure)}>
-      {current.until ? text.notice.unmuteBefore(clock(current.until)) : text.notice.unmute}
+      {unmuteLabel(target.id)}
     </MenuItem>
   ) : (
     <MenuItem icon={BellOff} opensMenu onClick={() => openMenu(MuteMenu, anchor, { target })}>
       {text.notice.mute}
     </MenuItem>
   );
+}
+
+export function unmuteLabel(id: string): string {
+  const until = muteOf(id)?.until;
+  return until ? text.notice.unmuteBefore(clock(until)) : text.notice.unmute;
 }

@@ -17,9 +17,9 @@ import { explain } from "../text/failure";
 import { command } from "../wire/connection";
 import { maxChannelName } from "../wire/limits";
 import type { Channel } from "../wire/types";
-import { loadAccess } from "./access";
+import { loadAccess, privateMembersOf, setPrivateMembers } from "./access";
 import { Audience, AudienceChoice } from "./audience";
-import { audienceOf, withAudience } from "./audience-draft";
+import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
 import { CategoryField, SlowMode, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import type { Override } from "./override-draft";
@@ -60,23 +60,26 @@ export function NewChannel({ communityId, categoryId: firstCategory = "", origin
     const name = String(new FormData(event.currentTarget as HTMLFormElement).get("name")).trim();
     setBusy(true);
     try {
+      const members = access.value && privateMembersOf(access.value, overrides);
       const slow = type === "TEXT" ? slowmodeSeconds : 0;
       const channel = await command(kind === "FORUM" ? "forum.create" : "channel.create", {
         communityId,
         name,
         type,
         categoryId: categoryId || undefined,
-        ...((original || audience || preset) && requestFor(inheritedPreset, overrides)),
-        isPrivate: isPrivate || !!access.value?.staysPrivate,
+        ...((original || audience || preset) &&
+          requestFor(inheritedPreset, members ? withoutAudience(overrides) : overrides)),
+        isPrivate: isPrivate || !!members || !!access.value?.staysPrivate,
         topic: original?.topic ?? undefined,
         slowmodeSeconds: slow,
         ...(type === "VOICE" && { userLimit }),
       });
       if (preset && preset !== "NORMAL") await command("override.set", { id: channel.id, preset }).catch(toastFailure);
       if (original) await copySettings(original, channel).catch(toastFailure);
+      if (members) await setPrivateMembers(channel.id, members).catch(toastFailure);
       onClose();
       if (type === "TEXT") go(pathOf.channel(communityId, channel.id));
-      if (channel.isPrivate) openDialog(ChannelEntry, { channel });
+      if (channel.isPrivate && !members) openDialog(ChannelEntry, { channel });
     } catch (reason) {
       setError(explain(reason));
       setBusy(false);

@@ -13,12 +13,13 @@ import { SaveBar } from "../settings/save-bar";
 import { categoriesIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { reloadPermissions } from "../state/community-permission";
+import { may } from "../state/permission";
 import { text } from "../text";
 import { list } from "../text/format";
 import { command } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { Category, Channel, SetOverrides } from "../wire/types";
-import { loadAccess } from "./access";
+import { loadAccess, privateMembersOf, setPrivateMembers } from "./access";
 import { Audience } from "./audience";
 import * as own from "./audience.module.css";
 import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
@@ -57,7 +58,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
     toast(text.override.saved);
   };
   const apply = (change: Change) =>
-    change(true).then(finish, (failure: Failure) => {
+    change(!channel || may("READ_CHANNEL", channel)).then(finish, (failure: Failure) => {
       if (failure.errorCode !== "LOCKS_OUT") throw failure;
       const { lockOutTitle, lockOutNote, lockOut } = text.override;
       return confirm(lockOutTitle, lockOutNote, lockOut, () => change(false).then(finish));
@@ -76,10 +77,11 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
             ...request,
             preset: request.preset as Category["preset"],
           });
-    const audience = audienceOf(differs(audienceOf) ? overrides : saved.stored);
+    const members = privateMembersOf(saved, overrides);
+    const audience = audienceOf(differs(audienceOf) && !members ? overrides : saved.stored);
     await set(requestFor(preset, withAudience(chosenPreset === "NORMAL" ? [] : overrides, audience)));
     if (chosenPreset && chosenPreset !== "NORMAL") await set({ preset: chosenPreset });
-    if (differs(audienceOf)) await endPrivate();
+    if (differs(audienceOf)) await (members ? setPrivateMembers(id, members) : endPrivate());
   };
   const sync = () => {
     const { replaceTitle, replaceNote, replace } = text.override;

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Webhooks } from "../bot/webhooks";
 import { Choice } from "../parts/choice";
 import { Dialog } from "../parts/dialog";
+import * as page from "../parts/page.module.css";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import type { Category, Channel } from "../wire/types";
@@ -41,12 +42,14 @@ export function DialogWithPermissions({ title, of, firstTab, onClose, children }
   return (
     <Dialog title={title} wide={hasTabs} onClose={onClose}>
       {tabs.length > 1 && (
-        <Choice
-          label={text.override.tabs}
-          options={tabs.map((value) => ({ value, name: text.override[value] }))}
-          value={tab}
-          onChange={choose}
-        />
+        <div class={page.form} data-leaves>
+          <Choice
+            label={text.override.tabs}
+            options={tabs.map((value) => ({ value, name: text.override[value] }))}
+            value={tab}
+            onChange={choose}
+          />
+        </div>
       )}
       <div hidden={tab !== "overview"}>{children}</div>
       {forum && (

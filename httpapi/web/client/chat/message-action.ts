@@ -103,7 +103,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       !message.extra?.announces &&
       !message.extra?.poll &&
       !message.extra?.thread?.emptied &&
-      (mayWrite || allowed("CREATE_MESSAGE")) && {
+      allowed(message.parentMessageId ? "REPLY_IN_THREADS" : "CREATE_MESSAGE") && {
         icon: Pencil,
         label: text.chat.edit,
         inToolbar: true,

@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { Timer } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
@@ -7,11 +8,19 @@ import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import * as css from "./dock.module.css";
 
+/** The time of the user's last message by channel, which shares it with its threads. */
+const lastSent = signal<Record<string, number>>({});
+
 /** Says that slow mode is on, and counts down after the user has sent a message. */
 export function SlowModeNote({ seconds, messages }: { seconds: number; messages: MessageWindow }) {
   const [, rerender] = useState(0);
   const own = messages.rows.value.findLast(({ authorId }) => authorId === me.value?.id);
-  const elapsed = own ? Math.max(0, Date.now() - Date.parse(own.sentAt)) / 1000 : seconds;
+  const { id } = messages.conversation;
+  const sentAt = Math.max(own ? Date.parse(own.sentAt) : 0, lastSent.value[id] ?? 0);
+  useEffect(() => {
+    lastSent.value = { ...lastSent.peek(), [id]: sentAt };
+  }, [id, sentAt]);
+  const elapsed = Math.max(0, Date.now() - sentAt) / 1000;
   const left = Math.max(0, Math.ceil(seconds - elapsed));
   useEffect(() => {
     if (left === 0) return;

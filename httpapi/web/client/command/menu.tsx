@@ -29,7 +29,11 @@ export function CommandItems({ type, targetId, where, parentId, onDone }: Props)
   const open = panel.value;
   // A forum shows no messages outside of its posts.
   const parentMessageId = parentId ?? (channel?.forum && open?.show === "thread" ? open.parentId : undefined);
-  if (channel && (lacks("CREATE_MESSAGE", channel) || (channel.forum && !parentMessageId))) return null;
+  if (
+    channel &&
+    (lacks(parentMessageId ? "REPLY_IN_THREADS" : "CREATE_MESSAGE", channel) || (channel.forum && !parentMessageId))
+  )
+    return null;
   const usable = commandsIn(where).value?.filter((command) => command.type === type) ?? [];
   if (usable.length === 0) return null;
   const run = (command: BotCommand) => {

@@ -22,6 +22,7 @@ import { userOf } from "../state/user";
 import { text } from "../text";
 import { moment, number } from "../text/format";
 import { on, read } from "../wire/connection";
+import type { Failure } from "../wire/failure";
 import type { BrowseMembers, Membership } from "../wire/types";
 import type { MemberSelection } from "./bulk-roles";
 import { BulkRoles } from "./bulk-roles";
@@ -29,6 +30,9 @@ import * as own from "./members.module.css";
 import { PendingMember } from "./pending";
 
 const pageSize = 50;
+
+/** By community, so that the list is the same after a look at a member's page. */
+const lastViews = new Map<string, { query: string; filter: string }>();
 
 const noMembers: MemberSelection = { isAll: false, toggled: [] };
 
@@ -43,10 +47,11 @@ const Checkbox = ({ label, ...input }: { label: string; checked: boolean; onChan
 
 /** The page on which moderators find members and change their roles. */
 export function Members({ communityId }: { communityId: string }) {
-  const [query, setQuery] = useState("");
+  const [query, setQuery] = useState(lastViews.get(communityId)?.query ?? "");
   const search = useDebounced(query.trim(), 150);
-  const [filter, setFilter] = useState("");
+  const [filter, setFilter] = useState(lastViews.get(communityId)?.filter ?? "");
   const [order, setOrder] = useState<keyof typeof text.member.orders>("newest");
+  lastViews.set(communityId, { query, filter });
   const wanted: BrowseMembers = {
     communityId,
     query: search,
@@ -59,12 +64,18 @@ export function Members({ communityId }: { communityId: string }) {
     source,
     more,
   } = usePages("members", key, async (offset = "0") => {
-    const found = await read("member.browse", { ...wanted, offset: Number(offset), limit: pageSize });
+    const found = await read("member.browse", { ...wanted, offset: Number(offset), limit: pageSize }).catch(
+      async (failure: Failure) => {
+        if (failure.errorCode !== "UPGRADE_IN_PROGRESS" || filter) throw failure;
+        const first = await read("member.search", { communityId, query: search, limit: pageSize });
+        return { members: first, total: first.length };
+      },
+    );
     keepMembers(communityId, found.members);
     const end = Number(offset) + pageSize;
     return {
       rows: found.members.map((member) => ({ ...member, total: found.total })),
-      next: end < found.total ? `${end}` : undefined,
+      next: found.members.length === pageSize && end !== found.total ? `${end}` : undefined,
     };
   });
   const departedIds = useDeparted(communityId);

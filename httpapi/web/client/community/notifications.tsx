@@ -1,4 +1,5 @@
 import { BellOff } from "lucide";
+import { unmuteLabel } from "../channel/mark-items";
 import { Button } from "../parts/button";
 import { Dialog } from "../parts/dialog";
 import { Icon } from "../parts/icon";
@@ -66,7 +67,7 @@ export function CommunityNotifications({ communityId, onClose }: { communityId: 
                 title={"type" in one ? `#${distinctName(one)}` : one.name}
               >
                 <Button size="small" onClick={() => unmute({ kind: "channel", ...one }).catch(toastFailure)}>
-                  {text.notice.unmute}
+                  {unmuteLabel(one.id)}
                 </Button>
               </Row>
             ))}

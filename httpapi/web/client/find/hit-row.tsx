@@ -5,6 +5,7 @@ import { Badge } from "../parts/badge";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { Tile } from "../parts/tile";
+import { unseenRepliesTo } from "../state/notification";
 import { keyNamesOf } from "../state/shortcut";
 import { unreadOf } from "../state/unread";
 import { text } from "../text";
@@ -25,7 +26,7 @@ export function HitRow({ id, hit, isActive, onClick }: Props) {
   useEffect(() => {
     if (isActive) row.current?.scrollIntoView({ block: "nearest" });
   }, [isActive]);
-  const { mentions } = unreadOf(hit.key);
+  const mentions = unreadOf(hit.key).mentions + unseenRepliesTo(hit.key);
   const keys = hit.target.kind === "action" && hit.target.action.keys;
   const username = hit.target.kind === "person" && hit.detail !== hit.name && hit.detail;
   return (

@@ -1,3 +1,4 @@
+import { me } from "../state/me";
 import type { ShownNotification } from "../wire/types";
 
 export interface InboxRow {
@@ -6,7 +7,13 @@ export interface InboxRow {
   all: ShownNotification[];
 }
 
-const weightOf = ({ read, type }: ShownNotification) => (read ? 0 : type === "THREAD_REPLY" ? 1 : 2);
+/** The server calls every reply in a followed thread a THREAD_REPLY, even if it mentions the user. */
+export const typeOf = ({ type, message }: ShownNotification) =>
+  type === "THREAD_REPLY" && message?.spans.some(({ userId }) => userId && userId === me.value?.id)
+    ? "USER_MENTION"
+    : type;
+
+const weightOf = (notice: ShownNotification) => (notice.read ? 0 : typeOf(notice) === "THREAD_REPLY" ? 1 : 2);
 
 /** Makes one row of all notifications from a thread. Both lists have the newest first. */
 export function inboxRows(notices: readonly ShownNotification[]): InboxRow[] {

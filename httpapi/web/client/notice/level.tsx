@@ -21,7 +21,7 @@ export function NotificationLevel({ channel }: { channel: Channel }) {
   const level = levelOf(channel.id);
   return (
     <IconButton
-      icon={isMuted(channel) ? BellOff : icons[level ?? levelIn(channel.communityId)]}
+      icon={isMuted(channel) ? BellOff : icons[level ?? preferencesIn(channel.communityId)?.level ?? "mentions"]}
       label={level ? `${text.notice.level}: ${text.notice.levelOf(level)}` : text.notice.level}
       aria-haspopup="menu"
       onClick={(event) => openLevelMenu(event.currentTarget, channel)}

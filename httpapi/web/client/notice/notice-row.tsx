@@ -16,8 +16,10 @@ import { text } from "../text";
 import { clock, moment } from "../text/format";
 import { patiently } from "../wire/patiently";
 import type { ShownNotification, Span } from "../wire/types";
+import { followedIn } from "./followed";
 import * as css from "./inbox.module.css";
 import type { InboxRow } from "./inbox-row";
+import { typeOf } from "./inbox-row";
 import { dismiss, markNoticeRead } from "./list";
 import { pathOfNotification } from "./place";
 
@@ -34,7 +36,8 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
   const author = userOf(notice.authorId) ?? notice.author;
   const channelName = distinctNameOf(notice.channelId);
   const threadId = notice.parentMessageId;
-  const where = [communityOf(notice.communityId ?? "")?.name, channelName && `#${channelName}`, notice.threadName]
+  const threadName = notice.threadName ?? followedIn(notice.channelId ?? "").find(({ id }) => id === threadId)?.title;
+  const where = [communityOf(notice.communityId ?? "")?.name, channelName && `#${channelName}`, threadName]
     .filter(Boolean)
     .join(" › ");
   const markRead = () =>
@@ -53,13 +56,13 @@ export function NoticeRow({ row: { notice, all } }: { row: InboxRow }) {
       <span class={css.face}>
         <Avatar user={author} />
         <i>
-          <Icon of={icons[notice.type] ?? MessagesSquare} />
+          <Icon of={icons[typeOf(notice)] ?? MessagesSquare} />
         </i>
       </span>
       <a href={pathOfNotification(notice)} onClick={open}>
         <span class={css.what}>
           <span>
-            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(notice.type)}
+            <b>{nameIn(notice.communityId, author)}</b> {text.notice.did(typeOf(notice))}
           </span>
           {all.length > 1 && <small>{text.notice.inThread(all.length)}</small>}
         </span>

@@ -5,6 +5,7 @@ import { text } from "../text";
 import { number } from "../text/format";
 import { Dialog, SubmitActions } from "./dialog";
 import { Form } from "./form";
+import { refocus } from "./kept-focus";
 import { toast } from "./toast";
 
 /** Does the work, and yields how many members it has handled each time. It returns the number of those it has changed. */
@@ -36,6 +37,7 @@ export function BulkDialog({ title, button, kind, total, work, onDone, onClose, 
     }
     onClose();
     onDone();
+    refocus("main");
     toast(step.done ? text.member.changed(number(step.value), number(total)) : text.member.stopped);
   };
   return (

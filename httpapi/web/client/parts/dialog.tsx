@@ -1,6 +1,7 @@
 import { X } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { onKeys } from "../state/key";
 import { text } from "../text";
 import { Button, IconButton } from "./button";
 import * as css from "./dialog.module.css";
@@ -37,7 +38,8 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
   const guard = useDiscardGuard(dialog);
   const [isAsking, setAsking] = useState(false);
   const askOrClose = () => (guard.wouldLose() ? setAsking(true) : onClose());
-  // A second Escape discards. Browsers wouldn't let the page prevent that.
+  // The key is handled here too, because browsers don't let a page prevent two cancel events in a row.
+  const handleKey = onKeys({ Escape: () => guard.wouldLose() && setAsking(!isAsking) });
   const handleCancel = (event: Event) => {
     if (event.target !== dialog.current || isAsking || !guard.wouldLose()) return;
     event.preventDefault();
@@ -45,13 +47,13 @@ export function Dialog({ title, onClose, children, wide, sticky }: Props) {
   };
   const closeIfOutside = (event: MouseEvent) => !sticky && event.target === dialog.current && askOrClose();
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: the keyboard closes it by Escape
     <dialog
       ref={dialog}
       tabIndex={-1}
       class={`${css.dialog} ${wide ? css.wide : ""}`}
       aria-label={title}
       onClose={handleClose}
+      onKeyDown={handleKey}
       onCancel={handleCancel}
       onClick={closeIfOutside}
       onInput={() => setAsking(false)}

@@ -20,3 +20,9 @@ export function useKeptFocus<T extends HTMLElement>() {
   };
   return { ref: list, onFocusIn };
 }
+
+/** Gives the focus to an element if no other has it, as after it has moved in the page. */
+export const refocus = (selector: string) =>
+  requestAnimationFrame(
+    () => document.activeElement === document.body && document.querySelector<HTMLElement>(selector)?.focus(),
+  );

@@ -78,6 +78,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
     setEdited({});
   };
   const save = async () => {
+    if (!name.trim()) return void document.querySelector<HTMLInputElement>("input[name=role]")?.reportValidity();
     const change = { communityId, name: name.trim(), ...edited };
     // The field is refused during an upgrade, so it is sent only if replies don't simply follow sending.
     const follows = (all: ReadonlySet<Action>) => all.has("REPLY_IN_THREADS") === all.has("CREATE_MESSAGE");
@@ -150,7 +151,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
           )}
         <HelpLink to="moderation#roles" />
       </div>
-      <SaveBar changes={name.trim() ? changes : 0} onUndo={undo} onSave={save} />
+      <SaveBar changes={changes} onUndo={undo} onSave={save} />
     </div>
   );
 }

@@ -1,8 +1,10 @@
 import { ArrowLeft, ChevronDown, LogOut, Scale } from "lucide";
 import type { ComponentChildren } from "preact";
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
+import { openConfirm } from "../parts/confirm";
+import { useDiscardGuard } from "../parts/discard-guard";
 import { Icon } from "../parts/icon";
 import { onPageKeys, textFields } from "../state/key";
 import { logout } from "../state/me";
@@ -36,7 +38,28 @@ export function Frame({ here, wide, children, ...group }: Props) {
     setIsListOpen(keepsListOpen);
     keepsListOpen = false;
   }, [here, group.base]);
-  useLayoutEffect(() => onPageKeys({ Escape: leaveByEscape }), []);
+  const pane = useRef<HTMLElement>(null);
+  const guard = useDiscardGuard(pane);
+  const leaveFor = (path: string) =>
+    guard.wouldLose()
+      ? openConfirm({
+          title: text.form.discardChanges,
+          note: text.form.discardNote,
+          button: text.form.discard,
+          action: async () => go(path),
+        })
+      : go(path);
+  const leave = () => leaveFor(originPath());
+  const guardLinks = (event: MouseEvent) => {
+    const link = (event.target as Element).closest("a");
+    if (!link || link.target || !guard.wouldLose()) return;
+    event.preventDefault();
+    leaveFor(link.pathname);
+  };
+  // In a text field, Escape only removes the focus.
+  const handleEscape = ({ target }: KeyboardEvent) =>
+    (target as Element).matches(textFields) ? (target as HTMLElement).blur() : leave();
+  useLayoutEffect(() => onPageKeys({ Escape: handleEscape }), []);
   const currentRoute = route.value;
   const communityId = currentRoute.at === "manage" ? currentRoute.communityId : originCommunity();
   const groups = [accountGroup(), ...(communityId ? [communityGroup(communityId)] : []), instanceGroup()].filter(
@@ -44,7 +67,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
   );
   const name = group.sections.find(({ page }) => page === here)?.name;
   return (
-    <div class={css.frame}>
+    <div class={css.frame} onClickCapture={guardLinks}>
       <nav class={`${css.nav} ${isListOpen ? css.listed : ""}`} aria-label={text.account.settings}>
         <header>
           <IconButton icon={ArrowLeft} label={text.common.back} onClick={leave} />
@@ -89,7 +112,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
           </button>
         </div>
       </nav>
-      <main class={css.pane}>
+      <main ref={pane} class={css.pane} tabIndex={-1} {...guard.props}>
         <div class={`${css.inside} ${wide ? css.wide : ""}`}>
           <Boundary resetOn={currentRoute}>{children}</Boundary>
         </div>
@@ -113,12 +136,3 @@ const Links = ({ group: { title, base, sections }, here }: { group: Group; here?
       </ul>
     </section>
   );
-
-const leave = () => go(originPath());
-
-/** Escape leaves the settings. In a text field it only removes the focus, so that the user does not lose his text. */
-function leaveByEscape(event: KeyboardEvent) {
-  const element = event.target as HTMLElement;
-  if (element.matches(textFields)) element.blur();
-  else leave();
-}

@@ -1,5 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { Button } from "../parts/button";
+import { refocus } from "../parts/kept-focus";
 import { onPageKeys } from "../state/key";
 import { holdHistory } from "../state/route";
 import { text } from "../text";
@@ -30,9 +31,10 @@ export function SaveBar({ changes, onUndo, onSave }: Props) {
     setBusy(false);
   };
   useEffect(() => {
-    setError("");
     setWasHeld(false);
+    return hasChanges ? () => refocus(document.querySelector("dialog[open]") ? "dialog[open]" : "main") : undefined;
   }, [hasChanges]);
+  useEffect(() => setError(""), [changes]);
   // A layout effect, so that a click right after a change does not drop it.
   useLayoutEffect(() => {
     if (!hasChanges || busy) return;

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { VoiceChannel } from "../call/channel";
 import { openNewChannel } from "../channel/channel-menu";
-import { followedIn } from "../find/followed";
+import { followedIn } from "../notice/followed";
 import { Badge } from "../parts/badge";
 import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
@@ -181,6 +181,7 @@ function TextChannel({ channel, isOpen }: { channel: Channel; isOpen: boolean })
     >
       <Icon of={channelIcon(channel)} />
       <span class={css.name}>{channel.name}</span>
+      {muteOf(channel.id) && <Icon of={BellOff} />}
       <Badge count={mentions} label={text.chat.mentions(mentions)} />
     </a>
   );

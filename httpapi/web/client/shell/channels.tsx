@@ -7,7 +7,7 @@ import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
 import { channelsIn } from "../state/channel";
-import { isShown, mayInCommunity } from "../state/permission";
+import { isShown, lacks, mayInCommunity } from "../state/permission";
 import { go, pathOf, route } from "../state/route";
 import { keyNamesOf } from "../state/shortcut";
 import { text } from "../text";
@@ -67,7 +67,9 @@ function useDragging(communityId: string) {
 function useLastChannel(communityId: string, openChannel: string | undefined, channels: Channel[]) {
   const key = `channel:${communityId}`;
   const next =
-    channels.find(({ id }) => id === sessionStorage.getItem(key)) ?? channels.find((c) => !c.archivedAt) ?? channels[0];
+    channels.find(({ id }) => id === sessionStorage.getItem(key)) ??
+    channels.find((c) => !c.archivedAt && !c.isPrivate && !lacks("READ_MESSAGE", c)) ??
+    channels[0];
   const currentRoute = route.value;
   const hasNoChannel = currentRoute.at === "community" && currentRoute.communityId === communityId && !openChannel;
   useEffect(() => {

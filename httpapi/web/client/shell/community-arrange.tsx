@@ -1,4 +1,5 @@
 import { ArrowDown, ArrowUp, Folder } from "lucide";
+import { refocus } from "../parts/kept-focus";
 import { MenuItem } from "../parts/menu";
 import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -13,11 +14,7 @@ function mover({ communityId, folder }: Listed, isFolder: boolean, step: 1 | -1)
   if (!next) return undefined;
   return async () => {
     await arrange(next).catch(toastFailure);
-    // An element that moves in the page loses the focus.
-    const selector = isFolder ? `[data-folder="${CSS.escape(folder)}"] > button` : `[data-community="${communityId}"]`;
-    requestAnimationFrame(
-      () => document.activeElement === document.body && document.querySelector<HTMLElement>(selector)?.focus(),
-    );
+    refocus(isFolder ? `[data-folder="${CSS.escape(folder)}"] > button` : `[data-community="${communityId}"]`);
   };
 }
 

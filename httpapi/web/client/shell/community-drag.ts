@@ -41,7 +41,13 @@ export const followCommunityDrags = (scroller: HTMLElement) =>
     const ids = all.filter(isIn(row)).map(({ communityId }) => communityId);
     return {
       row,
-      slotsAt: () => slots.filter(({ value }) => !(row.dataset.folder && value.folder)),
+      slotsAt: (y) => {
+        if (row.dataset.folder) return slots.filter(({ value }) => !value.folder);
+        const isOver = (element: Element) =>
+          y > element.getBoundingClientRect().top + 6 && y < element.getBoundingClientRect().bottom;
+        const into = [...scroller.querySelectorAll<HTMLElement>("[data-folder]")].find(isOver)?.dataset.folder ?? "";
+        return slots.filter(({ value }) => value.folder === into);
+      },
       drop: ({ index, folder }) => arrange(movedTo(all, ids, index, row.dataset.folder ?? folder)).catch(toastFailure),
     };
   });

@@ -3,6 +3,7 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
+import { refocus } from "../parts/kept-focus";
 import { toastFailure } from "../parts/toast";
 import type { Listed } from "../state/community-order";
 import { arrange, communityOrder, movedTo } from "../state/community-order";
@@ -22,6 +23,7 @@ export function FolderDialog({ of, isFolder, onClose }: { of: Listed; isFolder: 
       movedTo(all, ids, afterFolder || all.findIndex(({ communityId }) => communityId === of.communityId), name),
     );
     onClose();
+    refocus(`[data-folder="${CSS.escape(name)}"] > button, [data-community="${of.communityId}"]`);
   };
   return (
     <Dialog title={isFolder ? text.community.editFolder : text.community.moveToFolder} onClose={onClose}>

@@ -1,5 +1,5 @@
 import { BellOff } from "lucide";
-import { followedIn, unfollow } from "../find/followed";
+import { followedIn, unfollow } from "../notice/followed";
 import { Badge } from "../parts/badge";
 import { contextMenu } from "../parts/context-menu";
 import { Menu, MenuItem } from "../parts/menu";

@@ -3,7 +3,9 @@ import { canInstall, install } from "../notice/install";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import { me } from "../state/me";
 import { ownAvailability, setAvailability } from "../state/presence";
+import { nameOf } from "../state/user";
 import { text } from "../text";
 import * as css from "./status-menu.module.css";
 
@@ -17,7 +19,7 @@ const choices = [
 /** The user menu: how the user appears to others, and help. */
 export function StatusMenu({ anchor, onClose }: MenuProps) {
   return (
-    <Menu anchor={anchor} label={text.common.setStatus} titled onClose={onClose}>
+    <Menu anchor={anchor} label={nameOf(me.value)} titled onClose={onClose}>
       {choices.map(({ value, icon, hint }) => (
         <MenuItem
           key={value}

@@ -24,8 +24,11 @@ export const permissionsOf = ({ id, communityId }: ChannelRef) => permissionsIn(
  * Whether the user may do something in a channel or with it. Every question that concerns a channel comes here. For the
  * moment until a new channel's permissions are loaded, those of the community apply.
  */
-export const may = (permission: Action, channel: ChannelRef): boolean =>
-  permissionsOf(channel)?.actions.includes(permission) ?? mayInCommunity(permission, channel.communityId);
+export function may(permission: Action, channel: ChannelRef): boolean {
+  const known = permissionsOf(channel);
+  if (!known) return mayInCommunity(permission, channel.communityId);
+  return permission === "REPLY_IN_THREADS" ? known.threadReply : known.actions.includes(permission); // older nodes lack that action
+}
 
 const actsAsOwner = (communityId: string) => isServerOwner(me.value) && !isViewedAsRole(communityId);
 

@@ -16,7 +16,7 @@ export function moderatesThread(first: Message): boolean {
 export function mayChangeThread(first: Message): boolean {
   const channel = channelAround(first);
   const thread = first.extra?.thread;
-  if (!channel || !may("CREATE_MESSAGE", channel)) return false;
+  if (!channel || !(may("REPLY_IN_THREADS", channel) || (thread && may("CREATE_MESSAGE", channel)))) return false;
   return controlsThread(first) || !(channel.forum || thread?.name || thread?.locked);
 }
 

@@ -32,7 +32,17 @@ function newSubscription(key: string) {
 /** The event handlers of the service worker. */
 export const workerHandlers = new Map<string, (event: object) => void>();
 
-const registration = { pushManager };
+/** The notifications that are showing. As in Safari, one doesn't replace another with its tag. */
+export const showing = new Set<{ title: string; tag: string }>();
+
+const registration = {
+  pushManager,
+  getNotifications: async ({ tag }: { tag: string }) => [...showing].filter((one) => one.tag === tag),
+  async showNotification(title: string, options: { tag: string }) {
+    const one = { ...options, title, close: (): boolean => showing.delete(one) };
+    showing.add(one);
+  },
+};
 const serviceWorker = { ready: Promise.resolve(registration), getRegistration: async () => registration };
 const navigator = { userAgent: "test", serviceWorker };
 Object.defineProperty(globalThis, "navigator", { value: navigator });

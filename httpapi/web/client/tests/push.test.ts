@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { pushManager, workerHandlers } from "./push-browser";
+import { pushManager, showing, workerHandlers } from "./push-browser";
 import { FakeSocket } from "./server";
 import "../worker";
 import { disablePush, enablePush, renewPush } from "../notice/device";
@@ -73,4 +73,16 @@ test("push notifications that were turned off stay off", async () => {
   await renewPush();
   assert.equal(pushManager.current, null);
   disconnect();
+});
+
+test("the worker shows one notification for each conversation", async () => {
+  const push = ([channelId, tag]: string) => {
+    const data = { json: () => ({ title: channelId, tag, data: { channelId, messageId: tag } }) };
+    return new Promise((waitUntil) => workerHandlers.get("push")?.({ data, waitUntil }));
+  };
+  await Promise.all(["a1", "b2", "a3", "a3"].map(push));
+  assert.deepEqual(
+    [...showing].map(({ title }) => title),
+    ["b", "a (2)"],
+  );
 });

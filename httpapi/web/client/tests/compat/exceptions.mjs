@@ -5,6 +5,17 @@
  */
 export const exceptions = [
   {
+    reason: "Before iOS 18.4, the screen of the installed app still goes to sleep.",
+    features: ["api.WakeLock.request", "api.Navigator.wakeLock"],
+    onlyIn: ["call/awake.ts", "state/secure.ts"],
+  },
+  {
+    reason: "Other browsers install the app from their own menu.",
+    features: ["api.Window.beforeinstallprompt_event"],
+    onlyIn: ["notice/install.ts"],
+  },
+  { reason: "The field works without its suggestions.", features: ["html.elements.datalist"] },
+  {
     reason: "Older versions of Chrome only give the error another name, which the code doesn't rely on.",
     features: ["api.AbortSignal.timeout_static"],
     onlyIn: ["call/diagnosis.ts"],

@@ -69,4 +69,5 @@ export const channel: Texts["channel"] = {
   slowThreads: "Langsamer Modus gilt auch in Threads",
   duplicate: "Kanal duplizieren",
   copyName: (name) => `${name}-kopie`,
+  privateHint: "Wer über dir steht, behält den Zugriff. Weitere fügst du nach dem Speichern hinzu.",
 };

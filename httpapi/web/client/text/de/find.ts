@@ -37,7 +37,7 @@ export const find: Texts["find"] = {
     "Durchsuche Nachrichten und Dateinamen. Wähle einen Filter oder tippe from:, mentions:, in:, has:, pinned:, during:, before: oder after:.",
   unknown: {
     from: (name) => `Unklar, wer „${name}“ ist. Gib den ganzen Benutzernamen ein.`,
-    in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein oder wähle ihn oben aus.`,
+    in: (name) => `Unklar, welcher Kanal „${name}“ ist. Gib den ganzen Namen ein oder entferne den Filter.`,
     has: () => "Verwende has: mit Link, Datei, Bild, Video, Audio oder Dokument.",
     during: () => "Verwende during: mit einem Datum wie 14.3.2025, 2025-03 oder gestern.",
     pinned: () => "Verwende pinned: mit ja oder nein.",

@@ -29,4 +29,5 @@ export const form: Texts["form"] = {
   discardChanges: "Änderungen verwerfen?",
   keepEditing: "Weiter bearbeiten",
   discard: "Verwerfen",
+  discardNote: "Deine Eingabe ist nicht gespeichert.",
 };

@@ -110,4 +110,6 @@ export const override: Texts["override"] = {
   presetReplaces: "Das ersetzt die übrigen Ausnahmen. Wer den Kanal sieht, ändert sich nicht.",
   followsSending: "Ohne eigene Wahl gilt, was hier für „Nachrichten senden“ steht.",
   noReplies: "Du darfst hier nicht in Threads antworten.",
+  ownersSee: "Die Eigentümer des Servers sehen das auch, und die höchste Rolle kann sich Zugriff geben.",
+  needsHigher: (roles) => `Zu einer Auswahl von Rollen gehören auch die über deiner: ${roles}.`,
 };

@@ -2,7 +2,7 @@ import type { Texts } from "..";
 
 export const trouble: Texts["trouble"] = {
   noAnswer: "Der Server antwortet nicht.",
-  unreachable: "Diese Seite öffnet sich, sobald er wieder da ist.",
+  unreachable: "Diese Seite öffnet sich, sobald die Verbindung wieder steht.",
   offline: "Du bist offline.",
   waiting: (n) =>
     n === 0

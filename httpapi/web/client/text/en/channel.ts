@@ -67,4 +67,5 @@ export const channel = {
   slowThreads: "Slow mode also covers threads",
   duplicate: "Duplicate channel",
   copyName: (name: string) => `${name}-copy`,
+  privateHint: "Members above you keep their access. Add others after saving.",
 };

@@ -43,7 +43,7 @@ export const find = {
     "Search messages and file names. Choose a filter, or type from:, mentions:, in:, has:, pinned:, during:, before: or after:.",
   unknown: {
     from: (name: string) => `Couldn't tell who “${name}” is. Type a full username.`,
-    in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name, or choose it above.`,
+    in: (name: string) => `Couldn't tell which channel “${name}” is. Type its full name, or remove the filter.`,
     has: (_kind: string) => "Use has: with link, file, image, video, audio or document.",
     during: (_date: string) => "Use during: with a date such as 2025-03-14, 2025-03 or yesterday.",
     pinned: (_value: string) => "Use pinned: with true or false.",

@@ -28,4 +28,5 @@ export const form = {
   discardChanges: "Discard changes?",
   keepEditing: "Keep editing",
   discard: "Discard",
+  discardNote: "What you've typed here hasn't been saved.",
 };

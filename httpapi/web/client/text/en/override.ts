@@ -108,4 +108,6 @@ export const override = {
   presetReplaces: "This replaces the other overrides. It doesn't change who sees the channel.",
   followsSending: "Inherit follows this override's Send messages.",
   noReplies: "You don't have permission to reply in threads here.",
+  ownersSee: "The server's owners see it too, and the top role can give itself access.",
+  needsHigher: (roles: string) => `A choice of roles must include those above yours: ${roles}.`,
 };
