@@ -95,7 +95,8 @@ func render(layout *template.Template, source []byte) []byte {
 
 // rewriteLinks points links at the server's pages, and turns those to source files into text.
 func rewriteLinks(parent ast.Node) {
-	for node, next := parent.FirstChild(), ast.Node(nil); node != nil; node = next {
+	var next ast.Node
+	for node := parent.FirstChild(); node != nil; node = next {
 		next = node.NextSibling()
 		rewriteLinks(node)
 		switch node := node.(type) {

@@ -164,7 +164,7 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 		addNewerActions(before)
 	}
 	if r == previousRelease {
-		dropReplyAction(now)
+		dropNewerActions(now)
 	}
 	lost := lostValues(before, now, was.Path)
 	if is.Sum != was.Sum {
@@ -197,19 +197,20 @@ func addNewerActions(answer any) {
 	}
 }
 
-// dropReplyAction removes what an upgrade adds to the actions and decisions in an answer: REPLY_IN_THREADS beside
-// CREATE_MESSAGE, from which it was split.
-func dropReplyAction(value any) any {
+// dropNewerActions removes what an upgrade adds to an answer: REPLY_IN_THREADS beside CREATE_MESSAGE, from which it was
+// split, and the decisions on actions that a channel could not override.
+func dropNewerActions(value any) any {
 	switch v := value.(type) {
 	case map[string]any:
 		for name, field := range v {
-			v[name] = dropReplyAction(field)
+			v[name] = dropNewerActions(field)
 		}
 	case []any:
 		maySend := slices.Contains(v, any("CREATE_MESSAGE"))
 		return slices.DeleteFunc(v, func(item any) bool {
-			decision, _ := dropReplyAction(item).(map[string]any)
-			return maySend && item == "REPLY_IN_THREADS" || decision["action"] == "REPLY_IN_THREADS"
+			decision, _ := dropNewerActions(item).(map[string]any)
+			return maySend && item == "REPLY_IN_THREADS" ||
+				slices.Contains([]any{"REPLY_IN_THREADS", "EMBED_LINKS", "CREATE_POLL"}, decision["action"])
 		})
 	}
 	return value
