@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // Config configures a Server. With the zero value it serves only the front page and health checks. Everything else
@@ -28,8 +29,8 @@ type Config struct {
 	// protocol.Peer, which describes the client. If a function is nil, its path is not served.
 	SocketIO func(w http.ResponseWriter, r *http.Request)
 	NativeWS func(w http.ResponseWriter, r *http.Request)
-	// Gateway is like them, for the websocket of Discord's API. url is its address, as this client reaches it.
-	Gateway func(w http.ResponseWriter, r *http.Request, url string)
+	// Gateway is like them, for the websocket of Discord's API.
+	Gateway func(w http.ResponseWriter, r *http.Request, address discord.Address)
 	// Signal serves /rtc, where clients set up voice calls. It also gets requests for /socket.io/voice/rtc, with the
 	// path shortened to /rtc. The context of the request has a protocol.Peer. If Signal is nil, neither path is served.
 	Signal http.HandlerFunc

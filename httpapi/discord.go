@@ -56,7 +56,9 @@ func (s *Server) serveDiscord(x *exchange, r discordapi.Route) error {
 // discordExchange implements discordapi.Exchange.
 type discordExchange struct{ x *exchange }
 
-func (d discordExchange) Origin() string { return d.x.s.origin(d.x.r) }
+func (d discordExchange) Address() discord.Address {
+	return discord.Address{Origin: d.x.s.origin(d.x.r), IsRelayed: d.x.r.Header.Get(discord.LauncherHeader) != ""}
+}
 
 func (d discordExchange) HasAnswered() bool { return d.x.response.status != 0 }
 

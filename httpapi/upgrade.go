@@ -13,7 +13,6 @@ import (
 
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/socketio"
 )
 
@@ -128,8 +127,7 @@ func (s *Server) serveGateway(x *exchange) {
 		x.fail(errNoUpgrade)
 		return
 	}
-	gatewayURL := "ws" + strings.TrimPrefix(s.origin(x.r), "http") + discord.GatewayPath
-	s.upgrade(x, func(w http.ResponseWriter, r *http.Request) { s.cfg.Gateway(w, r, gatewayURL) })
+	s.upgrade(x, func(w http.ResponseWriter, r *http.Request) { s.cfg.Gateway(w, r, discordExchange{x}.Address()) })
 }
 
 // isOriginAllowed accepts pages of this server, trusted origins, and programs, which send no origin.

@@ -12,7 +12,7 @@ import (
 // channelColumns are the fields of protocol.Channel.
 const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
 	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
-	c.user_limit, c.slowmode_in_threads`
+	c.user_limit, c.slowmode_in_threads, c.created_by_bot`
 
 var (
 	// selectChannels lists the channels of a community, text channels before voice channels.
@@ -32,8 +32,8 @@ var (
 
 	insertChannel = query(`
 		INSERT INTO channel (id, name, community_id, created_at, type, position, slowmode_seconds, is_private,
-			category_id, topic, preset, permissions_synced, forum, user_limit)
-		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`)
+			category_id, topic, preset, permissions_synced, forum, user_limit, created_by_bot)
+		VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`)
 
 	updateChannel = query(`
 		WITH hidden AS (SELECT FROM permission_override WHERE channel_id = $1 AND 'READ_CHANNEL' = ANY (deny))
@@ -65,7 +65,7 @@ var (
 // channel have no effect until it becomes private: then only members may enter it.
 func queueChannel(b *pgx.Batch, c protocol.Channel, creator protocol.UserID) {
 	b.Queue(insertChannel, c.ID, c.Name, c.CommunityID, c.CreatedAt, c.Type, c.Position, c.SlowmodeSeconds, c.IsPrivate,
-		c.CategoryID, c.Topic, cmp.Or(c.Preset, protocol.PresetNormal), c.PermissionsSynced, c.Forum, c.UserLimit)
+		c.CategoryID, c.Topic, cmp.Or(c.Preset, protocol.PresetNormal), c.PermissionsSynced, c.Forum, c.UserLimit, c.CreatedByBot)
 	b.Queue(ensureChannelMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, creator, c.ID, creator /* added by */)
 }
 

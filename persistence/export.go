@@ -199,7 +199,9 @@ var exportParts = []exportPart{
 		ORDER BY s.created_at, s.id`)},
 	{"bots.jsonl", query(`
 		SELECT json_build_object('id', u.id, 'username', u.username, 'name', u.display_name, 'description', u.bio,
-			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `, 'tokenUsedAt', ` + iso("b.token_used_at") + `)
+			'avatarUrl', u.avatar_file_id, 'isPublic', b.is_public, 'createdAt', ` + iso("u.created_at") + `, 'tokenUsedAt', ` + iso("b.token_used_at") + `,
+			'refusedRequests', ARRAY(SELECT json_build_object('request', request, 'reason', reason, 'at', ` + iso("refused_at") + `)
+				FROM bot_refusal WHERE bot_id = u.id ORDER BY refused_at))
 		FROM bot b JOIN app_user u ON u.id = b.user_id WHERE b.owner_id = $1 ORDER BY u.created_at, u.id`)},
 	{"webhooks.jsonl", query(`
 		SELECT json_build_object('id', w.id, 'name', w.name, 'channelId', w.channel_id, 'createdAt', ` + iso("w.created_at") + `)

@@ -3,6 +3,7 @@ package persistence
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -191,4 +192,16 @@ var insertWebhookFile = query(`
 	INSERT INTO file (id, filename, mime_type, file_type, size, checksum, uploaded_at, resource_type, community_id,
 		storage_type, storage_path, width, height)
 	SELECT $1, $2, $3, $4, $5, $6, $8, $9, home.id, $10, $11, $12, $13
-	FROM (SELECT ` + webhookCommunity("$7") + ` AS id) AS home WHERE home.id IS NOT NULL AND $5 <= ` + webhookQuotaLeft)
+	FROM (SELECT ` + webhookCommunity("$7") + ` AS id) AS home WHERE home.id IS NOT NULL AND $5 <= ` + webhookQuotaLeft + `
+	ON CONFLICT (id) DO NOTHING`)
+
+// StoreFetchedAvatar stores the row of an image whose bytes are at path, unless another node has or the quota is used up.
+func (db *DB) StoreFetchedAvatar(ctx context.Context, webhook protocol.WebhookID, f protocol.File, path string) (exists bool, err error) {
+	err = db.exec(ctx, "store avatar of webhook", insertWebhookFile, f.ID, f.Filename, f.MimeType, "IMAGE", f.Size, f.Checksum, webhook,
+		time.Now(), protocol.FileMessageAvatar, f.StorageType, path, f.Width, f.Height)
+	if err != nil {
+		return false, err
+	}
+	stored, err := db.FileSummary(ctx, f.ID)
+	return !stored.ID.IsZero(), err
+}

@@ -8,7 +8,11 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const maxDeliveryDetail = 500 // bytes
+// storableDetail shortens a text about a request, and removes what Postgres can't store.
+func storableDetail(text string) string {
+	const maxBytes = 500
+	return strings.ReplaceAll(strings.ToValidUTF8(text[:min(len(text), maxBytes)], ""), "\x00", "")
+}
 
 var (
 	// insertWebhookDelivery also deletes all earlier deliveries but the newest $9. It does nothing for a deleted webhook.
@@ -33,9 +37,8 @@ var (
 
 // RecordWebhookDelivery adds a delivery to the last ones of a webhook. senderID is what WasDelivered finds; it may be empty.
 func (db *DB) RecordWebhookDelivery(ctx context.Context, webhook protocol.WebhookID, d protocol.WebhookDelivery, senderID string) error {
-	detail := strings.ReplaceAll(strings.ToValidUTF8(d.Detail[:min(len(d.Detail), maxDeliveryDetail)], ""), "\x00", "")
 	return db.exec(ctx, "record delivery of webhook", insertWebhookDelivery, webhook, protocol.NewID[protocol.AnyID](),
-		d.At, d.Format, d.Status, detail, d.MessageID, senderID, protocol.MaxWebhookDeliveries-1)
+		d.At, d.Format, d.Status, storableDetail(d.Detail), d.MessageID, senderID, protocol.MaxWebhookDeliveries-1)
 }
 
 // WebhookDeliveries lists the last deliveries of a webhook, the newest first.

@@ -11,6 +11,10 @@ var (
 	EventReactionChanged = DefineEvent[ReactionChanged]("reactionChanged")
 	EventVoteChanged     = DefineEvent[VoteChanged]("voteChanged")
 	EventMemberChanged   = DefineEvent[MemberChanged]("memberChanged")
+
+	// These tell the bots that may read a list to read it again.
+	EventAuditLogChanged = DefineEvent[ListChanged]("auditLogChanged")
+	EventInvitesChanged  = DefineEvent[ListChanged]("invitesChanged")
 )
 
 // ToBots is like To, for the sockets of bots only.
@@ -87,6 +91,12 @@ type (
 		Added   []int      `json:"added"`
 		Removed []int      `json:"removed"`
 	}
+	// ListChanged is the payload of auditLogChanged and invitesChanged.
+	ListChanged struct {
+		CommunityID CommunityID `json:"communityId"`
+		At          Instant     `json:"at"`
+	}
+
 	// MemberChanged is the payload of memberChanged. It has the member's state after the change.
 	MemberChanged struct {
 		CommunityID  CommunityID `json:"communityId"`

@@ -4,3 +4,11 @@ package protocol
 type SetBotToken struct {
 	Hash BotTokenHash `json:"h"`
 }
+
+// NotifyBots tells a community that a change of its audit log or of its invites is stored.
+type NotifyBots struct {
+	OfInvites bool `json:"i,omitempty"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (*NotifyBots) NeededRevision() Revision { return 2 }

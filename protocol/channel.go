@@ -47,6 +47,8 @@ type Channel struct {
 	UserLimit int    `json:"userLimit,omitempty"` // of a voice channel's call; absent: none
 
 	SlowmodeInThreads bool `json:"slowmodeInThreads,omitempty"` // thread replies count as messages for slow mode
+
+	CreatedByBot UserID `json:"-"` // zero: by a person
 }
 
 // CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.

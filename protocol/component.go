@@ -7,7 +7,7 @@ import (
 
 // Limits of components, which are Discord's. Lengths are in code points.
 const (
-	MaxActionRows       = 5   // per message
+	MaxActionRows       = 20  // per message
 	MaxRowButtons       = 5   // a select menu needs a row of its own
 	MaxCustomID         = 100 // Component.CustomID, Modal.CustomID
 	MaxButtonLabel      = 80
@@ -58,6 +58,8 @@ const (
 type ActionRow struct {
 	ID         int         `json:"id,omitempty"` // means something only to the bot
 	Components []Component `json:"components"`
+
+	BeforeEmbed int `json:"beforeEmbed,omitempty"` // the row stands above this embed, counted from 1; 0: below the message
 }
 
 // Component is a button, a select menu or a text input. Its texts are plain.

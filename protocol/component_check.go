@@ -96,6 +96,7 @@ func CheckComponents(rows []ActionRow) error {
 	check, customIDs := newFieldCheck("components"), map[string]bool{}
 	check.count(len(rows), 0, MaxActionRows)
 	for i, row := range rows {
+		check.in(i).in("beforeEmbed").between(row.BeforeEmbed, 0, MaxEmbeds)
 		inRow := check.in(i).in("components")
 		inRow.count(len(row.Components), 1, MaxRowButtons)
 		for j := range row.Components {

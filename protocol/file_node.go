@@ -29,3 +29,11 @@ type FilesDeleted struct {
 
 // MaxMessagesInFilesDeleted is the largest number of messages in one FilesDeleted.
 const MaxMessagesInFilesDeleted = 100
+
+// FileSummary is what a link to a file needs to know about it.
+type FileSummary struct {
+	ID            FileID
+	ResourceType  string
+	Community     CommunityID
+	Width, Height int // 0 unless it is an image
+}

@@ -37,8 +37,9 @@ type MessageExtra struct {
 	Stickers      []Sticker  `json:"stickers,omitempty"`
 	FallbackSpans int        `json:"fallbackSpans,omitempty"`
 
-	WebhookID   *WebhookID         `json:"webhookId,omitempty"`
-	Interaction *InteractionSource `json:"interaction,omitempty"` // that the message answers
+	WebhookID    *WebhookID         `json:"webhookId,omitempty"`
+	WebhookBotID *UserID            `json:"webhookBotId,omitempty"` // the bot of the webhook, which answers its components
+	Interaction  *InteractionSource `json:"interaction,omitempty"`  // that the message answers
 
 	// These come from a RichContent.
 	Components   []ActionRow `json:"components,omitempty"`
@@ -133,7 +134,10 @@ type EmbedPicture struct {
 	FileID *FileID `json:"fileId,omitempty"` // an attachment of the message, or a fetched file of type LINK_PREVIEW
 	URL    string  `json:"url,omitempty"`
 
-	// Only fetched pictures have these fields, because no attachment describes their files.
+	// IsLocal says that this server has the picture at the path of URL, below /api/cdn. Clients load only that path.
+	IsLocal bool `json:"isLocal,omitempty"`
+
+	// Only fetched and local pictures have these fields, because no attachment describes their files.
 	MimeType string `json:"mimeType,omitempty"`
 	Width    int    `json:"width,omitempty"` // pixels
 	Height   int    `json:"height,omitempty"`

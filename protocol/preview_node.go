@@ -15,4 +15,14 @@ type PreviewsFetched struct {
 	Message  MessageID      `json:"m"`
 	Previews []Embed        `json:"p"`
 	Pictures []EmbedPicture `json:"i,omitempty"` // for PreviewRequest.Pictures
+	Avatar   *FileID        `json:"a,omitempty"` // for an AvatarRequest
+}
+
+// AvatarRequest asks a node to fetch the avatar that a webhook has named for a stored message.
+type AvatarRequest struct {
+	In      Place
+	Message MessageID
+	Webhook WebhookID
+	URL     string
+	File    FileID // the same for all uses of the URL in a community
 }

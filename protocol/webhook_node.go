@@ -28,6 +28,7 @@ type WebhookAuthor struct {
 	Name             string    `json:"n"` // a request can choose another one for its message
 	AvatarID         *FileID   `json:"a"`
 	MentionsEveryone bool      `json:"e"`
+	Bot              *UserID   `json:"b,omitempty"` // that has created the token
 }
 
 // Caller returns the caller with which the webhook runs operations. No user has its UserID.

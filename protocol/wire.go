@@ -108,6 +108,7 @@ var wireTypes = typesOf(map[string]any{
 	"postClip":            PostClip{},
 	"presenceScope":       PresenceAnswer{},
 	"presenceStale":       RepeatMemberPresence{},
+	"notifyBots":          NotifyBots{},
 	"previewsFetched":     PreviewsFetched{},
 	"profileChanged":      ProfileChanged{},
 	"prune":               Activate{},

@@ -26,13 +26,14 @@ type State struct {
 // New returns the definition from which package turn runs the actors of channels.
 func New() *turn.Kind[State] {
 	k := &turn.Kind[State]{
-		Name:      protocol.KindChannel,
-		Leased:    true, // after another node has taken over the channel, Postgres refuses writes by this actor
-		Load:      load,
-		FirstTurn: func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) }, // cleans up after a crash
-		Authorize: (*State).authorize,
-		Readers:   func(s *State) []cluster.Key { return turn.CommunityReaders(s.settings.Community) },
-		IdleAfter: 10 * time.Minute,
+		Name:       protocol.KindChannel,
+		Leased:     true, // after another node has taken over the channel, Postgres refuses writes by this actor
+		Load:       load,
+		FirstTurn:  func(s *State, t turn.Turn) turn.Outcome { return s.conversation.Start(t) }, // cleans up after a crash
+		Authorize:  (*State).authorize,
+		AfterAudit: func(s *State) []turn.Message { return turn.NotifyBotsOfAudit(s.settings.Community, s.HasBots()) },
+		Readers:    func(s *State) []cluster.Key { return turn.CommunityReaders(s.settings.Community) },
+		IdleAfter:  10 * time.Minute,
 	}
 	conversationOf := func(s *State) *conversation.State { return s.conversation }
 	conversation.Register(k, conversationOf)

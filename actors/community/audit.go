@@ -23,3 +23,11 @@ func (s *State) grantAudit(t turn.Turn, _ protocol.ListAudit) (turn.Outcome, err
 	}
 	return turn.Outcome{Reply: grant}, nil
 }
+
+func (s *State) afterAudit() []turn.Message { return turn.NotifyBotsOfAudit(s.id, s.hasBots()) }
+
+// loggedMemberChange makes an outcome log a change of a member that no operation of this actor has caused.
+func (s *State) loggedMemberChange(out turn.Outcome, user protocol.UserID, record *protocol.AuditRecord) turn.Outcome {
+	record.Community, record.User, record.Subject = s.id, user, protocol.AuditMember
+	return turn.Audit{Record: record, WhenStored: s.afterAudit()}.AddTo(out)
+}

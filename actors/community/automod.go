@@ -111,9 +111,5 @@ func (s *State) timeOutByAutoMod(t turn.Turn, m *protocol.AutoModTimeout) (turn.
 
 // loggedAsAutoMod makes the task of an outcome log its change of a member.
 func (s *State) loggedAsAutoMod(out turn.Outcome, kind string, user protocol.UserID, reason string) turn.Outcome {
-	task, record := out.Task, &protocol.AuditRecord{
-		Kind: kind, Source: protocol.AuditByAutoMod, Community: s.id, User: user, Reason: reason, Subject: protocol.AuditMember,
-	}
-	out.Task = func(ctx context.Context) (turn.Continuation, error) { return task(persistence.WithAudit(ctx, record)) }
-	return out
+	return s.loggedMemberChange(out, user, &protocol.AuditRecord{Kind: kind, Source: protocol.AuditByAutoMod, Reason: reason})
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/rookery-chat/rookery/actors/turn"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -59,4 +60,22 @@ func (s *State) channelMembersChangedEvents(c protocol.Channel) []protocol.Event
 func (s *State) isFirstBot(user protocol.UserID) bool {
 	_, isBot := s.roleOfBot(user)
 	return isBot && s.botCount() == 1
+}
+
+// notifyBots tells the bots that may read the audit log, or all invites, of a change there.
+func (s *State) notifyBots(t turn.Turn, m *protocol.NotifyBots) (out turn.Outcome, _ error) {
+	event, permission := protocol.EventAuditLogChanged, protocol.AuditList.Permission
+	if m.OfInvites {
+		event, permission = protocol.EventInvitesChanged, protocol.CommunityInviteListAll.Permission
+	}
+	var bots []protocol.Topic
+	for i := range s.roles {
+		if bot := s.roles[i].BotID; bot != nil && s.member(*bot).RoleActions.Has(permission) {
+			bots = append(bots, protocol.UserTopic(*bot))
+		}
+	}
+	if len(bots) > 0 {
+		out.Events = []protocol.Event{event.With(protocol.ListChanged{CommunityID: s.id, At: t.Now}).ToBots(bots...)}
+	}
+	return out, nil
 }

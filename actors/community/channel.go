@@ -47,6 +47,9 @@ func (s *State) addChannel(t turn.Turn, req protocol.CreateChannel, forum *proto
 	if req.SlowmodeSeconds != nil {
 		c.SlowmodeSeconds = int(*req.SlowmodeSeconds)
 	}
+	if t.Caller.Bot {
+		c.CreatedByBot = t.Caller.UserID
+	}
 	overrides, err := s.planNewChannel(t.Caller, c, req)
 	if err != nil {
 		return turn.Outcome{}, err

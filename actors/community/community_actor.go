@@ -34,10 +34,11 @@ func New() *turn.Kind[State] {
 				Messages: s.raidAlert(t.Now), // the previous activation may have failed before it stored the alert
 			}
 		},
-		Authorize: (*State).authorize,
-		Redeliver: (*State).redeliver,
-		Readers:   func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
-		IdleAfter: 10 * time.Minute, // an activation that is unused for this long stops
+		Authorize:  (*State).authorize,
+		Redeliver:  (*State).redeliver,
+		AfterAudit: (*State).afterAudit,
+		Readers:    func(s *State) []cluster.Key { return turn.CommunityReaders(s.id) },
+		IdleAfter:  10 * time.Minute, // an activation that is unused for this long stops
 	}
 
 	turn.On(k, protocol.CommunityCreate, (*State).createCommunity, turn.Structural)
@@ -179,6 +180,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.AliasMemberRemove, (*State).removeAliasMember, turn.Structural)
 	turn.On(k, protocol.AliasMembersSet, (*State).setAliasMembers, turn.Structural)
 
+	turn.OnMessage(k, (*State).notifyBots)
 	turn.On(k, protocol.BotAdd, (*State).addBot, turn.Structural)
 	turn.On(k, protocol.BotListInCommunity, authorizeMemberRead[protocol.ListCommunityBots])
 	turn.On(k, protocol.BotRemove, (*State).removeBot, turn.Structural, turn.NeedsAcknowledgement)

@@ -22,14 +22,14 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateCommunityInvite) (t
 	}
 	invite.LackedFactor = t.Caller.LacksFactor
 	isManager := s.managesInvites(t.Caller)
-	return turn.AwaitReply(func(ctx context.Context) (protocol.Invite, error) {
+	return turn.AwaitResult(func(ctx context.Context) (protocol.Invite, error) {
 		if !isManager {
 			if err := s.db.CheckOpenInvites(ctx, s.id, invite); err != nil {
 				return protocol.Invite{}, err
 			}
 		}
 		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner) // instance owners need not be members
-	})
+	}, func(t turn.Turn, invite protocol.Invite) (turn.Outcome, error) { return s.invitesChanged(t, &invite) })
 }
 
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteCommunityInvite) (turn.Outcome, error) {
@@ -44,5 +44,11 @@ func (s *State) removeInvite(t turn.Turn, d persistence.InviteDeletion) (turn.Ou
 	d.Community, d.By, d.IsManager = s.id, t.Caller.UserID, s.managesInvites(t.Caller)
 	return turn.Await(func(ctx context.Context) error {
 		return s.db.DeleteCommunityInvite(ctx, t.Lease, d)
-	}, turn.ReplyWith(&protocol.None{}))
+	}, func(t turn.Turn) (turn.Outcome, error) { return s.invitesChanged(t, &protocol.None{}) })
+}
+
+func (s *State) invitesChanged(t turn.Turn, reply any) (turn.Outcome, error) {
+	out, err := s.notifyBots(t, &protocol.NotifyBots{OfInvites: true})
+	out.Reply = reply
+	return out, err
 }

@@ -162,7 +162,7 @@ func (s *State) setOverrides(t turn.Turn, req protocol.SetOverrides) (turn.Outco
 		return turn.Outcome{}, err
 	}
 	next = s.spareAdminsAndBot(t.Caller, s.overridesOf(c.ID), next)
-	change, err := s.planOverrides(t.Caller, s.overridesOf(c.ID), next, req.KeepAccess)
+	change, err := s.planOverrides(t.Caller, c, s.overridesOf(c.ID), next, req.KeepAccess)
 	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(req.Preset), s.isLikeCategory(c, next)
 	if err != nil {
 		return turn.Outcome{}, err
@@ -224,7 +224,8 @@ func (s *State) planSync(
 	if !exists {
 		return persistence.OverrideChange{}, errSyncNeedsCategory
 	}
-	change, err := s.planOverrides(caller, s.overridesOf(channel), s.overridesOfCategory(k.ID), keepAccess)
+	c, _ := s.channelByID(channel)
+	change, err := s.planOverrides(caller, c, s.overridesOf(channel), s.overridesOfCategory(k.ID), keepAccess)
 	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{channel}, k.Preset, true
 	return change, err
 }
@@ -238,7 +239,7 @@ func (s *State) setCategoryOverrides(t turn.Turn, req protocol.SetCategoryOverri
 		return turn.Outcome{}, err
 	}
 	next = s.spareAdminsAndBot(t.Caller, s.overridesOfCategory(req.ID), next)
-	change, err := s.planOverrides(t.Caller, s.overridesOfCategory(req.ID), next, req.KeepAccess)
+	change, err := s.planOverrides(t.Caller, protocol.Channel{}, s.overridesOfCategory(req.ID), next, req.KeepAccess)
 	if err != nil {
 		return turn.Outcome{}, err
 	}
@@ -266,7 +267,7 @@ func (s *State) planNewChannel(caller protocol.Caller, c protocol.Channel, req p
 		return persistence.OverrideChange{}, err
 	}
 	next = s.spareAdminsAndBot(caller, nil, next)
-	change, err := s.planOverrides(caller, nil, next, false /* keepAccess */)
+	change, err := s.planOverrides(caller, c, nil, next, false /* keepAccess */)
 	change.Channels, change.Preset, change.Synced = []protocol.ChannelID{c.ID}, labelOf(preset), s.isLikeCategory(c, next)
 	return change, err
 }
@@ -297,7 +298,10 @@ func (s *State) requestedOverrides(
 }
 
 // planOverrides returns the part of a change that says what the overrides become, or why the caller may not make it.
-func (s *State) planOverrides(caller protocol.Caller, old, next *rules.Overrides, keepAccess bool) (persistence.OverrideChange, error) {
+// c is zero for a category.
+func (s *State) planOverrides(
+	caller protocol.Caller, c protocol.Channel, old, next *rules.Overrides, keepAccess bool,
+) (persistence.OverrideChange, error) {
 	change := persistence.OverrideChange{Overrides: next.List(), ViewChanged: !old.EqualView(next)}
 	if old.Equal(next) {
 		return change, nil
@@ -309,9 +313,12 @@ func (s *State) planOverrides(caller protocol.Caller, old, next *rules.Overrides
 		return change, nil
 	}
 	if !s.callerActions(caller).Has(protocol.ActionManageChannelPermissions) {
+		if caller.Bot {
+			return change, errBotOverrides
+		}
 		return change, protocol.ErrForbidden
 	}
-	if err := s.overrideEditor(caller).CheckChange(old, next); err != nil {
+	if err := s.overrideEditor(caller, c).CheckChange(old, next); err != nil {
 		return change, err
 	}
 	return change, s.checkSightWithOverrides(caller, old, next, keepAccess)
@@ -351,7 +358,7 @@ func (s *State) hasOverride(user protocol.UserID, likely *rules.Overrides) bool 
 	return false
 }
 
-func (s *State) overrideEditor(caller protocol.Caller) rules.OverrideEditor {
+func (s *State) overrideEditor(caller protocol.Caller, c protocol.Channel) rules.OverrideEditor {
 	order, standing := s.roster.order, s.callerStanding(caller)
 	editor := rules.OverrideEditor{
 		Actions: s.callerActions(caller),
@@ -368,7 +375,7 @@ func (s *State) overrideEditor(caller protocol.Caller) rules.OverrideEditor {
 		}
 	}
 	if caller.Bot {
-		return protectingOnlyStaff(editor, caller.UserID)
+		return protectingOnlyStaff(editor, caller.UserID, c)
 	}
 	return editor
 }

@@ -1,6 +1,7 @@
 package community
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -35,10 +36,17 @@ func TestWhomTheOverridesOfABotRestrict(t *testing.T) {
 		{"a higher member", bot, member(vip), "amb"},
 		{"a higher role that moderates", bot, role(modRole), ""},
 		{"a moderator", bot, member(mod), ""},
+		{"own channel, a role that moderates", bot, role(modRole), "avb"},
+		{"own channel, a moderator", bot, member(mod), "avb"},
+		{"own channel, an admin", bot, member(admin), "amvb"},
 		{"the role of admins", bot, role(w.roleNamed("Community Admin").ID), "amvb"},
 		{"an admin", bot, member(admin), "amvb"},
 	} {
-		channel := w.newChannel(admin, c.name, protocol.ChannelText, false)
+		creator := admin
+		if strings.HasPrefix(c.name, "own") {
+			creator = bot
+		}
+		channel := w.newChannel(creator, c.name, protocol.ChannelText, false)
 		r := w.run(w.s.mergeOverrides(w.turn(c.by), protocol.ChangeOverrides{ID: channel.ID, Overrides: []protocol.Override{c.override}}))
 		var readers string
 		for i, m := range []protocol.Caller{admin, mod, vip, bot} {

@@ -1,10 +1,7 @@
 package community
 
 import (
-	"context"
-
 	"github.com/rookery-chat/rookery/actors/turn"
-	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -16,11 +13,5 @@ func (s *State) setMappedRole(t turn.Turn, m *protocol.SetMappedRole) (turn.Outc
 	}
 	t.Caller = protocol.Caller{Owner: true}
 	out, err := s.replaceMemberRoles(t, protocol.SetMemberRoles{UserID: m.User, RoleIDs: roles})
-	if store := out.Task; store != nil {
-		record := &protocol.AuditRecord{
-			Kind: protocol.RoleSetOfMember.Name, Source: protocol.AuditBySSO, Community: s.id, User: m.User, Subject: protocol.AuditMember,
-		}
-		out.Task = func(ctx context.Context) (turn.Continuation, error) { return store(persistence.WithAudit(ctx, record)) }
-	}
-	return out, err
+	return s.loggedMemberChange(out, m.User, &protocol.AuditRecord{Kind: protocol.RoleSetOfMember.Name, Source: protocol.AuditBySSO}), err
 }

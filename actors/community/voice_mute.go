@@ -39,12 +39,13 @@ func (s *State) undeafenMember(t turn.Turn, req protocol.UndeafenMember) (turn.O
 
 // setMemberMuted handles the message of a channel, which has neither a caller nor an audit record of its own.
 func (s *State) setMemberMuted(t turn.Turn, m *protocol.SetMemberMuted) (turn.Outcome, error) {
-	t.Caller, t.Audit = m.Moderator, protocol.NewAuditRecord(protocol.ModerationUnmute.Name, m.Moderator)
-	t.Audit.Community, t.Audit.User, t.Audit.Subject = s.id, m.User, protocol.AuditMember
+	t.Caller = m.Moderator
+	kind := protocol.ModerationUnmute.Name
 	if m.Mute {
-		t.Audit.Kind = protocol.VoiceMute.Name
+		kind = protocol.VoiceMute.Name
 	}
-	return s.changeVoiceSanction(t, voiceSanction{user: m.User, lift: !m.Mute})
+	out, err := s.changeVoiceSanction(t, voiceSanction{user: m.User, lift: !m.Mute})
+	return s.loggedMemberChange(out, m.User, protocol.NewAuditRecord(kind, m.Moderator)), err
 }
 
 // changeVoiceSanction stores a change. Voice rooms read sanctions from Postgres, which they do at once when their
@@ -66,9 +67,6 @@ func (s *State) changeVoiceSanction(t turn.Turn, change voiceSanction) (turn.Out
 	}
 	entry.Metadata, entry.ErrIfUnchanged = protocol.LogDetails{VoiceMute: true, Deafen: change.deafen}.JSON(), errMuteUnchanged
 	return turn.Await(func(ctx context.Context) error {
-		if t.Audit != nil {
-			ctx = persistence.WithAudit(ctx, t.Audit)
-		}
 		if err := store(ctx, t.Lease, kind, entry); !errors.Is(err, errMuteUnchanged) {
 			return err
 		}

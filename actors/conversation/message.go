@@ -116,7 +116,7 @@ func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 	switch {
 	case e == nil || isEmptied(e.msg):
 		return errNoMessage
-	case !rules.CanEdit(t.Caller.UserID, senderOf(e.msg)) || isAnnouncement(e.msg):
+	case !rules.CanEdit(t.Caller.UserID, ownerFor(t.Caller, e.msg)) || isAnnouncement(e.msg):
 		return protocol.ErrForbidden
 	case isPoll(e.msg):
 		return errPollNotEditable
@@ -142,10 +142,13 @@ func (s *State) deleteMessage(t turn.Turn, req protocol.DeleteMessage) (turn.Out
 			}
 			return turn.Outcome{}, errNoMessage
 		}
-		if !rules.CanDelete(t.Caller.UserID, senderOf(e.msg), s.rules.ActionsOf(t.Caller)) {
+		if !rules.CanDelete(t.Caller.UserID, ownerFor(t.Caller, e.msg), s.rules.ActionsOf(t.Caller)) {
 			return turn.Outcome{}, protocol.ErrForbidden
 		}
 		auditUnlessOwn(t, e.msg.AuthorID)
+		if t.Caller.Answers != nil { // reaches only its own messages
+			t.Audit.Skip()
+		}
 		if e.msg.ReplyCount > 0 && (req.KeepReplies || e.msg.Thread() != nil) {
 			return s.emptyFirstMessage(t, e, false /* not erased */), nil
 		}

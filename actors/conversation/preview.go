@@ -47,7 +47,11 @@ func (s *State) addPreviews(t turn.Turn, fetched *protocol.PreviewsFetched) (tur
 		if e == nil {
 			return turn.Outcome{Rows: unusedImageRows(offered, nil)}, nil
 		}
-		out := s.changePreviews(t, e, rules.AddPictures(rules.AddPreviews(e.msg, fetched.Previews), fetched.Pictures))
+		extra := rules.AddPictures(rules.AddPreviews(e.msg, fetched.Previews), fetched.Pictures)
+		if fetched.Avatar != nil && extra.Webhook() != nil {
+			extra.AvatarID = fetched.Avatar
+		}
+		out := s.changePreviews(t, e, extra)
 		out.Rows = append(out.Rows, unusedImageRows(offered, e.msg.Extra)...)
 		return out, nil
 	})

@@ -17,3 +17,11 @@ func senderOf(m *protocol.Message) *protocol.UserID {
 	}
 	return m.AuthorID
 }
+
+// ownerFor is senderOf, but while a bot answers an interaction, it owns the messages of its webhooks.
+func ownerFor(c protocol.Caller, m *protocol.Message) *protocol.UserID {
+	if c.Answers != nil && m.Extra != nil && m.Extra.WebhookBotID != nil {
+		return m.Extra.WebhookBotID
+	}
+	return senderOf(m)
+}

@@ -31,10 +31,10 @@ type client struct {
 	cancel context.CancelFunc
 }
 
-func newClient(s *Server, gatewayURL string, query url.Values) *client {
+func newClient(s *Server, address discord.Address, query url.Values) *client {
 	options, refusal := parseURLOptions(query)
 	c := &client{
-		session: newSession(s, gatewayURL, options), urlRefusal: refusal,
+		session: newSession(s, address, options), urlRefusal: refusal,
 		frames: s.newLimiter(frameLimit), presences: make(chan presence, 1),
 	}
 	c.ctx, c.cancel = context.WithCancel(context.Background())
@@ -80,7 +80,9 @@ func (c *client) OnFrame(data []byte) {
 	case heartbeat:
 		c.onHeartbeat(m)
 	case identify:
-		c.intents = m.intents
+		if c.intents = m.intents; c.version == 9 { // Discord has this intent only from version 10 on
+			c.intents |= discord.IntentMessageContent
+		}
 		c.wantPresence(m.presence)
 		c.conn.Identify(m.token)
 	case resume:

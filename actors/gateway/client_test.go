@@ -194,7 +194,7 @@ func TestIdentifyLimit(t *testing.T) {
 	t.Parallel()
 	s := NewServer(Config{})
 	admit := func(bot protocol.UserID, resumes bool) bool {
-		return newClient(s, "", nil).Admit(protocol.Caller{UserID: bot, Bot: true}, resumes) == nil
+		return newClient(s, discord.Address{}, nil).Admit(protocol.Caller{UserID: bot, Bot: true}, resumes) == nil
 	}
 	bot, admitted := protocol.NewID[protocol.UserID](), 0
 	for range 100 {

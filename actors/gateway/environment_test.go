@@ -88,7 +88,9 @@ func newEnvironment(t *testing.T, s settings) *environment {
 		return nil, nil
 	}
 	env.server = NewServer(s.gateway)
-	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { env.server.Serve(w, r, "ws://here/gateway") }))
+	web := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		env.server.Serve(w, r, discord.Address{Origin: "http://here"})
+	}))
 	env.origin = web.URL
 	t.Cleanup(func() {
 		web.Close()
@@ -157,8 +159,8 @@ func (f *fakeFeed) wait(ctx context.Context, data string) error {
 	return nil
 }
 
-func (f *fakeFeed) Start(_ context.Context, sessionID, resumeURL string, version int) ([]discord.Dispatch, error) {
-	ready := fmt.Appendf(nil, `{"session_id":%q,"resume_gateway_url":%q,"v":%d}`, sessionID, resumeURL, version)
+func (f *fakeFeed) Start(_ context.Context, sessionID string, address discord.Address, version int) ([]discord.Dispatch, error) {
+	ready := fmt.Appendf(nil, `{"session_id":%q,"resume_gateway_url":%q,"v":%d}`, sessionID, address.GatewayURL(), version)
 	return []discord.Dispatch{{Name: "READY", Data: ready}}, nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"github.com/gobwas/ws"
 
 	"github.com/rookery-chat/rookery/actors/connection"
-	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -63,19 +62,19 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 		Op   *discord.Opcode `json:"op"`
 		Data json.RawMessage `json:"d"`
 	}
-	if boundedjson.Unmarshal(data, &frame) != nil || frame.Op == nil {
+	if discord.Unmarshal(data, &frame) != nil || frame.Op == nil {
 		return nil, refuse(discord.CloseDecodeError, "A message must be a JSON object with a number in op.")
 	}
 	switch *frame.Op {
 	case discord.OpHeartbeat:
 		var m heartbeat
-		_ = boundedjson.Unmarshal(frame.Data, &m.lastEvent) // a heartbeat without a number confirms nothing
+		_ = discord.Unmarshal(frame.Data, &m.lastEvent) // a heartbeat without a number confirms nothing
 		return m, nil
 	case discord.OpIdentify:
 		return decodeIdentify(frame.Data)
 	case discord.OpResume:
 		var m resume
-		if boundedjson.Unmarshal(frame.Data, &m) != nil {
+		if discord.Unmarshal(frame.Data, &m) != nil {
 			return nil, refuse(discord.CloseDecodeError, "Resume needs token, session_id and seq.")
 		}
 		return m, nil
@@ -91,7 +90,7 @@ func decodeFrame(data []byte) (any, *connection.Refusal) {
 		var m struct {
 			Channel any `json:"channel_id"`
 		}
-		if boundedjson.Unmarshal(frame.Data, &m) == nil && m.Channel == nil {
+		if discord.Unmarshal(frame.Data, &m) == nil && m.Channel == nil {
 			return leaveVoice{}, nil
 		}
 		return voiceRequest{*frame.Op}, nil
@@ -109,14 +108,14 @@ func decodeIdentify(data []byte) (any, *connection.Refusal) {
 		Shard    []int           `json:"shard"`
 		Presence json.RawMessage `json:"presence"`
 	}
-	if boundedjson.Unmarshal(data, &m) != nil {
+	if discord.Unmarshal(data, &m) != nil {
 		return nil, refuse(discord.CloseDecodeError, "Identify has a field of the wrong type.")
 	}
 	if len(m.Shard) > 0 && !slices.Equal(m.Shard, []int{0, 1}) {
 		return nil, refuse(discord.CloseInvalidShard, "Rookery does not support sharding. Use one shard: [0, 1].")
 	}
 	var number json.Number // also accepts a number in quotes
-	_ = boundedjson.Unmarshal(m.Intents, &number)
+	_ = discord.Unmarshal(m.Intents, &number)
 	intents, err := strconv.ParseUint(number.String(), 10, 64)
 	if err != nil {
 		return nil, refuse(discord.CloseInvalidIntents, "Identify needs intents, a number from 0.")

@@ -16,7 +16,7 @@ import (
 // Feed translates for one session. *translate.Feed implements it. A method that fails leaves the state unchanged.
 type Feed interface {
 	// Start returns READY, and a GUILD_CREATE for each community.
-	Start(ctx context.Context, sessionID, resumeURL string, version int) ([]discord.Dispatch, error)
+	Start(ctx context.Context, sessionID string, address discord.Address, version int) ([]discord.Dispatch, error)
 	// Translate returns what the bot gets for an event. position is the event's number on this node, and queuedAt when it
 	// entered the inbox. Both are zero if an earlier connection has received it.
 	Translate(ctx context.Context, e protocol.Event, position uint64, queuedAt time.Time) ([]discord.Dispatch, error)
@@ -60,9 +60,9 @@ func NewServer(cfg Config) *Server {
 	return s
 }
 
-// Serve upgrades a request, and returns as soon as the connection runs. url is the gateway's address for this client.
-func (s *Server) Serve(w http.ResponseWriter, r *http.Request, url string) {
-	s.cfg.Connections.ServeGateway(w, r, newClient(s, url, r.URL.Query()))
+// Serve upgrades a request, and returns as soon as the connection runs.
+func (s *Server) Serve(w http.ResponseWriter, r *http.Request, address discord.Address) {
+	s.cfg.Connections.ServeGateway(w, r, newClient(s, address, r.URL.Query()))
 }
 
 // Stats are the figures of a Server. Except for Sessions they count since the start.

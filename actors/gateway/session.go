@@ -18,11 +18,11 @@ type session struct {
 	// Set before the goroutine starts.
 	server *Server
 	urlOptions
-	gatewayURL string
-	socket     *socket.Socket
-	id         string
-	bot        protocol.Caller
-	intents    discord.Intents
+	address discord.Address
+	socket  *socket.Socket
+	id      string
+	bot     protocol.Caller
+	intents discord.Intents
 
 	inbox     inbox
 	confirmed atomic.Int64  // the bot has the dispatches up to this number
@@ -36,9 +36,9 @@ type session struct {
 	text, message []byte // buffers
 }
 
-func newSession(s *Server, gatewayURL string, options urlOptions) *session {
+func newSession(s *Server, address discord.Address, options urlOptions) *session {
 	return &session{
-		server: s, gatewayURL: gatewayURL, urlOptions: options,
+		server: s, address: address, urlOptions: options,
 		inbox: inbox{maxBytes: s.cfg.MaxInboxBytes}, wake: make(chan struct{}, 1),
 	}
 }
@@ -121,7 +121,7 @@ func (s *session) end(err error) {
 }
 
 func (s *session) start(ctx context.Context) error {
-	dispatches, err := s.feed.Start(ctx, s.id, s.gatewayURL, s.version)
+	dispatches, err := s.feed.Start(ctx, s.id, s.address, s.version)
 	if err == nil {
 		s.outbox.add(dispatches...)
 	}

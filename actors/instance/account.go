@@ -189,16 +189,18 @@ func (s *State) createInvite(t turn.Turn, req protocol.CreateInvite) (turn.Outco
 		return s.db.CreateInvite(ctx, t.Lease, invite, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, invite protocol.Invite) (turn.Outcome, error) {
 		s.rows.HasInvites = true
-		return turn.Outcome{Reply: &invite}, nil
+		return turn.Outcome{Reply: &invite, Messages: notifyBotsOf(invite)}, nil
 	})
 }
 
 // deleteInvite deletes an invite. Users may delete their own invites, and instance owners any invite.
 func (s *State) deleteInvite(t turn.Turn, req protocol.DeleteInvite) (turn.Outcome, error) {
+	var invite protocol.Invite
 	return turn.AwaitResult(func(ctx context.Context) (othersRemain bool, err error) {
+		invite, _ = s.db.Invite(ctx, req.Code) // the deletion reports what is wrong
 		return s.db.DeleteInvite(ctx, t.Lease, req.Code, t.Caller.UserID, t.Caller.Owner /* is an instance owner */)
 	}, func(_ turn.Turn, othersRemain bool) (turn.Outcome, error) {
 		s.rows.HasInvites = othersRemain
-		return turn.Outcome{Reply: &protocol.None{}}, nil
+		return turn.Outcome{Reply: &protocol.None{}, Messages: notifyBotsOf(invite)}, nil
 	})
 }

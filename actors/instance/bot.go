@@ -20,3 +20,10 @@ func (s *State) deleteBot(t turn.Turn, req protocol.DeleteBot) (turn.Outcome, er
 		return s.deleteClosedAccount(t, req.BotID, &protocol.Success{Success: true}), nil
 	})
 }
+
+func notifyBotsOf(changed protocol.Invite) (messages []turn.Message) {
+	for _, c := range changed.DefaultCommunities {
+		messages = append(messages, turn.Message{Kind: protocol.KindCommunity, ID: c.CommunityID.String(), Msg: &protocol.NotifyBots{OfInvites: true}})
+	}
+	return messages
+}

@@ -105,6 +105,9 @@ func resolvePicture(p *protocol.EmbedPicture, m *protocol.Message) *protocol.Emb
 			return old
 		}
 	}
+	if p.IsLocal {
+		return &protocol.EmbedPicture{URL: p.URL, IsLocal: true, Width: max(p.Width, 0), Height: max(p.Height, 0)}
+	}
 	return &protocol.EmbedPicture{URL: p.URL}
 }
 

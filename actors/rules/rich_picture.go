@@ -9,7 +9,7 @@ import (
 // MissingPictures returns the different URLs in the embeds of a program's message that have no file yet.
 func MissingPictures(m *protocol.Message) (urls []string) {
 	for _, p := range programPictures(m.Extra) {
-		if p.FileID == nil && IsFetchable(EscapeURL(p.URL)) && !slices.Contains(urls, p.URL) {
+		if p.FileID == nil && !p.IsLocal && IsFetchable(EscapeURL(p.URL)) && !slices.Contains(urls, p.URL) {
 			urls = append(urls, p.URL)
 		}
 	}

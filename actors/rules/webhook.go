@@ -24,5 +24,6 @@ func WebhookActions(w *protocol.WebhookAuthor, channel protocol.ChannelID) proto
 func SignAsWebhook(extra *protocol.MessageExtra, w *protocol.WebhookAuthor) *protocol.MessageExtra {
 	signed := protocol.ValueOr(extra, protocol.MessageExtra{})
 	signed.WebhookID, signed.Name, signed.AvatarID, signed.Bot = &w.ID, fitName(w.Name), w.AvatarID, true
+	signed.WebhookBotID = w.Bot
 	return &signed
 }

@@ -18,6 +18,7 @@ func init() {
 	beforeActor(protocol.BotUpdate, (*Service).checkOwnsBot)
 	atEdge(protocol.BotResetToken, (*Service).resetBotToken)
 	atEdge(protocol.BotCurrent, (*Service).currentBot)
+	atEdge(protocol.BotRefusals, (*Service).botRefusals)
 	atEdge(protocol.BotOfferGet, (*Service).botOffer)
 	afterActor(protocol.BotListInCommunity, (*Service).communityBots)
 }
@@ -40,6 +41,13 @@ func (s *Service) communityBots(c command[protocol.ListCommunityBots], grant *pr
 func (s *Service) checkOwnsBot(c command[protocol.UpdateBot]) error {
 	_, err := s.cfg.DB.OwnBot(c, c.Req.BotID, c.Caller.UserID)
 	return err
+}
+
+func (s *Service) botRefusals(c command[protocol.ListBotRefusals]) ([]protocol.BotRefusal, error) {
+	if _, err := s.cfg.DB.OwnBot(c, c.Req.BotID, c.Caller.UserID); err != nil {
+		return nil, err
+	}
+	return s.cfg.DB.BotRefusals(c, c.Req.BotID)
 }
 
 func (s *Service) createBot(c command[protocol.CreateBot]) (protocol.BotWithToken, error) {

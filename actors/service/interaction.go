@@ -1,6 +1,7 @@
 package service
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -97,11 +98,9 @@ func (s *Service) useComponent(c command[protocol.UseComponent], grant *protocol
 	if err != nil {
 		return nil, err
 	}
-	var component *protocol.Component
-	if m.Extra != nil && m.AuthorID != nil {
-		component = protocol.FindComponent(m.Extra.Components, c.Req.CustomID)
-	}
-	if component == nil || component.Disabled {
+	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
+	bot, component := cmp.Or(m.AuthorID, extra.WebhookBotID), protocol.FindComponent(extra.Components, c.Req.CustomID)
+	if bot == nil || component == nil || component.Disabled {
 		return nil, errNoComponent
 	}
 	values, references, err := component.Use(c.Req.Values)
@@ -115,7 +114,7 @@ func (s *Service) useComponent(c command[protocol.UseComponent], grant *protocol
 	return s.startInteraction(c, &newInteraction{
 		user: c.Caller, grant: grant, references: references, errNoBot: errNoComponent,
 		event: protocol.Interaction{
-			Type: protocol.InteractionComponent, BotID: *m.AuthorID, Locale: c.Req.Locale, Message: m, Component: component, Values: values,
+			Type: protocol.InteractionComponent, BotID: *bot, Locale: c.Req.Locale, Message: m, Component: component, Values: values,
 		},
 		stored: persistence.InteractionContext{
 			Parent: thread, Nonce: c.Req.Nonce,

@@ -59,6 +59,8 @@ type Kind[S any] struct {
 	Authorize func(s *S, t Turn, op *protocol.Operation) Verdict
 	// Returns the default of Outcome.Readers. May be nil.
 	Readers func(s *S) []cluster.Key
+	// Returns the messages to send when an entry of the audit log is stored. May be nil.
+	AfterAudit func(s *S) []Message
 	// Reports whether an activation must stay in memory although nobody uses it. May be nil.
 	MustStayInMemory func(s *S) bool
 	// How long an unused activation stays in memory. 0 means for ever.

@@ -85,9 +85,12 @@ func keysOf(topics []protocol.Topic, readers []cluster.Key) (keys []cluster.Key)
 	return keys
 }
 
-// send sends messages to other actors. Any goroutine may call it.
+// send sends messages to other actors, except those that some node would not understand. Any goroutine may call it.
 func (a *activation[S]) send(list []Message) {
 	for _, m := range list {
+		if newer, ok := m.Msg.(protocol.RevisionDependent); ok && newer.NeededRevision() > a.env.Node.View().LowestRevision() {
+			continue
+		}
 		if m.ID == "" { // to all actors of the kind
 			a.env.Node.Broadcast(string(m.Kind), m.Msg)
 		} else {

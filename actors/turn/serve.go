@@ -76,7 +76,7 @@ func (a *activation[S]) serve(r request) {
 		a.handleStructural(h, t, r)
 	default:
 		span, reply := a.startSpan(r.msg, r.reply)
-		out, err := h.runHandler(a.state, t, r.msg)
+		out, err := a.kind.runHandler(h, a.state, t, r.msg)
 		out.span = span
 		a.perform(out, err, hot, reply)
 	}
@@ -89,7 +89,7 @@ func (a *activation[S]) handleStructural(h *handler[S], t Turn, r request) {
 	}
 	replyToAllRepeats := a.rememberCommand(r)
 	span, reply := a.startSpan(r.msg, a.successIfStored(h, t.Lease, replyToAllRepeats))
-	out, err := h.runHandler(a.state, t, r.msg)
+	out, err := a.kind.runHandler(h, a.state, t, r.msg)
 	out.span = span
 	if h.has(NeedsAcknowledgement) && out.Task != nil { // after the reply: mark the change as acknowledged, or resend it
 		out.Task, reply = a.finishDeliveryAfterReply(t.Lease.Change, out.Task, reply)

@@ -27,5 +27,6 @@ func (s *server) newTranslator(linkKey protocol.FileSigner) *translate.Translato
 func (s *server) newDiscordAPI() *discordapi.API {
 	return discordapi.New(discordapi.Config{
 		Webhooks: s.db, AuthenticateInteraction: s.db.AuthenticateInteraction, Translator: s.translator, Limiter: s.operations.Limiter(),
+		FetchAvatar: s.fetchAvatar, RecordRefusal: s.db.RecordBotRefusal,
 	})
 }

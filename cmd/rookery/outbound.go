@@ -89,6 +89,11 @@ func (s *server) fetchPreviews(request protocol.PreviewRequest) {
 	}
 }
 
+func (s *server) fetchAvatar(request protocol.AvatarRequest) (isQueued bool) {
+	p := s.previews.Load()
+	return p != nil && p.RequestAvatar(request)
+}
+
 // openGIFs returns the GIF search and the route of its images, or nil if the operator has configured no provider.
 func (s *server) openGIFs(signingKey []byte) (service.GIFSearch, []httpapi.Route) {
 	c := &s.cfg.outbound

@@ -19,6 +19,11 @@ type Config struct {
 	// AuthenticateInteraction finds the interaction of a token, or returns protocol.ErrInteractionNotFound.
 	AuthenticateInteraction func(ctx context.Context, token string) (protocol.InteractionOrigin, error)
 
+	// FetchAvatar reports whether it has queued the request.
+	FetchAvatar func(protocol.AvatarRequest) bool
+	// RecordRefusal adds to the list that the owner of a bot sees.
+	RecordRefusal func(ctx context.Context, bot protocol.UserID, refusal protocol.BotRefusal) error
+
 	Translator *translate.Translator
 	Webhooks   WebhookStore
 	Limiter    *ratelimit.Limiter // nil: no rate limits
@@ -32,8 +37,8 @@ func New(cfg Config) *API { return &API{cfg} }
 
 // Exchange is one request as package httpapi sees it.
 type Exchange interface {
-	// Origin returns the scheme and host at which the client reaches the server.
-	Origin() string
+	// Address returns how the client reaches the server.
+	Address() discord.Address
 	// Authenticate returns the caller of the Authorization header.
 	Authenticate() (protocol.Caller, error)
 	// ActAs makes a caller the user in the log and the owner of uploads. It returns the caller with the client's address.
@@ -59,13 +64,13 @@ type Exchange interface {
 // Serve answers a request. It returns the cause of a failure that it has already answered, for the log.
 func (a *API) Serve(x Exchange, route Route, w http.ResponseWriter, httpRequest *http.Request, params map[string]string) error {
 	r := &request{api: a, x: x, row: route.row, w: w, http: httpRequest, params: params}
-	r.View = a.cfg.Translator.View(httpRequest.Context(), protocol.Caller{}, x.Origin())
+	r.View = a.cfg.Translator.View(httpRequest.Context(), protocol.Caller{}, x.Address())
 	r.actAs(protocol.Caller{})
 	reply, err := r.run()
 	switch {
 	case x.HasAnswered():
 	case err != nil:
-		writeError(w, r.errorOf(err))
+		err = cmp.Or(r.refuse(err), err)
 	case reply == nil:
 		w.WriteHeader(http.StatusNoContent)
 	default:

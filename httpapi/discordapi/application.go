@@ -17,16 +17,12 @@ func init() {
 	)
 }
 
-func (r *request) gatewayURL() string {
-	return "ws" + strings.TrimPrefix(r.Origin, "http") + discord.GatewayPath
-}
-
-func getGateway(r *request) (any, error) { return translate.Fields{"url": r.gatewayURL()}, nil }
+func getGateway(r *request) (any, error) { return translate.Fields{"url": r.GatewayURL()}, nil }
 
 // getGatewayOfBot reports Discord's daily limit of sessions as untouched, because there is none here.
 func getGatewayOfBot(r *request) (any, error) {
 	limit := translate.Fields{"total": 1000, "remaining": 1000, "reset_after": 0, "max_concurrency": 1}
-	return translate.Fields{"url": r.gatewayURL(), "shards": 1, "session_start_limit": limit}, nil
+	return translate.Fields{"url": r.GatewayURL(), "shards": 1, "session_start_limit": limit}, nil
 }
 
 func getApplication(r *request) (any, error) {

@@ -3,7 +3,6 @@ package discordapi
 import (
 	"cmp"
 	"net/http"
-	"strconv"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -98,8 +97,8 @@ type banRequest struct {
 // ban bans a user. discord.py and discordgo send the body's fields in the query.
 func (r *request) ban(user protocol.UserID, body banRequest) error {
 	const day = 24 * 60 * 60
-	seconds, _ := strconv.Atoi(r.query("delete_message_seconds")) // 0 if it is absent
-	days, _ := strconv.Atoi(r.query("delete_message_days"))
+	seconds, _ := discord.ParseInt(r.query("delete_message_seconds")) // 0 if it is absent
+	days, _ := discord.ParseInt(r.query("delete_message_days"))
 	fields := r.moderation(user)
 	fields["deleteMessageSeconds"] = cmp.Or(body.Seconds, seconds, day*body.Days, day*days)
 	return do(r, protocol.ModerationBan, fields)

@@ -1,6 +1,7 @@
 package discordapi
 
 import (
+	"cmp"
 	"image"
 	"image/color"
 	"image/png"
@@ -10,12 +11,13 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
+	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
 
 // Libraries build these links themselves, with any extension. A picture always has the format in which it was uploaded.
 func init() {
 	for path, serve := range map[string]func(*request) error{
-		"/avatars/{user}/{name}":      pictureByHash(protocol.FileUserAvatar, protocol.FileMessageAvatar),
+		"/avatars/{user}/{name}":      pictureByHash(translate.AvatarTypes...),
 		"/icons/{guild}/{name}":       pictureByHash(protocol.FileCommunityAvatar),
 		"/banners/{guild}/{name}":     pictureByHash(protocol.FileCommunityBanner),
 		"/emojis/{name}":              serveEmoji,
@@ -48,16 +50,11 @@ func pictureByHash(resourceTypes ...string) func(*request) error {
 }
 
 func serveEmoji(r *request) error {
-	snowflake, _ := discord.ParseSnowflake(r.nameWithoutExtension()) // no emoji has the ID 0
-	id, err := r.Resolve(discord.KindEmoji, snowflake)
-	if err != nil {
-		return err
+	file, err := r.EmojiFile(r.nameWithoutExtension())
+	if file.IsZero() {
+		return cmp.Or[error](err, discord.ErrUnknownEmoji)
 	}
-	labels, err := r.Labels(id)
-	if err != nil {
-		return err
-	}
-	return r.servePicture(labels[id].File, protocol.FileEmoji)
+	return r.servePicture(file, protocol.FileEmoji)
 }
 
 func serveAttachment(r *request) error {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/names"
 )
@@ -54,6 +53,6 @@ func describedFiles(payload string) []discord.AttachmentRequest {
 		Answer message `json:"data"`
 		Post   message `json:"message"`
 	}
-	_ = boundedjson.Unmarshal([]byte(payload), &body) // the route reports malformed JSON
+	_ = discord.Unmarshal([]byte(payload), &body) // the route reports malformed JSON
 	return slices.Concat(body.Attachments, body.Answer.Attachments, body.Post.Attachments)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -21,32 +20,6 @@ func init() {
 		route{method: "GET", path: "/invites/{code}", handle: getInvite},
 		route{method: "DELETE", path: "/invites/{code}", handle: deleteInvite},
 	)
-}
-
-// inviteOf translates an invite. It names the given channel, or else the first one that the bot sees.
-func (r *request) inviteOf(o *translate.Outline, channel protocol.AnyID, i protocol.Invite) (discord.Invite, error) {
-	community := o.Native.Community
-	invite := discord.Invite{
-		Code: inviteCodeOf(i), GuildID: o.GuildID, CreatedAt: discord.Time(i.CreatedAt), ExpiresAt: discord.TimeOf(i.ValidUntil),
-		MaxUses: protocol.ValueOr(i.MaxUses, 0), Uses: i.Uses,
-		Guild: discord.InviteGuild{
-			ID: o.GuildID, Name: community.Name, Description: community.Description,
-			Icon: r.PictureHash(community.Avatar), Banner: r.PictureHash(community.Banner),
-		},
-	}
-	if i.ValidUntil != nil {
-		invite.MaxAge = int(i.ValidUntil.Time().Sub(i.CreatedAt.Time()).Round(time.Minute).Seconds())
-	}
-	if channel.IsZero() && len(o.Native.Channels) > 0 {
-		channel = protocol.AnyID(o.Native.Channels[0].ID)
-	}
-	shown, err := o.Channel(channel)
-	invite.Channel = discord.InviteChannel{ID: shown.ID, Type: shown.Type, Name: string(shown.Name)}
-	if err == nil && i.CreatedByID != nil {
-		invite.Inviter = new(discord.User)
-		*invite.Inviter, err = r.User(*i.CreatedByID)
-	}
-	return invite, err
 }
 
 func createInvite(r *request) (any, error) {
@@ -70,27 +43,18 @@ func createInvite(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.inviteOf(c.outline, c.id, invite)
+	return c.outline.Invite(c.id, invite)
 }
 
 // openInvites returns the invites to a community that can still be used: everyone's if the bot manages the community, and
 // otherwise its own. search only narrows the former.
 func (r *request) openInvites(community protocol.CommunityID, search string) (list []protocol.Invite, isManager bool, err error) {
-	page, err := translate.Do[protocol.InvitePage](r.View, protocol.CommunityInviteListAll,
-		translate.Fields{"communityId": community, "search": search, "status": "usable", "limit": protocol.MaxInvitePage})
+	list, err = r.UsableInvites(community, search)
 	if !translate.IsRefusal(err) && !errors.Is(err, protocol.ErrUpgrading) {
-		return page.Invites, true, err
+		return list, true, err
 	}
 	list, err = translate.Do[[]protocol.Invite](r.View, protocol.CommunityInviteList, translate.Fields{"communityId": community})
 	return slices.DeleteFunc(list, func(i protocol.Invite) bool { return !i.IsOpen(protocol.InstantOf(time.Now())) }), false, err
-}
-
-// inviteCodeOf replaces a shortened code with the invite's ID, because bots tell invites apart and delete them by code.
-func inviteCodeOf(i protocol.Invite) string {
-	if strings.HasSuffix(i.Code, "…") {
-		return i.ID.String()
-	}
-	return i.Code
 }
 
 func (r *request) listInvites(o *translate.Outline, channel protocol.AnyID) (any, error) {
@@ -98,16 +62,7 @@ func (r *request) listInvites(o *translate.Outline, channel protocol.AnyID) (any
 	if err != nil {
 		return nil, err
 	}
-	creators := make([]protocol.UserID, len(list))
-	for i := range list {
-		creators[i] = protocol.ValueOr(list[i].CreatedByID, protocol.UserID{})
-	}
-	_, err = r.Users(creators...) // fills the cache with one query
-	invites := make([]discord.Invite, len(list))
-	for i := 0; i < len(list) && err == nil; i++ {
-		invites[i], err = r.inviteOf(o, channel, list[i])
-	}
-	return invites, err
+	return o.Invites(channel, list...)
 }
 
 func listChannelInvites(r *request) (any, error) {
@@ -145,7 +100,7 @@ func (r *request) invite() (invite discord.Invite, remove func() error, err erro
 		r.community = community.ID
 		o, err := r.Outline(community.ID)
 		if err == nil {
-			invite, err = r.inviteOf(o, protocol.AnyID{}, list[i])
+			invite, err = o.Invite(protocol.AnyID{}, list[i])
 		}
 		return invite, func() error {
 			if isManager {

@@ -46,7 +46,7 @@ func listChannels(r *request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	return o.Channels(), nil
+	return o.Channels()
 }
 
 func listRoles(r *request) (any, error) {

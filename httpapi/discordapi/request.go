@@ -13,7 +13,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/boundedjson"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
@@ -127,8 +126,8 @@ func (r *request) pageSize(byDefault, most int) (int, error) {
 	if r.query("limit") == "" {
 		return byDefault, nil
 	}
-	n, err := strconv.Atoi(r.query("limit"))
-	if err != nil || n < 1 || n > most {
+	n, _ := discord.ParseInt(r.query("limit"))
+	if n < 1 || n > most {
 		return 0, discord.Invalid("limit", fmt.Sprintf("Must be between 1 and %d.", most))
 	}
 	return n, nil
@@ -189,7 +188,7 @@ func decode(body []byte, into any) error {
 	if len(bytes.TrimSpace(body)) == 0 {
 		return nil
 	}
-	err := boundedjson.Unmarshal(body, into)
+	err := discord.Unmarshal(body, into)
 	if _, isSyntax := errors.AsType[*json.SyntaxError](err); isSyntax {
 		return discord.ErrInvalidJSON
 	}

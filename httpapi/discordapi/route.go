@@ -70,6 +70,9 @@ var unsupportedBySegment = map[string]string{
 }
 
 func refuseUnknown(r *request) (any, error) {
+	if caller, err := r.x.Authenticate(); err == nil { // for the list of refusals
+		r.actAs(caller)
+	}
 	match := versionedPath.FindStringSubmatch(r.http.URL.Path)
 	if version := match[1]; version != "9" && version != "10" {
 		return nil, discord.Unsupported("this version of Discord's API; use 9 or 10")

@@ -12,6 +12,7 @@ import (
 func init() {
 	register(
 		route{method: "GET", path: "/users/@me", handle: getCurrentUser},
+		route{method: "PATCH", path: "/users/@me", handle: editCurrentUser},
 		route{method: "GET", path: "/users/{user}", handle: getUser},
 		route{method: "GET", path: "/users/@me/guilds", handle: listOwnGuilds},
 		route{method: "DELETE", path: "/users/@me/guilds/{guild}", handle: leaveGuild},
@@ -20,6 +21,34 @@ func init() {
 }
 
 func getCurrentUser(r *request) (any, error) { return r.CurrentUser() }
+
+// editCurrentUser takes username for the name that members see, because usernames never change.
+func editCurrentUser(r *request) (any, error) {
+	var body struct {
+		Username *string                  `json:"username"`
+		Avatar   discord.Optional[string] `json:"avatar"`
+	}
+	old, err := r.CurrentUser()
+	if err := cmp.Or(err, r.read(&body)); err != nil {
+		return nil, err
+	}
+	fields := translate.Fields{}
+	if body.Username != nil && *body.Username != old.Username { // some libraries repeat what stays
+		fields["displayName"] = body.Username
+	}
+	if avatar := body.Avatar.OrZero(); body.Avatar.Given && avatar == "" {
+		fields["avatar"] = nil
+	} else if avatar != "" && avatar != protocol.ValueOr(old.Avatar, "") {
+		purpose := protocol.UploadFile{ResourceType: protocol.FileUserAvatar, ResourceID: r.Caller.UserID.String()}
+		if fields["avatar"], err = r.storeImage("avatar", avatar, purpose); err != nil {
+			return nil, err
+		}
+	}
+	if err := do(r, protocol.ProfileUpdate, fields); err != nil {
+		return nil, err
+	}
+	return r.CurrentUser()
+}
 
 func getUser(r *request) (any, error) {
 	id, err := r.id("user", discord.KindUser)

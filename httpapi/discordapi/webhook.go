@@ -88,6 +88,9 @@ func (r *request) authenticateWebhook() (w persistence.StoredWebhook, err error)
 	}
 	w.Token = token
 	r.actAs(w.Caller())
+	if isOfBot := w.TokenSalt != nil; isOfBot {
+		r.Caller.Webhook.Bot = w.CreatedBy
+	}
 	return w, nil
 }
 

@@ -192,7 +192,14 @@ func refusedPayload(err error) error {
 }
 
 func (d *delivery) send(req *discord.WebhookMessageRequest) (protocol.Message, error) {
+	missing, err := d.chooseAvatar(string(req.AvatarURL))
+	if err != nil {
+		return protocol.Message{}, err
+	}
 	m, err := d.sendAsWebhook(&d.hook.Webhook, req, d.senderID)
+	if err == nil && missing != nil {
+		d.fetchAvatar(*missing, &m)
+	}
 	d.record.MessageID = m.ID.Ptr()
 	return m, err
 }
@@ -239,7 +246,7 @@ func (d *delivery) postSemaphore(req *discord.WebhookMessageRequest) (err error)
 	if len(req.Embeds.OrZero())+len(d.files) > 0 || req.Username != "" || d.query("thread_id") != "" {
 		m, err = d.send(req)
 	} else {
-		fitWebhookMessage(&req.MessageRequest)
+		d.fitWebhookMessage(&req.MessageRequest)
 		spans := []protocol.SpanInput{{Type: protocol.SpanPlaintext, Text: new(req.Content.OrZero()), Literal: true}}
 		m, err = translate.Do[protocol.Message](d.View, protocol.MessageSend, translate.Fields{
 			"channelId": d.hook.ChannelID, "spans": spans, "attachments": []protocol.FileID{}, "rich": protocol.RichContent{Silent: true},

@@ -2,6 +2,7 @@ package discordapi
 
 import (
 	"cmp"
+	"encoding/json"
 	"errors"
 	"strings"
 
@@ -49,7 +50,7 @@ func (r *request) firstOfThread(in protocol.Place, thread discord.Snowflake) (pr
 }
 
 // fitWebhookMessage cuts what is too long, because a shortened alert is better than none, and drops what only bots may send.
-func fitWebhookMessage(req *discord.MessageRequest) {
+func (r *request) fitWebhookMessage(req *discord.MessageRequest) {
 	const reserve = 1000 // for the names that replace tags
 	if text := []rune(req.Content.OrZero()); len(text) > protocol.MaxMessageText {
 		req.Content = discord.Some(string(text[:protocol.MaxMessageText-reserve]) + "…")
@@ -57,8 +58,12 @@ func fitWebhookMessage(req *discord.MessageRequest) {
 	if embeds := req.Embeds.OrZero(); len(embeds) > protocol.MaxEmbeds {
 		req.Embeds = discord.Some(embeds[:protocol.MaxEmbeds])
 	}
+	if r.Caller.Webhook.Bot == nil && !r.queryBool("with_components") {
+		req.Components = discord.Optional[json.RawMessage]{}
+	}
 	*req = discord.MessageRequest{
 		Content: req.Content, Embeds: req.Embeds, Attachments: req.Attachments, Flags: req.Flags, AllowedMentions: req.AllowedMentions,
+		Components: req.Components,
 	}
 }
 
@@ -71,7 +76,7 @@ func (r *request) sendAsWebhook(w *protocol.Webhook, req *discord.WebhookMessage
 	if name := string(req.Username); strings.TrimSpace(name) != "" {
 		r.Caller.Webhook.Name = name
 	}
-	fitWebhookMessage(&req.MessageRequest)
+	r.fitWebhookMessage(&req.MessageRequest)
 	fields, err := r.SendFields(c, &req.MessageRequest, r.files)
 	if err != nil {
 		return m, err
@@ -128,7 +133,7 @@ func editWebhookMessage(r *request, w *protocol.Webhook) (any, error) {
 	if err := decode(payload, &body); err != nil {
 		return nil, err
 	}
-	fitWebhookMessage(&body.MessageRequest)
+	r.fitWebhookMessage(&body.MessageRequest)
 	edited, err := r.Edit(c, &old, &body.MessageRequest, r.files)
 	if err != nil {
 		return nil, err

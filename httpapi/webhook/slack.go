@@ -19,6 +19,7 @@ import (
 type slackMessage struct {
 	Text     loosejson.Text    `json:"text"`
 	Username loosejson.Text    `json:"username"`
+	IconURL  loosejson.Text    `json:"icon_url"`
 	Blocks   []json.RawMessage `json:"blocks"`
 	Cards    []slack.Card      `json:"attachments"`
 
@@ -100,7 +101,7 @@ func (m *slackMessage) request(text string, embedOf func(slack.Card) protocol.Em
 	for _, card := range cards[:min(len(cards), protocol.MaxEmbeds)] {
 		embeds = append(embeds, inDiscordFormat(embedOf(card)))
 	}
-	req := &discord.WebhookMessageRequest{Username: discord.String(m.Username)}
+	req := &discord.WebhookMessageRequest{Username: discord.String(m.Username), AvatarURL: m.IconURL}
 	req.Content, req.Embeds = discord.Some(text), discord.Some(embeds)
 	return req
 }

@@ -71,6 +71,7 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		}},
 		{"notice.sweep", "15 * * * *", db.SweepNotices}, // messages whose notifications still fail after a day
 		{"email.summarize", "* * * * *", db.QueueSummaries},
+		{"bot.sweep", "26 * * * *", db.SweepBotRefusals},
 		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
 		{"report.expire", "5 * * * *", db.ExpireReports},
 		{"newcomer.sweep", "20 3 * * *", db.SweepNewcomers},

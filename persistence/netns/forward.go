@@ -30,16 +30,22 @@ func (n Namespace) ServeDatabase(t testing.TB, ip, databaseURL string) string {
 	}
 	postgres := database.Host
 	database.Host = net.JoinHostPort(ip, "5432")
-	listener, err := inside(n, func() (net.Listener, error) { return new(net.ListenConfig).Listen(t.Context(), "tcp", database.Host) })
+	n.Serve(t, database.Host, postgres)
+	return database.String()
+}
+
+// Serve makes the TCP address target of the machine available at an address of the namespace.
+func (n Namespace) Serve(t testing.TB, address, target string) {
+	t.Helper()
+	listener, err := inside(n, func() (net.Listener, error) { return new(net.ListenConfig).Listen(t.Context(), "tcp", address) })
 	if err != nil {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(context.Background()) // servers need the database while the test cleans up
 	t.Cleanup(cancel)
 	go forward(ctx, listener, func(ctx context.Context) (net.Conn, error) {
-		return new(net.Dialer).DialContext(ctx, "tcp", postgres)
+		return new(net.Dialer).DialContext(ctx, "tcp", target)
 	})
-	return database.String()
 }
 
 // forward joins each connection of the listener to one from dial, until the context ends.

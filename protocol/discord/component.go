@@ -1,13 +1,6 @@
 package discord
 
-import (
-	"encoding/json"
-	"fmt"
-	"slices"
-	"strings"
-
-	"github.com/rookery-chat/rookery/protocol/boundedjson"
-)
+import "encoding/json"
 
 // Values of Component.Type.
 const (
@@ -39,8 +32,8 @@ type Component struct {
 	Label      string      `json:"label,omitempty"`
 	Disabled   Bool        `json:"disabled,omitempty"`
 
-	Emoji *PartialEmoji `json:"emoji,omitempty"`
-	URL   string        `json:"url,omitempty"`
+	Emoji *ComponentEmoji `json:"emoji,omitempty"`
+	URL   string          `json:"url,omitempty"`
 
 	Placeholder   string         `json:"placeholder,omitempty"`
 	MinValues     *int           `json:"min_values,omitempty"`
@@ -62,15 +55,24 @@ type Component struct {
 
 	Media EmbedPicture `json:"media,omitzero"` // of a thumbnail, or of an item of a gallery
 	Items []Component  `json:"items,omitempty"`
+
+	BeforeEmbed int `json:"-"` // of a row from ActionRows; see protocol.ActionRow
+}
+
+// ComponentEmoji is a PartialEmoji whose ID is absent instead of null.
+type ComponentEmoji struct {
+	ID       Snowflake `json:"id,omitempty"`
+	Name     string    `json:"name"`
+	Animated bool      `json:"animated,omitempty"`
 }
 
 // SelectOption is an entry of a select menu.
 type SelectOption struct {
-	Label       string        `json:"label"`
-	Value       Scalar        `json:"value"`
-	Description string        `json:"description,omitempty"`
-	Emoji       *PartialEmoji `json:"emoji,omitempty"`
-	Default     Bool          `json:"default"`
+	Label       string          `json:"label"`
+	Value       Scalar          `json:"value"`
+	Description string          `json:"description,omitempty"`
+	Emoji       *ComponentEmoji `json:"emoji,omitempty"`
+	Default     Bool            `json:"default"`
 }
 
 // DefaultValue is selected at the start.
@@ -93,107 +95,9 @@ func (s *Scalar) UnmarshalJSON(b []byte) error {
 // SentComponents returns the components of a request as they are.
 func (r *MessageRequest) SentComponents() (components []Component, err error) {
 	if r.Components.Value != nil {
-		if err := boundedjson.Unmarshal(*r.Components.Value, &components); err != nil {
+		if err := Unmarshal(*r.Components.Value, &components); err != nil {
 			return nil, Invalid("components", err.Error())
 		}
 	}
 	return components, nil
-}
-
-// ActionRows returns the action rows of a request. It turns layout components ("components V2") into the request's content
-// and embeds: a container becomes an embed, and all buttons and menus go below the message.
-func (r *MessageRequest) ActionRows() ([]Component, error) {
-	components, err := r.SentComponents()
-	isLayout := func(c Component) bool { return c.Type != ComponentRow }
-	if err != nil || !slices.ContainsFunc(components, isLayout) {
-		return components, err
-	}
-	var flat flatLayout
-	var outside Embed // collects what is in no container
-	if err := flat.fill(&outside, components); err != nil {
-		return nil, err
-	}
-	if outside.Image.URL != "" || outside.Thumbnail.URL != "" {
-		flat.embeds = slices.Insert(flat.embeds, 0, Embed{Image: outside.Image, Thumbnail: outside.Thumbnail})
-	}
-	r.Content, r.Embeds = Some(outside.Description), Some(flat.embeds)
-	return flat.rows, nil
-}
-
-// maxLayoutComponents also counts pictures. Discord allows 40 components, and 10 pictures in a gallery.
-const maxLayoutComponents = 500
-
-// flatLayout is what layout components have become so far.
-type flatLayout struct {
-	embeds []Embed
-	rows   []Component
-	count  int // of components and pictures
-
-	isAccessoryRow bool // the last row has the buttons of sections
-}
-
-func (f *flatLayout) fill(embed *Embed, components []Component) error {
-	var text strings.Builder
-	err := f.add(components, embed, &text)
-	embed.Description = strings.TrimSpace(text.String())
-	return err
-}
-
-func (f *flatLayout) add(components []Component, into *Embed, text *strings.Builder) error {
-	for i := range components {
-		if f.count += 1 + len(components[i].Items); f.count > maxLayoutComponents {
-			return Invalid("components", fmt.Sprintf("Must have %d or fewer components and pictures in total.", maxLayoutComponents))
-		}
-		switch c := &components[i]; c.Type {
-		case ComponentRow:
-			f.rows, f.isAccessoryRow = append(f.rows, *c), false
-		case ComponentText:
-			text.WriteString(c.Content)
-			text.WriteByte('\n')
-		case ComponentSeparator:
-			text.WriteByte('\n')
-		case ComponentFile: // it is an attachment, which clients show anyway
-		case ComponentGallery:
-			f.addPictures(c.Items, into)
-		case ComponentSection:
-			if err := f.add(c.Components, into, text); err != nil {
-				return err
-			}
-			f.addAccessory(c.Accessory, into)
-		case ComponentContainer:
-			embed, position := Embed{Color: c.AccentColor}, len(f.embeds)
-			if err := f.fill(&embed, c.Components); err != nil {
-				return err
-			}
-			f.embeds = slices.Insert(f.embeds, position, embed)
-		default:
-			return Invalid("components", fmt.Sprintf("A component of the type %d can't be used in this place", c.Type))
-		}
-	}
-	return nil
-}
-
-func (f *flatLayout) addPictures(items []Component, into *Embed) {
-	for i := range items {
-		if into.Image.URL == "" {
-			into.Image = items[i].Media
-		} else {
-			f.embeds = append(f.embeds, Embed{Color: into.Color, Image: items[i].Media})
-		}
-	}
-}
-
-func (f *flatLayout) addAccessory(c *Component, into *Embed) {
-	const maxRowButtons = 5
-	switch last := len(f.rows) - 1; {
-	case c == nil:
-	case c.Type == ComponentThumbnail:
-		if into.Thumbnail.URL == "" {
-			into.Thumbnail = c.Media
-		}
-	case f.isAccessoryRow && len(f.rows[last].Components) < maxRowButtons:
-		f.rows[last].Components = append(f.rows[last].Components, *c)
-	default:
-		f.rows, f.isAccessoryRow = append(f.rows, Component{Type: ComponentRow, Components: []Component{*c}}), true
-	}
 }

@@ -26,6 +26,9 @@ const (
 	EventMembersChunk      = "GUILD_MEMBERS_CHUNK"
 	EventBanAdd            = "GUILD_BAN_ADD"
 	EventBanRemove         = "GUILD_BAN_REMOVE"
+	EventAuditEntryCreate  = "GUILD_AUDIT_LOG_ENTRY_CREATE"
+	EventInviteCreate      = "INVITE_CREATE"
+	EventInviteDelete      = "INVITE_DELETE"
 
 	EventChannelCreate     = "CHANNEL_CREATE"
 	EventChannelUpdate     = "CHANNEL_UPDATE"
@@ -56,12 +59,12 @@ const (
 type EventIntents struct{ InGuild, InDM Intents }
 
 var (
-	guildIntents    = EventIntents{InGuild: IntentGuilds}
-	memberIntents   = EventIntents{InGuild: IntentGuildMembers}
-	banIntents      = EventIntents{InGuild: IntentGuildModeration}
-	messageIntents  = EventIntents{IntentGuildMessages, IntentDirectMessages}
-	reactionIntents = EventIntents{IntentGuildMessageReactions, IntentDirectMessageReactions}
-	pollIntents     = EventIntents{IntentGuildMessagePolls, IntentDirectMessagePolls}
+	guildIntents      = EventIntents{InGuild: IntentGuilds}
+	memberIntents     = EventIntents{InGuild: IntentGuildMembers}
+	moderationIntents = EventIntents{InGuild: IntentGuildModeration}
+	messageIntents    = EventIntents{IntentGuildMessages, IntentDirectMessages}
+	reactionIntents   = EventIntents{IntentGuildMessageReactions, IntentDirectMessageReactions}
+	pollIntents       = EventIntents{IntentGuildMessagePolls, IntentDirectMessagePolls}
 )
 
 // eventIntents has every event that the gateway sends.
@@ -75,7 +78,8 @@ var eventIntents = map[string]EventIntents{
 	EventChannelPinsUpdate: guildIntents,
 
 	EventMemberAdd: memberIntents, EventMemberUpdate: memberIntents, EventMemberRemove: memberIntents,
-	EventBanAdd: banIntents, EventBanRemove: banIntents,
+	EventBanAdd: moderationIntents, EventBanRemove: moderationIntents, EventAuditEntryCreate: moderationIntents,
+	EventInviteCreate: {InGuild: IntentGuildInvites}, EventInviteDelete: {InGuild: IntentGuildInvites},
 
 	EventMessageCreate: messageIntents, EventMessageUpdate: messageIntents, EventMessageDelete: messageIntents,
 	EventMessageDeleteBulk: messageIntents,

@@ -173,3 +173,21 @@ type VoiceState struct {
 	Suppress       bool      `json:"suppress"`
 	RequestToSpeak Null      `json:"request_to_speak_timestamp"`
 }
+
+// AuditEntryCreate is the data of GUILD_AUDIT_LOG_ENTRY_CREATE.
+type AuditEntryCreate struct {
+	AuditEntry
+	GuildID Snowflake `json:"guild_id"`
+}
+
+// InviteCreate is the data of INVITE_CREATE.
+type InviteCreate struct {
+	Invite
+	ChannelID Snowflake `json:"channel_id"`
+}
+
+// InviteDelete is the data of INVITE_DELETE.
+type InviteDelete struct {
+	Location
+	Code string `json:"code"`
+}

@@ -3,8 +3,6 @@ package discord
 import (
 	"encoding/json"
 	"errors"
-
-	"github.com/rookery-chat/rookery/protocol/boundedjson"
 )
 
 // Opcode says what a message of the gateway is.
@@ -100,7 +98,7 @@ func DecodeMemberRequests(data []byte) ([]MemberRequest, error) {
 		Presences bool         `json:"presences"`
 		Nonce     any          `json:"nonce"`
 	}
-	switch err := boundedjson.Unmarshal(data, &m); {
+	switch err := Unmarshal(data, &m); {
 	case err != nil:
 		return nil, errors.New("a field has the wrong type")
 	case len(m.Guilds) == 0 || len(m.Guilds) > MaxRequestedGuilds:

@@ -108,6 +108,8 @@ func ParseColor(text string) Color {
 	base := 10
 	if digits, isHex := strings.CutPrefix(text, "#"); isHex {
 		text, base = digits, 16
+	} else if n, isWhole := ParseInt(text); isWhole {
+		text = strconv.Itoa(n)
 	}
 	n, err := strconv.ParseUint(text, base, 24)
 	if err != nil {

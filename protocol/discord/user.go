@@ -72,6 +72,7 @@ type Application struct {
 	Flags                 int       `json:"flags"`
 	FlagsText             int       `json:"flags_new,string"` // repeats Flags
 	RedirectURIs          Empty     `json:"redirect_uris"`
+	EligibleScopes        Empty     `json:"eligible_oauth2_scopes"`
 	RPCOrigins            Empty     `json:"rpc_origins"`
 	InteractionsURL       Null      `json:"interactions_endpoint_url"`
 	RoleConnectionsURL    Null      `json:"role_connections_verification_url"`

@@ -1,6 +1,10 @@
 package discord
 
-import "net/http"
+import (
+	"net/http"
+
+	"github.com/rookery-chat/rookery/protocol/loosejson"
+)
 
 // WebhookIncoming is the only value of Webhook.Type here.
 const WebhookIncoming = 1
@@ -29,9 +33,10 @@ type WebhookRequest struct {
 // WebhookMessageRequest is what a program posts to a webhook.
 type WebhookMessageRequest struct {
 	MessageRequest
-	Username    String      `json:"username"`
-	ThreadName  String      `json:"thread_name"` // the title of a new post in a forum
-	AppliedTags []Snowflake `json:"applied_tags"`
+	Username    String         `json:"username"`
+	AvatarURL   loosejson.Text `json:"avatar_url"`
+	ThreadName  String         `json:"thread_name"` // the title of a new post in a forum
+	AppliedTags []Snowflake    `json:"applied_tags"`
 }
 
 // Errors of webhooks.

@@ -9,9 +9,10 @@ import (
 
 // Limits on each node.
 const (
-	linksPerAuthor = 30        // a minute
-	bytesPerAuthor = 200 << 20 // of stored images, a day
-	linksPerHost   = 120       // a minute, so that many users together can't flood a website
+	linksPerAuthor    = 30        // a minute
+	avatarsPerWebhook = 120       // a minute
+	bytesPerAuthor    = 200 << 20 // of stored images, a day
+	linksPerHost      = 120       // a minute, so that many users together can't flood a website
 
 	maxBudgets = 16384 // authors or hosts that are remembered
 )

@@ -1,7 +1,8 @@
 // Package preview fetches link previews. A conversation requests them once a message is stored. The Service fetches each
 // link, stores its image as a file of the message, and offers the result to the conversation. Only the conversation decides
 // whether the message still wants it, so a late result never undoes an edit, a removal or a deletion.
-// Pictures that a bot or webhook names by URL in its embeds take the same path.
+// Pictures that a bot or webhook names by URL in its embeds take the same path. So do the avatars of webhooks' messages,
+// but all messages of a community share one file for a URL.
 //
 // # Concurrency
 //

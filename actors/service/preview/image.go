@@ -63,17 +63,24 @@ func (v visit) fetchCardImage(ctx context.Context, address string) (*image, erro
 		return nil, err
 	}
 	img, err := cleanImage(content, v.refusedTypes)
-	if err != nil || img.width <= cardImageWidth {
-		return img, err
+	if err != nil {
+		return nil, err
 	}
-	v.scaling.Lock()
-	defer v.scaling.Unlock()
-	scaled, err := picture.Scale(bytes.NewReader(img.content), cardImageWidth)
+	return v.scaledDown(img, cardImageWidth)
+}
+
+func (f *fetcher) scaledDown(img *image, width int) (*image, error) {
+	if img.width <= width {
+		return img, nil
+	}
+	f.scaling.Lock()
+	defer f.scaling.Unlock()
+	scaled, err := picture.Scale(bytes.NewReader(img.content), width)
 	if err != nil {
 		return nil, err
 	}
 	if scaled == nil || len(scaled) >= len(img.content) {
 		return img, nil
 	}
-	return cleanImage(scaled, v.refusedTypes)
+	return cleanImage(scaled, f.refusedTypes)
 }

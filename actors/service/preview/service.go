@@ -13,6 +13,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/sync/singleflight"
+
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/service/outbound"
 	"github.com/rookery-chat/rookery/persistence"
@@ -44,8 +46,11 @@ type Service struct {
 	cache   *cache
 	queue   chan job
 
-	linksByAuthor *budgets[protocol.UserID]
-	bytesByAuthor *budgets[protocol.UserID]
+	storingAvatars singleflight.Group
+
+	linksByAuthor    *budgets[protocol.UserID]
+	avatarsByWebhook *budgets[protocol.WebhookID]
+	bytesByAuthor    *budgets[protocol.UserID]
 
 	cancel  context.CancelFunc
 	running sync.WaitGroup
@@ -57,7 +62,8 @@ type job struct {
 	message   protocol.MessageID
 	author    protocol.UserID
 	link      string
-	isPicture bool // of a program's embed
+	isPicture bool            // of a program's embed
+	avatar    protocol.FileID // to store the image as; zero: it is no avatar
 }
 
 // Start starts the workers.
@@ -66,8 +72,9 @@ func Start(cfg Config) *Service {
 	ctx, cancel := context.WithCancel(context.Background())
 	s := &Service{
 		cfg: cfg, fetcher: newFetcher(cfg.Guard, cfg.RefusedTypes), cache: newCache(), queue: make(chan job, maxQueued), cancel: cancel,
-		linksByAuthor: newBudgets[protocol.UserID](linksPerAuthor, time.Minute),
-		bytesByAuthor: newBudgets[protocol.UserID](bytesPerAuthor, 24*time.Hour),
+		linksByAuthor:    newBudgets[protocol.UserID](linksPerAuthor, time.Minute),
+		avatarsByWebhook: newBudgets[protocol.WebhookID](avatarsPerWebhook, time.Minute),
+		bytesByAuthor:    newBudgets[protocol.UserID](bytesPerAuthor, 24*time.Hour),
 	}
 	for range workers {
 		s.running.Go(func() { s.work(ctx) })
@@ -116,6 +123,12 @@ func (s *Service) run(ctx context.Context, j job) {
 		s.cfg.Log.Debug("a link gets no preview", "message", j.message, "error", err)
 		return
 	}
+	if !j.avatar.IsZero() {
+		if err := s.addAvatar(ctx, j, found); err != nil {
+			s.cfg.Log.Debug("a message gets no avatar", "message", j.message, "error", err)
+		}
+		return
+	}
 	var picture *protocol.EmbedPicture
 	if found.image != nil && s.bytesByAuthor.spend(j.author, len(found.image.content), time.Now()) {
 		if picture, err = s.store(ctx, j.message, found.image); err != nil && !errors.Is(err, context.Canceled) {
@@ -141,23 +154,31 @@ func (s *Service) run(ctx context.Context, j job) {
 // store stores an image as a file of a message. It returns nil if the message was deleted. Content that gets no row is
 // left to the job that deletes orphaned files.
 func (s *Service) store(ctx context.Context, message protocol.MessageID, img *image) (*protocol.EmbedPicture, error) {
-	checksum := sha256.Sum256(img.content)
-	file := protocol.File{
-		ID: protocol.NewRandomID[protocol.FileID](), Filename: "image." + strings.TrimPrefix(img.mimeType, "image/"),
-		MimeType: img.mimeType, Size: int64(len(img.content)), Checksum: hex.EncodeToString(checksum[:]), MessageID: &message,
-		StorageType: s.cfg.Blobs.NewFileStorageType(), Width: &img.width, Height: &img.height,
-	}
-	path := blob.NewPath()
-	w, err := s.cfg.Blobs.Create(ctx, file.StorageType, path)
+	file, path, err := s.write(ctx, img)
 	if err != nil {
 		return nil, err
 	}
-	_, err = w.Write(img.content)
-	if err = errors.Join(err, w.Close()); err != nil {
-		return nil, fmt.Errorf("write image: %w", err)
-	}
+	file.ID, file.MessageID = protocol.NewRandomID[protocol.FileID](), &message
 	if isStored, err := s.cfg.DB.StorePreviewImage(ctx, file, path); err != nil || !isStored {
 		return nil, err
 	}
 	return &protocol.EmbedPicture{FileID: &file.ID, MimeType: img.mimeType, Width: img.width, Height: img.height}, nil
+}
+
+// write stores the bytes of an image, and describes them.
+func (s *Service) write(ctx context.Context, img *image) (file protocol.File, path string, err error) {
+	checksum := sha256.Sum256(img.content)
+	file, path = protocol.File{
+		Filename: "image." + strings.TrimPrefix(img.mimeType, "image/"), MimeType: img.mimeType, Size: int64(len(img.content)),
+		Checksum: hex.EncodeToString(checksum[:]), StorageType: s.cfg.Blobs.NewFileStorageType(), Width: &img.width, Height: &img.height,
+	}, blob.NewPath()
+	w, err := s.cfg.Blobs.Create(ctx, file.StorageType, path)
+	if err != nil {
+		return file, path, err
+	}
+	_, err = w.Write(img.content)
+	if err = errors.Join(err, w.Close()); err != nil {
+		return file, path, fmt.Errorf("write image: %w", err)
+	}
+	return file, path, nil
 }

@@ -70,12 +70,15 @@ func (v *View) actionRowsOf(req *discord.MessageRequest) (*[]protocol.ActionRow,
 	if err != nil || !req.Components.Given {
 		return nil, err
 	}
+	if w := v.Caller.Webhook; w != nil && w.Bot == nil {
+		sent = onlyLinkButtons(sent)
+	}
 	if len(sent) > protocol.MaxActionRows {
-		return nil, discord.Invalid("components", "Must have 5 or fewer rows of buttons and menus.")
+		return nil, discord.Invalid("components", "Must have 20 or fewer rows of buttons and menus.")
 	}
 	rows := make([]protocol.ActionRow, len(sent))
 	for i := range sent {
-		rows[i].ID = sent[i].ID
+		rows[i].ID, rows[i].BeforeEmbed = sent[i].ID, sent[i].BeforeEmbed
 		if len(sent[i].Components) > protocol.MaxRowButtons {
 			return nil, discord.Invalid(fmt.Sprint("components.", i, ".components"), "Must be 5 or fewer in length.")
 		}
@@ -99,6 +102,14 @@ func (v *View) actionRowsOf(req *discord.MessageRequest) (*[]protocol.ActionRow,
 	}
 	numberComponents(ids)
 	return &rows, nil
+}
+
+// onlyLinkButtons removes what needs a bot to answer.
+func onlyLinkButtons(rows []discord.Component) []discord.Component {
+	for i := range rows {
+		rows[i].Components = slices.DeleteFunc(rows[i].Components, func(c discord.Component) bool { return buttonStyles.name(c.Style) != protocol.ButtonLink })
+	}
+	return slices.DeleteFunc(rows, func(row discord.Component) bool { return len(row.Components) == 0 })
 }
 
 // numberComponents replaces each 0 by the lowest number that is free.
@@ -163,8 +174,8 @@ func (v *View) componentOf(sent *discord.Component) (c protocol.Component, err e
 }
 
 // componentEmojiOf leaves out an unknown custom emoji, because bots often name those of a guild that only Discord has.
-func (v *View) componentEmojiOf(e *discord.PartialEmoji) (string, error) {
-	emoji, err := v.ReactionOf(orZero(e))
+func (v *View) componentEmojiOf(e *discord.ComponentEmoji) (string, error) {
+	emoji, err := v.ReactionOf(discord.PartialEmoji(orZero(e)))
 	if errors.Is(err, discord.ErrUnknownEmoji) {
 		return "", nil
 	}
@@ -256,11 +267,11 @@ func (b *messageBatch) actionRows(rows []protocol.ActionRow) (list []discord.Com
 }
 
 func (b *messageBatch) component(c *protocol.Component) discord.Component {
-	emoji := func(reaction string) *discord.PartialEmoji {
+	emoji := func(reaction string) *discord.ComponentEmoji {
 		if reaction == "" {
 			return nil
 		}
-		return new(partialEmoji(reaction, b.ids, b.emoji))
+		return new(discord.ComponentEmoji(partialEmoji(reaction, b.ids, b.emoji)))
 	}
 	out := discord.Component{
 		Type: componentTypes.number(c.Type), ID: c.ID, CustomID: c.CustomID, Style: buttonStyles.number(c.Style), Label: c.Label,

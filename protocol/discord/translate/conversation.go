@@ -162,6 +162,8 @@ func (v *View) DM(group protocol.DirectGroup) (discord.Channel, error) {
 	if group.IsGroup {
 		channel.Type, channel.Name, channel.OwnerID = discord.ChannelGroupDM, discord.Name(orZero(group.Name)), channel.Recipients[0].ID
 	}
-	channel.ID, err = v.ID(discord.KindGroup, group.ID)
-	return channel, err
+	if channel.ID, err = v.ID(discord.KindGroup, group.ID); err != nil {
+		return channel, err
+	}
+	return v.withLastMessage(channel, group.ID)
 }

@@ -1,5 +1,5 @@
 // Package translate converts between our values and Discord's objects. It decides nothing: it reads through operations
-// that run as the bot, except for the ID table, public profiles, and the names of things whose IDs the bot has.
+// that run as the bot, except for the ID table, public profiles, and the names and IDs of things that the bot refers to.
 //
 // A Translator belongs to a node. A View translates for one caller, during one request or event. A Feed
 // translates the events of one gateway session: feed_rule.go says what each of ours becomes.

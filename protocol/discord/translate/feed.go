@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
@@ -26,7 +25,7 @@ type Feed struct {
 
 // feedState moves to another node with its session, so its JSON is part of the protocol between nodes.
 type feedState struct {
-	Origin  string                                 `json:"origin"`
+	discord.Address
 	Guilds  map[protocol.CommunityID]*knownGuild   `json:"guilds"`
 	Threads map[protocol.MessageID]knownThread     `json:"threads"`
 	Calls   map[protocol.UserID]protocol.ChannelID `json:"calls"` // the call that each user has joined last
@@ -57,9 +56,9 @@ func (f *Feed) Save() []byte {
 }
 
 // Start returns READY, and a GUILD_CREATE for each of the bot's communities. The session must already receive their events.
-func (f *Feed) Start(ctx context.Context, sessionID, resumeURL string, version int) ([]discord.Dispatch, error) {
-	f.state.Origin = "http" + strings.TrimPrefix(strings.TrimSuffix(resumeURL, discord.GatewayPath), "ws")
-	s := &step{View: f.translator.View(ctx, f.bot, f.state.Origin), feed: f, isStart: true}
+func (f *Feed) Start(ctx context.Context, sessionID string, address discord.Address, version int) ([]discord.Dispatch, error) {
+	f.state.Address = address
+	s := &step{View: f.translator.View(ctx, f.bot, f.state.Address), feed: f, isStart: true}
 	return s.run(func() error {
 		user, err := s.CurrentUser()
 		if err != nil {
@@ -70,7 +69,7 @@ func (f *Feed) Start(ctx context.Context, sessionID, resumeURL string, version i
 			return err
 		}
 		ready := discord.Ready{
-			Version: version, User: user, SessionID: sessionID, SessionType: "normal", ResumeGatewayURL: resumeURL, Shard: [2]int{0, 1},
+			Version: version, User: user, SessionID: sessionID, SessionType: "normal", ResumeGatewayURL: address.GatewayURL(), Shard: [2]int{0, 1},
 			Application: discord.ReadyApplication{ID: user.ID, Flags: discord.ApplicationFlags, FlagsText: discord.ApplicationFlags},
 		}
 		for _, m := range memberships {
@@ -96,7 +95,7 @@ func (f *Feed) Translate(ctx context.Context, e protocol.Event, position uint64,
 	if rule.translate == nil || !rule.isNeededWith(f.intents) {
 		return nil, nil
 	}
-	s := &step{View: f.translator.CachedView(ctx, f.bot, f.state.Origin), feed: f, event: e, position: position, queuedAt: queuedAt}
+	s := &step{View: f.translator.CachedView(ctx, f.bot, f.state.Address), feed: f, event: e, position: position, queuedAt: queuedAt}
 	return s.run(func() error {
 		err := rule.translate(s)
 		if IsRefusal(err) || errors.Is(err, discord.ErrUnknownChannel) { // the bot has lost access since; that event follows
@@ -145,6 +144,11 @@ func put[K, V comparable](s *step, m map[K]V, key K, value V) {
 	old := m[key]
 	s.undo = append(s.undo, func() { set(old) })
 	set(value)
+}
+
+// isCoveredBy reports whether a read that began at a time has seen the change of the event.
+func (s *step) isCoveredBy(askedAt time.Time) bool {
+	return !s.queuedAt.IsZero() && askedAt.After(s.queuedAt)
 }
 
 // wants reports whether the bot's intents allow an event in a guild.

@@ -27,6 +27,8 @@ type knownGuild struct {
 	Roles     map[discord.Snowflake]uint64    `json:"roles"`    // their hashes
 	Channels  map[protocol.AnyID]knownChannel `json:"channels"` // and categories
 	EmojiHash uint64                          `json:"emoji"`
+	Log       knownLog                        `json:"log,omitzero"`
+	Invites   knownInvites                    `json:"invites,omitzero"`
 
 	askedAt time.Time // for the outline; the events that had arrived by then are in it
 }
@@ -56,7 +58,8 @@ func (s *step) readGuild(community protocol.CommunityID) (p guildParts, known *k
 	if p.emojis, err = p.Emojis(); err != nil {
 		return p, nil, err
 	}
-	p.roles, p.channels = p.Roles(), p.Channels()
+	p.roles = p.Roles()
+	p.channels, p.channelIDs = p.channelSettings()
 	known = &knownGuild{
 		ID: p.GuildID, EmojiHash: hashOf(p.emojis), askedAt: askedAt,
 		Roles: map[discord.Snowflake]uint64{}, Channels: map[protocol.AnyID]knownChannel{},
@@ -70,18 +73,18 @@ func (s *step) readGuild(community protocol.CommunityID) (p guildParts, known *k
 			known.AdminRole = r.ID
 		}
 	}
-	for _, k := range p.Native.Categories {
-		p.channelIDs = append(p.channelIDs, protocol.AnyID(k.ID))
-	}
-	for _, c := range p.Native.Channels {
-		p.channelIDs = append(p.channelIDs, protocol.AnyID(c.ID))
-	}
 	for i, c := range p.channels {
 		// The members of a private channel come in any order.
 		slices.SortFunc(c.Overwrites, func(a, b discord.Overwrite) int { return cmp.Compare(a.ID, b.ID) })
 		known.Channels[p.channelIDs[i]] = knownChannel{ID: c.ID, Type: c.Type, Name: string(c.Name), Hash: hashOf(c)}
 	}
-	return p, known, nil
+	changed := slices.Clone(p.channelIDs)
+	for i, id := range changed {
+		if orZero(s.feed.state.Guilds[community]).Channels[id] == known.Channels[id] {
+			changed[i] = protocol.AnyID{} // it is not sent
+		}
+	}
+	return p, known, s.addLastMessages(p.channels, changed...)
 }
 
 func hashOf(object any) uint64 {
@@ -93,10 +96,14 @@ func hashOf(object any) uint64 {
 // syncGuild tells the bot what has changed in a community, including that it has become a member or is none anymore.
 func (s *step) syncGuild(community protocol.CommunityID) error {
 	old := s.feed.state.Guilds[community]
-	if old != nil && !s.queuedAt.IsZero() && old.askedAt.After(s.queuedAt) {
+	if old != nil && s.isCoveredBy(old.askedAt) {
 		return nil
 	}
 	parts, current, err := s.readGuild(community)
+	if err == nil && old == nil {
+		current.Log.Since = protocol.InstantOf(current.askedAt)
+		current.Invites, _, err = s.readInvites(parts.Outline)
+	}
 	if err == nil && old == nil {
 		current.OwnerID, err = s.sendGuild(parts)
 	}
@@ -108,7 +115,7 @@ func (s *step) syncGuild(community protocol.CommunityID) error {
 	case err != nil:
 		return err
 	case old != nil:
-		current.OwnerID = old.OwnerID
+		current.OwnerID, current.Log, current.Invites = old.OwnerID, old.Log, old.Invites
 		s.sendChanges(old, current, parts)
 	}
 	s.putGuild(community, current)
@@ -246,7 +253,7 @@ func (s *step) addMembers(data *discord.GuildCreate, p guildParts) (err error) {
 		}
 	}
 	// Not from the cache, which may still say that the bot is no member.
-	members, err := s.t.View(s.Ctx, s.Caller, s.Origin).Members(community, users...)
+	members, err := s.t.View(s.Ctx, s.Caller, s.Address).Members(community, users...)
 	data.JoinedAt = members[s.Caller.UserID].JoinedAt
 	data.Members = slices.SortedFunc(maps.Values(members), func(a, b discord.Member) int { return cmp.Compare(a.User.ID, b.User.ID) })
 	return err

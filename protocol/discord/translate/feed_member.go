@@ -59,7 +59,9 @@ func (s *step) memberChanged(e protocol.MemberChanged) error {
 	case e.Change == protocol.MemberChangeLeft:
 		err = s.sendUserEvent(discord.EventMemberRemove, e.CommunityID, e.UserID)
 	case e.Change == protocol.MemberChangeJoined && e.UserID != s.Caller.UserID: // the bot itself is in GUILD_CREATE
-		err = s.sendShared(discord.EventMemberAdd, nil, member)
+		if err = s.sendShared(discord.EventMemberAdd, nil, member); err == nil && guild.Invites.CanRunOut {
+			err = s.invitesChanged(protocol.ListChanged{CommunityID: e.CommunityID})
+		}
 	case e.Change == protocol.MemberChangeUpdated && s.wantsUpdatesOf(e.UserID):
 		err = s.addShared(discord.EventMemberUpdate, nil, member)
 	}
@@ -134,7 +136,7 @@ func (s *step) userDeleted(e protocol.UserDeleted) error {
 // Members passes the chunks that answer a request to emit, at least one, and stops at the first error. It reads one chunk
 // at a time, so a slow bot holds only the IDs of the members in memory.
 func (f *Feed) Members(ctx context.Context, r discord.MemberRequest, emit func(discord.Dispatch) error) error {
-	v := f.translator.View(ctx, f.bot, f.state.Origin) // a large community would push everything else out of the caches
+	v := f.translator.View(ctx, f.bot, f.state.Address) // a large community would push everything else out of the caches
 	var community protocol.CommunityID
 	for id, guild := range f.state.Guilds {
 		if guild.ID == r.Guild {

@@ -70,6 +70,9 @@ var eventRules = map[string]eventRule{
 
 	protocol.EventInteractionCreated.Name: becomes((*step).interactionCreated, discord.EventInteractionCreate),
 
+	protocol.EventAuditLogChanged.Name: becomes((*step).auditLogChanged, discord.EventAuditEntryCreate),
+	protocol.EventInvitesChanged.Name:  becomes((*step).invitesChanged, discord.EventInviteCreate, discord.EventInviteDelete),
+
 	protocol.EventMemberChanged.Name: always(becomes((*step).memberChanged, discord.EventMemberAdd, discord.EventMemberUpdate,
 		discord.EventMemberRemove, discord.EventGuildUpdate)),
 	protocol.EventUserKicked.Name:         always(becomes((*step).membershipEnded, discord.EventGuildDelete)),

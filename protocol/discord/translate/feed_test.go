@@ -14,6 +14,8 @@ import (
 
 // countingServer is a community in memory that counts how often it is read. Package servertest tests the events themselves.
 type countingServer struct {
+	Store // panics for what a plain message must not need
+
 	outline protocol.Outline
 	reads   map[string]int // by operation or method
 	failing string         // the operation that is unavailable
@@ -69,6 +71,10 @@ func (s *countingServer) RefsOf(context.Context, []discord.Kind, []discord.Snowf
 	return nil, errors.New("events need no reverse lookup")
 }
 
+func (s *countingServer) LastMessages(context.Context, protocol.UserID, []protocol.AnyID) ([]protocol.MessageRef, error) {
+	return nil, nil
+}
+
 func (s *countingServer) Labels(_ context.Context, ids []protocol.AnyID) (labels []discord.Label, _ error) {
 	s.reads["Labels"]++
 	for _, id := range ids {
@@ -86,7 +92,7 @@ func startFeed(t *testing.T, translator *Translator) *Feed {
 	t.Helper()
 	bot := protocol.Caller{UserID: protocol.NewID[protocol.UserID](), Bot: true}
 	feed, _ := translator.NewFeed(bot, discord.IntentGuilds|discord.IntentGuildMembers|discord.IntentGuildMessages|discord.IntentMessageContent, nil)
-	if _, err := feed.Start(t.Context(), "session", "ws://localhost/gateway", 10); err != nil {
+	if _, err := feed.Start(t.Context(), "session", discord.Address{Origin: "http://localhost"}, 10); err != nil {
 		t.Fatal(err)
 	}
 	return feed

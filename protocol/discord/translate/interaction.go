@@ -74,7 +74,7 @@ func (s *step) interactionCreated(i protocol.Interaction) error {
 		return err
 	}
 	// The bot decides by the member's roles, so the caches won't do.
-	translation := interactionTranslation{View: s.t.View(s.Ctx, s.Caller, s.Origin), native: &i, in: c, snowflakes: map[string]discord.Snowflake{}}
+	translation := interactionTranslation{View: s.t.View(s.Ctx, s.Caller, s.Address), native: &i, in: c, snowflakes: map[string]discord.Snowflake{}}
 	out, err := translation.interaction()
 	if err == nil {
 		s.send(discord.EventInteractionCreate, out)

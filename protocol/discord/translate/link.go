@@ -12,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
-	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // Libraries fetch files without a token, and bots store the links. So the links don't expire, and can't be guessed.
@@ -48,7 +47,7 @@ func (v *View) PictureOf(hash string) (file protocol.FileID) {
 }
 
 const (
-	attachmentPath = discord.CDNPath + "/attachments/"
+	attachmentPath = "/attachments/"
 	signatureBytes = 16
 )
 
@@ -56,7 +55,7 @@ const (
 func (v *View) FileURL(file protocol.FileID, filename string) string {
 	ids := slices.Concat(file[:], v.Caller.UserID[:])
 	token := slices.Concat(ids, keyedSum(v.t.cfg.Files, "attachment", ids)[:signatureBytes])
-	return v.Origin + attachmentPath + base64.RawURLEncoding.EncodeToString(token) + "/" + url.PathEscape(filename)
+	return v.CDNURL() + attachmentPath + base64.RawURLEncoding.EncodeToString(token) + "/" + url.PathEscape(filename)
 }
 
 // ReadFileToken returns the file and the bot of the token in a FileURL. ok is false if the token is not genuine.

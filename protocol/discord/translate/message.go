@@ -24,6 +24,7 @@ func (v *View) Messages(messages ...protocol.Message) (discord.List[discord.Mess
 	if err := b.load(messages); err != nil {
 		return nil, err
 	}
+	var texts []*string
 	list := make([]discord.Message, len(messages))
 	for i := range messages {
 		list[i] = b.message(&messages[i])
@@ -32,8 +33,9 @@ func (v *View) Messages(messages ...protocol.Message) (discord.List[discord.Mess
 		} else if list[i].Type == discord.MessageReply {
 			list[i].Referenced = new(*discord.Message) // null
 		}
+		texts = append(texts, linkedTexts(&list[i])...)
 	}
-	return list, nil
+	return list, v.linksToDiscord(texts...)
 }
 
 // messageBatch has everything that some messages refer to.
@@ -111,6 +113,7 @@ func (b *messageBatch) loadMentioned(messages []protocol.Message) (err error) {
 		m := &messages[i]
 		users = append(append(users, orZero(m.AuthorID)), mentionedUsers(m)...)
 		refs = append(refs, discord.RefTo(discord.KindWebhook, orZero(extraOf(m).WebhookID)))
+		refs = append(refs, discord.RefTo(discord.KindUser, orZero(extraOf(m).WebhookBotID)))
 		refs = append(refs, refsInComponents(extraOf(m).Components)...)
 		if source := extraOf(m).Interaction; source != nil {
 			users = append(users, source.UserID)
@@ -192,6 +195,7 @@ func (b *messageBatch) message(m *protocol.Message) discord.Message {
 	out := discord.Message{
 		ID: MessageID(m), ChannelID: b.channelID(m), GuildID: in.GuildID, Author: b.author(m), MessageContent: b.content(m),
 		WebhookID: b.ids.Of(discord.KindWebhook, orZero(extra.WebhookID)), Pinned: m.Pinned, Poll: b.polls[m.ID],
+		ApplicationID:   b.ids.Of(discord.KindUser, orZero(extra.WebhookBotID)),
 		MentionEveryone: slices.ContainsFunc(m.Spans, func(s protocol.Span) bool { return s.SpecialKind != nil }),
 	}
 	for _, r := range m.Reactions {

@@ -7,7 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
-// Outline is the structure of a community as the caller sees it, with the IDs of all its parts. Only Guild reads more.
+// Outline is the structure of a community as the caller sees it, with the IDs of all its parts.
 type Outline struct {
 	Native  protocol.Outline // must not be changed
 	GuildID discord.Snowflake
@@ -145,20 +145,26 @@ func (o *Outline) Emojis() (discord.List[discord.Emoji], error) {
 }
 
 // Channels returns the categories, followed by the channels.
-func (o *Outline) Channels() (list discord.List[discord.Channel]) {
+func (o *Outline) Channels() (discord.List[discord.Channel], error) {
+	list, ids := o.channelSettings()
+	return list, o.v.addLastMessages(list, ids...)
+}
+
+// channelSettings is Channels without their last messages, and with their UUIDs.
+func (o *Outline) channelSettings() (list []discord.Channel, ids []protocol.AnyID) {
 	for _, k := range o.Native.Categories {
-		list = append(list, o.category(k))
+		list, ids = append(list, o.category(k)), append(ids, protocol.AnyID(k.ID))
 	}
 	for _, c := range o.Native.Channels {
-		list = append(list, o.channel(c))
+		list, ids = append(list, o.channel(c)), append(ids, protocol.AnyID(c.ID))
 	}
-	return list
+	return list, ids
 }
 
 // Channel returns a channel or a category, or discord.ErrMissingAccess if the caller doesn't see it.
 func (o *Outline) Channel(id [16]byte) (discord.Channel, error) {
 	if i := slices.IndexFunc(o.Native.Channels, func(c protocol.OutlineChannel) bool { return c.ID == id }); i >= 0 {
-		return o.channel(o.Native.Channels[i]), nil
+		return o.v.withLastMessage(o.channel(o.Native.Channels[i]), id)
 	}
 	if i := slices.IndexFunc(o.Native.Categories, func(k protocol.OutlineCategory) bool { return k.ID == id }); i >= 0 {
 		return o.category(o.Native.Categories[i]), nil

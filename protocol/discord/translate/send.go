@@ -1,6 +1,7 @@
 package translate
 
 import (
+	"cmp"
 	"errors"
 	"maps"
 	"slices"
@@ -18,12 +19,18 @@ func (v *View) Content(c Conversation, req *discord.MessageRequest) (spans []pro
 	if req.Flags.Given {
 		rich.NoPreviews = new(req.Flags.OrZero()&discord.FlagSuppressEmbeds != 0)
 	}
+	links := localizer{View: v, to: c, done: map[string]string{}}
 	if req.Content.Given {
 		if protocol.CountCharacters(req.Content.OrZero()) > protocol.MaxMessageText {
 			return nil, nil, discord.Invalid("content", "Must be 20000 or fewer in length.")
 		}
-		if spans, rich.OriginalText, err = v.Spans(c, req.Content.OrZero()); err != nil {
+		sent := req.Content.OrZero()
+		text := links.textUpTo(protocol.MaxMessageText, sent)
+		if spans, rich.OriginalText, err = v.Spans(c, text); err != nil {
 			return nil, nil, err
+		}
+		if text != sent {
+			rich.OriginalText = sent
 		}
 	}
 	if req.Embeds.Given {
@@ -33,8 +40,9 @@ func (v *View) Content(c Conversation, req *discord.MessageRequest) (spans []pro
 		}
 		rich.Embeds = &embeds
 	}
+	links.rich(rich)
 	rich.Mentions, err = v.allowedMentions(req.AllowedMentions)
-	return spans, rich, err
+	return spans, rich, cmp.Or(err, links.err)
 }
 
 func (v *View) allowedMentions(a *discord.AllowedMentions) (allowed *protocol.AllowedMentions, err error) {

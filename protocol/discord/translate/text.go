@@ -195,8 +195,11 @@ func withSnowflakes(text string, ids IDs) string {
 	})
 }
 
-// TagsToSnowflakes replaces the UUIDs in the tags of a text.
+// TagsToSnowflakes replaces the UUIDs in the tags and message links of a text.
 func (v *View) TagsToSnowflakes(text string) (string, error) {
+	if err := v.linksToDiscord(&text); err != nil {
+		return "", err
+	}
 	ids, err := v.IDs(refsInText(text)...)
 	return withSnowflakes(text, ids), err
 }

@@ -36,11 +36,17 @@ func (v *View) Threads(firsts ...protocol.Message) (discord.List[discord.Channel
 		return nil, err
 	}
 	channels, err := v.conversationsOf(firsts)
-	threads := make([]discord.Channel, len(firsts))
-	for i := range firsts {
-		threads[i] = threadOf(&firsts[i], channels[firsts[i].Place()], ids)
+	if err != nil {
+		return nil, err
 	}
-	return threads, err
+	threads, firstIDs := make([]discord.Channel, len(firsts)), make([]protocol.AnyID, len(firsts))
+	for i := range firsts {
+		in := channels[firsts[i].Place()]
+		if threads[i], firstIDs[i] = threadOf(&firsts[i], in, ids), protocol.AnyID(firsts[i].ID); in.InForum {
+			threads[i].LastMessageID = MessageID(&firsts[i])
+		}
+	}
+	return threads, v.addLastMessages(threads, firstIDs...)
 }
 
 // conversationsOf returns the channels and groups of messages.

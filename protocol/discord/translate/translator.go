@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/cipher"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"time"
 
@@ -25,6 +26,9 @@ type Store interface {
 	RefsOf(ctx context.Context, kinds []discord.Kind, ids []discord.Snowflake) (map[discord.Snowflake]discord.Ref, error)
 	Labels(ctx context.Context, ids []protocol.AnyID) ([]discord.Label, error)
 	PublicUsers(ctx context.Context, ids []protocol.UserID) ([]protocol.PublicUser, error)
+	MessageRefs(ctx context.Context, ids []protocol.MessageID) ([]protocol.MessageRef, error)
+	LastMessages(ctx context.Context, reader protocol.UserID, conversations []protocol.AnyID) ([]protocol.MessageRef, error)
+	FileSummary(ctx context.Context, id protocol.FileID) (protocol.FileSummary, error)
 }
 
 // Limits of the caches. They take memory only as they fill, at most about 100 MB together.
@@ -80,20 +84,22 @@ func (t *Translator) ForgetCommunity(community protocol.CommunityID) {
 type View struct {
 	Ctx    context.Context
 	Caller protocol.Caller
-	Origin string // scheme and host with which links to files begin
+	discord.Address
+
+	Denied protocol.Action // the permission of the last operation, if it has failed with protocol.ErrForbidden
 
 	t          *Translator
 	usesCaches bool
 }
 
 // View returns a View that reads everything anew.
-func (t *Translator) View(ctx context.Context, caller protocol.Caller, origin string) *View {
-	return &View{Ctx: ctx, Caller: caller, Origin: origin, t: t}
+func (t *Translator) View(ctx context.Context, caller protocol.Caller, address discord.Address) *View {
+	return &View{Ctx: ctx, Caller: caller, Address: address, t: t}
 }
 
 // CachedView returns a View for events. All callers share its caches, so it doesn't check that this one may read members.
-func (t *Translator) CachedView(ctx context.Context, caller protocol.Caller, origin string) *View {
-	return &View{Ctx: ctx, Caller: caller, Origin: origin, t: t, usesCaches: true}
+func (t *Translator) CachedView(ctx context.Context, caller protocol.Caller, address discord.Address) *View {
+	return &View{Ctx: ctx, Caller: caller, Address: address, t: t, usesCaches: true}
 }
 
 // Fields is a request by the JSON names of its fields, including those of the path and the query.
@@ -107,6 +113,10 @@ func Do[Reply, Req, Rep any](v *View, op *protocol.Op[Req, Rep], request any) (r
 		return reply, fmt.Errorf("encode the request of %s: %w", op.Name, err)
 	}
 	result, err := v.t.cfg.Do(v.Ctx, &op.Operation, v.Caller, protocol.Input{Body: body})
+	v.Denied = protocol.ActionNone
+	if e, isOurs := errors.AsType[*protocol.Error](err); isOurs && e.Message == protocol.ErrForbidden.Message {
+		v.Denied = op.Permission
+	}
 	if _, isIgnored := any(reply).(protocol.None); isIgnored || err != nil {
 		return reply, err
 	}

@@ -1,13 +1,13 @@
-package discordapi
+package translate
 
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
-	"github.com/rookery-chat/rookery/protocol/discord/translate"
 )
 
 // auditCounterpart is Discord's action for some kinds of entries, and the kind of its target.
@@ -46,23 +46,24 @@ var auditKeys = map[string]string{
 }
 
 // settingEntries returns the entries of auditCounterparts that a query selects, and adds their users to a map.
-func (r *request) settingEntries(o *translate.Outline, q auditQuery, users map[discord.Snowflake]discord.User) (entries []discord.AuditEntry, err error) {
+func (o *Outline) settingEntries(q AuditQuery, users map[discord.Snowflake]discord.User) (entries []discord.AuditEntry, err error) {
 	var kinds []string
 	byKind := map[string]auditCounterpart{}
 	for _, c := range auditCounterparts {
 		for _, kind := range c.kinds {
-			if q.action == 0 || q.action == c.action {
+			if q.Action == 0 || q.Action == c.action {
 				kinds, byKind[kind] = append(kinds, kind), c
 			}
 		}
 	}
-	fields := translate.Fields{"communityId": r.community, "kinds": strings.Join(kinds, ","), "limit": protocol.MaxPage}
-	for read := 0; len(kinds) > 0 && read < maxAuditEntries && (len(entries) < q.limit || q.isOldestFirst); read += protocol.MaxPage {
-		log, err := translate.Do[protocol.AuditLog](r.View, protocol.AuditList, fields)
+	fields := Fields{"communityId": o.Native.Community.ID, "kinds": strings.Join(kinds, ","), "limit": protocol.MaxPage}
+	for read := 0; len(kinds) > 0 && read < maxAuditEntries && (len(entries) < q.Limit || q.IsOldestFirst); read += protocol.MaxPage {
+		log, err := Do[protocol.AuditLog](o.v, protocol.AuditList, fields)
 		if err != nil {
 			return nil, err
 		}
-		page, err := r.newAuditPage(o, log, byKind, users)
+		log.Entries = slices.DeleteFunc(log.Entries, func(e protocol.AuditEntry) bool { return e.CreatedAt < q.After.Time() })
+		page, err := o.newAuditPage(log, byKind, users)
 		if err != nil {
 			return nil, err
 		}
@@ -71,7 +72,7 @@ func (r *request) settingEntries(o *translate.Outline, q auditQuery, users map[d
 				entries = append(entries, entry)
 			}
 		}
-		if fields["continuationToken"] = log.ContinuationToken; log.ContinuationToken == nil {
+		if fields["continuationToken"] = log.ContinuationToken; log.ContinuationToken == nil || len(log.Entries) < protocol.MaxPage {
 			break
 		}
 	}
@@ -81,26 +82,26 @@ func (r *request) settingEntries(o *translate.Outline, q auditQuery, users map[d
 // auditPage has what the translation of a page of entries needs.
 type auditPage struct {
 	community protocol.CommunityID
-	ids       translate.IDs
+	ids       IDs
 	names     map[string]string
 }
 
-func (r *request) newAuditPage(
-	o *translate.Outline, log protocol.AuditLog, byKind map[string]auditCounterpart, users map[discord.Snowflake]discord.User,
+func (o *Outline) newAuditPage(
+	log protocol.AuditLog, byKind map[string]auditCounterpart, users map[discord.Snowflake]discord.User,
 ) (auditPage, error) {
-	page := auditPage{community: r.community, names: log.Names}
+	page := auditPage{community: o.Native.Community.ID, names: log.Names}
 	var named []protocol.UserID
 	for _, u := range log.Users {
 		named = append(named, u.ID)
 	}
-	refs := translate.Refs(discord.KindUser, named...)
+	refs := Refs(discord.KindUser, named...)
 	for _, e := range log.Entries {
 		refs = append(refs, page.target(e, byKind[e.Kind].target))
 		removed, added := changedRoles(e)
-		refs = append(refs, translate.Refs(discord.KindRole, append(removed, added...)...)...)
+		refs = append(refs, Refs(discord.KindRole, append(removed, added...)...)...)
 	}
-	profiles, errUsers := r.Users(named...)
-	ids, err := r.IDs(refs...)
+	profiles, errUsers := o.v.Users(named...)
+	ids, err := o.v.IDs(refs...)
 	for _, user := range profiles {
 		users[user.ID] = user
 	}
