@@ -27,6 +27,7 @@ WEB := httpapi/web/client
 # Bots that are written with Discord's libraries: the examples, and those of the tests.
 EXAMPLES := deploy/examples
 TOURS := cmd/rookery/servertest/testdata/bots
+PRELOAD := cmd/rookery/launcher/preload
 # The commit from which a cluster upgrades node by node.
 PREVIOUS_RELEASE := 1ae122e4
 # Analysis is left to check, and linking takes half the time without debug information.
@@ -103,10 +104,10 @@ check: programs-check check-bots test-client ## format, vet, lint and the quick 
 .PHONY: check-bots
 check-bots: programs-check $(EXAMPLES)/tickets/node_modules $(WEB)/node_modules
 	for module in $(EXAMPLES)/starboard $(TOURS)/discordgo; do go -C $$module vet || exit 1; done
-	pyflakes3 $(EXAMPLES)/reaction-roles $(TOURS)
-	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles
-	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(TOURS)
-	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js
+	pyflakes3 $(EXAMPLES)/reaction-roles $(TOURS) $(PRELOAD)
+	mypy --python-executable /usr/bin/python3 --cache-dir bin/mypy-cache --disable-error-code arg-type $(EXAMPLES)/reaction-roles $(PRELOAD)
+	$(WEB)/node_modules/.bin/biome lint --error-on-warnings $(EXAMPLES)/tickets/bot.js $(TOURS) $(PRELOAD)
+	$(WEB)/node_modules/.bin/tsc --noEmit --checkJs --strict --skipLibCheck --module nodenext --target es2022 $(EXAMPLES)/tickets/bot.js $(PRELOAD)/node.cjs
 
 .PHONY: audit
 audit: go programs-web ## look up known vulnerabilities of Go, the modules and the web client's packages; needs the internet

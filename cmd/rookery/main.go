@@ -15,6 +15,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/cmd/rookery/admin"
+	"github.com/rookery-chat/rookery/cmd/rookery/launcher"
 	"github.com/rookery-chat/rookery/persistence"
 )
 
@@ -31,6 +32,9 @@ func main() {
 	stop()
 	if err == nil {
 		return
+	}
+	if status, isOfBot := errors.AsType[launcher.ExitStatus](err); isOfBot {
+		os.Exit(int(status))
 	}
 	fmt.Fprintf(os.Stderr, "rookery: %s\n", admin.Escape(err.Error()))
 	if errors.Is(err, errUsage) {
@@ -75,6 +79,7 @@ func commands() []*cli.Command {
 		restoreCommand(),
 		resetEncryptionKeyCommand(),
 		importCommand(),
+		botCommand(),
 		loadTestCommand(),
 		{Name: "sfu", Usage: "run the media server that serve starts as a child process", Action: serveMedia},
 		{Name: "version", Usage: "print the version and the database schema", Action: printVersion},

@@ -6,20 +6,16 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"errors"
-	"image"
-	"image/png"
 	"io"
-	"net/http"
-	"net/http/httptest"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"syscall"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/persistence/netns"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -74,36 +70,26 @@ func setupLines(t *testing.T, library string, n *node) string {
 	return ""
 }
 
-// startLibraryBot runs a bot that can reach only 127.0.0.1. Node.js and Python load a guard from testdata/bots/loopback,
-// and Go programs get a proxy that fails the test.
+// startLibraryBot runs a bot with the setup lines of its library, or without any through the launcher. The defaults of
+// libraries lead to Discord, so it runs in a network namespace that has only loopback, with the server on it.
 func startLibraryBot(t *testing.T, server, token, setup string, command ...string) *libraryBot {
 	t.Helper()
-	proxy := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		t.Errorf("the bot tried to connect to %s", r.Host)
-		w.WriteHeader(http.StatusForbidden)
-	}))
-	t.Cleanup(proxy.Close)
-	guards, err := filepath.Abs("testdata/bots/loopback")
-	if err != nil {
-		t.Fatal(err)
+	namespace, address := netns.New(t), strings.TrimPrefix(server, "http://")
+	namespace.Serve(t, address, address)
+	if setup == "" {
+		command = append([]string{binary, "bot", "run", "--server", server, "--"}, command...)
 	}
-	var picture bytes.Buffer
-	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8))); err != nil {
-		t.Fatal(err)
-	}
-
-	cmd := exec.Command(command[0], command[1:]...)
+	cmd := exec.Command(namespace.Wrap(t, command[0]), command[1:]...)
 	cmd.Env = []string{
-		"PATH=" + os.Getenv("PATH"), "ROOKERY_URL=" + server, "BOT_TOKEN=" + token, "SETUP=" + setup,
-		"PNG=" + base64.StdEncoding.EncodeToString(picture.Bytes()),
-		"NODE_OPTIONS=--require " + guards + "/node.js", "NODE_PATH=" + examples + "/tickets/node_modules",
-		"PYTHONPATH=" + guards, "PYTHONDONTWRITEBYTECODE=1", "PYTHONUTF8=1",
-		"HTTP_PROXY=" + proxy.URL, "HTTPS_PROXY=" + proxy.URL,
+		"PATH=" + os.Getenv("PATH"), "TMPDIR=" + t.TempDir(), "BOT_TOKEN=" + token, "SETUP=" + setup,
+		"PNG=" + base64.StdEncoding.EncodeToString(grayPNG(t)),
+		"NODE_PATH=" + examples + "/tickets/node_modules", "PYTHONDONTWRITEBYTECODE=1", "PYTHONUTF8=1",
 	}
 	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	var diagnostics bytes.Buffer
 	cmd.Stderr = &diagnostics
 	bot := &libraryBot{t: t, lines: make(chan string, 1000)}
+	var err error
 	if bot.input, err = cmd.StdinPipe(); err != nil {
 		t.Fatal(err)
 	}
@@ -125,6 +111,9 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 		_ = cmd.Process.Kill()
 		for line := range bot.lines {
 			t.Logf("unread output: %s", line)
+		}
+		if setup == "" && !strings.Contains(diagnostics.String(), "rookery: the bot has connected") {
+			t.Error("the gateway was not reached through the launcher")
 		}
 		if t.Failed() {
 			t.Logf("the bot has logged:\n%s", &diagnostics)

@@ -26,27 +26,29 @@ func TestDiscordLibraries(t *testing.T) {
 		"discord.py": {debianPython, "testdata/bots/tour.py"},
 		"discordgo":  {repositoryRoot + "/bin/discordgo-tour"},
 	} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			stage := sharedStage(t)
-			n, owner := stage.nodes[0], stage.newOwner(t)
-			ada := registerBotUser(t, n, owner)
-			token := addLibraryBot(t, n.api(), owner, moderatorBotPermissions)
-			bot := startLibraryBot(t, n.url(), token, setupLines(t, name, n), command...)
-			last := ""
-			for line := bot.nextLine(); line != ""; line = bot.nextLine() {
-				t.Log("the member", line)
-				if last = line; line == "invites" {
-					registerBotUser(t, n, owner)
-				} else {
-					ada.followTour(line)
-				}
-				fmt.Fprintln(bot.input)
-			}
-			if last != "invites" {
-				t.Errorf("the tour has ended early, after %q", last)
-			}
-		})
+		t.Run(name+"/launcher", func(t *testing.T) { runTour(t, "", command) })
+		t.Run(name+"/setup lines", func(t *testing.T) { runTour(t, setupLines(t, name, sharedStage(t).nodes[0]), command) })
+	}
+}
+
+func runTour(t *testing.T, setup string, command []string) {
+	t.Parallel()
+	stage := sharedStage(t)
+	n, owner := stage.nodes[0], stage.newOwner(t)
+	ada := registerBotUser(t, n, owner)
+	bot := startLibraryBot(t, n.url(), addLibraryBot(t, n.api(), owner, moderatorBotPermissions), setup, command...)
+	last := ""
+	for line := bot.nextLine(); line != ""; line = bot.nextLine() {
+		t.Log("the member", line)
+		if last = line; line == "invites" {
+			registerBotUser(t, n, owner)
+		} else {
+			ada.followTour(line)
+		}
+		fmt.Fprintln(bot.input)
+	}
+	if last != "invites" {
+		t.Errorf("the tour has ended early, after %q", last)
 	}
 }
 

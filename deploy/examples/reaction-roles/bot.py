@@ -1,21 +1,13 @@
 """Reaction roles: /rolemenu posts a message, and members who react to it get a role.
 
     pip install discord.py
-    ROOKERY_URL=https://chat.example.org BOT_TOKEN=... python3 bot.py
+    BOT_TOKEN=... rookery bot run --server URL -- python3 bot.py
 """
 
 import os
 
 import discord
-import yarl
 from discord import app_commands
-
-SERVER = os.environ["ROOKERY_URL"]
-
-# The only lines that Discord doesn't need. Without the second one, discord.py sends the token to Discord.
-discord.http.Route.BASE = f"{SERVER}/api/v10"
-discord.gateway.DiscordWebSocket.DEFAULT_GATEWAY = yarl.URL(f"{SERVER.replace('http', 'ws', 1)}/gateway")
-discord.Asset.BASE = f"{SERVER}/api/cdn"
 
 PERMISSIONS = discord.Permissions(manage_roles=True)
 CHECK_MARK = "\N{WHITE HEAVY CHECK MARK}"
@@ -65,7 +57,7 @@ async def on_raw_reaction_remove(reaction: discord.RawReactionActionEvent) -> No
 @client.event
 async def on_ready() -> None:
     await commands.sync()
-    link = f"{SERVER}/settings/bots?client_id={client.application_id}&permissions={PERMISSIONS.value}"
+    link = f"/oauth2/authorize?client_id={client.application_id}&permissions={PERMISSIONS.value}"
     print(f"Logged in as {client.user}. Add it to a community: {link}", flush=True)
 
 

@@ -1,6 +1,6 @@
 // Starboard copies each message with enough stars to the channel #starboard, and keeps its count up to date.
 //
-//	ROOKERY_URL=https://chat.example.org BOT_TOKEN=... go run . -stars 3
+//	BOT_TOKEN=... rookery bot run --server URL -- go run . -stars 3
 package main
 
 import (
@@ -22,22 +22,6 @@ const (
 	star        = "⭐"
 	permissions = discordgo.PermissionViewChannel | discordgo.PermissionSendMessages | discordgo.PermissionEmbedLinks
 )
-
-// useRookery has the only lines that Discord doesn't need. The library has computed each of these from Discord's address.
-func useRookery(server string) {
-	api := server + "/api/v9/"
-	discordgo.EndpointAPI = api
-	discordgo.EndpointGuilds = api + "guilds/"
-	discordgo.EndpointChannels = api + "channels/"
-	discordgo.EndpointUsers = api + "users/"
-	discordgo.EndpointGateway = api + "gateway"
-	discordgo.EndpointGatewayBot = api + "gateway/bot"
-	discordgo.EndpointWebhooks = api + "webhooks/"
-	discordgo.EndpointApplications = api + "applications"
-	discordgo.EndpointCDN = server + "/api/cdn/"
-	discordgo.EndpointCDNAvatars = server + "/api/cdn/avatars/"
-	discordgo.EndpointCDNIcons = server + "/api/cdn/icons/"
-}
 
 type starboard struct {
 	minStars int
@@ -109,11 +93,10 @@ func main() {
 	board := &starboard{copies: map[string]string{}}
 	flag.IntVar(&board.minStars, "stars", 3, "how many stars a message needs")
 	flag.Parse()
-	server, token := os.Getenv("ROOKERY_URL"), os.Getenv("BOT_TOKEN")
-	if server == "" || token == "" {
-		log.Fatal("set ROOKERY_URL and BOT_TOKEN")
+	token := os.Getenv("BOT_TOKEN")
+	if token == "" {
+		log.Fatal("set BOT_TOKEN")
 	}
-	useRookery(server)
 
 	session, err := discordgo.New("Bot " + token)
 	if err != nil {
@@ -132,7 +115,7 @@ func main() {
 	}
 	defer session.Close()
 	me := session.State.User
-	fmt.Printf("Logged in as %s. Add it to a community: %s/settings/bots?client_id=%s&permissions=%d\n", me.Username, server, me.ID, permissions)
+	fmt.Printf("Logged in as %s. Add it to a community: /oauth2/authorize?client_id=%s&permissions=%d\n", me.Username, me.ID, permissions)
 
 	interrupted, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	defer stop()

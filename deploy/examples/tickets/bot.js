@@ -2,7 +2,7 @@
 // Support tickets: /tickets posts a button, and a member who presses it gets a private channel with the support team.
 //
 //   npm install
-//   ROOKERY_URL=https://chat.example.org BOT_TOKEN=... node bot.js
+//   BOT_TOKEN=... rookery bot run --server URL -- node bot.js
 
 import {
   ActionRowBuilder,
@@ -22,13 +22,10 @@ import {
   TextInputStyle,
 } from "discord.js";
 
-const { ROOKERY_URL: server, BOT_TOKEN: token } = process.env;
-if (!server || !token) throw new Error("Set ROOKERY_URL and BOT_TOKEN");
+const token = process.env.BOT_TOKEN;
+if (!token) throw new Error("Set BOT_TOKEN");
 
-const client = new Client({
-  intents: [GatewayIntentBits.Guilds],
-  rest: { api: `${server}/api`, cdn: `${server}/api/cdn`, mediaProxy: `${server}/api/cdn` }, // the only line that Discord doesn't need
-});
+const client = new Client({ intents: [GatewayIntentBits.Guilds] });
 
 const permissions = PermissionFlagsBits.ManageChannels | PermissionFlagsBits.ManageRoles;
 
@@ -109,7 +106,7 @@ client.on(Events.InteractionCreate, async (interaction) => {
 
 client.once(Events.ClientReady, async ({ application, user }) => {
   await application.commands.set([command]);
-  const link = `${server}/settings/bots?client_id=${application.id}&permissions=${permissions}`;
+  const link = `/oauth2/authorize?client_id=${application.id}&permissions=${permissions}`;
   console.log(`Logged in as ${user.username}. Add it to a community: ${link}`);
 });
 

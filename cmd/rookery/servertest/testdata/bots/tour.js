@@ -5,7 +5,8 @@ const readline = require("node:readline");
 const d = require("discord.js");
 
 const intents = Object.values(d.GatewayIntentBits).filter(Number.isInteger);
-const client = new Function("Client", "intents", `${process.env.SETUP}\nreturn client;`)(d.Client, intents);
+const setup = process.env.SETUP || "const client = new Client({ intents });";
+const client = new Function("Client", "intents", `${setup}\nreturn client;`)(d.Client, intents);
 const png = Buffer.from(process.env.PNG, "base64");
 const answers = readline.createInterface({ input: process.stdin })[Symbol.asyncIterator]();
 

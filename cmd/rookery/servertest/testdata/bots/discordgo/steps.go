@@ -31,7 +31,7 @@ func setUp(lines string) {
 		*endpoints[name] = address
 		delete(endpoints, name)
 	}
-	expect(len(endpoints), 0)
+	expect(len(endpoints) == 0, lines != "")
 	// The library only logs an event that it can't decode.
 	d.Logger = func(_, _ int, format string, args ...any) { log.Fatalf(format, args...) }
 }

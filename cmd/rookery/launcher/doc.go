@@ -1,0 +1,15 @@
+// Package launcher runs a bot that was written for Discord, and leads its connections to a Rookery server.
+//
+// A relay on loopback answers for Discord's hosts with a certificate that only the bot's process trusts. The environment
+// leads there: HTTPS_PROXY for Go, and a script that is loaded first for Node.js and Python, whose libraries ignore it.
+//
+// # Concurrency
+//
+// Run takes over the signals of the process. Each connection has its own goroutine.
+//
+// # Reasons
+//
+//   - NO_PROXY can't say "all hosts but these", so a bridge in Go also sends its connections to other services to the
+//     proxy. They are tunneled unread, and only with a password that no other process has.
+//   - The certificate is no authority, so it can't vouch for another host. Its key never leaves memory.
+package launcher

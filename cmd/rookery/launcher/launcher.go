@@ -1,0 +1,124 @@
+package launcher
+
+import (
+	"context"
+	"crypto/rand"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"log"
+	"net"
+	"net/http"
+	"net/url"
+	"os"
+	"strings"
+	"time"
+
+	"github.com/rookery-chat/rookery/protocol/discord"
+)
+
+// Config says what to run. All fields are required.
+type Config struct {
+	Server    *url.URL // from ParseServer
+	Command   []string
+	Notices   *log.Logger
+	WarnAfter time.Duration // without a connection to the gateway
+}
+
+// ParseServer returns the origin of an address, which may be that of any page.
+func ParseServer(address string) (*url.URL, error) {
+	u, err := url.Parse(strings.TrimSpace(address))
+	if err != nil || u.Hostname() == "" || u.Scheme != "http" && u.Scheme != "https" {
+		return nil, errors.New("--server needs the URL of a Rookery server, such as https://chat.example.com")
+	}
+	return &url.URL{Scheme: u.Scheme, Host: u.Host}, nil
+}
+
+// Run runs the command until it ends. If that fails, the error is an ExitStatus.
+func Run(ctx context.Context, cfg Config) error {
+	if err := checkServer(ctx, cfg.Server); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp("", "rookery-bot-")
+	if err != nil {
+		return fmt.Errorf("create a directory for the launcher (TMPDIR says where): %w", err)
+	}
+	defer os.RemoveAll(dir)
+	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // a bot needs the relay while it shuts down
+	defer stop()
+	relay := newRelay(cfg.Server, cfg.Notices)
+	redirection, err := listen(serving, relay, cfg.Notices)
+	if err != nil {
+		return err
+	}
+	variables, err := redirection.environment(dir)
+	if err != nil {
+		return err
+	}
+	defer time.AfterFunc(cfg.WarnAfter, func() { warnUnlessConnected(cfg, relay) }).Stop()
+	return runProcess(serving, cfg.Command, variables)
+}
+
+func warnUnlessConnected(cfg Config, r *relay) {
+	advice := "It may still be starting, or use a runtime that the launcher can't redirect. Then it sends its token to Discord"
+	if r.hasRequested.Load() {
+		advice = "Its other requests arrive. Check its token, and that the server's proxy forwards WebSockets at " + discord.GatewayPath
+	}
+	if !r.hasConnected.Load() {
+		cfg.Notices.Printf("the bot has not connected to the gateway after %s. %s. See %s/help/bots", cfg.WarnAfter, advice, cfg.Server)
+	}
+}
+
+// checkServer finds a wrong address, which the bot would report as an outage of Discord.
+func checkServer(ctx context.Context, server *url.URL) error {
+	ctx, cancel := context.WithTimeout(ctx, dialTimeout)
+	defer cancel()
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, server.String()+discord.APIPath+"/v10/gateway", nil)
+	if err != nil {
+		return fmt.Errorf("reach %s: %w", server, err)
+	}
+	res, err := http.DefaultTransport.RoundTrip(req)
+	if err != nil {
+		return fmt.Errorf("reach %s: %w", server, err)
+	}
+	defer res.Body.Close()
+	if to, err := res.Location(); err == nil {
+		return fmt.Errorf("%s redirects to %s://%s; --server needs the final address", server, to.Scheme, to.Host)
+	}
+	if res.StatusCode != http.StatusOK || !strings.HasPrefix(res.Header.Get("Content-Type"), "application/json") {
+		return fmt.Errorf("%s doesn't answer like a Rookery server (status %d)", server, res.StatusCode)
+	}
+	return nil
+}
+
+// listen serves the relay and the proxy until ctx ends.
+func listen(ctx context.Context, relay http.Handler, notices *log.Logger) (redirection, error) {
+	serve := func(handler http.Handler, secure *tls.Config) (*net.TCPAddr, error) {
+		listener, err := new(net.ListenConfig).Listen(ctx, "tcp", "127.0.0.1:0")
+		if err != nil {
+			return nil, fmt.Errorf("listen on loopback: %w", err)
+		}
+		if secure != nil {
+			listener = tls.NewListener(listener, secure)
+		}
+		server := &http.Server{Handler: handler, ErrorLog: notices, ReadHeaderTimeout: time.Minute}
+		go func() { _ = server.Serve(listener) }()
+		context.AfterFunc(ctx, func() { _ = server.Close() })
+		return listener.Addr().(*net.TCPAddr), nil
+	}
+	certificate, err := newCertificate()
+	if err != nil {
+		return redirection{}, err
+	}
+	relayAddress, err := serve(relay, &tls.Config{Certificates: []tls.Certificate{certificate}})
+	if err != nil {
+		return redirection{}, err
+	}
+	credentials := url.UserPassword("bot", rand.Text())
+	proxyAddress, err := serve(&proxy{credentials, relay, relayAddress.String(), http.ProxyFromEnvironment}, nil)
+	if err != nil {
+		return redirection{}, err
+	}
+	proxyURL := url.URL{Scheme: "http", User: credentials, Host: proxyAddress.String()}
+	return newRedirection(relayAddress.Port, proxyURL.String(), certificate.Certificate[0]), nil
+}

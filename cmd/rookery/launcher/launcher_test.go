@@ -1,0 +1,108 @@
+package launcher
+
+import (
+	"bytes"
+	"crypto/tls"
+	"crypto/x509"
+	"fmt"
+	"io"
+	"log"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"time"
+)
+
+func echoServer(t *testing.T) *url.URL {
+	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("Content-Type", "application/json")
+		fmt.Fprint(w, r.RequestURI)
+	}))
+	t.Cleanup(server.Close)
+	address, _ := ParseServer(server.URL)
+	return address
+}
+
+func TestRelay(t *testing.T) {
+	notices := log.New(io.Discard, "", 0)
+	r, err := listen(t.Context(), newRelay(echoServer(t), notices), notices)
+	if err != nil {
+		t.Fatal(err)
+	}
+	other := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { fmt.Fprint(w, "untouched") }))
+	defer other.Close()
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM([]byte(r.Certificate))
+	roots.AddCert(other.Certificate())
+	own, _ := url.Parse(r.Proxy)
+	chained := httptest.NewServer(&proxy{credentials: url.User("outer"), upstream: http.ProxyURL(own)})
+	defer chained.Close()
+	for _, c := range []struct{ proxy, url, host, want string }{
+		{r.Proxy, "https://discord.com/api/v10/a%2Fb/%F0%9F%91%8D?x=1", "", "/api/v10/a%2Fb/%F0%9F%91%8D?x=1"},
+		{r.Proxy, "https://gateway.discord.gg/?v=9", "", "/gateway?v=9"},
+		{r.Proxy, "https://media.discordapp.net:443/emojis/1.png", "", "/api/cdn/emojis/1.png"},
+		{r.Proxy, "https://discord.com/", "localhost", "only Discord's hosts.\n"},
+		{r.Proxy, other.URL, "", "untouched"},
+		{"http://outer@" + chained.Listener.Addr().String(), other.URL, "", "untouched"},
+		{"http://" + own.Host, other.URL, "", "Proxy Authentication Required"},
+	} {
+		through, _ := url.Parse(c.proxy)
+		req, _ := http.NewRequest(http.MethodGet, c.url, nil)
+		req.Host, req.Close = c.host, true
+		res, err := (&http.Transport{Proxy: http.ProxyURL(through), TLSClientConfig: &tls.Config{RootCAs: roots}}).RoundTrip(req)
+		got := []byte(fmt.Sprint(err))
+		if err == nil {
+			got, _ = io.ReadAll(res.Body)
+			res.Body.Close()
+		}
+		if !bytes.HasSuffix(got, []byte(c.want)) {
+			t.Errorf("%s: got %q, want %q", c.url, got, c.want)
+		}
+	}
+}
+
+func TestCertificateIsOnlyForDiscord(t *testing.T) {
+	pair, err := newCertificate()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c, _ := x509.ParseCertificate(pair.Certificate[0]); c.IsCA || c.VerifyHostname("discord.com") != nil || c.VerifyHostname("status.discord.com") == nil {
+		t.Errorf("authority: %t; names: %v", c.IsCA, c.DNSNames)
+	}
+}
+
+func TestEnvironmentKeepsTheOperators(t *testing.T) {
+	roots := filepath.Join(t.TempDir(), "roots")
+	if err := os.WriteFile(roots, []byte("own roots"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("SSL_CERT_FILE", roots)
+	t.Setenv("PYTHONPATH", "/own")
+	t.Setenv("NODE_OPTIONS", "--no-warnings")
+	t.Setenv("NO_PROXY", "*, .Discord.gg,db.internal,com,discord.com:443")
+	const script = `grep -q "own roots" "$SSL_CERT_FILE" && ! grep -rq PRIVATE "${PYTHONPATH%:*}" &&
+		test "${PYTHONPATH#*:} ${NODE_OPTIONS##* } $NO_PROXY" = "/own --no-warnings db.internal"`
+	if err := Run(t.Context(), Config{echoServer(t), []string{"sh", "-c", script}, log.Default(), time.Hour}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestWarnsWithoutConnection(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "notices")
+	if err := syscall.Mkfifo(path, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	notices, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer notices.Close()
+	command := []string{"sh", "-c", `head -1 "$0" | grep -q "has not connected"`, path}
+	if err := Run(t.Context(), Config{echoServer(t), command, log.New(notices, "", 0), time.Millisecond}); err != nil {
+		t.Error(err)
+	}
+}

@@ -1,0 +1,5 @@
+package launcher
+
+import "syscall"
+
+func endWithLauncher() *syscall.SysProcAttr { return &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL} }

@@ -1,0 +1,7 @@
+//go:build !linux
+
+package launcher
+
+import "syscall"
+
+func endWithLauncher() *syscall.SysProcAttr { return nil }
