@@ -21,7 +21,8 @@ func TestBotAccount(t *testing.T) {
 	oskar.Click("Create bot")
 	oskar.Fill("Bot name", "Dice")
 	oskar.Press("Enter")
-	oskar.Until(`find("field", "Token")?.value.includes(".rook.") && sees(location.origin + "/api/cdn")`)
+	oskar.Until(`find("field", "Token")?.value.includes(".rook.") && /^\d{17,}$/.test(find("field", "Application ID").value)`)
+	oskar.Until(`find("field", "Run a Discord bot").value.includes("bot run --server " + location.origin)`)
 	oskar.Screenshot("bot-token-phone")
 	oskar.Click("Done")
 	oskar.Until(focusHasReturned)
@@ -29,11 +30,15 @@ func TestBotAccount(t *testing.T) {
 	oskar.Screenshot("bot-list-phone")
 	oskar.Click("Dice settings")
 	oskar.Fill("Description", "Rolls dice")
+	oskar.See("Refused requests (0)")
+	oskar.Until(`find("field", "Application ID").value !== ""`)
 	link := webtest.Eval[string](oskar, `new URL(find("field", "Link to add this bot").value).search`)
 	oskar.Screenshot("bot-edit-phone")
 	oskar.Click("Save")
 	oskar.Until(focusHasReturned)
 
+	community := webtest.Eval[string](bea, `localStorage.getItem("community")`)
+	vault := webtest.Ask[protocol.Channel](bea, "POST", "/api/channels", map[string]any{"communityId": community, "name": "vault", "type": "TEXT", "isPrivate": true})
 	bea.Open("/oauth2/authorize" + link + "&permissions=18") // kick members, manage channels
 	bea.See("Rolls dice")
 	bea.See("Requested permissions")
@@ -43,10 +48,13 @@ func TestBotAccount(t *testing.T) {
 	bea.Click("Manage channels")
 	bea.Click("Delete channels")
 	bea.Until(managesChannels + " === false")
+	bea.Click("#vault")
 	bea.Click("Add bot")
 	bea.See("Dice added")
 	bea.Until(`!document.querySelector("dialog")`)
-	community := webtest.Eval[string](bea, `localStorage.getItem("community")`)
+	if members := webtest.Ask[[]any](bea, "GET", "/api/channel-membership/channel/"+vault.ID.String(), nil); len(members) != 2 {
+		t.Errorf("the private channel has the members %v", members)
+	}
 	var given []string
 	for _, role := range webtest.Ask[protocol.CommunityRoles](bea, "GET", "/api/roles/community/"+community, nil).Roles {
 		if role.BotID != nil {
@@ -62,6 +70,9 @@ func TestBotAccount(t *testing.T) {
 	bea.Until(`[...document.querySelectorAll("li")].some(({ textContent }) => textContent.endsWith("DiceBot"))`)
 	bea.Screenshot("bot-member")
 
+	bea.Go("/c/" + community + "/settings/roles")
+	bea.Click("Copy ID")
+	bea.See("Copied")
 	bea.Go("/c/" + community + "/settings/bots")
 	bea.See("Owned by oskar")
 	bea.Screenshot("bot-community")

@@ -63,13 +63,13 @@ worker.addEventListener("fetch", (event) => {
 });
 
 /** A network that is connected but carries nothing counts as offline after this time, in ms. */
-const patience = 15_000;
+const offlineTimeout = 15_000;
 
 async function pageOrOffline(navigation: Request): Promise<Response> {
   const loading = fetch(navigation);
   const answer = await Promise.race([
     loading.catch(() => undefined),
-    new Promise<undefined>((end) => setTimeout(end, patience)),
+    new Promise<undefined>((end) => setTimeout(end, offlineTimeout)),
   ]);
   return answer && answer.status < 502 ? answer : ((await worker.caches.match("/offline")) ?? loading);
 }

@@ -2,6 +2,7 @@ import { useState } from "preact/hooks";
 import { linkToBot } from "../bot/bot-link";
 import { Button } from "../parts/button";
 import { CopyField } from "../parts/copy-field";
+import { useDiscordId } from "../parts/copy-id";
 import { Dialog, SubmitActions } from "../parts/dialog";
 import { TextArea, TextField } from "../parts/field";
 import { Form, type Values } from "../parts/form";
@@ -14,6 +15,8 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import { maxBotDescription, maxBotName } from "../wire/limits";
 import type { Bot } from "../wire/types";
+import { BotRefusals } from "./bot-refusals";
+import { BotSetup } from "./bot-token";
 import * as css from "./bots.module.css";
 
 interface Props {
@@ -30,6 +33,7 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
   const [picture, setPicture] = useState<Picture>(user.avatarUrl);
   const [isPublic, setIsPublic] = useState(bot.isPublic);
   const preview = usePreview(picture);
+  const applicationId = useDiscordId({ kind: "user", id: user.id });
   const save = async ({ name, description }: Values) => {
     const avatar = picture instanceof File ? await uploadPicture(picture, "USER_AVATAR", bot.ownerId ?? "") : picture;
     await command("bot.update", { botId: user.id, name, description, avatar, isPublic });
@@ -75,7 +79,9 @@ export function BotEdit({ bot, onSave, onReset, onDelete, onClose }: Props) {
                 onChange={setIsPublic}
               />
             </Rows>
-            <CopyField label={text.bot.link} hint={text.bot.linkHint} value={linkToBot(user.id)} />
+            <CopyField label={text.bot.link} hint={text.bot.linkHint} value={linkToBot(applicationId ?? user.id)} />
+            <BotSetup applicationId={applicationId} />
+            <BotRefusals botId={user.id} />
             <div class={css.buttons}>
               <Button onClick={onReset}>{text.bot.resetToken}</Button>
               <Button onClick={onDelete}>{text.bot.deleteBot}</Button>

@@ -22,6 +22,7 @@ import { command } from "../wire/connection";
 import type { BotOffer } from "../wire/types";
 import * as css from "./add-bot.module.css";
 import type { BotLink } from "./bot-link";
+import { grantReach, noReach, ReachFields } from "./bot-reach";
 
 interface Props {
   link: BotLink;
@@ -51,6 +52,7 @@ export function AddBot({ link, ...rest }: Props) {
 function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "link"> & { offer: BotOffer }) {
   const [chosen, setChosen] = useState(lastCommunity());
   const [switched, setSwitched] = useState<Record<string, boolean>>({});
+  const [reach, setReach] = useState(noReach);
   const own = communities.value ?? [];
   const communityId = fixed ?? (own.find(({ id }) => id === chosen) ?? own[0])?.id;
   if (!communityId) return <p>{communities.value ? text.bot.noCommunity : text.common.loading}</p>;
@@ -82,8 +84,9 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
       </section>
     );
   const add = async () => {
-    await command("bot.add", { communityId, botId: offer.user.id, actions: [...actions] });
+    const bot = await command("bot.add", { communityId, botId: offer.user.id, actions: [...actions] });
     toast(text.bot.added(nameOf(offer.user)));
+    await grantReach(communityId, bot, reach);
     onAdd();
     onClose();
   };
@@ -106,12 +109,16 @@ function OfferForm({ offer, communityId: fixed, onAdd, onClose }: Omit<Props, "l
               label={text.bot.community}
               options={own.map(({ id, name }) => ({ value: id, name }))}
               value={communityId}
-              onChange={setChosen}
+              onChange={(id) => {
+                setChosen(id);
+                setReach(noReach);
+              }}
             />
           )}
           {mayAdd ? (
             <>
               <p class={page.lead}>{text.bot.addNote}</p>
+              <ReachFields communityId={communityId} reach={reach} onChange={setReach} />
               {section(text.bot.requested, all.filter(isRequested))}
               <details class={css.more}>
                 <summary>{text.bot.morePermissions}</summary>

@@ -3,6 +3,7 @@ import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { CopyField } from "../parts/copy-field";
+import { useDiscordId } from "../parts/copy-id";
 import { TextField } from "../parts/field";
 import { Form, FormActions, type Values } from "../parts/form";
 import { Icon } from "../parts/icon";
@@ -59,6 +60,7 @@ export function WebhookSettings({ webhook, onChange, onBack }: Props & { onBack:
 
 function Url({ webhook, onChange }: Props) {
   const [format, setFormat] = useState<UrlFormat>(webhook.hasSecret ? "GITHUB" : "DISCORD");
+  const discordId = useDiscordId({ kind: "webhook", id: webhook.id });
   const confirmReset = () =>
     openConfirm({
       title: text.webhook.resetTitle,
@@ -72,6 +74,7 @@ function Url({ webhook, onChange }: Props) {
         <>
           <SelectField
             label={text.webhook.format}
+            hint={format === "BOT" ? text.webhook.botFormatHint : undefined}
             value={format}
             options={urlFormats.map((value) => ({ value, name: text.webhook.formats[value] }))}
             onChange={setFormat}
@@ -79,7 +82,7 @@ function Url({ webhook, onChange }: Props) {
           <CopyField
             label={text.webhook.url}
             hint={text.webhook.urlHint}
-            value={webhookUrl(webhook.url, format, location.origin)}
+            value={webhookUrl(webhook.url, format, location.origin, discordId)}
           />
         </>
       )}

@@ -1,15 +1,20 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Attachments } from "../attachment/attachments";
+import { sizeStyles } from "../attachment/size";
 import { Cover, isCovered } from "../attachment/spoiler";
+import { webAddress } from "../command/components";
 import { BotText, BotTitle } from "../markdown/bot-text";
 import { Link } from "../markdown/link";
 import { fileUrl } from "../parts/avatar";
+import { isSpoiler } from "../state/spoiler";
+import { text } from "../text";
 import { moment } from "../text/format";
 import type { Attachment, EmbedField, EmbedPicture, Embed as EmbedType } from "../wire/types";
 import * as css from "./embed.module.css";
 import { fieldsPerRow } from "./embed-fields";
 import { LargeImage } from "./preview";
+import * as preview from "./preview.module.css";
 
 interface Props {
   embed: EmbedType;
@@ -27,7 +32,9 @@ export function Embed({ embed, fileOf }: Props) {
   const onError = () => setHasExpired(true);
   const isFetched = (one: EmbedPicture | null | undefined) => one?.fileId && one.mimeType && !hasExpired;
   const cornerFile = fileOf(thumbnail?.fileId);
-  const corner = isFetched(thumbnail) ? thumbnail?.fileId : cornerFile?.id;
+  const cornerId = isFetched(thumbnail) ? thumbnail?.fileId : cornerFile?.id;
+  const corner = cornerId ? fileUrl(cornerId, thumbnailWidth) : !hasExpired && localUrl(thumbnail, 320);
+  const local = !hasExpired && localUrl(image, 960);
   const picture = fileOf(image?.fileId);
   return (
     <article class={css.card} style={color ? { borderColor: `#${color.toString(16).padStart(6, "0")}` } : undefined}>
@@ -55,7 +62,7 @@ export function Embed({ embed, fileOf }: Props) {
         corner && (
           <img
             class={css.corner}
-            src={fileUrl(corner, thumbnailWidth)}
+            src={corner}
             width={thumbnailWidth}
             height={thumbnailWidth}
             alt={cornerFile?.description ?? ""}
@@ -72,6 +79,18 @@ export function Embed({ embed, fileOf }: Props) {
         <div class={css.row}>
           <LargeImage image={image} link={image.url} onError={onError} />
         </div>
+      ) : image && local ? (
+        <div class={css.row}>
+          <a
+            class={preview.image}
+            style={sizeStyles({ width: image.width ?? 128, height: image.height ?? 128 }, 1)}
+            href={localUrl(image, 0)}
+            target="_blank"
+            rel="noreferrer noopener"
+          >
+            <img src={local} alt={text.preview.image(location.host)} loading="lazy" onError={onError} />
+          </a>
+        </div>
       ) : (
         <Elsewhere picture={image} />
       )}
@@ -82,6 +101,13 @@ export function Embed({ embed, fileOf }: Props) {
       )}
     </article>
   );
+}
+
+/** The path of a picture that this server has, such as an avatar. A spoiler stays a link. */
+function localUrl(picture: EmbedPicture | null | undefined, pixels: number): string | undefined {
+  const path = picture?.isLocal ? webAddress(picture.url)?.pathname : undefined;
+  if (!path?.startsWith("/api/cdn/") || isSpoiler(path.split("/").at(-1) ?? "")) return undefined;
+  return pixels ? `${path}?size=${pixels}&w=${pixels}` : path;
 }
 
 const MaybeLink = ({ to, text, children }: { to?: string; text?: string; children: ComponentChildren }) =>

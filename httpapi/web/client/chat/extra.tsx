@@ -1,8 +1,11 @@
 import { Forward } from "lucide";
+import { Fragment } from "preact";
+import { Components } from "../command/components";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
 import { channelOf } from "../state/channel";
 import { distinctName } from "../state/channel-name";
+import { componentRows } from "../state/extra";
 import { pathOf } from "../state/route";
 import { text } from "../text";
 import { date } from "../text/format";
@@ -53,13 +56,12 @@ export function Extra({ message, above }: Props) {
   const fileOf = (id: string | null | undefined) => attachments.find((file) => file.id === id);
   return (
     <>
-      {extra?.embeds?.map((embed, i) =>
-        embed.link ? (
-          <Preview key={embed.link} embed={embed} message={message} />
-        ) : (
-          <Embed key={i} embed={embed} fileOf={fileOf} />
-        ),
-      )}
+      {extra?.embeds?.map((embed, i) => (
+        <Fragment key={embed.link ?? i}>
+          {componentRows(message, i + 1).length > 0 && <Components message={message} beforeEmbed={i + 1} />}
+          {embed.link ? <Preview embed={embed} message={message} /> : <Embed embed={embed} fileOf={fileOf} />}
+        </Fragment>
+      ))}
       {extra?.stickers?.map((sticker, i) => (
         <StickerPicture key={i} sticker={sticker} file={fileOf(sticker.fileId)} />
       ))}

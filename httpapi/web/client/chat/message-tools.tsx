@@ -6,8 +6,10 @@ import { AnyEmoji, emojiLabel } from "../emoji/image";
 import { quickEmoji } from "../emoji/recent";
 import { ModerationItems } from "../moderation/moderate";
 import { IconButton } from "../parts/button";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { toastFailure } from "../parts/toast";
+import { isPrivate } from "../state/bot-answer";
 import { editing } from "../state/editing";
 import { toggleReaction } from "../state/reaction";
 import { shownMessage } from "../state/thread";
@@ -148,6 +150,7 @@ function MessageMenu({ target, anchor }: { target: MessageInList; anchor: Elemen
           {key && <kbd class={css.key} data-key={key === "Delete" ? text.chat.deleteKey : key} />}
         </MenuItem>
       ))}
+      {!isPrivate(message) && <CopyId kind="message" id={message.id} communityId={target.communityId} />}
       {target.communityId && message.authorId && !isDeleted(message.authorId) && (
         <ModerationItems
           communityId={target.communityId}

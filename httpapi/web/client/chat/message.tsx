@@ -12,7 +12,7 @@ import { TimeoutMark } from "../parts/timeout-mark";
 import { isPrivate } from "../state/bot-answer";
 import { channelOf } from "../state/channel";
 import { editing } from "../state/editing";
-import { announcement, authorKey, faceOf, ownAttachments, ownSpans, pollIn } from "../state/extra";
+import { announcement, authorKey, componentRows, faceOf, ownAttachments, ownSpans, pollIn } from "../state/extra";
 import { me } from "../state/me";
 import { hasRole, nameStyle } from "../state/member-role";
 import { nameHere } from "../state/nickname";
@@ -103,7 +103,7 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
       (type === "USER_MENTION" && userId === me.value?.id),
   );
   const isForMe = (mentioned && !message.extra?.forwarded) || (message.replyNotifies && repliesToMe(message));
-  const componentRows = message.extra?.components?.length ?? 0;
+  const rowsBelow = componentRows(message).length;
   const names = [css.message, follows && css.follows, isForMe && css.forMe].filter(Boolean).join(" ");
   return (
     <li data-message={message.id} data-private={isPrivate(message)} tabIndex={-1} class={names}>
@@ -133,8 +133,8 @@ export const MessageRow = memo(({ message, follows = false, open = false }: Prop
         </div>
         {message.extra && !message.extra.announces && <Extra message={message} />}
         <Attachments files={ownAttachments(message)} />
-        {(componentRows > 0 || isPrivate(message)) && (
-          <div class={css.components} style={{ "--rows": componentRows }}>
+        {(rowsBelow > 0 || isPrivate(message)) && (
+          <div class={css.components} style={{ "--rows": rowsBelow }}>
             <Controls message={message} />
           </div>
         )}

@@ -1,6 +1,7 @@
 import { CircleCheck, CircleDashed, Eraser, Flag, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -62,6 +63,7 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>
+      <CopyId kind="thread" id={first.id} communityId={channel.communityId} />
       {isPost && may(first.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && (
         <MenuItem
           icon={first.pinned ? PinOff : Pin}

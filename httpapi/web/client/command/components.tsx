@@ -2,9 +2,11 @@ import { CircleAlert, ExternalLink } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { AnyEmoji } from "../emoji/image";
+import { pathInClient } from "../markdown/link";
 import { Icon } from "../parts/icon";
 import { toast } from "../parts/toast";
 import { conversationFields, conversationOf } from "../state/conversation";
+import { componentRows } from "../state/extra";
 import { endInView } from "../state/unread";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -25,8 +27,9 @@ interface Use {
 }
 
 /** The buttons and select menus of a message. */
-export function Components({ message }: { message: Message }) {
-  const rows = message.extra?.components ?? [];
+export function Components({ message, beforeEmbed }: { message: Message; beforeEmbed?: number }) {
+  const rows = componentRows(message, beforeEmbed);
+  const botId = message.extra?.webhookBotId ?? message.authorId;
   const where = conversationOf(message);
   const version = JSON.stringify([rows, message.editedAt]);
   const [uses, setUses] = useState<ReadonlyMap<string, Use>>(new Map());
@@ -40,7 +43,7 @@ export function Components({ message }: { message: Message }) {
       setUses((before) => new Map(before));
       const isOutOfSight = !message.parentMessageId && endInView.peek() !== where.id;
       if (isOutOfSight && /MESSAGE|THINKING/.test(outcome.answer?.type ?? ""))
-        toast(text.command.answeredBelow(botName(message.authorId)));
+        toast(text.command.answeredBelow(botName(botId)));
     };
     start(where, (fields) => command("component.use", { ...request, ...fields }), report);
   };
@@ -67,7 +70,7 @@ export function Components({ message }: { message: Message }) {
       <span class="hidden" role="status">
         {[...uses.values()].some(({ outcome }) => !outcome) && text.command.waiting}
       </span>
-      {failed && <Failed>{explainOutcome(failed, message.authorId)}</Failed>}
+      {failed && <Failed>{explainOutcome(failed, botId)}</Failed>}
     </>
   );
 }
@@ -111,13 +114,20 @@ interface ButtonProps {
 /** It is never `disabled`, which would take the focus away when a bot disables the button that was just pressed. */
 function BotButton({ button: { style = "SECONDARY", label, emoji, url, disabled }, isPending, onPress }: ButtonProps) {
   const address = webAddress(url);
+  const path = address && pathInClient(address);
   const names = `${css.button} ${styles[style] ?? css.secondary}`;
   const content = (
     <span class={css.label}>
       {emoji && <AnyEmoji emoji={emoji} />} {label && <bdi>{label}</bdi>}
-      {style === "LINK" && <Icon of={ExternalLink} />}
+      {style === "LINK" && !path && <Icon of={ExternalLink} />}
     </span>
   );
+  if (path && !disabled)
+    return (
+      <a class={names} href={path}>
+        {content}
+      </a>
+    );
   if (address && !disabled)
     return (
       <a

@@ -5,6 +5,7 @@ import { openNewChannel } from "../channel/channel-menu";
 import { MarkReadItem, MuteItem } from "../channel/mark-items";
 import { ChangeNickname } from "../moderation/nickname";
 import { openConfirm } from "../parts/confirm";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog, openDialogOnDemand } from "../parts/open";
 import { SelfRolesDialog } from "../role/self-roles";
@@ -83,6 +84,7 @@ export function CommunityMenu({
       >
         {text.community.notifications}
       </MenuItem>
+      <CopyId kind="community" id={communityId} communityId={communityId} />
       {children}
       <MenuItem icon={LogOut} danger onClick={() => confirmLeaving(communityId, name)}>
         {text.community.leave}

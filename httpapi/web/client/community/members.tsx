@@ -3,6 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ModerationItems } from "../moderation/moderate";
 import { Button, IconButton } from "../parts/button";
+import { CopyId } from "../parts/copy-id";
 import { TextField } from "../parts/field";
 import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
@@ -218,6 +219,7 @@ function MemberRow({
       />
       {anchor && (
         <Menu anchor={anchor} label={name} onClose={() => setAnchor(undefined)}>
+          <CopyId kind="user" id={id} communityId={communityId} />
           <ModerationItems communityId={communityId} userId={id} />
         </Menu>
       )}

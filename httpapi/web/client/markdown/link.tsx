@@ -3,8 +3,11 @@ import { channelOf } from "../state/channel";
 import { distinctName } from "../state/channel-name";
 import { communityHere, communityOf } from "../state/community";
 import { groupOf, nameOfGroup } from "../state/group";
+import { resource } from "../state/loader";
+import { isRefusal } from "../state/resource";
 import { parse as parseRoute } from "../state/route";
 import { text } from "../text";
+import { read } from "../wire/connection";
 import * as css from "./markdown.module.css";
 import * as mention from "./mention.module.css";
 
@@ -22,18 +25,14 @@ export function Link({ to, text = "", children }: Props) {
   if (!URL.canParse(to)) return children;
   const address = new URL(to);
   if (!allowed.has(address.protocol)) return children;
-  // Imports and earlier addresses of this server leave links with other hosts.
-  const [, channelId = "", groupId = ""] =
-    /^\/(?:c\/[\w-]{36}\/([\w-]{36})|dm\/([\w-]{36}))/.exec(address.pathname) ?? [];
-  const isHere =
-    address.origin === location.origin || (channelId && channelOf(channelId)) || (groupId && groupOf(groupId));
-  if (isHere && !address.pathname.startsWith("/api/")) {
-    const path = address.hash.startsWith("#/") ? address.hash.slice(1) : address.pathname + address.search;
+  const path = pathInClient(address);
+  if (path) {
+    const id = text === to && conversationIn(address);
     const target = parseRoute(path);
-    if (text === to && (channelId || groupId) && "messageId" in target && target.messageId)
-      return <MessageChip path={path} id={channelId || groupId} />;
-    // A path that begins with two slashes would lead to another server.
-    return <a href={path.replace(/^[/\\]+/, "/")}>{children}</a>;
+    if (id && "messageId" in target && target.messageId) return <MessageChip path={path} id={id} />;
+    const threadId = address.searchParams.get("thread");
+    if (id && threadId) return <MessageChip path={path} id={id} threadId={threadId} />;
+    return <a href={path}>{children}</a>;
   }
   const destination = address.host || address.pathname; // of mailto:
   return (
@@ -46,8 +45,28 @@ export function Link({ to, text = "", children }: Props) {
   );
 }
 
-/** A link to a message. It names only what the reader's own lists have, and asks the server nothing. */
-function MessageChip({ path, id }: { path: string; id: string }) {
+const conversationIn = ({ pathname }: URL) => /^\/(?:c\/[\w-]{36}|dm)\/([\w-]{36})/.exec(pathname)?.[1];
+
+/** Where a link leads in this client, if it does. Imports and other addresses of this server leave links with other hosts. */
+export function pathInClient(address: URL): string | undefined {
+  const id = conversationIn(address);
+  const isHere = address.origin === location.origin || (id && (channelOf(id) || groupOf(id)));
+  if (!isHere || address.pathname.startsWith("/api/")) return undefined;
+  const path = address.hash.startsWith("#/") ? address.hash.slice(1) : address.pathname + address.search;
+  return path.replace(/^[/\\]+/, "/"); // two slashes would lead to another server
+}
+
+const threadNames = resource({
+  subject: "thread",
+  load: (id) =>
+    read("message.get", { id }).then(
+      ({ extra }) => extra?.thread?.name ?? "",
+      (failure) => (isRefusal(failure) ? "" : Promise.reject(failure)),
+    ),
+});
+
+/** A link to a message or thread. It names only what the reader can see. */
+function MessageChip({ path, id, threadId }: { path: string; id: string; threadId?: string }) {
   const channel = channelOf(id);
   const elsewhere = channel && channel.communityId !== communityHere.value && communityOf(channel.communityId)?.name;
   const name = channel
@@ -55,7 +74,9 @@ function MessageChip({ path, id }: { path: string; id: string }) {
     : groupOf(id) && nameOfGroup(id);
   return (
     <a class={mention.mention} href={path}>
-      {name ? `${name} › ${text.chat.message}` : text.chat.unknownMessage}
+      {name
+        ? `${name} › ${threadId ? threadNames.at(threadId).value || text.chat.thread : text.chat.message}`
+        : text.chat.unknownMessage}
     </a>
   );
 }

@@ -2,6 +2,7 @@ import { Ellipsis } from "lucide";
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { Button, IconButton } from "../parts/button";
+import { CopyId } from "../parts/copy-id";
 import { LoadError } from "../parts/load-error";
 import { Menu } from "../parts/menu";
 import { openDialog } from "../parts/open";
@@ -114,6 +115,7 @@ function Standing({ communityId, record }: Props) {
         )}
         {anchor && (
           <Menu anchor={anchor} label={nameHere(user)} onClose={() => setAnchor(undefined)}>
+            <CopyId kind="user" id={userId} communityId={communityId} />
             <ModerationItems communityId={communityId} userId={userId} />
           </Menu>
         )}

@@ -4,6 +4,7 @@ import { CommandItems } from "../command/menu";
 import { ModerationItems } from "../moderation/moderate";
 import { ReportDialog } from "../moderation/report-dialog";
 import { IconButton } from "../parts/button";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import { openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -68,6 +69,7 @@ export const ProfileItems = ({ user, community, onDone }: Props & { onDone?: () 
         {text.people.report}
       </MenuItem>
     )}
+    <CopyId kind="user" id={user.id} communityId={community} />
     {community && <ModerationItems communityId={community} userId={user.id} />}
     <UserCommands userId={user.id} onDone={onDone} />
   </>

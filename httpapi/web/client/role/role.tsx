@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
+import { CopyId } from "../parts/copy-id";
 import { TextField } from "../parts/field";
 import { HelpLink } from "../parts/help-link";
 import * as page from "../parts/page.module.css";
@@ -149,6 +150,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
           isAboveRole(communityId, role) && (
             <Button onClick={() => confirmDeletion(communityId, role)}>{text.role.deleteRole}</Button>
           )}
+        {role && <CopyId kind="role" id={role.id} communityId={communityId} as={Button} />}
         <HelpLink to="moderation#roles" />
       </div>
       <SaveBar changes={changes} onUndo={undo} onSave={save} />

@@ -3,6 +3,7 @@ import { confirmCategoryDeletion, openCategorySettings } from "../channel/catego
 import { openNewChannel } from "../channel/channel-menu";
 import { MuteItem } from "../channel/mark-items";
 import { MoveItems } from "../channel/move-items";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { toastFailure } from "../parts/toast";
@@ -27,6 +28,7 @@ export function CategoryMenu({ category, ...menu }: MenuProps & { category: Cate
         {text.notice.markAsRead}
       </MenuItem>
       {channels.length > 0 && <MuteItem target={{ kind: "channel", ...category }} anchor={menu.anchor} />}
+      <CopyId kind="category" id={category.id} communityId={communityId} />
       {mayInCommunity("CREATE_CHANNEL", communityId) && (
         <MenuItem icon={Plus} onClick={() => openNewChannel(communityId, category.id)}>
           {text.channel.newChannel}

@@ -3,6 +3,7 @@ import { ManageChannelItems } from "../channel/channel-menu";
 import { MarkReadItem, MuteItem } from "../channel/mark-items";
 import { openLevelMenu } from "../notice/level";
 import { copyAndConfirm } from "../parts/clipboard";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { pathOf } from "../state/route";
@@ -23,6 +24,7 @@ export function ChannelMenu({ channel, ...menu }: MenuProps & { channel: Channel
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>
+      <CopyId kind="channel" id={channel.id} communityId={channel.communityId} />
       <ManageChannelItems channel={channel} />
     </Menu>
   );

@@ -2,10 +2,12 @@ import { BellOff } from "lucide";
 import { followedIn, unfollow } from "../notice/followed";
 import { Badge } from "../parts/badge";
 import { contextMenu } from "../parts/context-menu";
+import { CopyId } from "../parts/copy-id";
 import { Menu, MenuItem } from "../parts/menu";
 import type { MenuProps } from "../parts/open";
 import { openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import { communityHere } from "../state/community";
 import { unseenRepliesTo } from "../state/notification";
 import { panel } from "../state/panel";
 import { pathOf } from "../state/route";
@@ -43,5 +45,6 @@ const FollowedMenu = ({ id, name, ...menu }: MenuProps & { id: string; name: str
     <MenuItem icon={BellOff} onClick={() => unfollow(id).catch(toastFailure)}>
       {text.chat.unsubscribe}
     </MenuItem>
+    <CopyId kind="thread" id={id} communityId={communityHere.value} />
   </Menu>
 );

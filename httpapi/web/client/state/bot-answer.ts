@@ -13,13 +13,16 @@ import { userOf } from "./user";
 
 // What a list of messages needs to know about bots. The rest is in the folder command.
 
-/** Whether a bot may be in a conversation; undefined until that is known. Each bot of a community has a role. */
+/** Whether a bot may be in a conversation; undefined until that is known. */
 export function hasBots({ id }: Conversation): boolean | undefined {
   const group = groupOf(id);
   if (group) return othersIn(group).some((userId) => userOf(userId)?.bot);
   const communityId = channelOf(id)?.communityId;
-  return communityId ? roleSummaries(communityId).value?.some(({ botId }) => botId) : undefined;
+  return communityId ? hasBotsIn(communityId) : undefined;
 }
+
+/** Each bot of a community has a role. */
+export const hasBotsIn = (communityId: string) => roleSummaries(communityId).value?.some(({ botId }) => botId);
 
 /** A command that the user has sent in this tab, and that the bot hasn't answered. */
 export interface CommandRun {

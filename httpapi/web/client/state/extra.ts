@@ -49,3 +49,8 @@ export const faceOf = ({ authorId, extra }: Message, author: User | undefined): 
 /** What reports whether two messages appear to have the same author. */
 export const authorKey = ({ authorId, extra }: Pick<Message, "authorId" | "extra">) =>
   [authorId, extra?.name, extra?.avatarId, extra?.announces].join();
+
+/** The rows of components above an embed, which is counted from 1. Without a number, those below the message. */
+export const componentRows = ({ extra }: Message, embed = 0) =>
+  extra?.components?.filter(({ beforeEmbed = 0 }) => embed === (extra.embeds?.[beforeEmbed - 1] ? beforeEmbed : 0)) ??
+  [];

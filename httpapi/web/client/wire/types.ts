@@ -50,6 +50,7 @@ export interface Operations {
   "bot.list": { in: Record<string, never>; out: Bot[] };
   "bot.listInCommunity": { in: ListCommunityBots; out: CommunityBot[] };
   "bot.offer": { in: GetBotOffer; out: BotOffer };
+  "bot.refusals": { in: ListBotRefusals; out: BotRefusal[] };
   "bot.remove": { in: RemoveBot; out: unknown };
   "bot.resetToken": { in: ResetBotToken; out: BotWithToken };
   "bot.update": { in: UpdateBot; out: Bot };
@@ -105,6 +106,7 @@ export interface Operations {
   "communityInvite.revoke": { in: RevokeInvite; out: unknown };
   "component.use": { in: UseComponent; out: InteractionStarted };
   "console.get": { in: Record<string, never>; out: Console };
+  "discordId.get": { in: GetDiscordID; out: DiscordID };
   "dm.addMembers": { in: AddDirectMembers; out: DirectGroup };
   "dm.close": { in: CloseDirect; out: unknown };
   "dm.create": { in: CreateDirect; out: DirectGroup };
@@ -467,6 +469,7 @@ export interface Operations {
 
 /** What each event carries. */
 export interface Events {
+  "auditLogChanged": ListChanged;
   "availabilityUpdated": SetAvailability;
   "blockUpdated": BlockUpdated;
   "categoryCreated": CategoryChanged;
@@ -498,6 +501,7 @@ export interface Events {
   "holdChanged": HoldChanged;
   "interactionAnswered": InteractionAnswered;
   "interactionCreated": Interaction;
+  "invitesChanged": ListChanged;
   "lastMessageDeleted": LastMessageDeleted;
   "linkEventAdded": LinkEventAdded;
   "lockdownChanged": Lockdown;
@@ -607,6 +611,7 @@ export type Action = "DELETE_MESSAGE" | "DELETE_CHANNEL" | "DELETE_COMMUNITY" | 
 export interface ActionRow {
   id?: number;
   components: Component[];
+  beforeEmbed?: number;
 }
 
 export interface AddAliasMember {
@@ -978,6 +983,15 @@ export interface BotOffer {
   user: PublicUser;
   owner: PublicUser;
   actions: Action[];
+}
+
+export interface BotRefusal {
+  request: string;
+  at: string;
+  status: number;
+  code: number;
+  reason: string;
+  permission: string;
 }
 
 export interface BotWithToken {
@@ -1946,6 +1960,10 @@ export interface DiscordCommandFields {
   nsfw?: boolean;
 }
 
+export interface DiscordID {
+  id: string;
+}
+
 export interface DismissNotification {
   id: string;
 }
@@ -2030,6 +2048,7 @@ export interface EmbedField {
 export interface EmbedPicture {
   fileId?: string;
   url?: string;
+  isLocal?: boolean;
   mimeType?: string;
   width?: number;
   height?: number;
@@ -2385,6 +2404,11 @@ export interface GetDirectMessages {
 }
 
 export interface GetDirectRefusal {
+  id: string;
+}
+
+export interface GetDiscordID {
+  kind: "user" | "community" | "category" | "channel" | "role" | "message" | "thread" | "webhook";
   id: string;
 }
 
@@ -2892,8 +2916,17 @@ export interface ListBans {
   continuationToken?: string;
 }
 
+export interface ListBotRefusals {
+  botId: string;
+}
+
 export interface ListCategories {
   communityId: string;
+}
+
+export interface ListChanged {
+  communityId: string;
+  at: string;
 }
 
 export interface ListChannelMembers {
@@ -3444,6 +3477,7 @@ export interface MessageExtra {
   stickers?: Sticker[];
   fallbackSpans?: number;
   webhookId?: string;
+  webhookBotId?: string;
   interaction?: InteractionSource;
   components?: ActionRow[];
   silent?: boolean;

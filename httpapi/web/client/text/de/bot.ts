@@ -1,7 +1,7 @@
 import type { Texts } from "..";
 
 export const bot: Texts["bot"] = {
-  lead: "Ein Bot ist ein Konto für ein Programm. Bots für Discord laufen hier mit anderer Adresse und anderem Token.",
+  lead: "Ein Bot ist ein Konto für ein Programm. Viele für Discord geschriebene Bots laufen hier unverändert.",
   none: "Noch keine Bots",
   create: "Bot erstellen",
   name: "Name des Bots",
@@ -54,4 +54,24 @@ export const bot: Texts["bot"] = {
   removeOf: (name) => `${name} entfernen`,
   removeTitle: (name) => `${name} entfernen?`,
   removeNote: "Seine Rolle wird gelöscht. Seine Nachrichten bleiben.",
+  position: "Position der Rolle",
+  positionHint:
+    "Der Bot kann nur Mitglieder unter sich moderieren. Anders als bei Discord kann er eine niedrigere Rolle nur vergeben, wenn er alle ihre Berechtigungen hat.",
+  above: (role: string) => `Über ${role}`,
+  lowest: "Ganz unten",
+  privateChannels: "Private Kanäle",
+  privateChannelsHint:
+    "Auch mit der Discord-Berechtigung Administrator sieht der Bot nur private Kanäle, zu denen er hinzugefügt wird. Den Verlauf eines Kanals kann er vor niemandem verbergen, der den Kanal sieht.",
+  allChannels: "Alle",
+  launcher: "Discord-Bot starten",
+  launcherHint:
+    "Gib dem Bot sein Token wie gewohnt und ersetze COMMAND durch seinen Startbefehl, etwa node index.js. Funktioniert mit Node.js, Python und Go.",
+  withoutLauncher: "Stattdessen den Code des Bots ändern",
+  applicationId: "Anwendungs-ID",
+  applicationIdHint:
+    "Auch Client-ID genannt. Andere IDs findest du unter „ID kopieren“ in den Menüs einer Community, die einen Bot hat.",
+  copyId: "ID kopieren",
+  refusals: "Abgelehnte Anfragen",
+  missingAccess: "Der Bot sieht diesen Kanal nicht",
+  missingPermission: (name: string) => `Fehlende Berechtigung: ${name}`,
 };

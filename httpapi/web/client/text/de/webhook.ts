@@ -34,7 +34,14 @@ export const webhook: Texts["webhook"] = {
   deliveriesHint: "Die letzten 50 aus den vergangenen 7 Tagen.",
   noDeliveries: "Noch keine Zustellungen",
   refresh: "Aktualisieren",
-  formats: { DISCORD: "Discord", SLACK: "Slack", GITHUB: "GitHub", MATTERMOST: "Mattermost", TEST: "Test" },
+  formats: {
+    DISCORD: "Discord",
+    SLACK: "Slack",
+    GITHUB: "GitHub",
+    MATTERMOST: "Mattermost",
+    BOT: "Discord-Bot",
+    TEST: "Test",
+  },
   delivered: "Zugestellt",
   skipped: "Übersprungen",
   failed: (status) => `Fehlgeschlagen (${status})`,
@@ -43,4 +50,6 @@ export const webhook: Texts["webhook"] = {
   deleteTitle: (name) => `${name} löschen?`,
   deleteNote:
     "Seine URL funktioniert dann nicht mehr. Seine Nachrichten bleiben. Das lässt sich nicht rückgängig machen.",
+  botFormatHint:
+    "Nur für einen Bot, den du mit rookery bot run startest. Jedes andere Tool würde diese URL an Discord senden.",
 };

@@ -1,5 +1,5 @@
 export const bot = {
-  lead: "A bot is an account for a program. Bots written for Discord run here with another address and token.",
+  lead: "A bot is an account for a program. Many bots written for Discord run here unchanged.",
   none: "No bots yet",
   create: "Create bot",
   name: "Bot name",
@@ -51,4 +51,23 @@ export const bot = {
   removeOf: (name: string) => `Remove ${name}`,
   removeTitle: (name: string) => `Remove ${name}?`,
   removeNote: "Its role will be deleted. Its messages will stay.",
+  position: "Role position",
+  positionHint:
+    "The bot can moderate only members below it. Unlike on Discord, it can assign a lower role only if it has all of that role's permissions.",
+  above: (role: string) => `Above ${role}`,
+  lowest: "Lowest",
+  privateChannels: "Private channels",
+  privateChannelsHint:
+    "Even with Discord's Administrator permission, the bot sees only the private channels that it's added to. It can't hide a channel's history from those who see it.",
+  allChannels: "All of these",
+  launcher: "Run a Discord bot",
+  launcherHint:
+    "Give the bot its token as usual, and replace COMMAND with what starts it, such as node index.js. Works with Node.js, Python and Go.",
+  withoutLauncher: "Edit the bot's code instead",
+  applicationId: "Application ID",
+  applicationIdHint: "Also called client ID. For other IDs, choose Copy ID in the menus of a community that has a bot.",
+  copyId: "Copy ID",
+  refusals: "Refused requests",
+  missingAccess: "The bot can't see this channel",
+  missingPermission: (name: string) => `Missing permission: ${name}`,
 };

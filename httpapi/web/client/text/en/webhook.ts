@@ -32,7 +32,14 @@ export const webhook = {
   deliveriesHint: "The last 50 from the past 7 days.",
   noDeliveries: "No deliveries yet",
   refresh: "Refresh",
-  formats: { DISCORD: "Discord", SLACK: "Slack", GITHUB: "GitHub", MATTERMOST: "Mattermost", TEST: "Test" },
+  formats: {
+    DISCORD: "Discord",
+    SLACK: "Slack",
+    GITHUB: "GitHub",
+    MATTERMOST: "Mattermost",
+    BOT: "Discord bot",
+    TEST: "Test",
+  },
   delivered: "Delivered",
   skipped: "Skipped",
   failed: (status: number) => `Failed (${status})`,
@@ -40,4 +47,5 @@ export const webhook = {
   delete: "Delete webhook",
   deleteTitle: (name: string) => `Delete ${name}?`,
   deleteNote: "Its URL will stop working. Its messages will stay. This can't be undone.",
+  botFormatHint: "Only for a bot that you start with rookery bot run. Any other tool would send this URL to Discord.",
 };
