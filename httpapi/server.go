@@ -208,7 +208,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case s.cfg.Signal != nil && isSignal(r.URL.Path): // voice signaling, with which clients set up calls
 		s.upgrade(x, s.cfg.Signal)
 	case s.isUnknownDiscordRoute(r):
-		_ = s.serveDiscord(x, discordapi.Unknown) // fails only with errors for the client
+		_ = s.serveDiscord(x, discordapi.Unknown) // has answered, even if it could not record the refusal
 	default:
 		s.serveRoute(x)
 	}

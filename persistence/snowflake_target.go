@@ -13,7 +13,7 @@ const messageRefColumns = `m.id, m.channel_id, m.direct_message_group_id, m.pare
 	m.last_reply_at IS NOT NULL OR m.extra -> 'thread' IS NOT NULL`
 
 func lastMessageWhere(condition string) string {
-	return `(SELECT ` + messageRefColumns + ` FROM message m WHERE ` + condition + ` ORDER BY m.seq DESC LIMIT 1)`
+	return `(SELECT ` + messageRefColumns + ` FROM message m WHERE ` + condition + ` AND m.deleted_at IS NULL ORDER BY m.seq DESC LIMIT 1)`
 }
 
 var (
@@ -38,7 +38,6 @@ func (db *DB) MessageRefs(ctx context.Context, ids []protocol.MessageID) ([]prot
 }
 
 // LastMessages returns the newest stored message of each channel that the reader can read, and of each group and thread.
-// As on Discord, it may have been deleted.
 func (db *DB) LastMessages(ctx context.Context, reader protocol.UserID, conversations []protocol.AnyID) ([]protocol.MessageRef, error) {
 	return listRows(ctx, db, "read last messages", scanStruct[protocol.MessageRef], selectNewestMessages, reader, conversations)
 }

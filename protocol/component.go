@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Limits of components, which are Discord's. Lengths are in code points.
+// Limits of components, which are at least Discord's. Lengths are in code points.
 const (
 	MaxActionRows       = 20  // per message
 	MaxRowButtons       = 5   // a select menu needs a row of its own

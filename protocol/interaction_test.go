@@ -44,7 +44,7 @@ func TestCheckComponents(t *testing.T) {
 		{row(numbered(button, 5)), ""},
 		{row(`{'type':'BUTTON','style':'LINK','emoji':'📖','url':'https://example.org'}`), ""},
 		{row(`{'type':'CHANNEL_SELECT','customId':'c','minValues':0,'maxValues':25,'channelTypes':['FORUM']}`), ""},
-		{numbered(row(button), 6), "components arrayMaxSize"},
+		{numbered(row(button), 21), "components arrayMaxSize"},
 		{row(numbered(button, 6)), "components.0.components arrayMaxSize"},
 		{row(""), "components.0.components arrayMinSize"},
 		{row(button) + "," + row(button), "components.1.components.0.customId isValid"},

@@ -85,7 +85,7 @@ func TestCompression(t *testing.T) {
 				texts = append(texts, strings.Repeat("y", size))
 			}
 			env.publish(texts...)
-			if last := env.expect(bot, texts...); last.Intents != 1<<40|1 {
+			if last := env.expect(bot, texts...); last.Intents != 1<<40|1|discord.IntentMessageContent {
 				t.Errorf("the feed has the intents %d", last.Intents)
 			}
 		})

@@ -4,7 +4,7 @@
 SET LOCAL lock_timeout = '500ms';
 CREATE TABLE bot_refusal (
     bot_id     uuid           NOT NULL REFERENCES bot ON DELETE CASCADE,
-    request    text           NOT NULL, -- method and path
+    request    text COLLATE "C" NOT NULL, -- method and path
     refused_at timestamptz(3) NOT NULL,
     status     smallint       NOT NULL,
     code       integer        NOT NULL,

@@ -20,7 +20,7 @@ func (s *Service) RequestAvatar(r protocol.AvatarRequest) bool {
 		return false
 	}
 	select {
-	case s.queue <- job{in: r.In, message: r.Message, author: protocol.UserID(r.Webhook), link: r.URL, avatar: r.File}:
+	case s.avatarQueue <- job{in: r.In, message: r.Message, author: protocol.UserID(r.Webhook), link: r.URL, avatar: r.File}:
 		return true
 	default:
 		return false

@@ -24,9 +24,10 @@ import (
 )
 
 const (
-	workers    = 16
-	maxQueued  = 1000             // links
-	jobTimeout = 45 * time.Second // to fetch, store and deliver a preview
+	workers       = 16
+	avatarWorkers = 4                // of their own, so that slow avatars delay no previews
+	maxQueued     = 1000             // links
+	jobTimeout    = 45 * time.Second // to fetch, store and deliver a preview
 )
 
 // Config holds what a Service needs.
@@ -46,6 +47,7 @@ type Service struct {
 	cache   *cache
 	queue   chan job
 
+	avatarQueue    chan job
 	storingAvatars singleflight.Group
 
 	linksByAuthor    *budgets[protocol.UserID]
@@ -73,11 +75,15 @@ func Start(cfg Config) *Service {
 	s := &Service{
 		cfg: cfg, fetcher: newFetcher(cfg.Guard, cfg.RefusedTypes), cache: newCache(), queue: make(chan job, maxQueued), cancel: cancel,
 		linksByAuthor:    newBudgets[protocol.UserID](linksPerAuthor, time.Minute),
+		avatarQueue:      make(chan job, maxQueued),
 		avatarsByWebhook: newBudgets[protocol.WebhookID](avatarsPerWebhook, time.Minute),
 		bytesByAuthor:    newBudgets[protocol.UserID](bytesPerAuthor, 24*time.Hour),
 	}
 	for range workers {
-		s.running.Go(func() { s.work(ctx) })
+		s.running.Go(func() { s.work(ctx, s.queue) })
+	}
+	for range avatarWorkers {
+		s.running.Go(func() { s.work(ctx, s.avatarQueue) })
 	}
 	return s
 }
@@ -102,12 +108,12 @@ func (s *Service) Request(r protocol.PreviewRequest) {
 	}
 }
 
-func (s *Service) work(ctx context.Context) {
+func (s *Service) work(ctx context.Context, queue <-chan job) {
 	for {
 		select {
 		case <-ctx.Done():
 			return
-		case j := <-s.queue:
+		case j := <-queue:
 			s.run(ctx, j)
 		}
 	}

@@ -25,8 +25,8 @@ func pathOf(host string) (path string, isDiscord bool) {
 
 // relay sends requests for Discord's hosts to the server.
 type relay struct {
-	forward                    httputil.ReverseProxy
-	hasRequested, hasConnected atomic.Bool
+	forward                               httputil.ReverseProxy
+	hasRequested, hasConnected, isFailing atomic.Bool
 }
 
 func newRelay(server *url.URL, notices *log.Logger) *relay {
@@ -45,13 +45,14 @@ func newRelay(server *url.URL, notices *log.Logger) *relay {
 			p.Out.Header.Del("Origin") // would be one of Discord's
 		},
 		ModifyResponse: func(res *http.Response) error {
+			r.isFailing.Store(false)
 			if res.StatusCode == http.StatusSwitchingProtocols && !r.hasConnected.Swap(true) {
 				notices.Printf("the bot has connected to %s", server)
 			}
 			return nil
 		},
 		ErrorHandler: func(w http.ResponseWriter, _ *http.Request, err error) {
-			if !errors.Is(err, context.Canceled) {
+			if !errors.Is(err, context.Canceled) && !r.isFailing.Swap(true) {
 				notices.Printf("a request to %s has failed: %v", server, err)
 			}
 			w.WriteHeader(http.StatusBadGateway) // libraries retry

@@ -149,8 +149,9 @@ func TestDiscordIDsAndLinks(t *testing.T) {
 			t.Errorf("members read %q and %s", *m.Spans[0].Text, m.Extra.AppendJSON(nil))
 		}
 	}
-	b.sayAsAdmin("!quote " + here + "/" + first + " " + here + "?thread=" + first)
-	if got := discordCall[[]discord.Message](b, "GET", "/channels/$general/messages?limit=1.0", "")[0].Content; got != "!quote "+jump+" "+there+b.ids["first"] {
+	elsewhere := strings.Replace(here, b.node.url(), "https://elsewhere.example", 1) + "/" + first + " "
+	b.sayAsAdmin(elsewhere + here + "/" + first + " " + here + "?thread=" + first)
+	if got := discordCall[[]discord.Message](b, "GET", "/channels/$general/messages?limit=1.0", "")[0].Content; got != elsewhere+jump+" "+there+b.ids["first"] {
 		t.Errorf("the bot reads %q", got)
 	}
 }

@@ -248,7 +248,7 @@ var correctedValues = map[release][]string{
 	},
 	previousRelease: {
 		`^/api/v10/.*/invites is another list: \[\{`, // managers see the invites of all members
-		`^/api/v10/\S*last_message_id is .*, was null`,
+		`\.last_message_id is .*, was null`,
 		// The top role can manage a private channel without being its member.
 		`^/api/channel-membership/channel/\S+ has the status 200, was 403`,
 		`/permissions/me\S*actions is another list: .*, was \["MANAGE_CHANNEL_PERMISSIONS"\]$`,

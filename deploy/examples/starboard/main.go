@@ -1,6 +1,6 @@
 // Starboard copies each message with enough stars to the channel #starboard, and keeps its count up to date.
 //
-//	BOT_TOKEN=... rookery bot run --server URL -- go run . -stars 3
+//	BOT_TOKEN=... rookery bot run --server URL -- ./starboard -stars 3
 package main
 
 import (

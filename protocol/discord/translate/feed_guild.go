@@ -100,11 +100,11 @@ func (s *step) syncGuild(community protocol.CommunityID) error {
 		return nil
 	}
 	parts, current, err := s.readGuild(community)
-	if err == nil && old == nil {
-		current.Log.Since = protocol.InstantOf(current.askedAt)
-		current.Invites, _, err = s.readInvites(parts.Outline)
+	if err == nil {
+		current.Invites, err = s.invitesToCompare(old, parts.Outline)
 	}
 	if err == nil && old == nil {
+		current.Log.Since = protocol.InstantOf(current.askedAt)
 		current.OwnerID, err = s.sendGuild(parts)
 	}
 	switch {
@@ -115,7 +115,7 @@ func (s *step) syncGuild(community protocol.CommunityID) error {
 	case err != nil:
 		return err
 	case old != nil:
-		current.OwnerID, current.Log, current.Invites = old.OwnerID, old.Log, old.Invites
+		current.OwnerID, current.Log = old.OwnerID, old.Log
 		s.sendChanges(old, current, parts)
 	}
 	s.putGuild(community, current)

@@ -32,6 +32,14 @@ func (s *step) readInvites(o *Outline) (known knownInvites, list []protocol.Invi
 	return known, list, err
 }
 
+// invitesToCompare reads the invites unless they are known. old may be nil.
+func (s *step) invitesToCompare(old *knownGuild, o *Outline) (known knownInvites, err error) {
+	if known = orZero(old).Invites; known.CreatedAt == nil {
+		known, _, err = s.readInvites(o)
+	}
+	return known, err
+}
+
 // invitesChanged sends how the list differs from the known one. So an invite that has expired is reported with the next change.
 func (s *step) invitesChanged(e protocol.ListChanged) error {
 	known, err := s.guild(e.CommunityID)

@@ -60,7 +60,7 @@ func (s *step) memberChanged(e protocol.MemberChanged) error {
 		err = s.sendUserEvent(discord.EventMemberRemove, e.CommunityID, e.UserID)
 	case e.Change == protocol.MemberChangeJoined && e.UserID != s.Caller.UserID: // the bot itself is in GUILD_CREATE
 		if err = s.sendShared(discord.EventMemberAdd, nil, member); err == nil && guild.Invites.CanRunOut {
-			err = s.invitesChanged(protocol.ListChanged{CommunityID: e.CommunityID})
+			err = s.invitesChanged(protocol.ListChanged{CommunityID: e.CommunityID, At: protocol.InstantOf(time.Now())})
 		}
 	case e.Change == protocol.MemberChangeUpdated && s.wantsUpdatesOf(e.UserID):
 		err = s.addShared(discord.EventMemberUpdate, nil, member)

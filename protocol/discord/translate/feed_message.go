@@ -139,7 +139,7 @@ func (s *step) sendMessage(event string, m protocol.Message) error {
 		return err
 	}
 	translate := func() (eventMessage, error) { return s.translateMessage(m, c) }
-	translated, err := shared(s, "message", nil, translate)
+	translated, err := shared(s, "message", s.Address, translate)
 	if err == nil && !translated.onlyFor.IsZero() && translated.onlyFor != s.Caller.UserID {
 		translated, err = translate()
 	}

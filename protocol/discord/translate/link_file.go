@@ -1,7 +1,6 @@
 package translate
 
 import (
-	"cmp"
 	"net/url"
 	"regexp"
 	"slices"
@@ -72,17 +71,20 @@ func (v *View) EmojiFile(snowflake string) (file protocol.FileID, err error) {
 	return labels[known[0]].File, err
 }
 
-// AvatarOf returns the file for a webhook's avatar_url, or zero for a default avatar. Unless the file exists already,
+// AvatarOf returns the file for a webhook's avatar_url, or zero to keep the default. Unless the file exists already,
 // source is the URL to fetch it from.
 func (v *View) AvatarOf(community protocol.CommunityID, link string) (file protocol.FileID, source string, err error) {
 	local, err := v.localFileOf(link)
 	isReadable := local.ResourceType == protocol.FileUserAvatar || local.Community == community && slices.Contains(AvatarTypes, local.ResourceType)
-	if isDefault := local.url != "" && local.ID.IsZero(); err != nil || isReadable || isDefault {
+	if err != nil || isReadable {
 		return local.ID, "", err
+	}
+	if local.url != "" { // a copy of an attachment would outlast its deletion
+		return file, "", nil
 	}
 	file = protocol.FileID(uuid.NewSHA1(uuid.UUID(community), keyedSum(v.t.cfg.Files, "avatar", []byte(link))))
 	if stored, err := v.t.cfg.Store.FileSummary(v.Ctx, file); err != nil || !stored.ID.IsZero() {
 		return file, "", err
 	}
-	return file, cmp.Or(local.url, link), nil
+	return file, link, nil
 }

@@ -11,8 +11,7 @@ import (
 
 // Commands that take a link to a message recognize only Discord's form, so bots get ours in that.
 
-// messageLink matches a link to a message or thread with any host, because a server can have several names. The groups
-// are the channel or group, the separator and the message.
+// messageLink matches a link to a message or thread. The groups are the channel or group, the separator and the message.
 var messageLink = regexp.MustCompile(`https?://[\w.:\[\]-]+/(?:c/[0-9a-f-]{36}|dm)/([0-9a-f-]{36})(/|\?thread=)([0-9a-f-]{36})`)
 
 func linkedMessages(text string, limit int) (ids []protocol.MessageID) {
@@ -43,6 +42,7 @@ func (v *View) linksToDiscord(texts ...*string) error {
 }
 
 type linkTargets struct {
+	origin   string
 	messages map[protocol.MessageID]protocol.MessageRef
 	channels map[protocol.AnyID]discord.Label
 	ids      IDs
@@ -69,6 +69,7 @@ func (v *View) linkTargets(wanted []protocol.MessageID) (t linkTargets, err erro
 			refs, threads[thread] = append(refs, thread), messageIDOf(m)
 		}
 	}
+	t.origin = v.Origin
 	t.messages = keyed(found, func(m protocol.MessageRef) protocol.MessageID { return m.ID })
 	t.ids, err = v.idsWith(refs, threads)
 	return t, err
@@ -78,7 +79,8 @@ func (t linkTargets) rewrite(link string) string {
 	match := messageLink.FindStringSubmatch(link)
 	id, _ := protocol.ParseID[protocol.MessageID](match[3])
 	m, exists := t.messages[id]
-	if !exists || m.Place().ID().String() != match[1] {
+	isOurs := strings.HasPrefix(link, t.origin+"/") // or members could hide any host from the link filters of bots
+	if !isOurs || !exists || m.Place().ID().String() != match[1] {
 		return link
 	}
 	channel, thread, namesThread := t.channels[m.Place().ID()], orZero(m.ParentMessageID), match[2] != "/"
