@@ -3,7 +3,7 @@ import { PendingNotice } from "../community/welcome";
 import { Composer } from "../composer/composer";
 import { TimeoutNotice } from "../moderation/timeout-notice";
 import { Boundary } from "../parts/boundary";
-import { openDialog } from "../parts/open";
+import { openDialogOnDemand } from "../parts/open";
 import { HoldNotice } from "../safety/hold-notice";
 import { isBlocked } from "../state/block";
 import { hasBots } from "../state/bot-answer";
@@ -18,7 +18,6 @@ import { timeoutIn } from "../state/timeout";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import * as css from "./dock.module.css";
-import { NewPoll } from "./new-poll";
 import { PrivacyNote } from "./privacy-note";
 import { ReadOnlyNote } from "./read-only";
 import { ReplyBar } from "./reply";
@@ -45,7 +44,8 @@ export function Dock({ messages, communityId, name }: Props) {
   if (group && !group.isGroup && othersIn(group).some(isBlocked))
     return <Note>{`${text.people.youBlocked(nameOfGroup(where.id))} ${text.trouble.noWriting}`}</Note>;
   const slowMode = parent && !channelOf(where.id)?.slowmodeInThreads ? 0 : slowModeIn(where.id);
-  const createPoll = () => openDialog(NewPoll, { where, parentId: parent });
+  const createPoll = () =>
+    openDialogOnDemand(async () => (await import("./new-poll")).NewPoll, { where, parentId: parent });
   const replyTarget = replyTargetOf(parent ?? where.id);
   return (
     <>

@@ -29,11 +29,12 @@ export function Embed({ embed, fileOf }: Props) {
   const { author, title, description, color, fields, image, thumbnail, footer, time } = embed;
   // A picture that the server has fetched is no attachment. A retention period deletes it before its message.
   const [hasExpired, setHasExpired] = useState(false);
+  const [isCornerGone, setCornerGone] = useState(false); // such as a replaced avatar
   const onError = () => setHasExpired(true);
   const isFetched = (one: EmbedPicture | null | undefined) => one?.fileId && one.mimeType && !hasExpired;
   const cornerFile = fileOf(thumbnail?.fileId);
   const cornerId = isFetched(thumbnail) ? thumbnail?.fileId : cornerFile?.id;
-  const corner = cornerId ? fileUrl(cornerId, thumbnailWidth) : !hasExpired && localUrl(thumbnail, 320);
+  const corner = cornerId ? fileUrl(cornerId, thumbnailWidth) : !isCornerGone && localUrl(thumbnail, 320);
   const local = !hasExpired && localUrl(image, 960);
   const picture = fileOf(image?.fileId);
   return (
@@ -66,11 +67,11 @@ export function Embed({ embed, fileOf }: Props) {
             width={thumbnailWidth}
             height={thumbnailWidth}
             alt={cornerFile?.description ?? ""}
-            onError={onError}
+            onError={cornerId ? onError : () => setCornerGone(true)}
           />
         )
       )}
-      {!corner && <Elsewhere picture={thumbnail} />}
+      {!corner && !isCornerGone && <Elsewhere picture={thumbnail} />}
       {picture ? (
         <div class={css.row}>
           <Attachments files={[picture]} />

@@ -21,7 +21,7 @@ import { sourceText } from "../markdown/excerpt";
 import { RemoveReactions } from "../moderation/remove-reactions";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
-import { openDialog } from "../parts/open";
+import { openDialog, openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
 import { startEdit } from "../state/editing";
@@ -39,7 +39,6 @@ import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import type { Action, Message } from "../wire/types";
 import { confirmDelete } from "./delete-message";
-import { Forward } from "./forward";
 
 /** An action that the user can do with a message. */
 export interface MessageAction {
@@ -96,7 +95,7 @@ export function actionsFor(message: Message, messages: MessageWindow, communityI
       icon: ForwardIcon,
       label: text.chat.forward,
       key: "F",
-      run: () => openDialog(Forward, { message }),
+      run: () => openDialogOnDemand(async () => (await import("./forward")).Forward, { message }),
     },
     own &&
       !message.extra?.forwarded &&

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { render } from "../markdown/render";
 import { openConfirm } from "../parts/confirm";
 import { Icon } from "../parts/icon";
-import { openDialog } from "../parts/open";
+import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useId } from "../parts/use-id";
 import { channelOf } from "../state/channel";
@@ -20,7 +20,6 @@ import { ago, moment, number, percent } from "../text/format";
 import type { EndedPoll, Message, Poll } from "../wire/types";
 import * as css from "./poll.module.css";
 import { AnswerText } from "./poll-answer";
-import { PollVoters } from "./poll-voters";
 
 /** The poll of a message, or the results that it announces. */
 export function PollCard({ message }: { message: Message }) {
@@ -113,7 +112,12 @@ function Ballot({ message, poll }: { message: Message; poll: Poll }) {
             .join(" · ")}
         </span>
         <span>
-          <button type="button" onClick={() => openDialog(PollVoters, { message, poll })}>
+          <button
+            type="button"
+            onClick={() =>
+              openDialogOnDemand(async () => (await import("./poll-voters")).PollVoters, { message, poll })
+            }
+          >
             {text.poll.viewVotes}
           </button>
           {isOpen && mayEnd(message) && (

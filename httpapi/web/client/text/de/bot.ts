@@ -61,7 +61,7 @@ export const bot: Texts["bot"] = {
   lowest: "Ganz unten",
   privateChannels: "Private Kanäle",
   privateChannelsHint:
-    "Auch mit der Discord-Berechtigung Administrator sieht der Bot nur private Kanäle, zu denen er hinzugefügt wird. Den Verlauf eines Kanals kann er vor niemandem verbergen, der den Kanal sieht.",
+    "Auch mit der Discord-Berechtigung Administrator liest der Bot nur private Kanäle, zu denen er hinzugefügt wird. Den Nachrichtenverlauf kann er nicht verbergen.",
   allChannels: "Alle",
   launcher: "Discord-Bot starten",
   launcherHint:

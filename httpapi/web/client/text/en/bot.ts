@@ -58,7 +58,7 @@ export const bot = {
   lowest: "Lowest",
   privateChannels: "Private channels",
   privateChannelsHint:
-    "Even with Discord's Administrator permission, the bot sees only the private channels that it's added to. It can't hide a channel's history from those who see it.",
+    "Even with Discord's Administrator permission, the bot reads only the private channels that it's added to. Denying Read Message History has no effect here.",
   allChannels: "All of these",
   launcher: "Run a Discord bot",
   launcherHint:
