@@ -24,7 +24,7 @@ func (r *request) refuse(cause error) error {
 		return nil
 	}
 	if _, limit := r.api.cfg.Limiter.Hit(r.Ctx, "bot refusal|"+r.Caller.UserID.String(), recordedRefusals); limit != nil {
-		return nil //nolint:nilerr // the flood is recorded already
+		return nil // the flood is recorded already
 	}
 	refusal := protocol.BotRefusal{
 		Request: r.http.Method + " " + r.pathWithoutSecrets(), At: protocol.InstantOf(time.Now()),

@@ -43,7 +43,7 @@ func Run(ctx context.Context, cfg Config) error {
 	if err != nil {
 		return fmt.Errorf("create a directory for the launcher (TMPDIR says where): %w", err)
 	}
-	defer os.RemoveAll(dir)
+	defer func() { _ = os.RemoveAll(dir) }()
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // a bot needs the relay while it shuts down
 	defer stop()
 	relay := newRelay(cfg.Server, cfg.Notices)
