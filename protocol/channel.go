@@ -48,7 +48,7 @@ type Channel struct {
 
 	SlowmodeInThreads bool `json:"slowmodeInThreads,omitempty"` // thread replies count as messages for slow mode
 
-	CreatedByBot UserID `json:"-"` // zero: by a person
+	CreatedByBot UserID `json:"-" cbor:"-"` // only its community knows this; zero: by a person
 }
 
 // CreateChannel adds a channel to a community. The rule "name" removes invisible characters and extra spaces.
