@@ -67,7 +67,7 @@ func TestForum(t *testing.T) {
 	general := bea.PathOf("general")
 	oskar.Post(general, link)
 	oskar.Go(general)
-	oskar.Click(link)
+	oskar.Click("#questions › Which glue for the planks?")
 	oskar.See("Epoxy, after wiping")
 
 	bea.See("1 new")
