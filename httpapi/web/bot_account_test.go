@@ -71,8 +71,9 @@ func TestBotAccount(t *testing.T) {
 	bea.Screenshot("bot-member")
 
 	bea.Go("/c/" + community + "/settings/roles")
+	bea.Until(`navigator.clipboard.writeText = async (text) => { globalThis.copied = text; }, true`)
 	bea.Click("Copy ID")
-	bea.See("Copied")
+	bea.Until(`/^\d{17,}$/.test(globalThis.copied)`)
 	bea.Go("/c/" + community + "/settings/bots")
 	bea.See("Owned by oskar")
 	bea.Screenshot("bot-community")
