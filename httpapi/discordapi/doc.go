@@ -5,7 +5,7 @@
 // itself. Package httpapi does the routing, the access log and the transfer of files, through Exchange.
 //
 // The URLs of webhooks are served here too, in all formats, which package webhook decodes. A webhook runs operations as a
-// caller of its own. Its token and its deliveries are the only rows that this package reads and writes itself.
+// caller of its own. Only its token, its deliveries and the refusals of bots are read or written without an operation.
 //
 // # Concurrency
 //
