@@ -177,7 +177,7 @@ func (s *State) checkRoleName(name string) error {
 
 // checkCallerHasActions enforces the rule that callers may grant or revoke only actions that they have themselves.
 func (s *State) checkCallerHasActions(t turn.Turn, actions []string) error {
-	return rules.CheckGrant(t.Caller.Owner, s.roster.actions(t.Caller.UserID), actions)
+	return rules.CheckGrant(t.Caller.Owner, rules.Grantable(s.roster.actions(t.Caller.UserID)), actions)
 }
 
 // refuseUnknownRole refuses a request about an unknown role. If another community has the role, the error text differs.

@@ -93,3 +93,11 @@ func TestAllowedMentions(t *testing.T) {
 		}
 	}
 }
+
+func TestAdministratorGrantsModerator(t *testing.T) {
+	t.Parallel()
+	fromDialog := AdministratorActions().Without(protocol.NewActionSet(protocol.ActionDeleteMessage, protocol.ActionDeleteInvite))
+	if err := CheckGrant(false, Grantable(fromDialog), DefaultCommunityRoles(0)[1].Actions); err != nil {
+		t.Error(err)
+	}
+}

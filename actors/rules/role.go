@@ -127,6 +127,19 @@ func actionsOf(roles ...protocol.Role) (all protocol.ActionSet) {
 	return all
 }
 
+// AdministratorActions returns what Discord's Administrator stands for: all but what only a guild's owner can do.
+func AdministratorActions() protocol.ActionSet {
+	return actionsOf(DefaultCommunityRoles(0)...).Without(protocol.NewActionSet(protocol.ActionDeleteCommunity))
+}
+
+// Grantable returns what a member with some actions may grant. DELETE_MESSAGE, which no setting shows, adds nothing to DELETE_ANY_MESSAGE.
+func Grantable(held protocol.ActionSet) protocol.ActionSet {
+	if held.Has(protocol.ActionDeleteAnyMessage) {
+		return held.Union(protocol.NewActionSet(protocol.ActionDeleteMessage))
+	}
+	return held
+}
+
 // CheckGrant returns an error that names the actions which the caller lacks, and therefore may not grant or revoke.
 func CheckGrant(isInstanceOwner bool, callerActions protocol.ActionSet, actions []string) error {
 	if isInstanceOwner {

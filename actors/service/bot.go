@@ -101,8 +101,11 @@ func (s *Service) botOffer(c command[protocol.GetBotOffer]) (protocol.BotOffer, 
 	}
 	owner, err := s.cfg.DB.PublicUser(c, *bot.OwnerID)
 	bits, _ := strconv.ParseUint(c.Req.Permissions, 10, 64) // 0 if there are none
-	actions := append([]string{} /* not null */, discord.Permissions(bits).Actions().Names()...)
-	return protocol.BotOffer{User: bot.User, Owner: owner, Actions: actions}, err
+	actions := discord.Permissions(bits).Actions()
+	if discord.Permissions(bits).Has(discord.Administrator) {
+		actions = rules.AdministratorActions()
+	}
+	return protocol.BotOffer{User: bot.User, Owner: owner, Actions: actions.Names()}, err
 }
 
 // parseBotID accepts a UUID or an ID of the Discord API. It returns the zero ID, which no bot has, for an unknown one.
