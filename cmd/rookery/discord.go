@@ -21,7 +21,8 @@ func (s *server) newTranslator(linkKey protocol.FileSigner) *translate.Translato
 		}
 		return s.dispatcher.Do(ctx, op, caller, in)
 	}
-	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey})
+	hasRevision := func(needed protocol.Revision) bool { return s.dispatcher.HasRevision(needed) }
+	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey, HasRevision: hasRevision})
 }
 
 func (s *server) newDiscordAPI() *discordapi.API {
