@@ -31,6 +31,11 @@ const isUnused = `(f.deleted_at IS NULL AND f.uploaded_at < $2::timestamptz - in
 		WHERE i.kind = 'file' AND i.id = f.id AND r.finished_at IS NULL)
 	AND NOT ` + isSharedFile + `)`
 
+// isUnusedAvatar is like isUnused, for the avatar of a webhook or its messages. An import would not copy its own again.
+var isUnusedAvatar = `(f.deleted_at IS NULL AND f.resource_type = 'MESSAGE_AVATAR' AND f.uploaded_at < $2::timestamptz - interval '26 hours'
+	AND NOT EXISTS (SELECT FROM webhook w WHERE w.avatar_file_id = f.id) AND NOT ` + IsImported("file", "f.id") + `
+	AND NOT EXISTS (SELECT FROM message m WHERE m.extra ->> 'avatarId' IS NOT NULL AND (m.extra ->> 'avatarId')::uuid = f.id))`
+
 // filePeriod is the shortest file retention period of a message's instance, community and channel; NULL if none is set.
 const filePeriod = `make_interval(days => least(i.file_retention_days, co.file_retention_days, c.file_retention_days))`
 
@@ -50,7 +55,7 @@ const isExpiredPreview = `(f.deleted_at IS NULL AND f.resource_type = 'LINK_PREV
 		WHERE m.id = f.message_id AND NOT ` + isKeptPin + ` AND m.sent_at < $2::timestamptz - ` + filePeriod + `))`
 
 var (
-	sweepUnused  = newFileSweep(isUnused)
+	sweepUnused  = newFileSweep(`(` + isUnused + ` OR ` + isUnusedAvatar + `)`)
 	sweepExpired = newFileSweep(`(` + isExpired + ` OR ` + isExpiredPreview + `)`)
 
 	selectHasRetention = query(`

@@ -194,6 +194,8 @@ func TestSweepUploads(t *testing.T) {
 	}
 	file("new", protocol.FileAttachment, now)
 	file("emoji", protocol.FileEmoji, old)
+	file("", protocol.FileMessageAvatar, old)
+	m.exec(`UPDATE message SET extra = json_build_object('avatarId', $1::uuid)`, file("avatar of a message", protocol.FileMessageAvatar, old))
 	m.attach(msg, file("attached", protocol.FileAttachment, old))
 	ofMessage := file("of a message", protocol.FileAttachment, old)
 	m.attach(msg, ofMessage)

@@ -22,7 +22,7 @@ func init() {
 // names. The grant says which message, community or user the file will belong to. The HTTP server then stores the file.
 func (s *Service) authorizeUpload(c command[protocol.UploadFile]) (grant protocol.UploadGrant, err error) {
 	if c.Req.ResourceID == "" { // the file is for something that does not exist yet
-		if c.Req.ResourceType == protocol.FileMessageAvatar && c.Caller.Webhook == nil { // nothing would ever delete it
+		if c.Req.ResourceType == protocol.FileMessageAvatar && c.Caller.Webhook == nil { // it outlasts its uploader
 			return grant, protocol.ErrForbidden
 		}
 		return grant, nil
