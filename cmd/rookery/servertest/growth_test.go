@@ -19,7 +19,7 @@ import (
 // growingRows are the rows of the matrix that may cost more in a larger community, by the reason.
 var growingRows = map[string][]string{
 	"counts all accounts or messages for an admin": {
-		"instance.stats", "storage.instance", "storage.list", "sso.settings", "community.pages", "community.inspect",
+		"instance.stats", "storage.instance", "storage.list", "sso.settings", "community.pages", "community.inspect", "member.browse",
 	},
 	"takes a channel from all members": {"community.delete", "community.remove", "channel.update/close"},
 	"searches the whole history":       {"search.community", "search.community/author", "search.messages"},
