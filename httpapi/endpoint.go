@@ -110,7 +110,7 @@ func (s *Server) performHTTP(x *exchange, op *protocol.Operation) (any, error) {
 	switch op {
 	case &protocol.VoiceTokenGet.Operation, &protocol.VoiceTokenGroup.Operation, &protocol.VoiceInfoGet.Operation,
 		&protocol.SSOStart.Operation, &protocol.SSOStartOwn.Operation, &protocol.SSOSettingsGet.Operation, &protocol.SSOProviderCheck.Operation,
-		&protocol.WebhookCreate.Operation, &protocol.WebhookRenew.Operation, &protocol.WebhookGet.Operation,
+		&protocol.ArrivalStartErasure.Operation, &protocol.WebhookCreate.Operation, &protocol.WebhookRenew.Operation, &protocol.WebhookGet.Operation,
 		&protocol.WebhookList.Operation, &protocol.WebhookListInCommunity.Operation:
 		// These replies contain the URL for voice and video, a webhook or a redirect. The operation may derive it from Origin, which is this
 		// server's address as the client sees it.

@@ -56,12 +56,14 @@ func writePage(x *exchange, status int, page []byte, policy, cacheControl string
 
 // serveClient serves the HTML page of the web client. It inserts a description of the server, for curl and for browsers
 // without scripts. The page may connect to this server and to the addresses in Config.WebConnects.
-func (s *Server) serveClient(x *exchange) error {
+func (s *Server) serveClient(x *exchange) error { return s.serveClientWith(x, nil) }
+
+func (s *Server) serveClientWith(x *exchange, head []byte) error {
 	about, err := s.renderFront(x, "about")
 	if err != nil {
 		return err
 	}
-	s.cfg.Web.ServePage(x.w, x.r, about, s.cfg.WebConnects)
+	s.cfg.Web.ServePage(x.w, x.r, head, about, s.cfg.WebConnects)
 	return nil
 }
 

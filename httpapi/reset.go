@@ -50,7 +50,7 @@ func (s *Server) serveLinkPage(x *exchange, layout *template.Template) error {
 	}
 	noScriptHTML := form.Bytes()          // browsers without scripts show the form of the template instead
 	allowedAddresses := s.cfg.WebConnects // other servers to which the web client may connect
-	s.cfg.Web.ServePage(x.w, x.r, noScriptHTML, allowedAddresses)
+	s.cfg.Web.ServePage(x.w, x.r, nil /* head */, noScriptHTML, allowedAddresses)
 	return nil
 }
 

@@ -146,6 +146,9 @@ func (s *Server) addRoutes() {
 	addPage("/readyz", noLimits, s.serveReady)
 	addPage("/api", defaultLimits, s.serveHello)
 	addPage("/api/health", noLimits, s.serveHealth)
+	if s.cfg.Web != nil && s.cfg.Web.IsBuiltIn() {
+		s.addInvitePages()
+	}
 	if s.docs != nil {
 		addPage(documentPath, defaultLimits, s.serveDocument) // the OpenAPI document
 		addPage(docsPath, noLimits, s.serveDocs)              // the HTML page that shows it

@@ -168,6 +168,9 @@ func (db *DB) beginDeletion(ctx context.Context, lease Lease, d AccountDeletion,
 		if err := execExpectingChange(ctx, tx, errOtherKind, markSQL, d.User, d.At); err != nil {
 			return err
 		}
+		if _, err := tx.Exec(ctx, recordErasedAuthor, d.User); err != nil {
+			return err
+		}
 		bots, err := Collect(ctx, tx, pgx.RowTo[protocol.UserID], selectBotIDsOf, d.User)
 		if err != nil {
 			return err

@@ -25,6 +25,20 @@ func IsImported(table, id string) string {
 // ClaimedPlaceholder is the kind of an import_row that records a claim: id is the placeholder, and foreign_id is the account.
 const ClaimedPlaceholder = "claimed placeholder"
 
+// ErasedAuthor is the kind of an import_row that keeps imports from adding more messages of the user with its id.
+const ErasedAuthor = "erased author"
+
+var recordErasedAuthor = query(`
+	INSERT INTO import_row (kind, id, run_id) SELECT '` + ErasedAuthor + `', u.id, 0 FROM app_user u
+	WHERE u.id = $1 AND u.erasing_at IS NOT NULL AND ` + IsImported("app_user", "u.id") + ` ON CONFLICT DO NOTHING`)
+
+// RemoveMembersIn ends memberships behind the back of the community's actor, which must reload afterwards.
+func RemoveMembersIn(ctx context.Context, tx pgx.Tx, community protocol.CommunityID, users ...protocol.UserID) error {
+	b := &pgx.Batch{}
+	queueRemoval(b, community, &LostAccess{}, users...)
+	return tx.SendBatch(ctx, b).Close()
+}
+
 // adoptCommunities makes the user $1 an admin of all imported communities and a member of their private channels, at the
 // time $2. The memberships of channels count as imported with their channels: see importdb.Import.PrivateChannels.
 var adoptCommunities = query(`

@@ -220,6 +220,7 @@ func (db *DB) RemoveMember(ctx context.Context, lease Lease, community protocol.
 	var lost LostAccess
 	b := &pgx.Batch{}
 	queueRemoval(b, community, &lost, user)
+	b.Queue(preventArrival, community, user)
 	err := db.fencedTx(ctx, lease, "remove member", func(tx pgx.Tx) error {
 		if err := refuseIf(ctx, tx, errIfOwner, selectIsInstanceOwner, user); err != nil {
 			return err

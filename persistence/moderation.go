@@ -105,6 +105,7 @@ func (db *DB) BanMember(ctx context.Context, lease Lease, act ModerationAct, ter
 func (db *DB) KickMember(ctx context.Context, lease Lease, act ModerationAct) (lost LostAccess, err error) {
 	b := &pgx.Batch{}
 	queueRemoval(b, act.Community, &lost, act.Target)
+	b.Queue(preventArrival, act.Community, act.Target)
 	err = db.moderate(ctx, lease, act, b)
 	return lost, err
 }

@@ -127,6 +127,9 @@ func (db *DB) StoreClaim(ctx context.Context, n NewClaim) error {
 		case elsewhere:
 			return errKnownElsewhere
 		}
+		if err := checkLinkToMirrored(ctx, tx, n.User, n.By); err != nil {
+			return err
+		}
 		if err := refuseIfOpensHidden(ctx, tx, errOpensHidden, n.By, n.User); err != nil {
 			return err
 		}
@@ -166,7 +169,10 @@ func findClaim(ctx context.Context, q querier, token string, now protocol.Instan
 	if err != nil || c == nil {
 		return nil, err
 	}
-	if err = refuseIfOpensHidden(ctx, q, errBadClaim, c.By, c.Placeholder); errors.Is(err, errBadClaim) {
+	if err = refuseIfOpensHidden(ctx, q, errBadClaim, c.By, c.Placeholder); err == nil {
+		err = checkLinkToMirrored(ctx, q, c.Placeholder, c.By)
+	}
+	if errors.Is(err, errBadClaim) || errors.Is(err, protocol.ErrDiscordLoginNeeded) {
 		return nil, nil
 	}
 	return c, err
@@ -201,6 +207,7 @@ func (db *DB) Claim(ctx context.Context, token string, now protocol.Instant) (sh
 // instance owner, they also record the claim for CommunityClaims.
 func prepareClaim(b *pgx.Batch, c *claim) {
 	b.Queue(dropPlaceholderRoles, c.Placeholder, c.By, c.ByOwner)
+	b.Queue(resetRoleState, c.Placeholder, nil /* in all communities */)
 	if !c.ByOwner {
 		b.Queue(recordCommunityClaim, c.Placeholder)
 	}
@@ -218,11 +225,7 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 	}
 	b := &pgx.Batch{}
 	prepareClaim(b, c)
-	b.Queue(resetCommunityJoinTimes, c.Placeholder, n.At)
-	b.Queue(resetChannelJoinTimes, c.Placeholder, n.At)
-	b.Queue(activatePlaceholder, c.Placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {
-		return row.Scan(fieldPointers(&r.User)...)
-	})
+	queueActivation(b, c.Placeholder, n, quota, &r.User)
 	queueList(b, &r.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, c.Placeholder)
 	if err := tx.SendBatch(ctx, b).Close(); err != nil {
 		return nil, err
@@ -232,4 +235,12 @@ func registerByClaim(ctx context.Context, tx pgx.Tx, n NewUser, mode string, quo
 		return nil, err
 	}
 	return used, storeFoldedNamesOf(ctx, tx, c.Placeholder)
+}
+
+func queueActivation(b *pgx.Batch, placeholder protocol.UserID, n NewUser, quota int64, activated *protocol.PublicUser) {
+	b.Queue(resetCommunityJoinTimes, placeholder, n.At)
+	b.Queue(resetChannelJoinTimes, placeholder, n.At)
+	b.Queue(activatePlaceholder, placeholder, n.Username, n.Email, n.PasswordHash, quota, n.At).QueryRow(func(row pgx.Row) error {
+		return row.Scan(fieldPointers(activated)...)
+	})
 }

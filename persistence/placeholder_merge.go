@@ -58,6 +58,8 @@ var (
 		SELECT gen_random_uuid(), $2, j.community_id, r.id FROM joined j JOIN role r ON r.community_id = j.community_id AND ` + hasKind(protocol.RoleMember) + `
 		ON CONFLICT (user_id, community_id, role_id) WHERE community_id IS NOT NULL DO NOTHING`)
 
+	moveSanctions = []string{moveSanction("community_ban"), moveSanction("community_voice_mute"), moveSanction("community_voice_deafen")}
+
 	// moveChannelMemberships and moveAliasMemberships must run after moveMemberships, because they leave out
 	// communities of which the user $2 is no member.
 	moveChannelMemberships = query(`
@@ -120,6 +122,11 @@ var moveStatements = []string{
 	moveRows("sound", "created_by"),
 	moveRows("audit_entry", "user_id"),
 	moveRows("webhook", "created_by"),
+	query(`
+		UPDATE poll_vote SET user_id = $3 WHERE user_id = $1 AND message_id = ANY (ARRAY (
+			SELECT message_id FROM poll_vote v WHERE v.user_id = $1
+				AND NOT EXISTS (SELECT FROM poll_vote own WHERE own.message_id = v.message_id AND own.user_id = $3)
+			LIMIT $2 FOR UPDATE SKIP LOCKED))`),
 	// A mention is stored twice: in the JSON of the message's spans, and in message_mention.
 	query(`
 		WITH mentioning AS (
@@ -141,6 +148,14 @@ var moveStatements = []string{
 			UPDATE message_reaction r SET user_id = $3 FROM found WHERE r.id = found.id AND NOT found.doubled
 		)
 		SELECT id FROM found`),
+}
+
+// moveSanction returns a statement that gives the user $2 the rows of the placeholder $1, except where that user is already known.
+func moveSanction(table string) string {
+	return query(`
+		UPDATE ` + table + ` s SET user_id = $2 WHERE s.user_id = $1
+			AND NOT EXISTS (SELECT FROM membership m WHERE m.user_id = $2 AND m.community_id = s.community_id)
+			AND NOT EXISTS (SELECT FROM ` + table + ` own WHERE own.user_id = $2 AND own.community_id = s.community_id)`)
 }
 
 // moveRows returns a statement of moveStatements that replaces the user in a column.
@@ -188,30 +203,38 @@ func (db *DB) BeginMerge(
 		}
 		b := &pgx.Batch{}
 		prepareClaim(b, claim) // removes the roles that the link must not pass on
-		queueList(b, &begun.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, claim.Placeholder)
-		queueList(b, &begun.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, claim.Placeholder)
-		b.Queue(moveOverrides, claim.Placeholder, account) // first, because the end of a membership drops what they allow
-		b.Queue(moveMemberships, claim.Placeholder, account, now)
-		b.Queue(moveRoles, claim.Placeholder, account)
-		b.Queue(moveChannelMemberships, claim.Placeholder, account, now)
-		b.Queue(moveAliasMemberships, claim.Placeholder, account)
-		b.Queue(moveGroupMemberships, claim.Placeholder, account, now)
-		b.Queue(movePairs, claim.Placeholder, account)
-		b.Queue(moveLinkEvents, claim.Placeholder, account)
-		b.Queue(supersedeSnowflake, claim.Placeholder, account)
-		b.Queue(moveSnowflake, claim.Placeholder, account)
-		b.Queue(markMerging, claim.Placeholder, account)
-		b.Queue(recordClaim, claim.Placeholder, account)
-		if err := tx.SendBatch(ctx, b).Close(); err != nil {
-			return err
-		}
-		_, err = tx.Exec(ctx, insertUnacknowledgedGroups, begun.Groups) // each group's actor must announce its new member
-		return err
+		return begun.store(ctx, tx, b, now)
 	})
 	if err == nil && used != nil {
 		db.logLinkEvent(used)
 	}
 	return begun, err
+}
+
+// store sends b with the statements that begin the merge, and sets m.FormerMemberships.
+func (m *BegunMerge) store(ctx context.Context, tx pgx.Tx, b *pgx.Batch, now protocol.Instant) error {
+	queueList(b, &m.Communities, pgx.RowTo[protocol.CommunityID], selectCommunityIDs, m.Placeholder)
+	queueList(b, &m.Groups, pgx.RowTo[protocol.GroupID], selectGroupIDs, m.Placeholder)
+	b.Queue(moveOverrides, m.Placeholder, m.Into) // first, because the end of a membership drops what they allow
+	for _, move := range moveSanctions {
+		b.Queue(move, m.Placeholder, m.Into)
+	}
+	b.Queue(moveMemberships, m.Placeholder, m.Into, now)
+	b.Queue(moveRoles, m.Placeholder, m.Into)
+	b.Queue(moveChannelMemberships, m.Placeholder, m.Into, now)
+	b.Queue(moveAliasMemberships, m.Placeholder, m.Into)
+	b.Queue(moveGroupMemberships, m.Placeholder, m.Into, now)
+	b.Queue(movePairs, m.Placeholder, m.Into)
+	b.Queue(moveLinkEvents, m.Placeholder, m.Into)
+	b.Queue(supersedeSnowflake, m.Placeholder, m.Into)
+	b.Queue(moveSnowflake, m.Placeholder, m.Into)
+	b.Queue(markMerging, m.Placeholder, m.Into)
+	b.Queue(recordClaim, m.Placeholder, m.Into)
+	if err := tx.SendBatch(ctx, b).Close(); err != nil {
+		return err
+	}
+	_, err := tx.Exec(ctx, insertUnacknowledgedGroups, m.Groups) // each group's actor must announce its new member
+	return err
 }
 
 // UnfinishedMerges lists the placeholders whose traces are being moved.

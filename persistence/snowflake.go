@@ -14,8 +14,8 @@ import (
 // The table snowflake has the IDs that Discord's API shows for our UUIDs. A row is added when a bot first needs it. It
 // outlives its target until the next DeleteUnusedSnowflakes, because the event about a deletion needs it.
 
-// discordOrigin is import_run.origin for all imports from Discord.
-const discordOrigin = "discord"
+// discordOrigin is import_run.origin for exports from Discord. Runs that read the API append a slash and the guild.
+const discordOrigin = protocol.DiscordOrigin
 
 // datedKinds are the kinds whose tables have the column created_at.
 var datedKinds = []discord.Kind{
@@ -33,7 +33,7 @@ func forDatedKinds(fragment string) string {
 }
 
 // discordRows is an SQL expression for FROM: the import_rows r that have an ID from Discord.
-const discordRows = `import_row r JOIN import_run run ON run.id = r.run_id AND run.origin = '` + discordOrigin + `' AND r.foreign_id IS NOT NULL`
+const discordRows = `import_row r JOIN import_run run ON run.id = r.run_id AND split_part(run.origin, '/', 1) = '` + discordOrigin + `' AND r.foreign_id IS NOT NULL`
 
 var (
 	selectSnowflakes = query(`

@@ -23,7 +23,8 @@ const ssoProviderColumns = `p.id, p.slug, p.name, p.issuer, p.client_id, p.encry
 
 // publicSSOColumns are the columns of a PublicSSO, in a query of instance_settings s.
 const publicSSOColumns = `s.sso_required,
-	(SELECT jsonb_agg(jsonb_build_object('id', p.id, 'name', p.name) ORDER BY p.id) FROM sso_provider p WHERE p.enabled)`
+	(SELECT jsonb_agg(jsonb_build_object('id', p.id, 'name', p.name, 'isDiscord', p.issuer = '` + discordOrigin + `') ORDER BY p.id)
+		FROM sso_provider p WHERE p.enabled)`
 
 var (
 	selectSSOProviders = query(`SELECT ` + ssoProviderColumns + ` FROM sso_provider p ORDER BY p.id`)

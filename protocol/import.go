@@ -42,6 +42,8 @@ type Import struct {
 	Result         *ImportResult   `json:"result"`   // only in the state DONE
 	Error          *string         `json:"error"`    // only in the state FAILED
 	CreatedAt      Instant         `json:"createdAt"`
+
+	Discord *DiscordSource `json:"discord,omitempty"` // only if it reads Discord's API instead of a file
 }
 
 // ImportCount is how many records of a kind an export has.
@@ -60,9 +62,9 @@ type ImportPreview struct {
 }
 
 // ImportProgress says how far a running import has got. Share starts at 0 in each phase. In the phase COPYING, the
-// server joins the uploaded parts into one temporary file.
+// server joins the uploaded parts into one temporary file. Imports from Discord's API have the phases STRUCTURE and FETCHING.
 type ImportProgress struct {
-	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING"`
+	Phase       string  `json:"phase" enum:"COPYING,CHECKING,IMPORTING,STRUCTURE,FETCHING"`
 	Share       float64 `json:"share"`       // from 0 to 1
 	SecondsLeft int64   `json:"secondsLeft"` // an estimate; 0: not known yet
 }
@@ -129,6 +131,7 @@ type (
 		ID            AnyID  `path:"id" json:"id" rule:"pathUUID"`
 		DatabaseURL   string `json:"databaseUrl" rule:"optional,trim,max=2000,string"`   // Semaphore: required after a failure
 		RefreshSecret string `json:"refreshSecret" rule:"optional,trim,max=2000,string"` // Semaphore: see CreateSemaphoreImport
+		Token         string `json:"token" rule:"optional,trim,max=200,string"`          // of a Discord bot: required after a failure
 	}
 	// DeleteImport deletes an import with the uploaded export. What was imported stays.
 	DeleteImport struct {

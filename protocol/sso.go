@@ -17,6 +17,7 @@ const (
 	SSOForLogin            = "LOGIN"
 	SSOForLink             = "LINK"
 	SSOForReauthentication = "REAUTHENTICATE"
+	SSOForErasure          = "ERASE"
 )
 
 // ErrSSORequired refuses other ways to log in or register on a server that requires single sign-on.

@@ -26,3 +26,10 @@ type SetMappedRole struct {
 	Role     RoleID `json:"r"`
 	Assigned bool   `json:"a"`
 }
+
+// SSOLoginResult says whom a provider has identified.
+type SSOLoginResult struct {
+	User      UserID
+	IsNew     bool
+	IsDiscord bool
+}

@@ -14,8 +14,9 @@ const AnyClaimValue = "*"
 
 // PublicSSOProvider is an identity provider as the login page shows it.
 type PublicSSOProvider struct {
-	ID   AnyID  `json:"id"`
-	Name string `json:"name"`
+	ID        AnyID  `json:"id"`
+	Name      string `json:"name"`
+	IsDiscord bool   `json:"isDiscord,omitempty"`
 }
 
 // SSOProvider is an identity provider as instance owners see it. SaveSSOProvider explains the fields.
@@ -54,7 +55,7 @@ type SSOSettings struct {
 type SaveSSOProvider struct {
 	Slug     string `path:"slug" json:"slug" rule:"pattern=^[a-z0-9-]+$|slug can only contain lowercase letters\\, numbers and hyphens,max=50,string"`
 	Name     string `json:"name" rule:"name,max=50,string,nonempty"`
-	Issuer   string `json:"issuer" rule:"trim,max=500,string,nonempty"` // an HTTPS URL; HTTP only on the server's own machine
+	Issuer   string `json:"issuer" rule:"trim,max=500,string,nonempty"` // an HTTPS URL, or discord; HTTP only on the server's own machine
 	ClientID string `json:"clientId" rule:"trim,max=500,string,nonempty"`
 	// ClientSecret stays as it is if it is absent. An empty text removes it.
 	ClientSecret       *string `json:"clientSecret" cbor:"-" rule:"trim,optional,max=2000,string"`

@@ -125,6 +125,7 @@ var wireTypes = typesOf(map[string]any{
 	"refreshRefusals":     RefreshRefusals{},
 	"reloadData":          ReloadData{},
 	"registerBySSO":       RegisterBySSO{},
+	"arrive":              Arrive{},
 	"reloadMember":        ReloadMember{},
 	"repeats":             Repeats{},
 	"replayList":          ReplayList{},

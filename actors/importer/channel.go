@@ -24,6 +24,9 @@ func (w *recordWriter) addCategory(location string, c Category) {
 	name := cleanName(c.Name, maxName, "Category", &changes)
 	w.addRow(importdb.Categories, location, KindCategory, c.Key, w.idOf("category", c.Key), changes,
 		name, w.optionalID("community", c.Community), w.timeOrImportStart(time.Time{} /* unknown */))
+	if c.Details != nil {
+		w.mirrorCategory(c)
+	}
 }
 
 func (w *recordWriter) addChannel(location string, c Channel) {
@@ -38,6 +41,9 @@ func (w *recordWriter) addChannel(location string, c Channel) {
 		name, w.optionalID("community", c.Community), createdAt, &channelType,
 		new(strconv.Itoa(position)), new("0") /* slow mode */, new(strconv.FormatBool(c.Private)), w.optionalID("category", c.Category))
 	w.addChannelSettings(location, c)
+	if c.Details != nil {
+		w.mirrorChannel(c)
+	}
 	if !c.Private {
 		return
 	}
@@ -52,7 +58,7 @@ func (w *recordWriter) addChannelSettings(location string, c Channel) {
 	if topic := optionalText("text", strings.TrimSpace(c.Topic), maxTopic, &changes); topic != nil {
 		w.addSetting(importdb.Topics, location, kindTopic, id, changes, topic)
 	}
-	if c.Category != "" {
+	if c.Category != "" && c.Details == nil {
 		w.addSetting(importdb.ChannelCategories, location, kindChannelCategory, id, nil /* changes */, w.optionalID("category", c.Category))
 	}
 	if c.Archived {

@@ -48,6 +48,8 @@
 //     If the rest of a part is damaged, call LeaveOut and return nil.
 //   - Keep nothing in memory that grows with the number of messages. Decode files as streams.
 //
+// A Remote reads a running server instead of files. It also knows permissions, which later imports update: see mirror.go.
+//
 // NewJob makes the job for a source. A new source also needs a subcommand in cmd/rookery/import.go and a case in sources.Open.
 // Its tests need no database: they implement Output and compare the records.
 //

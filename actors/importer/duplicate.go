@@ -22,6 +22,7 @@ const (
 // reportCopy reports an entry whose id an earlier one with this fingerprint has.
 func (w *recordWriter) reportCopy(later spooled, firstFingerprint uint32) {
 	switch {
+	case later.Message != nil && later.Message.IsStandIn:
 	case later.fingerprint() != firstFingerprint:
 		w.LeaveOut(later.Location, KindMessage, reasonSameID)
 	case later.Message != nil:

@@ -86,8 +86,13 @@ func memoValue(memo *protocol.Memo, mediaType string) *string {
 
 // copyFile copies a file of the export into the storage, as Store.StoreContent does.
 func (w *recordWriter) copyFile(f File, resource, storagePath string) (Content, error) {
+	if _, isRemote := w.source.(Remote); isRemote && w.IsDryRun() {
+		return Content{}, nil
+	}
 	file, err := w.source.OpenFile(w.ctx, f.Path)
 	switch {
+	case errors.Is(err, ErrUnreachable), err != nil && w.ctx.Err() != nil:
+		return Content{}, err
 	case errors.Is(err, fs.ErrNotExist):
 		return Content{}, &NoContentError{"its content is missing in the export"}
 	case err != nil:
@@ -166,7 +171,7 @@ const kindAttachment Kind = "attachments"
 //
 // addFiles also writes the file ids of the pictures into entry.Message.Extra, which the caller then stores. An extra may
 // refer only to attachments of its message, so the pictures get attachment rows too.
-func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, files, attachments *Rows) error {
+func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, files, attachments, altTexts *Rows) error {
 	m := entry.Message
 	all := slices.Clone(m.Files)
 	pictures := slices.DeleteFunc(slices.Clone(m.Pictures), func(p Picture) bool { return isOfPreview(m.Extra, p) })
@@ -202,6 +207,9 @@ func (w *recordWriter) addFiles(entry *spooled, stored importdb.SpooledMessage, 
 			setPicture(m.Extra, pictures[i-len(m.Files)], protocol.FileID(id))
 		}
 		files.Rows = append(files.Rows, r)
+		if text := optionalText("alt text", f.AltText, protocol.MaxFileDescription, &r.Changes); text != nil {
+			altTexts.Rows = append(altTexts.Rows, &Row{Location: entry.Location, Kind: "alt texts", Row: importdb.Row{Values: []*string{r.Values[0], text}}})
+		}
 		a := &Row{Location: entry.Location, Kind: kindAttachment}
 		// The id, and then the columns of importdb.Attachments.
 		a.Values = []*string{new(w.idOf("message_attachment", m.Key, key).String()), messageID, new(id.String()),

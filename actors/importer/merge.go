@@ -39,8 +39,10 @@ func (v version) richness() (n int) {
 	for _, preview := range v.embeds(true /* previews */) {
 		n += 1 + len(preview.Files())
 	}
-	if v.extra.Name != "" {
-		n++
+	for _, has := range []bool{v.extra.Name != "", v.extra.Poll != nil} {
+		if has {
+			n++
+		}
 	}
 	return n
 }
@@ -70,6 +72,7 @@ func mergeMessage(stored importdb.Content, exported *importdb.Message, isNewerEd
 	keepsQuote := !isNewerEdit && !isSameText && ours.beginsWith("> **") // an earlier release put it in place of the reply
 	gainsReply := stored.ReplyToID == nil && exported.ReplyToID != nil && *exported.ReplyToID != exported.ID && !keepsQuote
 
+	gainsState := ours.addThreadState(theirs.extra.Thread)
 	next := ours
 	switch completed := complete(ours, theirs); {
 	case isNewerEdit:
@@ -78,7 +81,7 @@ func mergeMessage(stored importdb.Content, exported *importdb.Message, isNewerEd
 		next.extra.Embeds = slices.Concat(theirs.embeds(false), mergePreviews(ours, theirs))
 	case isSameText && (gainsName || gainsReply || completed.richness() > ours.richness()):
 		next = completed
-	case !gainsName && !gainsReply:
+	case !gainsName && !gainsReply && !gainsState:
 		return stored, false
 	}
 	if gainsReply {
@@ -95,7 +98,7 @@ func mergeMessage(stored importdb.Content, exported *importdb.Message, isNewerEd
 func complete(ours, theirs version) version {
 	next := version{text: theirs.text, extra: ours.extra}
 	next.extra.Name, next.extra.Bot = cmp.Or(ours.extra.Name, theirs.extra.Name), ours.extra.Bot || theirs.extra.Bot
-	next.extra.WebhookID = cmp.Or(ours.extra.WebhookID, theirs.extra.WebhookID)
+	next.extra.WebhookID, next.extra.Poll = cmp.Or(ours.extra.WebhookID, theirs.extra.WebhookID), cmp.Or(ours.extra.Poll, theirs.extra.Poll)
 	others := ours.embeds(false)
 	if len(others) != len(theirs.embeds(false)) { // an earlier release stored some previews as ordinary embeds
 		others = theirs.embeds(false)
@@ -123,6 +126,19 @@ func mergePreviews(ours, theirs version) (merged []protocol.Embed) {
 		}
 	}
 	return merged
+}
+
+// addThreadState adds the tags and the lock that exports lack, and reports whether that changes the thread.
+func (v *version) addThreadState(theirs *protocol.NamedThread) bool {
+	if v.extra.Thread == nil || theirs == nil {
+		return false
+	}
+	old, thread := v.extra.Thread, *v.extra.Thread
+	if thread.Locked = old.Locked || theirs.Locked; len(old.TagIDs) == 0 {
+		thread.TagIDs = theirs.TagIDs
+	}
+	v.extra.Thread = &thread
+	return thread.Locked != old.Locked || len(thread.TagIDs) != len(old.TagIDs)
 }
 
 // nameThread empties the message only if it is what an earlier release stored in place of a missing one: the bold name.

@@ -117,7 +117,7 @@ func (w *recordWriter) addUser(location string, u User) error {
 		nil,          // time of the ban
 		new("true"),  // placeholder
 	)
-	if !added || u.Avatar == nil {
+	if user := w.userOf(u.Key); !added || u.Avatar == nil || user != protocol.UserID(id) || w.erased[user] {
 		return nil
 	}
 	file, hasContent, err := w.addAvatar(location, *u.Avatar, u.Key,
@@ -167,12 +167,16 @@ var roleKeys = map[protocol.RoleKind]Key{
 
 // roleOf returns the id of a default role of a community.
 func (w *recordWriter) roleOf(community Key, kind protocol.RoleKind) protocol.AnyID {
-	return w.idOf("role", community, roleKeys[kind])
+	return protocol.AnyID(IDs(w.source.Origin()).DefaultRole(community, kind))
 }
 
 func (w *recordWriter) addMember(location string, m Member) {
 	user := w.idOf("app_user", m.User)
-	if !w.mayJoin(location, KindMember, user) {
+	if m.Details != nil {
+		w.mirrorMember(m)
+		m.Roles = nil
+	}
+	if w.erased[w.userOf(m.User)] || !w.mayJoin(location, KindMember, user) {
 		return
 	}
 	w.addMembership(location, m.Community, user, protocol.RoleMember, m.JoinedAt)

@@ -44,6 +44,7 @@ func runDry(ctx context.Context, target Target, job Job, options Options) (s *St
 	meter := newProgressMeter(options, job.Steps, nil /* steps from before an interruption */)
 	for _, step := range job.Steps {
 		s.progress = func(done int64) { meter.update(step, done) }
+		meter.beginStep(step)
 		if err := step.Run(ctx, s); err != nil {
 			return nil, fmt.Errorf("%s: %w", Printable(step.Name), err)
 		}

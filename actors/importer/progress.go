@@ -9,6 +9,7 @@ import (
 // Progress is how far an import has come.
 type Progress struct {
 	Step      string        // name of the current step
+	Phase     string        // of that step; the other fields are about the phase
 	Share     float64       // the completed fraction of the work, from 0 to 1
 	Remaining time.Duration // estimated time to the end; 0: there is no estimate yet
 }
@@ -21,17 +22,18 @@ type progressMeter struct {
 	onProgress func(Progress) // may be nil
 	started    time.Time
 	updated    time.Time // the last time when progress was reported
-	total      int64     // work that this process has to do: the sum of Step.Size, which is roughly a number of rows
-	completed  int64     // the part of total that belongs to completed steps
+	phase      string
+	totals     map[string]int64 // work that this process has to do in each phase: the sum of Step.Size
+	completed  int64            // the part of the phase's total that belongs to completed steps
 }
 
 // newProgressMeter returns the meter before the first step. begunSteps has the steps that began before an interruption, by
 // name.
 func newProgressMeter(options Options, steps []Step, begunSteps map[string]importdb.Step) *progressMeter {
-	m := &progressMeter{onProgress: options.OnProgress, started: time.Now(), updated: time.Now()}
+	m := &progressMeter{onProgress: options.OnProgress, started: time.Now(), updated: time.Now(), totals: map[string]int64{}}
 	for _, step := range steps {
 		if !step.isDone(begunSteps) {
-			m.total += step.Size
+			m.totals[step.Phase] += step.Size
 		}
 	}
 	return m
@@ -44,12 +46,18 @@ func (m *progressMeter) update(step Step, doneInStep int64) {
 		return
 	}
 	m.updated = time.Now()
-	done := m.completed + min(doneInStep, step.Size)
-	p := Progress{Step: step.Name, Share: float64(done) / float64(max(m.total, 1))}
+	done, total := m.completed+min(doneInStep, step.Size), m.totals[step.Phase]
+	p := Progress{Step: step.Name, Phase: step.Phase, Share: float64(done) / float64(max(total, 1))}
 	if elapsed := time.Since(m.started); done > 0 && elapsed > time.Second {
-		p.Remaining = time.Duration(float64(elapsed) * float64(m.total-done) / float64(done))
+		p.Remaining = time.Duration(float64(elapsed) * float64(total-done) / float64(done))
 	}
 	m.onProgress(p)
+}
+
+func (m *progressMeter) beginStep(step Step) {
+	if step.Phase != m.phase {
+		m.phase, m.started, m.updated, m.completed = step.Phase, time.Now(), time.Time{}, 0
+	}
 }
 
 func (m *progressMeter) completeStep(step Step) { m.completed += step.Size }

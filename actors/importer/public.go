@@ -21,7 +21,11 @@ func openChannels(source Source, public []Key) func(context.Context, *Store) err
 		}
 		var toOpen []protocol.ChannelID
 		for _, c := range private {
-			if c.AsImported {
+			mirrored, _, err := s.Import.State(ctx, "overrides", protocol.AnyID(c.ID))
+			if err != nil {
+				return err
+			}
+			if c.AsImported && mirrored == "" {
 				toOpen = append(toOpen, c.ID)
 				s.Repaired("#"+c.Name, KindChannel, "an earlier import made it private: every member can read it now")
 			} else {

@@ -57,8 +57,8 @@ type Community struct {
 	CreatedAt   time.Time // zero: unknown
 }
 
-// Role is a role of a community. It gets no permissions, because the link that claims a placeholder may reach the wrong
-// person. Each new role becomes the lowest above Member, so add the highest first.
+// Role is a role of a community. It has no permissions unless a RoleList follows.
+// Each new role becomes the lowest above Member, so add the highest first.
 type Role struct {
 	Key       Key
 	Community Key
@@ -72,6 +72,7 @@ type Category struct {
 	Key       Key
 	Community Key
 	Name      string
+	Details   *ChannelDetails // nil: unknown
 }
 
 // Channel is a channel of a community.
@@ -86,17 +87,19 @@ type Channel struct {
 	Forum      bool   // each message outside of threads has a thread name in its Extra
 	Private    bool   // only its members (ChannelMember) can read it
 	Archived   bool
-	ArchivedAt time.Time // zero: unknown
-	CreatedAt  time.Time // zero: unknown
+	ArchivedAt time.Time       // zero: unknown
+	CreatedAt  time.Time       // zero: unknown
+	Details    *ChannelDetails // nil: unknown
 }
 
 // Member is a member of a community. Unlike other records, a later copy adds the nickname and the roles that earlier ones lack.
 type Member struct {
 	Community Key
 	User      Key
-	JoinedAt  time.Time // zero: unknown
-	Nickname  string    // empty: none
-	Roles     []Key     // besides Member, the highest first
+	JoinedAt  time.Time      // zero: unknown
+	Nickname  string         // empty: none
+	Roles     []Key          // besides Member, the highest first
+	Details   *MemberDetails // nil: unknown
 }
 
 // ChannelMember can read a private channel.
@@ -145,6 +148,7 @@ type Message struct {
 	Thread    Key // the message that began the thread; empty: this message is no thread reply
 	ReplyTo   Key // the original of an inline reply; it counts as deleted until an import stores it in the same place
 	Reactions []Reaction
+	Votes     []Vote `json:",omitempty"` // in the poll of Extra
 	Files     []File
 
 	// Extra may be nil. The core shortens the texts in Extra, and adds the file ids of Avatar and Pictures. Older
@@ -223,7 +227,8 @@ type File struct {
 	MediaType string // such as image/png; empty: taken from the content and the name
 	Path      string // for Source.OpenFile; empty: the export does not have the content
 
-	Memo *protocol.Memo // only for a voice message
+	Memo    *protocol.Memo // only for a voice message
+	AltText string         `json:",omitempty"`
 }
 
 func (User) kind() Kind          { return KindUser }

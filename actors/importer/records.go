@@ -27,7 +27,7 @@ var recordTables = []*importdb.Table{
 	importdb.CategorizedChannels, importdb.ChannelCategories, importdb.Topics, importdb.ArchivedChannels,
 	importdb.Members, importdb.Nicknames, importdb.RoleAssignments, importdb.CustomRoleAssignments, importdb.ChannelMembers,
 	importdb.AliasGroups, importdb.AliasMembers,
-	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji,
+	importdb.Groups, importdb.GroupMembers, importdb.Files, importdb.Emoji, importdb.Sounds, importdb.AutoModRules,
 }
 
 // recordWriter turns the records of a part into rows. It implements Output.
@@ -46,6 +46,8 @@ type recordWriter struct {
 	// communityClaims has those of the claimed placeholders whose claim link did not come from an instance owner. Such
 	// a link may have gone to the wrong person, so the import adds no memberships for these placeholders.
 	communityClaims map[protocol.AnyID]bool
+	erased          map[protocol.UserID]bool
+	hasRefusedRole  bool
 
 	emojiNames map[protocol.AnyID]string // of the imported emoji that exist here; only while messages leave the spool
 
@@ -54,8 +56,9 @@ type recordWriter struct {
 	messages       []importdb.SpooledMessage
 	userLinks      []importdb.UserLinks      // avatars: stored last, because user and file refer to each other
 	communityLinks []importdb.CommunityLinks // avatars and banners of communities, also stored after the rows
-	pendingCount   int                       // number of these rows and messages
-	pendingBytes   int                       // size of these messages
+	updates        []update
+	pendingCount   int // number of these rows and messages
+	pendingBytes   int // size of these messages
 
 	// Caches.
 	seen       map[protocol.AnyID]bool     // ids of rows that need not be stored again
@@ -81,11 +84,19 @@ func newRecordWriter(ctx context.Context, s *Store, source Source) (w *recordWri
 	if w.defaults, err = s.Import.Defaults(ctx); err != nil {
 		return nil, err
 	}
-	if w.claimed, err = s.Import.Claimed(ctx); err != nil {
+	if err := w.reloadUsers(); err != nil {
 		return nil, err
 	}
 	w.communityClaims, err = s.Import.CommunityClaims(ctx)
 	return w, err
+}
+
+// reloadUsers reads what has become of placeholders. People may claim and erase them during an import.
+func (w *recordWriter) reloadUsers() (err error) {
+	if w.claimed, err = w.Import.Claimed(w.ctx); err == nil {
+		w.erased, err = w.Import.ErasedAuthors(w.ctx)
+	}
+	return err
 }
 
 func (w *recordWriter) idOf(table string, keys ...Key) protocol.AnyID {
@@ -154,6 +165,8 @@ func (w *recordWriter) Add(location string, r Record) error {
 		err = w.addMessage(location, r)
 	case Pin:
 		w.addPin(location, r)
+	default:
+		err = w.addRemote(location, r)
 	}
 	if err == nil && (w.pendingCount >= batchRecords || w.pendingBytes >= batchBytes) {
 		return w.flush()
@@ -238,6 +251,11 @@ func (w *recordWriter) flush() error {
 		if err := w.Import.LinkCommunities(w.ctx, tx, w.communityLinks); err != nil {
 			return err
 		}
+		for _, u := range w.updates {
+			if err := u.Store(w.ctx, tx); err != nil {
+				return err
+			}
+		}
 		return w.storeInSpool(tx)
 	}
 	// Do runs storeAll in a transaction, and then counts the rows in lists for the report. Messages are counted later,
@@ -247,7 +265,7 @@ func (w *recordWriter) flush() error {
 		err = w.bypassSpool()
 	}
 	clear(w.rows)
-	w.messages, w.userLinks, w.communityLinks, w.pendingCount, w.pendingBytes = nil, nil, nil, 0, 0
+	w.messages, w.userLinks, w.communityLinks, w.updates, w.pendingCount, w.pendingBytes = nil, nil, nil, nil, 0, 0
 	if len(w.seen) > maxCachedIDs {
 		clear(w.seen)
 	}

@@ -52,6 +52,7 @@ func (w *recordWriter) assignRoles(location string, m Member) {
 func (w *recordWriter) placeRoles(tx pgx.Tx, rows []*Row) error {
 	added := map[string][]string{} // ids of roles by that of their community
 	for _, r := range rows {
+		w.hasRefusedRole = w.hasRefusedRole || r.Outcome == importdb.Refused
 		if r.Outcome == importdb.Added {
 			id, community := *r.Values[0], *r.Values[2]
 			added[community] = append(added[community], id)
@@ -66,7 +67,7 @@ func (w *recordWriter) placeRoles(tx pgx.Tx, rows []*Row) error {
 		if err != nil {
 			return err
 		}
-		if err := w.Import.PlaceRoles(w.ctx, tx, movedBy(ids, before)); err != nil {
+		if err := importdb.PlaceRoles(w.ctx, tx, movedBy(ids, before)); err != nil {
 			return err
 		}
 	}

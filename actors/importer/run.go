@@ -60,8 +60,9 @@ type Found struct {
 
 // Step is a part of an import. Steps run one after the other.
 type Step struct {
-	Name string // unique in a job, and the same after an interruption
-	Size int64  // how much work it is: about the number of rows
+	Name  string // unique in a job, and the same after an interruption
+	Size  int64  // how much work it is: about the number of rows
+	Phase string // each phase has its own progress; most jobs have only the empty one
 	// Run does the work. After an interruption it is called again, and must not store a record twice.
 	Run func(ctx context.Context, s *Store) error
 	// DeletesInput is true if Run deletes each record from its input, such as the spool, after storing it. After an
@@ -132,7 +133,7 @@ func runSteps(ctx context.Context, target Target, run *importdb.Import, job Job,
 	fullReport = report{}
 	meter := newProgressMeter(options, job.Steps, earlier)
 	for _, step := range job.Steps {
-		store := &Store{Target: target, Import: run, step: step.Name, report: report{}, details: options.Details}
+		store := &Store{Target: target, Import: run, step: step.Name, size: step.Size, report: report{}, details: options.Details}
 		store.progress = func(done int64) { meter.update(step, done) }
 		if before, hasBegun := earlier[step.Name]; hasBegun {
 			if err := json.Unmarshal(before.Report, &store.report); err != nil {
@@ -140,6 +141,7 @@ func runSteps(ctx context.Context, target Target, run *importdb.Import, job Job,
 			}
 		}
 		if !step.isDone(earlier) {
+			meter.beginStep(step)
 			if err := store.runStep(ctx, step); err != nil {
 				return nil, fmt.Errorf("%s: %w", Printable(step.Name), err)
 			}

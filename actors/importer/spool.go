@@ -133,14 +133,17 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 		if w.emojiNames, err = s.Import.EmojiNames(ctx); err != nil {
 			return err
 		}
+		total, err := s.Import.CountSpooled(ctx)
+		if err != nil {
+			return err
+		}
 		last, done := importdb.SpooledMessage{}, int64(0)
 		for {
 			list, err := s.Import.Spooled(ctx, last, batchMessages)
 			if err != nil || len(list) == 0 {
 				return err
 			}
-			// People may have claimed placeholders since the last batch. Their messages must then belong to their accounts.
-			if w.claimed, err = s.Import.Claimed(ctx); err != nil {
+			if err := w.reloadUsers(); err != nil {
 				return err
 			}
 			if err := w.storeBatch(list); err != nil {
@@ -148,7 +151,7 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 			}
 			last = list[len(list)-1]
 			done += int64(len(list))
-			s.Progress(done)
+			s.Progress(s.size * done / max(total, done))
 		}
 	}
 }
@@ -157,8 +160,9 @@ func storeMessages(source Source) func(ctx context.Context, s *Store) error {
 func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 	var messages []*MessageRow
 	var pins []importdb.Pin
+	var polls []importdb.Poll
 	pinRows := Rows{} // only for the report, so it has no Table
-	files, attachments := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}
+	files, attachments, altTexts := Rows{Table: importdb.Files}, Rows{Table: importdb.Attachments}, Rows{Table: importdb.AltTexts}
 	previewImages, reactions := Rows{Table: importdb.PreviewImages}, Rows{Table: importdb.Reactions}
 	entries, err := w.decodeBatch(list)
 	if err != nil {
@@ -175,18 +179,32 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 			pinRows.Rows = append(pinRows.Rows, &Row{Location: entry.Location, Kind: KindPin})
 			continue
 		}
+		if w.erased[w.userOf(entry.Message.Author)] {
+			w.LeaveOut(entry.Location, KindMessage, importdb.ReasonErased)
+			if entry.Message = entry.Message.standIn(); entry.Message == nil {
+				continue
+			}
+		}
+		if m := entry.Message; m.Extra != nil && m.Extra.Poll != nil {
+			polls = append(polls, w.pollOf(spoolRow.ID, m))
+		}
 		if err := w.addPreviewImages(&entry, spoolRow, &previewImages); err != nil {
 			return err
 		}
-		if err := w.addFiles(&entry, spoolRow, &files, &attachments); err != nil {
+		if err := w.addFiles(&entry, spoolRow, &files, &attachments, &altTexts); err != nil {
 			return err
 		}
 		messages = append(messages, w.convertMessage(entry, spoolRow))
 		reactions.Rows = append(reactions.Rows, w.reactionRows(entry, spoolRow)...)
 	}
 	afterMessages := func(tx pgx.Tx) error {
-		for _, rows := range []Rows{files, attachments, previewImages, reactions} {
+		for _, rows := range []Rows{files, attachments, altTexts, previewImages, reactions} {
 			if err := w.InsertIn(w.ctx, tx, rows); err != nil {
+				return err
+			}
+		}
+		for _, p := range polls {
+			if err := p.Store(w.ctx, tx); err != nil {
 				return err
 			}
 		}
@@ -201,6 +219,23 @@ func (w *recordWriter) storeBatch(list []importdb.SpooledMessage) error {
 		w.predictPins(pinRows.Rows, pins)
 	}
 	return w.InsertMessages(w.ctx, messages, afterMessages, files, attachments, previewImages, reactions, pinRows)
+}
+
+// standIn returns an empty message that keeps the thread below m together, or nil if m has none.
+func (m *Message) standIn() *Message {
+	if m.Extra == nil || m.Extra.Thread == nil {
+		return nil
+	}
+	extra := &protocol.MessageExtra{Thread: &protocol.NamedThread{Emptied: true, Locked: m.Extra.Thread.Locked}}
+	return &Message{Key: m.Key, Channel: m.Channel, Conversation: m.Conversation, Extra: extra, IsStandIn: true}
+}
+
+func (w *recordWriter) pollOf(id protocol.MessageID, m *Message) importdb.Poll {
+	poll := importdb.Poll{Message: id, EndsAt: m.Extra.Poll.EndsAt}
+	for _, v := range m.Votes {
+		poll.Voters, poll.Answers = append(poll.Voters, w.userOf(v.User)), append(poll.Answers, v.Answer)
+	}
+	return poll
 }
 
 func (w *recordWriter) decodeBatch(list []importdb.SpooledMessage) (entries []spooled, err error) {

@@ -26,6 +26,7 @@ type Store struct {
 
 	dryRun   *dryRun          // nil: the import is real
 	step     string           // name
+	size     int64            // Step.Size
 	report   report           // of the step
 	details  io.Writer        // gets a line for each record that was repaired or left out; may be nil
 	progress func(done int64) // shows how much of the step is done

@@ -63,7 +63,11 @@ func NewJob(ctx context.Context, source Source, options Options) (Job, error) {
 		Size: messages / 10, // indexing a message is about a tenth of the work of reading a record
 	}
 	forums := Step{Name: "forums", Run: settleForums(source, tally.forums, tally.otherChannels), Repeats: true}
-	job.Steps = append(job.Steps, store, forums, index)
+	if remote, isRemote := source.(Remote); isRemote {
+		job.Origin, job.Notes, job.Steps = remote.RunName(), remote.Warnings(), append(remoteSteps(remote, job.Steps, store), index)
+	} else {
+		job.Steps = append(job.Steps, store, forums, index)
+	}
 	return job, nil
 }
 
@@ -109,7 +113,9 @@ func (s *survey) Add(location string, r Record) error {
 		s.LeaveOut(location, r.kind(), why)
 		return nil
 	}
-	s.records++
+	if s.records++; r.kind() == uncounted {
+		return nil
+	}
 	s.usable[r.kind()]++
 	if m, isMessage := r.(Message); isMessage { // not checked for duplicates: messages are too many, and rarely repeat
 		s.counts[KindReaction] += int64(len(m.Reactions))

@@ -36,6 +36,7 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.SSOProviderDelete, (*State).deleteSSOProvider, turn.Structural)
 	turn.On(k, protocol.SSORequire, (*State).requireSSO, turn.Structural)
 	turn.OnMessage(k, (*State).registerBySSO, turn.Structural)
+	turn.OnMessage(k, (*State).arrive, turn.Structural)
 	turn.OnMessage(k, (*State).setMappedRole, turn.Structural)
 
 	turn.On(k, protocol.InstanceGet, (*State).getSettings)

@@ -24,24 +24,44 @@ func (s *State) claimPlaceholder(t turn.Turn, req protocol.ClaimPlaceholder) (tu
 	return turn.AwaitResult(func(ctx context.Context) (persistence.BegunMerge, error) {
 		return s.db.BeginMerge(ctx, t.Lease, req.Token, t.Caller.UserID, t.Now)
 	}, func(_ turn.Turn, begun persistence.BegunMerge) (turn.Outcome, error) {
-		var asks []turn.Ask
-		for _, c := range begun.Communities {
-			// The membership has moved from the placeholder to the caller's account (Into), so the community reloads both.
-			for _, u := range []protocol.UserID{begun.Into, begun.Placeholder} {
-				asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: u}})
-			}
-		}
-		afterAnswers := turn.Outcome{Reply: &protocol.Success{Success: true}}
-		out := turn.AskThen(asks, afterAnswers) // the timer and the messages below do not wait for the answers
-		out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
+		out := mergeBegun(begun, &protocol.Success{Success: true})
 		used := protocol.LinkEventAdded{CreatedAt: t.Now}
 		out.Events = []protocol.Event{protocol.EventLinkEventAdded.With(used).To(protocol.UserTopic(begun.Into))}
-		merged := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // makes a group reload members
-		for _, g := range begun.Groups {
-			out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: merged})
-		}
 		return out, nil
 	})
+}
+
+func (s *State) arrive(t turn.Turn, m *protocol.Arrive) (turn.Outcome, error) {
+	return turn.AwaitResult(func(ctx context.Context) (persistence.BegunMerge, error) {
+		return s.db.Arrive(ctx, t.Lease, *m, t.Now)
+	}, func(_ turn.Turn, arrived persistence.BegunMerge) (turn.Outcome, error) {
+		if !arrived.Placeholder.IsZero() {
+			return mergeBegun(arrived, &protocol.Done{}), nil
+		}
+		out := turn.AskThen(reloadMembers(arrived.Communities, arrived.Into), turn.Outcome{Reply: &protocol.Done{}})
+		out.Messages = []turn.Message{{Kind: protocol.KindUser, ID: arrived.Into.String(), Msg: &protocol.ProfileChanged{}}}
+		return out, nil
+	})
+}
+
+func reloadMembers(communities []protocol.CommunityID, users ...protocol.UserID) (asks []turn.Ask) {
+	for _, c := range communities {
+		for _, u := range users {
+			asks = append(asks, turn.Ask{Kind: protocol.KindCommunity, ID: c.String(), Msg: &protocol.ReloadMember{User: u}})
+		}
+	}
+	return asks
+}
+
+// mergeBegun replies when the communities have reloaded both users. Its timer and messages don't wait for that.
+func mergeBegun(begun persistence.BegunMerge, reply any) turn.Outcome {
+	out := turn.AskThen(reloadMembers(begun.Communities, begun.Into, begun.Placeholder), turn.Outcome{Reply: reply})
+	out.Timers = []turn.Timer{{After: 0, Msg: &continueMerge{begun.Merge}}}
+	merged := &protocol.AuthorDeleted{User: begun.Placeholder, MergedInto: &begun.Into} // makes a group reload members
+	for _, g := range begun.Groups {
+		out.Messages = append(out.Messages, turn.Message{Kind: protocol.KindDM, ID: g.String(), Msg: merged})
+	}
+	return out
 }
 
 func (s *State) continueMerge(t turn.Turn, m *continueMerge) (turn.Outcome, error) {

@@ -38,7 +38,7 @@ func FitExtra(extra protocol.MessageExtra) *protocol.MessageExtra {
 		thread.Name, thread.TagIDs = FitThreadName(thread.Name), thread.TagIDs[:min(len(thread.TagIDs), protocol.MaxPostTags)]
 		extra.Thread = &thread
 	}
-	if !hasAuthor && extra.Thread == nil && extra.Forwarded == nil && len(extra.Embeds) == 0 && len(extra.Stickers) == 0 {
+	if !hasAuthor && extra.Thread == nil && extra.Poll == nil && extra.Forwarded == nil && len(extra.Embeds) == 0 && len(extra.Stickers) == 0 {
 		return nil
 	}
 	return &extra

@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/service/sso"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 // Config holds what a Service needs. A field is required unless its comment says what nil means.
@@ -36,6 +37,9 @@ type Config struct {
 	// that an instance owner has typed. It returns the address and name of the database without the password. Errors
 	// about the URL or the database are a *protocol.Error.
 	CheckSemaphore func(ctx context.Context, url string) (database string, err error)
+
+	Discord       discord.Site
+	DiscordReader DiscordReader
 
 	WebhookKey []byte // from which the tokens of webhooks are derived
 	PublicURL  string // begins the URLs of webhooks if a request has no origin; may be empty
@@ -65,6 +69,7 @@ func New(d *dispatch.Dispatcher, cfg Config) *Service {
 		cfg: cfg, dispatcher: d, storeTimeout: dispatch.StoreTimeout, sso: sso.NewClient(),
 		fileDeletions: job.FileDeletions{DB: cfg.DB, Cluster: cfg.Cluster, Log: cfg.Log},
 	}
+	s.sso.Discord = cfg.Discord
 	s.lastMessages, _ = lru.New[protocol.Place, protocol.MessageID](maxRecentPlaces) // fails only for sizes below one
 	for _, r := range registrations {
 		r.addTo(s)

@@ -28,23 +28,30 @@ func (s *Service) startSSO(c command[protocol.StartSSO]) (protocol.SSOAttempt, e
 
 // IdentifyBySSO finishes an attempt to log in. It finds or creates the account and updates its roles. Package login
 // then decides whether the user gets a session.
-func (s *Service) IdentifyBySSO(ctx context.Context, req protocol.FinishSSO) (user protocol.UserID, isNew bool, err error) {
+func (s *Service) IdentifyBySSO(ctx context.Context, req protocol.FinishSSO) (login protocol.SSOLoginResult, err error) {
 	r, err := s.finishAttempt(ctx, protocol.SessionID{}, req)
 	if err != nil {
-		return user, false, err
+		return login, err
 	}
-	if isNew = r.identity.User.IsZero(); isNew {
-		if r.identity, err = s.registerBySSO(ctx, r); err != nil {
-			return user, false, err
-		}
+	isNew := r.identity.User.IsZero()
+	switch {
+	case r.ticket.Purpose != protocol.SSOForLogin:
+		err = sso.ErrAttemptInvalid
+	case isNew && !r.provider.AllowsRegistration:
+		err = errNotLinked
+	case r.provider.IsDiscord():
+		r.identity, err = s.arrive(ctx, r.identity.User, r)
+	case isNew:
+		r.identity, err = s.registerBySSO(ctx, r)
 	}
-	return r.identity.User, isNew, s.syncMappedRoles(ctx, r.identity, r.roles)
+	if err != nil {
+		return login, err
+	}
+	login = protocol.SSOLoginResult{User: r.identity.User, IsNew: isNew, IsDiscord: r.provider.IsDiscord()}
+	return login, s.syncMappedRoles(ctx, r.identity, r.roles)
 }
 
 func (s *Service) registerBySSO(ctx context.Context, r ssoResult) (identity persistence.Identity, err error) {
-	if !r.provider.AllowsRegistration {
-		return identity, errNotLinked
-	}
 	register := &protocol.RegisterBySSO{ID: protocol.NewID[protocol.UserID](), InviteCode: r.ticket.InviteCode, Profile: r.profile}
 	_, refusal := s.cfg.Cluster.Ask(ctx, string(protocol.KindInstance), protocol.InstanceKey, register)
 	identity, err = s.cfg.DB.UseIdentity(ctx, r.profile) // also after a refusal, in case another tab has registered first
@@ -83,12 +90,18 @@ func (s *Service) finishOwnSSO(c command[protocol.FinishSSO]) (protocol.Success,
 	return protocol.Success{Success: true}, err
 }
 
-func (s *Service) linkSSO(ctx context.Context, user protocol.UserID, r ssoResult) error {
-	if r.identity.User != user {
+func (s *Service) linkSSO(ctx context.Context, user protocol.UserID, r ssoResult) (err error) {
+	isNew := r.identity.User != user
+	if r.provider.IsDiscord() {
+		r.identity, err = s.arrive(ctx, user, r)
+	} else if isNew {
 		r.identity = persistence.Identity{ID: protocol.NewID[protocol.AnyID](), User: user}
-		if err := s.cfg.DB.LinkIdentity(ctx, r.identity, r.profile, now()); err != nil {
-			return err
-		}
+		err = s.cfg.DB.LinkIdentity(ctx, r.identity, r.profile, now())
+	}
+	if err != nil {
+		return err
+	}
+	if isNew {
 		s.cfg.DB.QueueSecurityNotice(ctx, user, persistence.EmailProviderLinked, r.provider.Name)
 	}
 	return s.syncMappedRoles(ctx, r.identity, r.roles)

@@ -34,6 +34,7 @@ type ssoResult struct {
 	profile  protocol.SSOProfile
 	roles    sso.Roles
 	identity persistence.Identity // zero: no account is linked
+	guilds   sso.Memberships      // only from Discord
 }
 
 func (s *Service) startAttempt(ctx context.Context, session protocol.SessionID, ticket ssoTicket) (started protocol.SSOAttempt, err error) {
@@ -60,12 +61,22 @@ func (s *Service) finishAttempt(ctx context.Context, session protocol.SessionID,
 	if r.provider, err = s.withClientSecret(s.cfg.DB.EnabledSSOProvider(ctx, r.ticket.ProviderID)); err != nil {
 		return r, err
 	}
-	claims, err := s.sso.Finish(ctx, r.provider, r.ticket.Attempt, req.CallbackURL)
+	var claims sso.Claims
+	if r.provider.IsDiscord() {
+		claims, r.guilds, err = s.sso.FinishDiscord(ctx, r.provider, r.ticket.Attempt, req.CallbackURL, func(ctx context.Context, user string) ([]string, error) {
+			if r.ticket.Purpose != protocol.SSOForLogin && r.ticket.Purpose != protocol.SSOForLink {
+				return nil, nil
+			}
+			return s.cfg.DB.AwaitingGuilds(ctx, user)
+		})
+	} else {
+		claims, err = s.sso.Finish(ctx, r.provider, r.ticket.Attempt, req.CallbackURL)
+	}
 	if err != nil {
 		return r, s.providerError(r.provider, err)
 	}
 	r.profile, r.roles = claims.Profile(r.provider.Issuer), claims.Roles(r.provider.RoleMappings)
-	if r.identity, err = s.cfg.DB.UseIdentity(ctx, r.profile); err != nil {
+	if r.identity, err = s.cfg.DB.UseIdentity(ctx, r.profile); err != nil || r.ticket.Purpose == protocol.SSOForErasure {
 		return r, err
 	}
 	if claims.IsWithheld(r.provider.RequiredClaim) {

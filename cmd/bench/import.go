@@ -16,6 +16,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	client "github.com/rookery-chat/rookery/cmd/load"
 )
 
@@ -43,26 +44,48 @@ const (
 // importing imports the history of a large community into a new, running server. It measures the speed and the memory
 // of the import.
 func importing(ctx context.Context, s *setup) {
+	export := filepath.Join(s.dataDir, "export.zip")
+	writeExport(export, s.targetMessages)
+	measureImport(ctx, s, "an export of Discord", export)
+}
+
+// moving is importing with a bot, from a fake Discord that has only the global rate limit.
+func moving(ctx context.Context, s *setup) {
+	guild := discordtest.Sample()
+	guild.Channels = nil
+	for i := range exportChannels {
+		guild.Channels = append(guild.Channels, &discordtest.Channel{
+			ID: discordtest.IDAt(100 + i), Name: fmt.Sprint("channel-", i), Filler: (s.targetMessages + i) / exportChannels,
+		})
+	}
+	for i := range exportAuthors {
+		guild.Members = append(guild.Members, &discordtest.Member{ID: discordtest.IDAt(1000 + i), Name: fmt.Sprint("author", i)})
+	}
+	fake, tokenFile := discordtest.Start(guild), filepath.Join(s.dataDir, "token")
+	check(os.WriteFile(tokenFile, []byte(discordtest.Token), 0o600))
+	measureImport(ctx, s, "Discord's API", append(fake.Flags(), "--token-file", tokenFile, "--history")...)
+	check(fake.Close())
+}
+
+func measureImport(ctx context.Context, s *setup, source string, args ...string) {
 	fresh := &setup{binary: s.binary, dataDir: filepath.Join(s.dataDir, "import")} // a data directory without the shared users
 	check(os.RemoveAll(fresh.dataDir))                                             // of an earlier run
 	// Postgres may run as another user, who must be able to enter the directory.
 	check(os.Mkdir(fresh.dataDir, 0o711))
-	export := filepath.Join(s.dataDir, "export.zip")
 	messages := s.targetMessages // the flag --messages
-	writeExport(export, messages)
 	server := fresh.startServer(ctx)
 	defer server.stop()
 	must((client.API{Base: "http://" + server.addr}).Setup(ctx)) // creates the first user and community
 	progress("import: %d messages", messages)
 	otherPrograms, began := watchOtherLoad(), time.Now()
-	peak, cpu := runImport(ctx, s.binary, "import", "discord", export, "--data", fresh.dataDir)
+	peak, cpu := runImport(ctx, s.binary, append([]string{"import", "discord", "--data", fresh.dataDir}, args...)...)
 	seconds, otherCPUs := time.Since(began).Seconds(), otherPrograms.cpus()
 	stored := fresh.queryNumber(ctx, "SELECT count(*) FROM import_row WHERE kind = 'message'")
 	if stored != messages {
 		fail("the import has stored %d of %d messages", stored, messages)
 	}
 	s.results.add(result{
-		name: "imported messages per second, from an export of Discord", value: float64(messages) / seconds,
+		name: "imported messages per second, from " + source, value: float64(messages) / seconds,
 		otherCPUs: otherCPUs,
 		note: fmt.Sprintf("%d messages in %.0f s; the import used %.0f s of processor time, without Postgres",
 			messages, seconds, cpu.Seconds()),

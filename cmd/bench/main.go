@@ -42,6 +42,7 @@ var commands = map[string]func(ctx context.Context, args []string){
 	"recording": measure("recording", recording), // shared screens
 	"call":      measure("call", calls),          // three speakers and many listeners
 	"import":    measure("import", importing),    // the history of another server
+	"move":      measure("move", moving),         // the same from a fake of Discord's API
 }
 
 // measure returns a command that runs measurements of the whole server. name is the name of that command.

@@ -17,7 +17,7 @@ var layers = []struct {
 	may  []string // prefixes of packages that it may import
 }{
 	{"cmd/rookery", []string{"cmd/load", "cmd/rookery/", "httpapi", "actors/", "cluster", "persistence", "protocol"}},
-	{"cmd/bench", []string{"cmd/load", "actors/socket", "cluster", "persistence", "protocol"}},
+	{"cmd/bench", []string{"cmd/load", "actors/importer/discord/discordtest", "actors/socket", "cluster", "persistence", "protocol"}},
 	{"cmd/load", nil},
 	{"cmd/load/large", []string{"persistence", "protocol"}},
 	{"cmd/load/crowd", []string{"cmd/load"}},

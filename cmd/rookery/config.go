@@ -43,6 +43,7 @@ type config struct {
 
 	https      httpsConfig
 	outbound   outboundConfig
+	discord    discordConfig
 	encryption encryptionConfig
 	smtp       email.Config // as given; see emailConfig
 
@@ -133,6 +134,7 @@ func (c *config) define(s *settings.Set) {
 	s.Text(&c.refusedTypes, "refuse-files", "ROOKERY_REFUSE_FILES", "",
 		"comma-separated media `types` that no one can upload, such as application/x-msdownload or video/*")
 	c.outbound.define(s)
+	c.discord.define(s)
 	c.defineEmail(s)
 	c.defineVoice(s)
 	c.defineReplay(s)

@@ -43,6 +43,7 @@ func (s *server) openEdges(keys *secrets) error {
 		Cluster: s.node, Nodes: s.nodeDirectory, DB: s.db, Passwords: s.authenticator.Passwords, Log: s.log,
 		Version: version, Push: s.push, Voice: s.media, Recorders: s.recorder, SearchGIFs: searchGIFs, Email: mailer,
 		HasWebClient: s.cfg.web == "", WebhookKey: webhookKey, PublicURL: s.cfg.publicURL,
+		Discord: s.cfg.discord.reader().Site, DiscordReader: s.cfg.discord.reader(),
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does

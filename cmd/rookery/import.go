@@ -32,7 +32,7 @@ type importSource struct {
 }
 
 // openSource opens the source that the command line names.
-type openSource func(ctx context.Context, command *cli.Command) (importSource, error)
+type openSource func(ctx context.Context, cfg *config, command *cli.Command) (importSource, error)
 
 // importCommand returns the command import, with a subcommand for each source.
 func importCommand() *cli.Command {
@@ -47,9 +47,7 @@ func importCommand() *cli.Command {
 				&cli.StringFlag{Name: "bucket", Usage: "`URL` of the old server's S3 bucket, which is only read"},
 				&cli.StringFlag{Name: "refresh-secret-file",
 					Usage: "`file` with the old server's JWT_REFRESH_SECRET, to keep users logged in"}),
-			newFileImport("discord", "import DiscordChatExporter JSON exports", "FILE.zip | FOLDER | FILE.json",
-				&cli.BoolFlag{Name: "public",
-					Usage: "let every member read the channels; otherwise only users who posted or reacted there can"}),
+			discordImportCommand(),
 			newFileImport("slack", "import a Slack workspace export", "FILE.zip | FOLDER",
 				&cli.StringFlag{Name: "name", Usage: "`name` of the new community (default: taken from the file name)"}),
 			newFileImport("mattermost", "import a Mattermost bulk export", "FILE.zip | FOLDER | FILE.jsonl",
@@ -86,7 +84,7 @@ func hasFlagNamed(flags []cli.Flag, name string) bool {
 }
 
 // openSemaphore is the openSource for a Semaphore Chat server.
-func openSemaphore(ctx context.Context, command *cli.Command) (source importSource, err error) {
+func openSemaphore(ctx context.Context, _ *config, command *cli.Command) (source importSource, err error) {
 	cfg := semaphore.Config{Files: command.String("files"), Bucket: command.String("bucket")}
 	if command.String("from") == "" {
 		return source, fmt.Errorf("--from is missing: the URL of the old server's Postgres database, %w", errUsage)
@@ -125,7 +123,7 @@ func openSemaphore(ctx context.Context, command *cli.Command) (source importSour
 
 // runImport carries out an import. It works whether or not the server is running.
 func runImport(ctx context.Context, cfg *config, command *cli.Command, open openSource) error {
-	source, err := open(ctx, command)
+	source, err := open(ctx, cfg, command)
 	if err != nil {
 		return err
 	}

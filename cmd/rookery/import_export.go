@@ -16,11 +16,12 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/worker"
 	"github.com/rookery-chat/rookery/cmd/rookery/importcli"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // newFileImport returns the subcommand that imports exports of a platform. The subcommand has the name of the platform,
 // and its only argument is the file or folder with the export. argsUsage describes that argument in the help.
-// flag is the one flag that only this platform has, such as --public for Discord.
+// flag is the one flag that only this platform has, such as --name for Slack.
 func newFileImport(platform, usage, argsUsage string, flag cli.Flag) *cli.Command {
 	command := newImport(platform, usage, openArgument, flag)
 	command.ArgsUsage = argsUsage
@@ -28,7 +29,7 @@ func newFileImport(platform, usage, argsUsage string, flag cli.Flag) *cli.Comman
 }
 
 // openArgument opens the export whose path is the command's argument.
-func openArgument(ctx context.Context, command *cli.Command) (importSource, error) {
+func openArgument(ctx context.Context, _ *config, command *cli.Command) (importSource, error) {
 	if command.Args().Len() != 1 {
 		return importSource{}, fmt.Errorf("name one export: %s, %w", command.ArgsUsage, errUsage)
 	}
@@ -47,7 +48,7 @@ func openArgument(ctx context.Context, command *cli.Command) (importSource, erro
 		if errors.Is(err, mattermost.ErrTooManyRenames) {
 			return job, fmt.Errorf("%w with --server", err)
 		}
-		if command.Name == "discord" && !options.Public {
+		if source.Origin() == protocol.DiscordOrigin && !options.Public {
 			job.Notes = append(job.Notes, "The export does not say who could read a channel. "+
 				"So only users who posted or reacted there can read it, and owners. With --public every member can.")
 		}
@@ -70,6 +71,6 @@ func (s *server) startImports() {
 			DB: s.db, Blobs: s.blobs, RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
 			URL: s.cfg.urlForImports(),
 		},
-		Dir: filepath.Join(s.cfg.data, importsDir), Open: sources.Open, FreeSpace: freeSpace, Log: s.log,
+		Dir: filepath.Join(s.cfg.data, importsDir), Open: sources.Open, DiscordReader: s.cfg.discord.reader(), FreeSpace: freeSpace, Log: s.log,
 	})
 }

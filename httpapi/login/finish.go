@@ -29,6 +29,7 @@ const (
 type proof struct {
 	method        method
 	isMultiFactor bool
+	isArrival     bool // a new user from Discord, who may add a password or passkey at once
 }
 
 // finishLogin is where every way in ends. It starts a session, unless the account is banned or the proof is too weak for

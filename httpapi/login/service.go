@@ -21,7 +21,7 @@ type Config struct {
 	// EndSockets closes the sockets of ended sessions, and ends their calls.
 	EndSockets func(ctx context.Context, user protocol.UserID, end protocol.EndSessions) error
 	// IdentifyBySSO returns the account of the user whom an identity provider has sent back. It may create the account.
-	IdentifyBySSO func(ctx context.Context, req protocol.FinishSSO) (user protocol.UserID, isNew bool, err error)
+	IdentifyBySSO func(ctx context.Context, req protocol.FinishSSO) (protocol.SSOLoginResult, error)
 	// PublishDesktopSignIn sends the event to the user's devices.
 	PublishDesktopSignIn func(ctx context.Context, user protocol.UserID, event protocol.DesktopSignIn)
 

@@ -52,6 +52,9 @@ func (s *Service) startSession(
 	case !isStored: // the account was banned, or its password changed, since the check
 		return nil, protocol.ErrUnauthorized
 	}
+	if p.isArrival {
+		_ = s.cfg.DB.Reauthenticate(ctx, account.ID, row.Session, s.now()) // after a failure, the user is asked to
+	}
 	s.cfg.DB.QueueLoginNotice(ctx, account.ID, row.DeviceName, row.Network)
 	return s.tokenReply(r, account.ID, account.Username, account.Role, row.Session, refreshToken)
 }

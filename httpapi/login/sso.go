@@ -12,20 +12,20 @@ func init() {
 
 // logInWithSSO counts a login at an identity provider as one factor, whatever the provider has asked for.
 func (s *Service) logInWithSSO(ctx context.Context, r *Request, req *protocol.FinishSSO) (*Reply, error) {
-	user, isNew, err := s.cfg.IdentifyBySSO(ctx, *req)
+	login, err := s.cfg.IdentifyBySSO(ctx, *req)
 	if err != nil {
 		return nil, err
 	}
-	account, err := s.cfg.DB.LoginByID(ctx, user)
+	account, err := s.cfg.DB.LoginByID(ctx, login.User)
 	if err != nil {
 		return nil, err
 	}
-	reply, err := s.finishLogin(ctx, r, account, proof{method: bySSO})
+	reply, err := s.finishLogin(ctx, r, account, proof{method: bySSO, isArrival: login.IsNew && login.IsDiscord})
 	if err != nil {
 		return nil, err
 	}
 	tokens := reply.Body.(protocol.Tokens)
-	tokens.IsNewAccount = isNew
+	tokens.IsNewAccount = login.IsNew
 	reply.Body = tokens
 	return reply, nil
 }

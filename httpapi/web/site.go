@@ -131,8 +131,8 @@ func (s *Site) serveFromFolder(w http.ResponseWriter, r *http.Request, name stri
 }
 
 // ServePage sends the page of the client. noScript is HTML that browsers without scripts show. allowedURLs lists
-// the addresses, besides this server, to which the client may connect.
-func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte, allowedURLs []string) {
+// the addresses, besides this server, to which the client may connect. head is HTML for the head of the built-in client.
+func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, head, noScript []byte, allowedURLs []string) {
 	content, _ := fs.ReadFile(s.files, page) // empty if the file was deleted while the server runs
 	w.Header().Set("Cache-Control", "no-cache")
 	if !s.isBuiltIn {
@@ -140,6 +140,7 @@ func (s *Site) ServePage(w http.ResponseWriter, r *http.Request, noScript []byte
 		return
 	}
 	w.Header().Set("Content-Security-Policy", policy(allowedURLs))
+	content = bytes.Replace(content, []byte("<title>"), slices.Concat(head, []byte("<title>")), 1)
 	// The built-in page has an empty <noscript> element. Fill it.
 	content = bytes.Replace(content, []byte("<noscript>"), append([]byte("<noscript>"), noScript...), 1)
 	send(w, r, page, newFile(content)) // not cached like other files, because noScript can change

@@ -23,6 +23,7 @@ var (
 				SELECT id FROM direct_message_group g WHERE id = ANY ($1) AND ` + persistence.IsImported("direct_message_group", "g.id") + ` ORDER BY id FOR KEY SHARE)
 		SELECT 'user', id FROM users
 		UNION ALL SELECT 'author', id FROM users WHERE ` + persistence.IsImported("app_user", "users.id") + `
+		UNION ALL SELECT 'erased', id FROM import_row WHERE kind = '` + persistence.ErasedAuthor + `' AND id = ANY ($1)
 		UNION ALL SELECT 'alias', id FROM aliases
 		UNION ALL SELECT 'role', id FROM role WHERE id = ANY ($1)
 		UNION ALL SELECT 'channel', id FROM channels
@@ -32,7 +33,7 @@ var (
 )
 
 type referencedRow struct {
-	Kind string // user, author (a user in whose name an import may write), alias, role, channel or direct_message_group
+	Kind string // user, author (a user in whose name an import may write), erased, alias, role, channel or direct_message_group
 	ID   protocol.AnyID
 }
 
@@ -121,6 +122,9 @@ func (b *messageBatch) check(m *Message) {
 	place, refusal := m.RequiredPlace()
 	if refusal == "" && !b.existing[referencedRow{place.Table, m.Place().ID()}] {
 		refusal = place.Reason
+	}
+	if m.AuthorID != nil && b.existing[referencedRow{"erased", protocol.AnyID(*m.AuthorID)}] {
+		refusal = ReasonErased
 	}
 	if refusal != "" {
 		m.refuse(refusal)

@@ -21,7 +21,7 @@ var (
 			SELECT id FROM import_task WHERE state IN ('CHECKING', 'IMPORTING') AND (claimed_until IS NULL OR claimed_until <= now())
 			ORDER BY changed_at, id LIMIT 1 FOR UPDATE SKIP LOCKED
 		) RETURNING id, source, name, is_public, file_name, file_size, stored_parts, state, attempts, coalesce(database_url, '') AS database_url,
-			coalesce(refresh_secret, '') AS refresh_secret`)
+			coalesce(refresh_secret, '') AS refresh_secret, discord, encrypted_token`)
 
 	extendImportClaim = query(`
 		UPDATE import_task SET progress = $3, claimed_until = now() + $4::interval
@@ -34,7 +34,7 @@ var (
 	finishImportTask = query(`
 		UPDATE import_task SET state = $3, found = coalesce($4, found), preview = coalesce($7, preview), result = $5, error = $6, progress = NULL, worker_id = NULL, claimed_until = NULL,
 			attempts = 0, changed_at = now(), database_url = CASE WHEN $3 = 'READY' THEN database_url END,
-			refresh_secret = CASE WHEN $3 = 'READY' THEN refresh_secret END
+			refresh_secret = CASE WHEN $3 = 'READY' THEN refresh_secret END, encrypted_token = CASE WHEN $3 = 'READY' THEN encrypted_token END
 		WHERE id = $1 AND worker_id = $2 AND state IN ('CHECKING', 'IMPORTING')`)
 )
 
@@ -52,6 +52,18 @@ type ClaimedTask struct {
 
 	// Semaphore only. Never put them into a log or an error, because the URL contains a password.
 	DatabaseURL, RefreshSecret string
+
+	Discord        *protocol.DiscordSource
+	EncryptedToken []byte
+}
+
+// Token returns the token of a Discord bot, or "".
+func (t *ClaimedTask) Token(db *persistence.DB) (string, error) {
+	if t.EncryptedToken == nil {
+		return "", nil
+	}
+	token, err := db.Decrypt(tokenPurpose, t.ID.String(), t.EncryptedToken)
+	return string(token), err
 }
 
 // ClaimTask gives a worker the next import to carry out; nil: there is none.

@@ -38,3 +38,14 @@ func removeDeletedNames(ctx context.Context, tx pgx.Tx, messages []*Message) err
 	}
 	return err
 }
+
+// ReasonErased is why the messages of ErasedAuthors are left out.
+const ReasonErased = "its author has had their messages erased here"
+
+var selectErasedAuthors = query(`SELECT id FROM import_row WHERE kind = '` + persistence.ErasedAuthor + `'`)
+
+// ErasedAuthors returns the imported users who were deleted here with their messages.
+func (i *Import) ErasedAuthors(ctx context.Context) (map[protocol.UserID]bool, error) {
+	ids, err := persistence.Collect(ctx, i.conn, pgx.RowTo[protocol.UserID], selectErasedAuthors)
+	return setOf(ids), persistence.TranslateError(err, "read erased authors")
+}

@@ -20,7 +20,7 @@ var (
 )
 
 // PlaceRoles stores the positions of roles.
-func (i *Import) PlaceRoles(ctx context.Context, tx pgx.Tx, roles []protocol.Role) error {
+func PlaceRoles(ctx context.Context, tx pgx.Tx, roles []protocol.Role) error {
 	ids, positions := make([]protocol.RoleID, len(roles)), make([]int, len(roles))
 	for n, r := range roles {
 		ids[n], positions[n] = r.ID, r.Position

@@ -78,6 +78,7 @@ var (
 	CustomRoleAssignments = newCheckedTable("role_assignment", nil, []rowCheck{
 		atMost(maxRolesOfMember, "role_assignment", "its member has too many", "user_id", "community_id"),
 		{`EXISTS (SELECT FROM membership m WHERE m.user_id = i.user_id AND m.community_id = i.community_id)`, "its user is not a member"},
+		{`NOT EXISTS (SELECT FROM import_row s WHERE ` + persistence.RoleState("i.user_id", "i.community_id") + `)`, "its member has newer roles from Discord"},
 		{isPlaceholder("i.user_id") + ` OR EXISTS (SELECT FROM role r WHERE r.id = i.role_id AND ` + persistence.GrantsNothing + `)`,
 			"its role has permissions on this server: assign it yourself"},
 	}, reference("user_id", "app_user", mustExist), reference("community_id", "community", mustExist), reference("role_id", "role", mustExist))

@@ -35,6 +35,9 @@ var (
 		rowCheck{`t.nickname IS NULL AND ` + isPlaceholder("t.user_id"), "its user has an account or a nickname on this server"},
 		column("nickname", "text"), column("folded_nickname", "text"))
 
+	AltTexts = newSetting("alt text of a file", "file", `description = i.description`,
+		rowCheck{`t.description = ''`, "its file has one on this server"}, column("description", "text"))
+
 	TimeZones = newSetting("time zone of quiet hours", "user_notification_settings", `time_zone = i.time_zone`,
 		rowCheck{`t.time_zone IS NULL`, "its user has a time zone on this server"}, column("time_zone", "text"))
 

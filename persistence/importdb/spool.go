@@ -27,6 +27,22 @@ var (
 		ORDER BY place_id, sent_at, position, id LIMIT $6`)
 
 	deleteSpooled = query(`DELETE FROM import_message WHERE id = ANY ($1)`)
+	countSpooled  = query(`SELECT count(*) FROM import_message WHERE run_id = $1`)
+
+	// sweepSpool deletes messages that a run has fetched from Discord and never stored, unless an import is running. Without
+	// its cursors, the next import fetches them again.
+	sweepSpool = query(`
+		WITH abandoned AS (
+			SELECT id FROM import_run run WHERE CASE WHEN finished_at IS NULL AND origin LIKE '` + protocol.DiscordOrigin + `/%'
+				AND started_at < $1::timestamptz - make_interval(days => $2) AND EXISTS (SELECT FROM import_message WHERE run_id = run.id)
+				THEN pg_try_advisory_xact_lock($3::integer, 0) END
+		), rewound AS (
+			DELETE FROM import_row r USING abandoned WHERE r.kind = 'state: cursor' AND r.run_id = abandoned.id
+		)
+		DELETE FROM import_message WHERE id = ANY (ARRAY (SELECT id FROM import_message WHERE run_id = ANY (ARRAY (SELECT id FROM abandoned)) LIMIT 5000))`)
+
+	// deleteAbandoned makes room for the run $1. An unfinished run may have read the same messages from another source.
+	deleteAbandoned = query(`DELETE FROM import_message WHERE id = ANY ($2) AND run_id <> $1`)
 )
 
 // SpooledMessage is a message that waits until the whole export is read.
@@ -42,6 +58,9 @@ type SpooledMessage struct {
 // Data that the table now has for each message of the list. Otherwise kept is empty.
 func (i *Import) Spool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) (kept map[protocol.MessageID][]byte, err error) {
 	columns := persistence.Columns(list)
+	if _, err := tx.Exec(ctx, deleteAbandoned, i.run, columns[0] /* IDs */); err != nil {
+		return nil, persistence.TranslateError(err, "delete messages of another import")
+	}
 	tag, err := tx.Exec(ctx, insertSpooled, append([]any{i.run}, columns...)...)
 	if err == nil && tag.RowsAffected() < int64(len(list)) {
 		kept, err = persistence.CollectMap[protocol.MessageID, []byte](ctx, tx, selectSpooledData, columns[0] /* IDs */)
@@ -64,4 +83,10 @@ func (i *Import) Unspool(ctx context.Context, tx pgx.Tx, list []SpooledMessage) 
 	}
 	_, err := tx.Exec(ctx, deleteSpooled, ids)
 	return persistence.TranslateError(err, "delete messages")
+}
+
+// CountSpooled returns how many messages are waiting.
+func (i *Import) CountSpooled(ctx context.Context) (n int64, err error) {
+	err = i.conn.QueryRow(ctx, countSpooled, i.run).Scan(&n)
+	return n, persistence.TranslateError(err, "count messages")
 }

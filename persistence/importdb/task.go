@@ -25,11 +25,12 @@ const (
 	maxListedImports     = 50  // the list for clients leaves out the oldest imports, which are normally finished
 	unfinishedImportDays = 7   // until an import that no owner continues expires
 	importResultDays     = 90  // until a DONE import expires
+	abandonedRunDays     = 14  // see sweepSpool
 	importPartsPerStep   = 200 // how many uploaded parts one call of SweepTasks deletes
 )
 
 // taskColumns are the fields of protocol.Import.
-const taskColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, state, found, preview, progress, result, error, created_at`
+const taskColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, state, found, preview, progress, result, error, created_at, discord`
 
 var (
 	selectImports = query(`SELECT ` + taskColumns + ` FROM import_task WHERE state <> 'DELETED' ORDER BY created_at DESC, id LIMIT $1`)
@@ -37,8 +38,8 @@ var (
 
 	// insertImport inserts nothing if there are $8 unfinished imports already. A file size ($6) of 0 skips UPLOADING.
 	insertImport = query(`
-		INSERT INTO import_task (id, source, name, is_public, file_name, file_size, file_modified_at, database_url, refresh_secret, state)
-		SELECT $1, $2, $3, $4, $5, $6::bigint, coalesce($7, 'epoch'::timestamptz) /* a zero Instant is NULL */, nullif($9, ''), nullif($10, ''),
+		INSERT INTO import_task (id, source, name, is_public, file_name, file_size, file_modified_at, database_url, refresh_secret, discord, encrypted_token, state)
+		SELECT $1, $2, $3, $4, $5, $6::bigint, coalesce($7, 'epoch'::timestamptz) /* a zero Instant is NULL */, nullif($9, ''), nullif($10, ''), $11, $12,
 			CASE WHEN $6::bigint = 0 THEN 'CHECKING' ELSE 'UPLOADING' END
 		WHERE (SELECT count(*) FROM import_task WHERE state NOT IN ('DONE', 'DELETED')) < $8
 		RETURNING ` + taskColumns)
@@ -53,15 +54,18 @@ var (
 	// while any import is IMPORTING, or if an import from Semaphore has no URL. An empty $2 or $3 keeps the stored value.
 	startImport = query(`
 		UPDATE import_task SET state = CASE WHEN found IS NULL THEN 'CHECKING' ELSE 'IMPORTING' END, error = NULL, attempts = 0, changed_at = now(),
-			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret)
+			database_url = coalesce(nullif($2, ''), database_url), refresh_secret = coalesce(nullif($3, ''), refresh_secret),
+			encrypted_token = CASE WHEN discord ->> 'guildId' IS NOT NULL THEN coalesce($4, encrypted_token) END
 		WHERE id = $1 AND state IN ('READY', 'FAILED') AND (source <> 'semaphore' OR coalesce(nullif($2, ''), database_url) IS NOT NULL)
+			AND (discord ->> 'guildId' IS NULL OR coalesce($4, encrypted_token) IS NOT NULL)
 			AND NOT EXISTS (SELECT FROM import_task WHERE state = 'IMPORTING')`)
 
-	deleteImport = query(`UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, changed_at = now() WHERE id = $1 AND state NOT IN ('IMPORTING', 'DELETED')`)
+	deleteImport = query(`UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, encrypted_token = NULL, changed_at = now()
+		WHERE id = $1 AND state <> 'DELETED' AND (state <> 'IMPORTING' OR discord IS NOT NULL)`)
 
 	// expireImports marks imports as DELETED: unfinished ones after $2 days, and DONE ones after $3 days. $1 is the time now.
 	expireImports = query(`
-		UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, changed_at = now()
+		UPDATE import_task SET state = 'DELETED', database_url = NULL, refresh_secret = NULL, encrypted_token = NULL, changed_at = now()
 		WHERE state IN ('UPLOADING', 'READY', 'FAILED') AND changed_at < $1::timestamptz - make_interval(days => $2)
 			OR state = 'DONE' AND changed_at < $1::timestamptz - make_interval(days => $3)`)
 
@@ -109,7 +113,7 @@ func changeTask(ctx context.Context, db *persistence.DB, operation, sql string, 
 
 // CreateTask stores a new import, whose upload can begin.
 func CreateTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c protocol.CreateImport) (protocol.Import, error) {
-	return createTask(ctx, db, id, c, "" /* database URL */, "" /* refresh secret */)
+	return createTask(ctx, db, id, c, remoteAccess{})
 }
 
 // CreateSemaphoreTask stores a new import from the database of a Semaphore server. Clients show databaseName: the
@@ -117,15 +121,43 @@ func CreateTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c pr
 func CreateSemaphoreTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c protocol.CreateSemaphoreImport, databaseName string) (protocol.Import, error) {
 	return createTask(ctx, db, id, protocol.CreateImport{
 		Source: protocol.ImportFromSemaphore, Name: databaseName, FileName: c.FileName, FileSize: c.FileSize, FileModifiedAt: c.FileModifiedAt,
-	}, c.DatabaseURL, c.RefreshSecret)
+	}, remoteAccess{databaseURL: c.DatabaseURL, refreshSecret: c.RefreshSecret})
 }
 
-func createTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c protocol.CreateImport, databaseURL, refreshSecret string) (protocol.Import, error) {
+// CreateDiscordTask stores a new import from Discord's API, which starts as CHECKING.
+func CreateDiscordTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, source protocol.DiscordSource, name, token string) (_ protocol.Import, err error) {
+	remote := remoteAccess{discord: &source}
+	if source.GuildID != "" {
+		if remote.token, err = encryptToken(db, id, token); err != nil {
+			return protocol.Import{}, err
+		}
+	}
+	return createTask(ctx, db, id, protocol.CreateImport{Source: protocol.DiscordOrigin, Name: name}, remote)
+}
+
+const tokenPurpose = "import token"
+
+func encryptToken(db *persistence.DB, id protocol.AnyID, token string) ([]byte, error) {
+	if token == "" {
+		return nil, nil
+	}
+	return db.Encrypt(tokenPurpose, id.String(), []byte(token))
+}
+
+// remoteAccess is what an import needs to read a running server.
+type remoteAccess struct {
+	databaseURL, refreshSecret string
+	discord                    *protocol.DiscordSource
+	token                      []byte // encrypted
+}
+
+func createTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c protocol.CreateImport, remote remoteAccess) (protocol.Import, error) {
 	var created []protocol.Import
 	persistence.AuditOf(ctx).SetTarget(id)
 	err := db.InTx(ctx, func(tx pgx.Tx) (err error) {
 		created, err = persistence.Collect(ctx, tx, scanImport, insertImport,
-			id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports, databaseURL, refreshSecret)
+			id, c.Source, c.Name, c.Public, c.FileName, c.FileSize, c.FileModifiedAt, protocol.MaxImports,
+			remote.databaseURL, remote.refreshSecret, remote.discord, remote.token)
 		return err
 	})
 	if err != nil || len(created) == 0 {
@@ -144,7 +176,11 @@ func CountPart(ctx context.Context, db *persistence.DB, id protocol.AnyID, numbe
 
 // StartTask hands a READY or FAILED import to the workers. It changes nothing if the import was started already.
 func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) (protocol.Import, error) {
-	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret)
+	token, err := encryptToken(db, c.ID, c.Token)
+	if err != nil {
+		return protocol.Import{}, err
+	}
+	isStarted, err := changeTask(ctx, db, "start import", startImport, c.ID, c.DatabaseURL, c.RefreshSecret, token)
 	if err != nil {
 		return protocol.Import{}, err
 	}
@@ -159,13 +195,15 @@ func StartTask(ctx context.Context, db *persistence.DB, c protocol.StartImport) 
 		return i, errImportDone
 	case i.State == protocol.ImportFailed && i.Source == protocol.ImportFromSemaphore && c.DatabaseURL == "":
 		return i, errImportNeedsURL
+	case i.State == protocol.ImportFailed && i.Discord != nil && i.Discord.GuildID != "" && c.Token == "":
+		return i, protocol.ErrDiscordToken
 	case i.State == protocol.ImportReady, i.State == protocol.ImportFailed:
 		return i, errImportRunning
 	}
 	return i, nil // the import is already being checked or imported
 }
 
-// DeleteTask deletes an import that does not run. SweepTasks deletes its parts later.
+// DeleteTask deletes an import that does not run, or that reads Discord's API. SweepTasks deletes its parts later.
 func DeleteTask(ctx context.Context, db *persistence.DB, id protocol.AnyID) error {
 	if isDeleted, err := changeTask(ctx, db, "delete import", deleteImport, id); err != nil || isDeleted {
 		return err
@@ -181,6 +219,9 @@ func DeleteTask(ctx context.Context, db *persistence.DB, id protocol.AnyID) erro
 func SweepTasks(ctx context.Context, db *persistence.DB, blobs *blob.Store, now protocol.Instant) (more bool, err error) {
 	if _, err := db.Pool().Exec(ctx, expireImports, now, unfinishedImportDays, importResultDays); err != nil {
 		return false, persistence.TranslateError(err, "expire imports")
+	}
+	if swept, err := db.Pool().Exec(ctx, sweepSpool, now, abandonedRunDays, importLock); err != nil || swept.RowsAffected() > 0 {
+		return err == nil, persistence.TranslateError(err, "delete messages of an abandoned import")
 	}
 	ids, err := persistence.Collect(ctx, db.Pool(), pgx.RowTo[protocol.AnyID], selectUnneededParts)
 	if err != nil || len(ids) == 0 {

@@ -14,6 +14,14 @@ const (
 	ChannelForum    ChannelType = 15
 )
 
+// The types of channels that only imports know.
+const (
+	ChannelAnnouncement  ChannelType = 5
+	ChannelPrivateThread ChannelType = 12
+	ChannelStage         ChannelType = 13
+	ChannelMedia         ChannelType = 16
+)
+
 // Channel is a channel, a category, a thread or a DM. The embedded pointers that don't apply to its type are nil.
 type Channel struct {
 	ID               Snowflake   `json:"id"`

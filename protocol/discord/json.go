@@ -23,10 +23,16 @@ func (l List[T]) MarshalJSON() ([]byte, error) {
 }
 
 // Empty is a list of something that this server doesn't have.
-type Empty = List[struct{}]
+type Empty = List[Ignored]
 
 // Null is a required field that never has a value here.
-type Null = *struct{}
+type Null = *Ignored
+
+// Ignored is a value that only Discord has. Imports read whether it is there.
+type Ignored struct{}
+
+// UnmarshalJSON accepts any value.
+func (*Ignored) UnmarshalJSON([]byte) error { return nil }
 
 // Name is the name of a channel. A DM has none, which is null.
 type Name string

@@ -45,6 +45,7 @@ const (
 	CreatePublicThreads    Permissions = 1 << 35
 	SendMessagesInThreads  Permissions = 1 << 38
 	ModerateMembers        Permissions = 1 << 40
+	UseSoundboard          Permissions = 1 << 42
 	CreateGuildExpressions Permissions = 1 << 43
 	SendPolls              Permissions = 1 << 49
 	PinMessages            Permissions = 1 << 51

@@ -37,6 +37,7 @@ func (c *content) addAll(m *message) bool {
 	c.addFiles(m.Attachments)
 	c.addEmbeds(m.Embeds, m.Content, !m.Author.IsBot)
 	c.addStickers(m.Stickers)
+	c.extra.Poll = m.poll
 	var forwardedText, fileName, pictureName string
 	if m.ForwardedMessage != nil {
 		forwardedText = c.addForwarded(m.ForwardedMessage, m.Reference)

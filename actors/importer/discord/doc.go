@@ -1,6 +1,9 @@
 // Package discord imports what DiscordChatExporter has written as JSON: a folder with a file for each channel, thread
 // and direct conversation, and maybe the pictures and attachments, or a zip file of this folder.
 //
+// The files api_*.go read a Guild or a template from Discord's API instead. They give each message the exporter's form,
+// so that both ways lead to the same records. The differences below are about exports.
+//
 // # Words
 //
 //   - The exporter is DiscordChatExporter. An export is one of its JSON files, but the type Export is the whole folder.

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // The types of the JSON document, with the fields that the import uses. Any field except the ids may be missing, because
@@ -54,6 +55,8 @@ type (
 		Reference        *reference      `json:"reference"`
 		ForwardedMessage *forwarded      `json:"forwardedMessage"`
 		Interaction      *interaction    `json:"interaction"`
+
+		poll *protocol.Poll // only from the API
 	}
 
 	user struct {

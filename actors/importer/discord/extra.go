@@ -92,7 +92,7 @@ func (c *content) addStickers(list json.RawMessage) {
 func (c *content) addForwarded(f *forwarded, from *reference) string {
 	c.extra.Forwarded = &protocol.Forwarded{SentAt: instantOf(parseTime(f.Timestamp))}
 	if from != nil {
-		if p := c.reader.places[from.ChannelID]; p != nil && !p.isDirect() {
+		if p := c.reader.places[from.ChannelID]; p != nil && !p.isDirect() && !p.isHidden {
 			c.extra.Forwarded.From = "#" + p.channel.Name
 		}
 	}

@@ -89,6 +89,10 @@ func (t *text) channelSpan(id string) importer.Span {
 	switch {
 	case p == nil:
 		return importer.Span{Text: "#unknown"}
+	case p.isHidden && p.parent != "": // the core turns it into a link to this server
+		return importer.Span{Text: "https://discord.com/channels/" + p.guild.ID + "/" + id}
+	case p.isHidden:
+		return importer.Span{Text: "#channel", Channel: p.destination()}
 	case p.parent != "" || p.isDirect(): // only a thread has a parent
 		return importer.Span{Text: "#" + p.channel.Name}
 	}
@@ -103,6 +107,8 @@ func (t *text) convertName(content string) (span importer.Span, length int) {
 		return importer.Span{Text: "@everyone", Everyone: true}, len("@everyone")
 	case strings.HasPrefix(content, "@here"):
 		return importer.Span{Text: "@here", Here: true}, len("@here")
+	case t.export.isRemote():
+		return span, 0
 	case content[0] == '@':
 		for _, u := range t.users {
 			if u.name != "" && strings.HasPrefix(content[1:], u.name) {

@@ -19,7 +19,8 @@ type place struct {
 
 	// parent is the id of the channel into which a thread is imported. It is empty if the place becomes a channel or
 	// direct conversation of its own.
-	parent string
+	parent   string
+	isHidden bool // some members can't see it, so the text of other messages must not have its name
 
 	// Only for threads. The first message of a thread is the message on which somebody started the thread.
 	hasFirstMessage bool // an export contains the first message

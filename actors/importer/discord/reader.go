@@ -37,14 +37,18 @@ type placeReader struct {
 	contents     contentCounts           // how many messages are empty, and how many are not
 }
 
+func (p *place) newReader(e *Export, out importer.Output) *placeReader {
+	return &placeReader{
+		Export: e, place: p, out: out, file: p.file,
+		addedUsers: map[string]bool{}, participants: map[string]bool{}, threads: map[string]threadNotice{},
+		pins: pins{pinned: map[string]string{}, notices: map[string]importer.Pin{}},
+	}
+}
+
 // reader returns the importer.Part.Read function for a place.
 func (p *place) reader(e *Export) func(ctx context.Context, out importer.Output) error {
 	return func(ctx context.Context, out importer.Output) error {
-		r := &placeReader{
-			Export: e, place: p, out: out,
-			addedUsers: map[string]bool{}, participants: map[string]bool{}, threads: map[string]threadNotice{},
-			pins: pins{pinned: map[string]string{}, notices: map[string]importer.Pin{}},
-		}
+		r := p.newReader(e, out)
 		for _, f := range p.files {
 			r.file = f
 			if err := r.readFile(ctx); err != nil {

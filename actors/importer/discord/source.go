@@ -6,6 +6,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Options are choices that an export leaves open.
@@ -57,6 +58,9 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	return e, nil
 }
 
+// isRemote reports whether the Export only converts the messages of a Guild. References to files are then rest.File.
+func (e *Export) isRemote() bool { return e.archive == nil }
+
 // Close implements io.Closer.
 func (e *Export) Close() error { return e.archive.Close() }
 
@@ -64,7 +68,7 @@ func (e *Export) Close() error { return e.archive.Close() }
 func (e *Export) Damage() error { return e.archive.Damage() }
 
 // Origin implements importer.Source.
-func (e *Export) Origin() string { return "discord" }
+func (e *Export) Origin() string { return protocol.DiscordOrigin }
 
 // Parts implements importer.Source. A part is what the core reads in one go. The first part is the list of channels.
 // Then each place is a part, and channels come before their threads. The last part reports unused files.

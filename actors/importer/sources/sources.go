@@ -16,6 +16,9 @@ type Source interface {
 	Close() error
 }
 
+// DiscordReader opens sources that read Discord's API.
+type DiscordReader = discord.Reader
+
 // Options are the choices of the user who imports. Each platform reads at most one of them.
 type Options struct {
 	Name   string // Slack: the name of the new community; Mattermost: the name of the old server
@@ -30,6 +33,9 @@ func Open(ctx context.Context, platform, path string, options Options) (Source, 
 	case "mattermost":
 		return mattermost.Open(ctx, mattermost.Config{Path: path, Server: options.Name})
 	case "discord":
+		if template, isTemplate, err := discord.OpenTemplate(path); isTemplate {
+			return template, err
+		}
 		return discord.Open(ctx, path, discord.Options{Public: options.Public})
 	}
 	return nil, fmt.Errorf("this server cannot import from %s", platform)

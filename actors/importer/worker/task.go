@@ -1,6 +1,7 @@
 package worker
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,7 +44,7 @@ func (t *task) showPhase(phase string) func(importer.Progress) {
 	t.progress.Store(&protocol.ImportProgress{Phase: phase})
 	return func(p importer.Progress) {
 		seconds := int64(p.Remaining.Seconds())
-		t.progress.Store(&protocol.ImportProgress{Phase: phase, Share: min(p.Share, 1), SecondsLeft: seconds})
+		t.progress.Store(&protocol.ImportProgress{Phase: cmp.Or(p.Phase, phase), Share: min(p.Share, 1), SecondsLeft: seconds})
 	}
 }
 
@@ -68,6 +69,8 @@ func (t *task) checkOrImport(ctx context.Context) (outcome importdb.TaskOutcome,
 	open := t.openExport
 	if t.Source == protocol.ImportFromSemaphore {
 		open = t.openDatabase
+	} else if t.Discord != nil {
+		open = t.openDiscord
 	}
 	job, closeSource, err := open(ctx, file)
 	if err != nil {
@@ -146,6 +149,8 @@ func (t *task) explain(err error) error {
 	switch {
 	case err == nil, isExplained, hasPanicked:
 		return err
+	case errors.Is(err, protocol.ErrDiscordToken):
+		return &failure{"Discord no longer accepts the bot's token. Enter a new one to continue.", err}
 	case errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
 		return &failure{"The server has no disk space left. Free some, and start the import again: it continues.", err}
 	case errors.Is(err, context.Canceled),

@@ -28,7 +28,8 @@ var maxAttempts = map[string]int{protocol.ImportChecking: 1, protocol.ImportRunn
 
 // Config configures the worker of a node. Only FreeSpace and Log may be nil.
 type Config struct {
-	Target importer.Target
+	Target        importer.Target
+	DiscordReader sources.DiscordReader
 	// Dir is a directory for temporary copies of exports. Start deletes it.
 	Dir string
 	// Open is sources.Open, except in tests.

@@ -45,7 +45,7 @@ type Attempt struct {
 
 // Start returns a new attempt, and the URL of the provider's login page.
 func (c *Client) Start(ctx context.Context, p Provider, redirectURI string, mustBeFresh bool) (Attempt, string, error) {
-	d, err := c.discover(ctx, p.Issuer)
+	cfg, err := c.oauth(ctx, p, redirectURI)
 	if err != nil {
 		return Attempt{}, "", err
 	}
@@ -54,30 +54,23 @@ func (c *Client) Start(ctx context.Context, p Provider, redirectURI string, must
 		State: rand.Text(), Nonce: rand.Text(), Verifier: oauth2.GenerateVerifier(),
 	}
 	options := []oauth2.AuthCodeOption{oidc.Nonce(a.Nonce), oauth2.S256ChallengeOption(a.Verifier)}
-	if mustBeFresh {
+	if p.IsDiscord() { // it knows no nonce, and asks for consent each time, but never for a new login
+		options = options[1:]
+	} else if mustBeFresh {
 		options = append(options, oauth2.SetAuthURLParam("prompt", "login"), oauth2.SetAuthURLParam("max_age", freshLoginAge))
 	}
-	return a, d.oauth(p, redirectURI).AuthCodeURL(a.State, options...), nil
+	return a, cfg.AuthCodeURL(a.State, options...), nil
 }
 
 // Finish returns the verified claims of the user whom the provider has sent to callbackURL.
 func (c *Client) Finish(ctx context.Context, p Provider, a Attempt, callbackURL string) (Claims, error) {
-	if a.Issuer != p.Issuer || time.Since(a.Started) > attemptLifetime {
-		return nil, ErrAttemptInvalid
-	}
-	code, err := a.codeIn(callbackURL, p.Slug)
+	token, err := c.redeem(ctx, p, a, callbackURL)
 	if err != nil {
 		return nil, err
 	}
 	d, err := c.discover(ctx, p.Issuer)
 	if err != nil {
 		return nil, err
-	}
-	token, err := c.exchange(ctx, d.oauth(p, a.RedirectURI), code, a.Verifier)
-	if refusal, ok := errors.AsType[*oauth2.RetrieveError](err); ok && refusal.ErrorCode == "invalid_grant" {
-		return nil, ErrAttemptInvalid // the code is used or expired
-	} else if err != nil {
-		return nil, fmt.Errorf("redeem code: %w", err)
 	}
 	claims, err := d.verify(ctx, p, a, token)
 	if err != nil || d.UserInfoEndpoint() == "" {
@@ -86,13 +79,34 @@ func (c *Client) Finish(ctx context.Context, p Provider, a Attempt, callbackURL 
 	return d.addUserInfo(oidc.ClientContext(ctx, c.http), claims, token)
 }
 
+func (c *Client) redeem(ctx context.Context, p Provider, a Attempt, callbackURL string) (*oauth2.Token, error) {
+	if a.Issuer != p.Issuer || time.Since(a.Started) > attemptLifetime {
+		return nil, ErrAttemptInvalid
+	}
+	code, err := a.codeIn(callbackURL, p.Slug)
+	if err != nil {
+		return nil, err
+	}
+	cfg, err := c.oauth(ctx, p, a.RedirectURI)
+	if err != nil {
+		return nil, err
+	}
+	token, err := c.exchange(ctx, cfg, code, a.Verifier)
+	if refusal, ok := errors.AsType[*oauth2.RetrieveError](err); ok && refusal.ErrorCode == "invalid_grant" {
+		return nil, ErrAttemptInvalid // the code is used or expired
+	} else if err != nil {
+		return nil, fmt.Errorf("redeem code: %w", err)
+	}
+	return token, nil
+}
+
 func (a *Attempt) codeIn(callbackURL, slug string) (string, error) {
 	callback, err := url.Parse(callbackURL)
 	if err != nil || !strings.HasSuffix(callback.Path, protocol.SSOCallbackPath+slug) {
 		return "", ErrAttemptInvalid
 	}
 	switch q := callback.Query(); {
-	case q.Get("state") != a.State, q.Has("iss") && q.Get("iss") != a.Issuer: // RFC 9207
+	case q.Get("state") != a.State, q.Has("iss") && q.Get("iss") != a.Issuer && a.Issuer != protocol.DiscordOrigin: // RFC 9207
 		return "", ErrAttemptInvalid
 	case q.Get("error") == "access_denied":
 		return "", errDenied

@@ -17,6 +17,7 @@ import (
 	"golang.org/x/oauth2"
 
 	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 const (
@@ -36,6 +37,8 @@ type Provider struct {
 type Client struct {
 	http        *http.Client
 	discoveries *lru.Cache[string, *discovery] // by issuer
+
+	Discord discord.Site
 }
 
 // discovery is what a provider publishes about itself.
@@ -55,6 +58,10 @@ func NewClient() *Client {
 	return &Client{http: &http.Client{Transport: transport{}, Timeout: requestTimeout}, discoveries: discoveries}
 }
 
+type statusError int
+
+func (s statusError) Error() string { return fmt.Sprintf("the response has status %d", int(s)) }
+
 // transport limits the size of responses. It turns redirects and error pages into errors without their bodies.
 type transport struct{}
 
@@ -66,7 +73,7 @@ func (transport) RoundTrip(req *http.Request) (*http.Response, error) {
 	isTokenError := req.Method == http.MethodPost && (resp.StatusCode == http.StatusBadRequest || resp.StatusCode == http.StatusUnauthorized)
 	if resp.StatusCode != http.StatusOK && !isTokenError {
 		_ = resp.Body.Close()
-		return nil, fmt.Errorf("the response has status %d", resp.StatusCode)
+		return nil, statusError(resp.StatusCode)
 	}
 	resp.Body = http.MaxBytesReader(nil, resp.Body, maxResponseBytes)
 	return resp, nil
@@ -111,6 +118,17 @@ func isLocalHTTP(address string) bool {
 	return ip.IsLoopback() || u.Hostname() == "localhost"
 }
 
+func (c *Client) oauth(ctx context.Context, p Provider, redirectURI string) (*oauth2.Config, error) {
+	if p.IsDiscord() {
+		return c.discordOAuth(p, redirectURI), nil
+	}
+	d, err := c.discover(ctx, p.Issuer)
+	if err != nil {
+		return nil, err
+	}
+	return d.oauth(p, redirectURI), nil
+}
+
 // oauth names the way to send the secret, because otherwise the library sends each refused code twice, and reports only
 // the second error.
 func (d *discovery) oauth(p Provider, redirectURI string) *oauth2.Config {
@@ -145,12 +163,12 @@ func isClientRejected(err error) bool {
 // providers authenticate the client before they refuse the code.
 func (c *Client) Check(ctx context.Context, p Provider, redirectURI string) protocol.SSOCheck {
 	c.discoveries.Remove(p.Issuer)
-	d, err := c.discover(ctx, p.Issuer)
+	cfg, err := c.oauth(ctx, p, redirectURI)
 	if mismatch, ok := errors.AsType[*oidc.IssuerMismatchError](err); ok && mismatch.Discovered != "" {
 		return protocol.SSOCheck{Result: protocol.SSOCheckOtherIssuer, Detail: cleanText(mismatch.Discovered, maxDiagnosis)}
 	}
 	if err == nil {
-		_, err = c.exchange(ctx, d.oauth(p, redirectURI), rand.Text(), oauth2.GenerateVerifier())
+		_, err = c.exchange(ctx, cfg, rand.Text(), oauth2.GenerateVerifier())
 	}
 	switch _, isRefusal := errors.AsType[*oauth2.RetrieveError](err); {
 	case isClientRejected(err):

@@ -1,5 +1,6 @@
 // Package sso is the client for OpenID Connect. It runs the authorization code flow with PKCE, verifies what the
 // identity provider returns, and reads profiles and roles from claims. Package service connects it to accounts.
+// Discord has plain OAuth 2.0, so its API takes the place of the ID token.
 //
 // # Concurrency
 //

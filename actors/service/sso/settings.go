@@ -46,12 +46,16 @@ func (c *Client) IssuerOf(ctx context.Context, address string) string {
 
 // Normalize checks what the rules in the tags of a request can't, and brings its fields into the form that is stored.
 func Normalize(p *protocol.SaveSSOProvider) error {
-	if !isIssuer(p.Issuer) {
+	isDiscord := p.Issuer == protocol.DiscordOrigin
+	if !isIssuer(p.Issuer) && !isDiscord {
 		return errIssuer
 	}
 	scopes := strings.Fields(strings.ReplaceAll(cmp.Or(p.Scopes, defaultScopes), ",", " "))
 	if !slices.Contains(scopes, oidc.ScopeOpenID) {
 		scopes = slices.Insert(scopes, 0, oidc.ScopeOpenID)
+	}
+	if isDiscord {
+		scopes = discordScopes
 	}
 	p.Scopes = strings.Join(scopes, " ")
 	if (p.RequiredClaim == "") != (p.RequiredValue == "") {

@@ -35,7 +35,7 @@ func (s *statusLine) show(p importer.Progress) {
 		return
 	}
 	s.updated = time.Now()
-	line := fmt.Sprintf("%s: %d%% of the import", importer.Printable(p.Step), int(100*p.Share))
+	line := fmt.Sprintf("%s: %d%%", importer.Printable(p.Step), int(100*p.Share))
 	if p.Remaining > 0 {
 		line += ", about " + p.Remaining.Round(time.Second).String() + " left"
 	}

@@ -26,6 +26,7 @@ import (
 	lksdk "github.com/livekit/server-sdk-go/v2"
 
 	"github.com/rookery-chat/rookery/actors/connection"
+	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cmd/load"
@@ -176,6 +177,9 @@ func (n *node) start() {
 		} else {
 			args = append(args, arg)
 		}
+	}
+	if program == binary { // released versions refuse unknown variables
+		env = append(discordtest.Variables(discordtest.Nowhere), env...)
 	}
 	_, _ = os.Stat(binary) // so that go test does not reuse the results of an older server
 	n.cmd = exec.Command(program, args...)

@@ -121,9 +121,11 @@ func newServer(t testing.TB, database string, args []string) *Server {
 	}
 	s := &Server{URL: "http://" + addr, Data: t.TempDir(), database: database, binary: path, browser: headlessShell}
 	databaseURL := pgtest.FewConnections(database) // limits the server's pool of database connections
+	const nowhere = "http://127.0.0.1:1"
 	s.args = append([]string{
 		"serve", "--listen", addr, "--data", s.Data, "--database-url", databaseURL,
 		"--rate-limits", "off", "--voice", "off", "--link-previews", "off", // tests send links to real websites
+		"--discord-url", nowhere, "--discord-cdn-url", nowhere, "--discord-media-url", nowhere,
 	}, args...)
 	t.Cleanup(func() {
 		s.Kill()

@@ -1,0 +1,61 @@
+package discord
+
+import (
+	"context"
+	"encoding/json"
+	"regexp"
+	"slices"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
+)
+
+func TestTemplateCode(t *testing.T) {
+	t.Parallel()
+	for link, want := range map[string]string{
+		"https://discord.new/aB3": "aB3", " discord.new/aB3/ ": "aB3", "<https://ptb.discord.com/template/aB3?x=1>": "aB3",
+		"https://discord.gg/aB3": "", "https://discord.new/../users": "", "export": "",
+	} {
+		if got := TemplateCode(link); got != want {
+			t.Errorf("%q: %q, want %q", link, got, want)
+		}
+	}
+}
+
+// checkAnyJSON demands that a template imports or is refused, and that a message keeps its ID.
+func checkAnyJSON(t rapid.TB, content []byte) {
+	if g, isTemplate, err := parseTemplate(content); isTemplate && err == nil {
+		job, err := importer.NewJob(context.Background(), g, importer.Options{})
+		if err == nil {
+			_, err = importer.Preview(context.Background(), importer.Target{}, job, importer.Options{})
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var m apiMessage
+	if json.Unmarshal(content, &m) == nil && m.exported("").ID != m.ID.String() {
+		t.Fatalf("%s has lost its ID", content)
+	}
+}
+
+func TestDamagedTemplates(t *testing.T) {
+	t.Parallel()
+	intact, _ := json.Marshal(discordtest.Sample().Template())
+	values := regexp.MustCompile(`:(\d+|null|"[^"]*")`).FindAllIndex(intact, -1)
+	rapid.Check(t, func(t *rapid.T) {
+		at := rapid.SampledFrom(values).Draw(t, "value")
+		other := rapid.SampledFrom([]string{"0", "1", "4", "12", "-1", "null", `""`, `"\u0000"`, "[]"}).Draw(t, "replacement")
+		checkAnyJSON(t, slices.Concat(intact[:at[0]+1], []byte(other), intact[at[1]:]))
+	})
+}
+
+func FuzzAPIDocument(f *testing.F) {
+	intact, _ := json.Marshal(discordtest.Sample().Template())
+	f.Add(intact)
+	f.Add([]byte(`{"id":"5","flags":32768,"components":[{"type":10}],"message_snapshots":[{"message":{"embeds":[{"image":{"url":"a"}}]}}]}`))
+	f.Fuzz(func(t *testing.T, content []byte) { checkAnyJSON(t, content) })
+}

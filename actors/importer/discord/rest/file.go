@@ -1,0 +1,115 @@
+package rest
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"maps"
+	"net/http"
+	"net/url"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// maxBadResponses is how often a server that does answer may fail, before only one file or list of reactions counts as lost.
+const maxBadResponses = 6
+
+// File is a file on one of Discord's file servers.
+type File struct {
+	IsMedia     bool   // it is on Site.Media instead of Site.CDN
+	Path, Query string // escaped
+	Message     string // the route that has a new link if this one has expired
+}
+
+// FileAt returns the file at a link. It ignores the host.
+func FileAt(link string) File {
+	u, err := url.Parse(link)
+	if err != nil || !strings.HasPrefix(u.EscapedPath(), "/") {
+		return File{}
+	}
+	return File{Path: u.EscapedPath(), Query: u.RawQuery}
+}
+
+// String returns the argument of Open, which ends with the file's name. It is empty without a Path.
+func (f File) String() string {
+	if f.Path == "" {
+		return ""
+	}
+	return strings.Join([]string{strconv.FormatBool(f.IsMedia), f.Message, f.Query, f.Path}, "#")
+}
+
+// Open downloads a whole File before it returns, so that it can start over if the connection breaks.
+func (c *Client) Open(ctx context.Context, file string) (io.ReadCloser, error) {
+	parts := strings.Split(file, "#")
+	if len(parts) != 4 {
+		return nil, fs.ErrNotExist
+	}
+	f := File{IsMedia: parts[0] == "true", Message: parts[1], Query: parts[2], Path: parts[3]}
+	temporary, err := os.CreateTemp("", "rookery-import-")
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
+	}
+	_ = os.Remove(temporary.Name()) // it lasts until it is closed, and not beyond a crash
+	err = c.download(ctx, f, temporary)
+	if _, isRefused := errors.AsType[*Refusal](err); isRefused && strings.Contains(f.Query, "ex=") {
+		var message any
+		if err = c.Get(ctx, f.Message, &message); err == nil {
+			f.Query = queryOf(f.Path, message)
+			err = c.download(ctx, f, temporary)
+		} else if !IsInaccessible(err) {
+			err = fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
+		}
+	}
+	if _, isAboutDisk := errors.AsType[*fs.PathError](err); isAboutDisk {
+		err = fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
+	}
+	if err != nil {
+		return nil, errors.Join(err, temporary.Close())
+	}
+	return temporary, nil
+}
+
+func (c *Client) download(ctx context.Context, f File, to *os.File) error {
+	host, badResponses := c.site.CDN, 0
+	if f.IsMedia {
+		host = c.site.Media
+	}
+	isProxied := strings.HasPrefix(f.Path, "/external/") // from a website, which may be long gone
+	return c.retry(ctx, func() error {
+		if err := to.Truncate(0); err != nil {
+			return err
+		}
+		status, header, err := c.get(ctx, strings.TrimSuffix(host+f.Path+"?"+f.Query, "?"), "" /* token */, io.NewOffsetWriter(to, 0), protocol.MaxUpload+1)
+		if err = cmp.Or(err, errorOf(status, header, nil)); err != nil && (isProxied || status != 0 && status != http.StatusTooManyRequests) {
+			if badResponses++; badResponses == maxBadResponses || isProxied && badResponses > 1 && status != http.StatusTooManyRequests {
+				return &Refusal{Status: status}
+			}
+		}
+		return err
+	})
+}
+
+// queryOf finds the signature of a file anywhere in a message.
+func queryOf(path string, value any) (query string) {
+	switch value := value.(type) {
+	case []any:
+		for _, element := range value {
+			query = cmp.Or(query, queryOf(path, element))
+		}
+	case map[string]any:
+		link, _ := value["proxy_url"].(string)
+		if f := FileAt(link); f.Path == path {
+			return f.Query
+		}
+		return queryOf(path, slices.Collect(maps.Values(value)))
+	}
+	return query
+}

@@ -1,0 +1,176 @@
+package importer
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/importdb"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// Permissions must follow the origin: a channel that was hidden there after a trial import would otherwise get its new
+// messages in public. So a value that has changed at the origin replaces ours. While it is unchanged there, edits here last.
+
+// update is something that a flush stores after the rows.
+type update interface {
+	Store(ctx context.Context, tx pgx.Tx) error
+}
+
+func (w *recordWriter) queueUpdate(u update) {
+	w.updates = append(w.updates, u)
+	w.pendingCount++
+}
+
+// mirror stores value if it differs from the last one with this name and ID. The report counts it as kind.
+func (w *recordWriter) mirror(name string, id protocol.AnyID, kind Kind, value update) {
+	w.queueUpdate(mirrored{w.Store, name, id, kind, value})
+}
+
+type mirrored struct {
+	store *Store
+	name  string
+	id    protocol.AnyID
+	kind  Kind
+	value update
+}
+
+func (m mirrored) Store(ctx context.Context, tx pgx.Tx) error {
+	encoded, _ := json.Marshal(m.value) // plain data can't fail
+	digest := fmt.Sprintf("%.16x", sha256.Sum256(encoded))
+	last, isOfThisRun, err := m.store.Import.State(ctx, m.name, m.id)
+	switch {
+	case m.kind == uncounted || isOfThisRun:
+	case digest == last:
+		m.store.report.of(m.kind).Known++
+	default:
+		m.store.report.of(m.kind).Added++
+	}
+	if err != nil || digest == last {
+		return err
+	}
+	if err := m.value.Store(ctx, tx); err != nil {
+		return err
+	}
+	return m.store.Import.SetState(ctx, tx, m.name, m.id, digest)
+}
+
+// addRemote is the part of Add for the records of record_remote.go.
+func (w *recordWriter) addRemote(location string, r Record) error {
+	switch r := r.(type) {
+	case RoleList:
+		return w.addRoleList(r)
+	case Roster:
+		w.queueUpdate(importdb.Roster{Community: w.communityOf(r.Community), Members: w.usersOf(r.Members)})
+		w.mirror("owner", w.idOf("community", r.Community), uncounted,
+			importdb.Owner{Community: w.communityOf(r.Community), User: w.userOf(r.Owner), Origin: w.source.Origin(), Key: string(r.Owner)})
+	case KnownChannels:
+		return w.mirrorKnownChannels(r)
+	case Readers:
+		w.queueUpdate(importdb.Readers{Channel: w.idOf("channel", r.Channel), Users: w.usersOf(r.Users)})
+	case Ban:
+		id, reason := w.idOf("community_ban", r.Community, r.User), optionalText("reason", r.Reason, maxAbout, new([]string))
+		w.mirror(importdb.BanState, id, KindBan, importdb.Ban{ID: id, Community: w.communityOf(r.Community), User: w.userOf(r.User), Reason: reason})
+	case BanList:
+		list := importdb.BanList{Community: w.communityOf(r.Community)}
+		for _, user := range r.Users {
+			list.IDs = append(list.IDs, w.idOf("community_ban", r.Community, user))
+		}
+		w.queueUpdate(list)
+	case Sound:
+		return w.addSound(location, r)
+	case AutoModRule:
+		w.addAutoModRule(location, r)
+	}
+	return nil
+}
+
+func (w *recordWriter) communityOf(key Key) protocol.CommunityID {
+	return protocol.CommunityID(w.idOf("community", key))
+}
+
+func (w *recordWriter) usersOf(keys []Key) []protocol.UserID {
+	users := make([]protocol.UserID, len(keys))
+	for i, key := range keys {
+		users[i] = w.userOf(key)
+	}
+	return users
+}
+
+func (w *recordWriter) mirrorMember(m Member) {
+	roles := persistence.MirroredRoles{User: w.userOf(m.User), Community: w.communityOf(m.Community), Origin: w.source.Origin(), Key: string(m.User)}
+	roles.Placeholder = protocol.UserID(w.idOf("app_user", m.User))
+	for _, role := range m.Roles {
+		roles.Roles = append(roles.Roles, protocol.RoleID(w.idOf("role", role)))
+	}
+	w.queueUpdate(roles)
+	if d := m.Details; d.IsMuted || d.IsDeafened {
+		w.mirror("mute", w.idOf("community_voice_mute", m.Community, m.User), uncounted,
+			importdb.VoiceMute{Community: roles.Community, User: roles.User, IsMuted: d.IsMuted, IsDeafened: d.IsDeafened})
+	}
+	if until := instantOrZero(m.Details.TimedOutUntil); until > w.now {
+		w.mirror("timeout", w.idOf("community_timeout", m.Community, m.User), KindTimeout, importdb.Timeout{Community: roles.Community, User: roles.User, Until: until})
+	}
+}
+
+func (w *recordWriter) mirrorCategory(c Category) {
+	id := w.idOf("category", c.Key)
+	w.mirror("position", id, uncounted, importdb.CategoryPosition{ID: id, Position: c.Details.Position})
+	w.mirror("overrides", id, KindChannelPermissions, permissions{importdb.Permissions{ID: id, IsCategory: true, Overrides: c.Details.Overrides}, w})
+}
+
+func (w *recordWriter) mirrorChannel(c Channel) {
+	const maxSlowmode, maxUserLimit = 6 * 60 * 60, 99
+	id, category, d := w.idOf("channel", c.Key), w.idOf("category", c.Category), c.Details
+	settings := importdb.ChannelSettings{ID: id, SlowmodeSeconds: min(max(d.SlowmodeSeconds, 0), maxSlowmode), Position: c.Position, Category: category}
+	if d.UserLimit <= maxUserLimit {
+		settings.UserLimit = max(d.UserLimit, 0)
+	}
+	w.mirror("settings", id, uncounted, settings)
+	if d.Forum != nil {
+		w.mirror("forum", id, kindForum, importdb.ForumSettings{ID: id, Forum: *d.Forum})
+	}
+	p := importdb.Permissions{ID: id, IsPrivate: c.Private, Overrides: d.Overrides}
+	if d.IsSynced {
+		p.SyncedWith = protocol.CategoryID(category)
+	}
+	w.mirror("overrides", id, KindChannelPermissions, permissions{p, w})
+}
+
+func (w *recordWriter) mirrorKnownChannels(list KnownChannels) error {
+	if w.IsDryRun() {
+		return nil
+	}
+	private, err := w.Import.PrivateChannels(w.ctx, w.channelIDs(list.Channels))
+	for _, c := range private {
+		p := importdb.Permissions{ID: protocol.AnyID(c.ID), IsPrivate: true, Overrides: list.Overrides}
+		w.mirror("overrides", p.ID, KindChannelPermissions, permissions{p, w})
+	}
+	return err
+}
+
+// permissions names placeholders until it is stored, so that a claim doesn't count as a change.
+type permissions struct {
+	importdb.Permissions
+	w *recordWriter
+}
+
+func (p permissions) Store(ctx context.Context, tx pgx.Tx) error {
+	list := slices.Clone(p.Overrides)
+	for i := range list {
+		if o := &list[i]; o.UserID != nil {
+			if p.w.communityClaims[protocol.AnyID(*o.UserID)] { // see mayJoin
+				o.Allow = nil
+			}
+			o.UserID = new(protocol.UserID(p.w.currentAccount(protocol.AnyID(*o.UserID))))
+		}
+	}
+	p.Overrides = rules.NewOverrides(list).List() // one account may have claimed two of them
+	return p.Permissions.Store(ctx, tx)
+}
