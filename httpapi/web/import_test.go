@@ -84,6 +84,9 @@ func TestImport(t *testing.T) {
 	} {
 		bea.Go("/instance/import")
 		bea.Click(export.platform)
+		if export.platform == "Discord" {
+			bea.Click("Export file")
+		}
 		bea.Attach("Choose file", export.platform+".zip", zipOf(t, map[string]string{export.file: export.content}))
 		bea.See("Ready")
 		bea.Click("Import")
@@ -98,6 +101,7 @@ func TestImport(t *testing.T) {
 	}
 
 	bea.Click("Discord")
+	bea.Click("Export file")
 	bea.Attach("Choose file", "quay.json", []byte(`{"guild": {"id": "1100000000000000000", "name": "Boat House"},
 		"channel": {"id": "1100000000000000001", "type": "GuildTextChat", "name": "quay"}, "messages": [
 		{"id": "1190000000000000000", "type": "Default", "timestamp": "2024-01-01T00:00:00+00:00", "content": "High tide",

@@ -18,13 +18,15 @@ import { showBackupCodes } from "./factor-backup";
 import { askToRemove, type FactorProps } from "./factor-change";
 import * as css from "./factors.module.css";
 
+export async function addPasskey(name = "") {
+  const passkey = await createPasskey(await confirmed(() => command("account.beginPasskey", {})));
+  return confirmed(() => command("account.addPasskey", { name: name || text.factor.passkey, passkey }));
+}
+
 export function Passkeys(props: FactorProps) {
   const { passkeys, passkeyDomain } = props.account;
   const add = async () => {
-    const codes = await askForName(text.factor.addPasskey, text.factor.addPasskey, "", async (name) => {
-      const passkey = await createPasskey(await confirmed(() => command("account.beginPasskey", {})));
-      return confirmed(() => command("account.addPasskey", { name: name || text.factor.passkey, passkey }));
-    });
+    const codes = await askForName(text.factor.addPasskey, text.factor.addPasskey, "", addPasskey);
     props.onChanged();
     await showBackupCodes(codes);
   };

@@ -39,7 +39,7 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
         <span class={state === "FAILED" || upload?.state === "failed" ? css.bad : css.state} role="status">
           {text.imports.states[upload?.state ?? state]}
         </span>
-        {state !== "IMPORTING" && ( // the server does not delete it then
+        {(state !== "IMPORTING" || entry.discord) && (
           <IconButton icon={Trash2} label={text.imports.delete(title)} onClick={() => setDeleting(true)} />
         )}
       </header>
@@ -55,7 +55,7 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
           action={remove}
           onClose={() => setDeleting(false)}
         >
-          {text.imports.deleteNote}
+          {entry.discord ? text.imports.moving.deleteNote : text.imports.deleteNote}
         </Confirm>
       )}
     </li>

@@ -1,6 +1,5 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { Choice } from "../parts/choice";
 import { CopyField } from "../parts/copy-field";
 import { TextField } from "../parts/field";
 import { FileDrop } from "../parts/file-drop";
@@ -20,13 +19,10 @@ import { bytes } from "../text/format";
 import { maxExportSize, maxImportName, maxImports } from "../wire/limits";
 import * as css from "./new-import.module.css";
 import { noServer, OldServerFields } from "./old-server-fields";
-import { commands, type Platform, platformNames } from "./platform";
-
-const options = (Object.keys(platformNames) as Platform[]).map((value) => ({ value, name: platformNames[value] }));
+import { commands, type Platform } from "./platform";
 
 /** Explains where the export of each platform comes from, and uploads it. */
-export function NewImport() {
-  const [platform, setPlatform] = useState<Platform>("slack");
+export function NewImport({ platform }: { platform: Platform }) {
   const [name, setName] = useState("");
   const [isPublic, setIsPublic] = useState(false);
   const [oldServer, setOldServer] = useState(noServer);
@@ -35,13 +31,6 @@ export function NewImport() {
   const [error, setError] = useState("");
   const command = commands[platform];
 
-  const choose = (next: Platform) => {
-    setPlatform(next);
-    setName("");
-    setOldServer(noServer);
-    setDatabaseError("");
-    setError("");
-  };
   const connect = async (file?: File) => {
     if (isConnecting) return;
     setIsConnecting(true);
@@ -72,8 +61,7 @@ export function NewImport() {
   };
 
   return (
-    <section class={css.form}>
-      <Choice label={text.imports.from} options={options} value={platform} onChange={choose} />
+    <>
       <p class={css.about}>{text.imports.about[platform]}</p>
       {command && <CopyField label={text.imports.command} value={command} />}
       {platform === "slack" && (
@@ -131,7 +119,7 @@ export function NewImport() {
           </Button>
         </p>
       )}
-    </section>
+    </>
   );
 }
 

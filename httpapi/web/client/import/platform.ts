@@ -17,5 +17,5 @@ export const titleOf = ({ fileName, name }: Import) => fileName || name;
 export const commands: Partial<Record<Platform, string>> = {
   mattermost: "mmctl export create --include-archived-channels --include-profile-pictures",
   discord:
-    "DiscordChatExporter.Cli exportguild --guild ID --token TOKEN --format Json --media --reuse-media --markdown false --include-threads all --utc --output export/",
+    "DiscordChatExporter.Cli exportguild --guild ID --token BOT_TOKEN --format Json --media --reuse-media --markdown false --include-threads all --utc --output export/",
 };

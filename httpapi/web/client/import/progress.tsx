@@ -4,13 +4,14 @@ import { imports, startImport } from "../state/import";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number, percent } from "../text/format";
-import type { Import } from "../wire/types";
+import type { Import, StartImport } from "../wire/types";
 import * as css from "./entry.module.css";
 import { isContent, kindName } from "./kind";
-import { noServer, type OldServer, OldServerFields } from "./old-server-fields";
+import { noServer, OldServerFields } from "./old-server-fields";
 import { titleOf } from "./platform";
 import { PredictedReasons, Warnings } from "./preview";
 import { roughly } from "./time";
+import { TokenField } from "./token-field";
 
 /** What the server does with an export, and how long it still takes. */
 export function Running({ entry }: { entry: Import }) {
@@ -52,15 +53,17 @@ export function Ready({ entry: { id, found, preview } }: { entry: Import }) {
 }
 
 /** Why an import has failed. Its message is English, because it names what is wrong in the export. */
-export function Stopped({ entry: { id, source, error } }: { entry: Import }) {
+export function Stopped({ entry: { id, source, error, discord } }: { entry: Import }) {
   const [oldServer, setOldServer] = useState(noServer);
+  const [token, setToken] = useState("");
   return (
     <>
       <p class={css.error} lang="en">
         {error}
       </p>
       {source === "semaphore" && <OldServerFields value={oldServer} onChange={setOldServer} />}
-      <Start id={id} oldServer={oldServer}>
+      {discord?.guildId && <TokenField onInput={(event) => setToken(event.currentTarget.value)} />}
+      <Start id={id} secrets={{ ...oldServer, token }}>
         {text.common.retry}
       </Start>
     </>
@@ -69,19 +72,19 @@ export function Stopped({ entry: { id, source, error } }: { entry: Import }) {
 
 interface StartProps {
   id: string;
-  oldServer?: OldServer;
+  secrets?: Omit<StartImport, "id">;
   note?: string;
   children: string;
 }
 
-function Start({ id, oldServer, note, children }: StartProps) {
+function Start({ id, secrets, note, children }: StartProps) {
   const [isBusy, setIsBusy] = useState(false);
   const [failure, setFailure] = useState<unknown>();
   const mustWait = imports.value?.some(({ state }) => state === "IMPORTING");
   const start = () => {
     setIsBusy(true);
     setFailure(undefined);
-    startImport(id, oldServer)
+    startImport(id, secrets)
       .catch(setFailure)
       .finally(() => setIsBusy(false));
   };

@@ -49,6 +49,8 @@ export function Result({ result: { kinds, reasons }, source, isOpen }: Props) {
       <Reasons title={text.imports.whyMisplaced} reasons={reasons.filter(isMisplaced)} />
       {source === "semaphore" ? (
         <p>{text.imports.oldPasswords}</p>
+      ) : source === "discord" ? (
+        kinds.some(({ kind }) => kind === "users") && <p>{text.imports.moving.afterImport}</p>
       ) : (
         <p>
           {before} <a href="/instance/users">{text.instance.users}</a> {after}

@@ -6,7 +6,7 @@ import { Frame } from "../settings/frame";
 import { instanceGroup } from "../settings/sections";
 import { permissionsKnown } from "../state/permission";
 import { route } from "../state/route";
-import { text } from "../text";
+import { loadImportTexts, text } from "../text";
 import { Calls } from "./calls";
 import { Communities } from "./communities";
 import { Email } from "./email";
@@ -20,7 +20,7 @@ import { Users } from "./users";
 /** It has the whole window for itself. */
 const LiveConsole = onDemand(async () => (await import("../console/console")).LiveConsole);
 
-const Imports = onDemand(async () => (await import("../import/imports")).Imports);
+const Imports = onDemand(async () => (await Promise.all([import("../import/imports"), loadImportTexts()]))[0].Imports);
 
 const Log = () => (
   <>

@@ -66,7 +66,7 @@ export function InviteCard({ code, children }: Props) {
 }
 
 /** Says why an invite does not work. Without a failure, it is no longer valid. */
-function InvalidInvite({ failure }: { failure?: Failure }) {
+export function InvalidInvite({ failure }: { failure?: Failure }) {
   const isInvalid = !failure || failure.status === 404;
   return (
     <Card>

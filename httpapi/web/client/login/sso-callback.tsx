@@ -3,6 +3,7 @@ import { useEffect } from "preact/hooks";
 import { Button } from "../parts/button";
 import { toast } from "../parts/toast";
 import { hasJustJoined } from "../state/joining";
+import { instance } from "../state/me";
 import { go, parse } from "../state/route";
 import { type Attempt, reauthenticationChannel, takeAttempt } from "../state/sso";
 import { text } from "../text";
@@ -32,11 +33,12 @@ export function Callback() {
     });
   }, []);
   const { attempt, failure, isConfirmed } = progress.value ?? {};
+  const confirmation = attempt?.purpose === "ERASE" ? text.arrival.erased : text.sso.confirmed;
   if (!failure)
     return (
       <Card>
         <div role="status">
-          <h1>{isConfirmed ? text.sso.confirmed : text.sso.finishing}</h1>
+          <h1>{isConfirmed ? confirmation : text.sso.finishing}</h1>
           {isConfirmed && <p class={css.lead}>{text.sso.closeWindow}</p>}
         </div>
       </Card>
@@ -67,7 +69,12 @@ async function finish(attempt: Attempt | undefined, callbackUrl: string) {
   if (!attempt)
     throw new Failure("refused", 400, "This browser has no such attempt.", { errorCode: "SSO_ATTEMPT_INVALID" });
   const request = { ticket: attempt.ticket, callbackUrl };
-  if (attempt.purpose === "LOGIN") return logIn(request, attempt.returnTo);
+  if (attempt.purpose === "LOGIN") return logIn(request, attempt);
+  if (attempt.purpose === "ERASE") {
+    await rest("POST", "/api/auth/sso/erase", request);
+    progress.value = { attempt, isConfirmed: true };
+    return;
+  }
   await accessTokenReady();
   await rest("POST", "/api/account/sso/finish", request);
   if (attempt.purpose === "LINK") {
@@ -79,12 +86,14 @@ async function finish(attempt: Attempt | undefined, callbackUrl: string) {
   close();
 }
 
-async function logIn(request: FinishSSO, returnTo: string) {
+async function logIn(request: FinishSSO, { providerId, returnTo }: Attempt) {
   await logInBy(async () => {
     const tokens = await rest<Tokens>("POST", "/api/auth/sso/login", request);
     hasJustJoined.value = !!tokens.isNewAccount;
     return tokens;
   });
+  if (instance.value?.ssoProviders?.some(({ id, isDiscord }) => id === providerId && isDiscord))
+    return leave(["home", "login", "claim"].includes(parse(returnTo).at) ? "/discord" : returnTo); // it asks for a password
   const hasUsedLink = hasJustJoined.value && ["join", "claim"].includes(parse(returnTo).at);
   leave(hasUsedLink ? "/" : returnTo);
 }

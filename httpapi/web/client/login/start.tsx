@@ -1,5 +1,6 @@
 import { phase } from "../state/me";
 import { route } from "../state/route";
+import { ArrivalOfVisitor } from "./arrival";
 import { ClaimByNewcomer, ClaimByUser } from "./claim";
 import { ConfirmEmail } from "./confirm-email";
 import { DesktopLogin } from "./desktop";
@@ -16,6 +17,7 @@ export function Start() {
   if (phase.value === "setup") return <Setup />;
   if (at.at === "sso") return <Callback />;
   if (at.at === "join") return isLoggedIn ? <Accept /> : <Join code={at.code} />;
+  if (at.at === "discord" && at.id) return <ArrivalOfVisitor communityId={at.id} />;
   if (at.at === "reset") return <Reset />;
   if (at.at === "confirm-email") return <ConfirmEmail />;
   if (at.at === "claim") return isLoggedIn ? <ClaimByUser /> : <ClaimByNewcomer />;

@@ -72,7 +72,7 @@ export const instanceGroup = (): Group => ({
     isServerOwner(me.value) && { page: "sso", name: text.instance.sso, icon: LogIn },
     isServerOwner(me.value) && { page: "email", name: text.instance.email, icon: Mail },
     mayOnServer("READ_INSTANCE_SETTINGS") && { page: "calls", name: text.instance.calls, icon: Phone },
-    isServerOwner(me.value) && { page: "import", name: text.imports.title, icon: Import },
+    isServerOwner(me.value) && { page: "import", name: text.instance.imports, icon: Import },
     mayOnServer("READ_INSTANCE_SETTINGS") && {
       page: "settings",
       name: text.instance.settings,

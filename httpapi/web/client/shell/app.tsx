@@ -32,6 +32,7 @@ import { ConnectionBar, Starting, Unreachable } from "./trouble";
 import { UpdateBar } from "./update";
 
 const Account = onDemand(async () => (await import("../account/account")).Account);
+const Arrival = onDemand(async () => (await import("../account/arrival")).Arrival);
 const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
 const CommunitySettings = onDemand(async () => (await import("../community/settings")).CommunitySettings);
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
@@ -80,6 +81,8 @@ function LoggedIn() {
       return <Instance />;
     case "manage":
       return <CommunitySettings />;
+    case "discord":
+      return <Arrival communityId={currentRoute.id} />;
     case "reset":
     case "confirm-email":
     case "claim":

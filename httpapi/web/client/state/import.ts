@@ -1,5 +1,5 @@
 import { command, read } from "../wire/connection";
-import type { Import, StartImport } from "../wire/types";
+import type { CreateDiscordImport, Import, StartImport } from "../wire/types";
 import { loadable } from "./loader";
 import { periodically } from "./periodically";
 
@@ -30,9 +30,12 @@ export function showImport(changed: Import) {
   imports.change((all) => newestFirst([...all.filter(({ id }) => id !== changed.id), changed]));
 }
 
-/** Starts an import whose export was checked, or one that has failed. Then one from Semaphore needs `oldServer` again. */
-export const startImport = async (id: string, oldServer?: Omit<StartImport, "id">) =>
-  showImport(await command("import.start", { id, ...oldServer }));
+/** Starts an import whose export was checked, or one that has failed. That one needs its secrets again. */
+export const startImport = async (id: string, secrets?: Omit<StartImport, "id">) =>
+  showImport(await command("import.start", { id, ...secrets }));
+
+export const importFromDiscord = async (request: CreateDiscordImport) =>
+  showImport(await command("import.discord", request));
 
 /** Deletes an import with the uploaded export. */
 export async function deleteImport(id: string) {

@@ -10,6 +10,7 @@ export type Route =
   | { at: "reset" }
   | { at: "confirm-email" }
   | { at: "claim" }
+  | { at: "discord"; id: string }
   | { at: "sso" | "desktop-login" }
   /** Pages that load when they are opened: /settings/profile, /instance/users, /c/<id>/settings/roles ... */
   | { at: "settings"; page: string }
@@ -54,6 +55,8 @@ export function parse(address: string): Route {
       return { at: first };
     case "claim":
       return { at: "claim" };
+    case "discord":
+      return { at: "discord", id: second };
     case "sso":
     case "desktop-login":
       return { at: first };

@@ -4,7 +4,8 @@ import { recall, remember } from "./memory";
 
 /** A visit to an identity provider that this browser has started. */
 export interface Attempt {
-  purpose: "LOGIN" | StartOwnSSO["purpose"];
+  purpose: "LOGIN" | "ERASE" | StartOwnSSO["purpose"];
+  providerId: string;
   state: string;
   ticket: string;
   /** The page on which it was started. */
@@ -19,12 +20,17 @@ const storedAttempts = (): Attempt[] => JSON.parse(recall(storageKey) ?? "[]");
 
 /** Starts an attempt, and returns the URL of the provider's login page. */
 export async function startAttempt(purpose: Attempt["purpose"], providerId: string, inviteCode?: string) {
-  const { url, state, ticket } = await (purpose === "LOGIN"
-    ? rest<SSOAttempt>("POST", "/api/auth/sso/start", { providerId, inviteCode })
-    : rest<SSOAttempt>("POST", "/api/account/sso/start", { providerId, purpose }));
+  const { url, state, ticket } = await (purpose === "ERASE"
+    ? rest<SSOAttempt>("POST", "/api/auth/sso/start-erasure", { providerId })
+    : purpose === "LOGIN"
+      ? rest<SSOAttempt>("POST", "/api/auth/sso/start", { providerId, inviteCode })
+      : rest<SSOAttempt>("POST", "/api/account/sso/start", { providerId, purpose }));
   // A path that begins with two slashes would lead to another site.
   const returnTo = location.pathname.replace(/^\/+/, "/") + location.search + location.hash;
-  remember(storageKey, JSON.stringify([...storedAttempts(), { purpose, state, ticket, returnTo }].slice(-maxAttempts)));
+  remember(
+    storageKey,
+    JSON.stringify([...storedAttempts(), { purpose, providerId, state, ticket, returnTo }].slice(-maxAttempts)),
+  );
   return url;
 }
 

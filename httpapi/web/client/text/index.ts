@@ -1,7 +1,8 @@
 import type { texts as english } from "./en";
+import type { imports } from "./en/import";
 
 /** All texts of the client. The compiler checks that every language has the same keys. */
-export type Texts = typeof english;
+export type Texts = typeof english & { imports: typeof imports };
 
 /** The client's languages, each with its native name. The code is the name of its folder. The first is the default. */
 export const languages = [
@@ -31,4 +32,9 @@ export async function loadTexts() {
   language = chosen.code;
   text = (await import(`./${language}/index.ts`)).texts; // esbuild bundles each folder that matches
   document.documentElement.lang = language;
+}
+
+/** Only owners need `text.imports`, so it loads with their page. */
+export async function loadImportTexts() {
+  text.imports = (await import(`./${language}/import.ts`)).imports;
 }

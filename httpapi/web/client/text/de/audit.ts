@@ -153,6 +153,7 @@ export const audit: Texts["audit"] = {
     "storage.recount": "Speicher neu berechnet",
     "import.create": "Import angelegt",
     "import.semaphore": "Import angelegt",
+    "import.discord": "Import angelegt",
     "import.start": "Import gestartet",
     "import.delete": "Import gelöscht",
     "node.drain": "Knoten geleert",

@@ -1,8 +1,9 @@
 import type { Texts } from "..";
 import { number } from "../format";
+import { moving } from "./moving";
 
 export const imports: Texts["imports"] = {
-  title: "Importe",
+  moving,
   lead: "Kopiert Communitys, Leute und Nachrichten von einem anderen Chat-Server. Niemand wird benachrichtigt.",
   from: "Woher",
   about: {
@@ -11,7 +12,7 @@ export const imports: Texts["imports"] = {
     mattermost:
       "Dieser Befehl erstellt den Export auf dem alten Server, und mmctl export download holt ihn. Wähl die ZIP-Datei aus.",
     discord:
-      "Dieser Befehl von DiscordChatExporter schreibt deinen Discord-Server in den Ordner export. Pack diesen Ordner in eine ZIP-Datei, und wähl die Datei aus.",
+      "Dieser Befehl von DiscordChatExporter schreibt deinen Discord-Server in den Ordner export. Nimm das Token eines Bots, nie das eines Nutzers. Pack den Ordner in eine ZIP-Datei, und wähl die Datei aus.",
     semaphore:
       "Dieser Server liest die Datenbank des alten und kopiert alles. Adressen und Passwörter bleiben, die Leute melden sich also an wie bisher. Der alte Server darf dabei laufen.",
   },
@@ -73,7 +74,9 @@ export const imports: Texts["imports"] = {
   phases: {
     COPYING: "Der Server setzt die Teile der Datei zusammen",
     CHECKING: "Der Server zählt, was der Export enthält",
-    IMPORTING: "Der Server kopiert die Nachrichten",
+    STRUCTURE: "Der Server kopiert Rollen, Kanäle und Mitglieder",
+    FETCHING: "Der Server holt die Nachrichten von Discord",
+    IMPORTING: "Der Server kopiert Nachrichten und Dateien",
   },
   queued: "Der Server beginnt bald, nach anderen Importen.",
   misplaced: (n) =>
@@ -109,6 +112,9 @@ export const imports: Texts["imports"] = {
   deleteNote: "Die hochgeladene Datei wird gelöscht. Was schon importiert ist, bleibt.",
 
   kinds: {
+    "permissions of roles": "Berechtigungen von Rollen",
+    "AutoMod rules": "AutoMod-Regeln",
+    features: "Funktionen",
     users: "Leute",
     communities: "Communitys",
     categories: "Kategorien",

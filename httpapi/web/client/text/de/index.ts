@@ -1,5 +1,6 @@
 import type { Texts } from "..";
 import { account } from "./account";
+import { arrival } from "./arrival";
 import { audit } from "./audit";
 import { autoMod } from "./automod";
 import { bot } from "./bot";
@@ -18,7 +19,6 @@ import { factor } from "./factor";
 import { find } from "./find";
 import { form } from "./form";
 import { forum } from "./forum";
-import { imports } from "./import";
 import { instance } from "./instance";
 import { invite } from "./invite";
 import { joining } from "./joining";
@@ -44,8 +44,9 @@ import { sso } from "./sso";
 import { trouble } from "./trouble";
 import { webhook } from "./webhook";
 
-export const texts: Texts = {
+export const texts: Omit<Texts, "imports"> = {
   account,
+  arrival,
   audit,
   autoMod,
   bot,
@@ -64,7 +65,6 @@ export const texts: Texts = {
   find,
   form,
   forum,
-  imports,
   instance,
   invite,
   joining,

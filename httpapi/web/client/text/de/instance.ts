@@ -2,6 +2,7 @@ import type { Texts } from "..";
 import { number } from "../format";
 
 export const instance: Texts["instance"] = {
+  imports: "Importe",
   title: "Dieser Server",
   overview: "Übersicht",
   users: "Leute",

@@ -33,6 +33,18 @@ export const reasons: ReasonTexts = {
   SSO_ISSUER_INVALID:
     "Gib eine URL ein, die mit https:// beginnt und keine Parameter hat. HTTP geht nur für localhost.",
   SSO_ISSUER_TAKEN: "Ein anderer Anbieter hat schon diese Issuer-URL.",
+  DISCORD_CLAIMED: "Zu diesem Discord-Konto gibt es hier schon ein Konto. Melde dich damit an.",
+  DISCORD_ERASED: "Dein importiertes Profil wurde gelöscht. Zum Beitreten brauchst du eine Einladung.",
+  DISCORD_GUILD_UNKNOWN: "Der Bot ist nicht auf diesem Discord-Server.",
+  DISCORD_INTENT_MISSING: "Schalte für den Bot Message Content Intent ein.",
+  DISCORD_LOGIN_NEEDED:
+    "Die Person kann sich mit Discord anmelden. Einen Link kann nur ein Eigentümer erstellen, und nur wenn keine Rolle oder Auszeit sie einschränkt.",
+  DISCORD_NOT_MEMBER:
+    "So können nur Mitglieder des Discord-Servers beitreten, die seine Regeln akzeptiert haben und nicht gesperrt sind.",
+  DISCORD_TEMPLATE_INVALID: "Diese Vorlage gibt es nicht. Ihr Link beginnt mit discord.new.",
+  DISCORD_TIMED_OUT: "Du kannst beitreten, wenn deine Auszeit vorbei ist.",
+  DISCORD_TOKEN_INVALID: "Das ist kein gültiges Bot-Token.",
+  DISCORD_UNREACHABLE: "Dieser Server erreicht Discord nicht.",
   SSO_LOGIN_NOT_FRESH:
     "Der Identitätsanbieter hat keine neue Anmeldung verlangt. Melde dich dort ab und versuch es noch einmal.",
   SSO_NOT_ALLOWED: "Dieses Konto hat keinen Zugang zu diesem Server. Wende dich an einen Admin.",

@@ -9,6 +9,7 @@ export const sso: Texts["sso"] = {
     LOGIN: "Anmeldung fehlgeschlagen",
     LINK: "Verknüpfung fehlgeschlagen",
     REAUTHENTICATE: "Bestätigung fehlgeschlagen",
+    ERASE: "Löschen fehlgeschlagen",
   },
   back: "Zurück",
   confirmed: "Identität bestätigt",

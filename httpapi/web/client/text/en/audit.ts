@@ -151,6 +151,7 @@ export const audit = {
     "storage.recount": "Storage recalculated",
     "import.create": "Import created",
     "import.semaphore": "Import created",
+    "import.discord": "Import created",
     "import.start": "Import started",
     "import.delete": "Import deleted",
     "node.drain": "Node drained",

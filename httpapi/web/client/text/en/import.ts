@@ -1,13 +1,15 @@
 import { number } from "../format";
+import { moving } from "./moving";
 
 export const imports = {
-  title: "Imports",
+  moving,
   lead: "Copy communities, users and messages from another chat server. No one is notified.",
   from: "Source",
   about: {
     slack: "A workspace owner can export from Slack's settings, under Import/Export Data. Upload that ZIP file.",
     mattermost: "Run this on the old server, download the result with mmctl export download, and upload the ZIP file.",
-    discord: "Run this DiscordChatExporter command, then zip the export folder and upload it.",
+    discord:
+      "Run this DiscordChatExporter command with a bot's token, never a user's. Then zip the export folder and upload it.",
     semaphore:
       "Copies everything from the old server's database. Addresses and passwords carry over, so users log in as before. The old server can stay online.",
   },
@@ -68,8 +70,10 @@ export const imports = {
 
   phases: {
     COPYING: "Assembling the file",
-    CHECKING: "Scanning the export",
-    IMPORTING: "Importing messages",
+    CHECKING: "Checking what there is to import",
+    STRUCTURE: "Importing roles, channels and members",
+    FETCHING: "Fetching messages from Discord",
+    IMPORTING: "Importing messages and files",
   },
   queued: "Waiting for other imports to finish.",
   misplaced: (n: number) =>
@@ -121,6 +125,7 @@ export const imports = {
     "communities of invites": "Invite communities",
     "subscribers of threads": "Thread followers",
     logins: "Sessions",
+    "permissions of roles": "Role permissions",
     "permissions of channels": "Channel permissions",
   } as Record<string, string>,
 };

@@ -1,4 +1,5 @@
 import { account } from "./account";
+import { arrival } from "./arrival";
 import { audit } from "./audit";
 import { autoMod } from "./automod";
 import { bot } from "./bot";
@@ -17,7 +18,6 @@ import { factor } from "./factor";
 import { find } from "./find";
 import { form } from "./form";
 import { forum } from "./forum";
-import { imports } from "./import";
 import { instance } from "./instance";
 import { invite } from "./invite";
 import { joining } from "./joining";
@@ -45,6 +45,7 @@ import { webhook } from "./webhook";
 
 export const texts = {
   account,
+  arrival,
   audit,
   autoMod,
   bot,
@@ -63,7 +64,6 @@ export const texts = {
   find,
   form,
   forum,
-  imports,
   instance,
   invite,
   joining,

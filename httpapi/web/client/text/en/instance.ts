@@ -1,6 +1,7 @@
 import { number } from "../format";
 
 export const instance = {
+  imports: "Imports",
   title: "This server",
   overview: "Overview",
   users: "Users",

@@ -32,6 +32,18 @@ export const reasons: ReasonTexts = {
   SSO_DENIED: "The login was canceled, or the identity provider refused it.",
   SSO_ISSUER_INVALID: "Enter a URL that starts with https:// and has no query. HTTP works only for localhost.",
   SSO_ISSUER_TAKEN: "Another provider already has this issuer URL.",
+  DISCORD_CLAIMED: "This Discord account already has an account here. Log in to that one.",
+  DISCORD_ERASED: "Your imported profile has been deleted. To join, you need an invite.",
+  DISCORD_GUILD_UNKNOWN: "The bot isn't in this Discord server.",
+  DISCORD_INTENT_MISSING: "Turn on the bot's Message Content Intent.",
+  DISCORD_LOGIN_NEEDED:
+    "Ask them to log in with Discord. Only an owner can create a link, and only if no role or timeout restricts them.",
+  DISCORD_NOT_MEMBER:
+    "Only members of the Discord server who have accepted its rules and aren't banned can join this way.",
+  DISCORD_TEMPLATE_INVALID: "There's no such template. Its link starts with discord.new.",
+  DISCORD_TIMED_OUT: "You can join when your timeout ends.",
+  DISCORD_TOKEN_INVALID: "This isn't a valid bot token.",
+  DISCORD_UNREACHABLE: "This server can't reach Discord.",
   SSO_LOGIN_NOT_FRESH: "The identity provider didn't ask you to log in again. Log out there, then try again.",
   SSO_NOT_ALLOWED: "That account doesn't have access to this server. Ask a server admin.",
   SSO_NOT_LINKED:

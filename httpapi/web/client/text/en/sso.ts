@@ -7,6 +7,7 @@ export const sso = {
     LOGIN: "Couldn't log you in",
     LINK: "Couldn't link your account",
     REAUTHENTICATE: "Couldn't confirm it's you",
+    ERASE: "Couldn't erase your messages",
   },
   back: "Go back",
   confirmed: "Identity confirmed",

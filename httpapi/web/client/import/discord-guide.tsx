@@ -1,0 +1,128 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { Form, FormActions } from "../parts/form";
+import { HelpLink } from "../parts/help-link";
+import { useKeptFocus } from "../parts/kept-focus";
+import * as page from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
+import { Heading } from "../settings/heading";
+import { deleteImport, importFromDiscord, isRunning } from "../state/import";
+import { text } from "../text";
+import { command } from "../wire/connection";
+import type { DiscordBot, Import } from "../wire/types";
+import { ArrivalSteps } from "./discord-arrivals";
+import { ImportEntry } from "./entry";
+import * as css from "./new-import.module.css";
+import { TokenField } from "./token-field";
+
+type Connection = DiscordBot & { token: string };
+
+/** The steps from a Discord server to the link with which its members arrive. */
+export function DiscordGuide({ latest }: { latest?: Import }) {
+  const [bot, setBot] = useState<Connection>();
+  const texts = text.imports.moving;
+  return (
+    <>
+      <p class={css.about}>
+        {texts.lead} <HelpLink to="moving-from-discord" />
+      </p>
+      <section class={css.step}>
+        <Heading note={texts.connectNote}>{texts.connectTitle}</Heading>
+        <Form submit={async ({ token = "" }) => setBot({ ...(await command("import.discordBot", { token })), token })}>
+          {({ errors, busy }) => (
+            <>
+              <TokenField error={errors.token} onInput={() => setBot(undefined)} />
+              <FormActions>
+                <Button type="submit" kind={bot ? "plain" : "primary"} disabled={busy}>
+                  {bot ? texts.checkAgain : texts.connect}
+                </Button>
+              </FormActions>
+            </>
+          )}
+        </Form>
+        <div role="status" class={css.step}>
+          {bot && <Findings bot={bot} />}
+        </div>
+      </section>
+      <section class={css.step} {...useKeptFocus<HTMLElement>()}>
+        <Heading note={texts.importNote}>{texts.importTitle}</Heading>
+        {bot && !(latest && isRunning(latest)) && <ImportForm bot={bot} latest={latest} />}
+        {latest && (
+          <ul>
+            <ImportEntry key={latest.id} entry={latest} isNewest />
+          </ul>
+        )}
+      </section>
+      <ArrivalSteps clientId={bot?.applicationId} />
+    </>
+  );
+}
+
+function Findings({ bot }: { bot: DiscordBot }) {
+  const texts = text.imports.moving;
+  return (
+    <>
+      <p>
+        {texts.connected(bot.name)}{" "}
+        <a href={bot.installUrl} target="_blank" rel="noreferrer">
+          {texts.install}
+        </a>
+      </p>
+      {bot.guilds.length === 0 && <p class={page.error}>{texts.noGuild}</p>}
+      {!bot.hasMembersIntent && <p class={page.error}>{texts.noMembers}</p>}
+      {!bot.hasContentIntent && <p class={page.error}>{texts.noContent}</p>}
+    </>
+  );
+}
+
+function ImportForm({ bot, latest }: { bot: Connection; latest?: Import }) {
+  const [guildId, setGuildId] = useState(latest?.discord?.guildId);
+  const [wantsHistory, setWantsHistory] = useState(!!latest?.discord?.history);
+  const [reread, setReread] = useState(false);
+  const guild = bot.guilds.find(({ id }) => id === guildId) ?? bot.guilds[0];
+  if (!guild) return null;
+  const texts = text.imports.moving;
+  const history = wantsHistory && bot.hasContentIntent;
+  const preview = async () => {
+    await importFromDiscord({ token: bot.token, guildId: guild.id, history, reread: history && reread });
+    if (latest?.state === "READY" && latest.discord?.guildId === guild.id) await deleteImport(latest.id); // with its token
+  };
+  return (
+    <Form submit={preview}>
+      {({ busy }) => (
+        <>
+          <SelectField
+            label={texts.guild}
+            options={bot.guilds.map(({ id, name }) => ({ value: id, name }))}
+            value={guild.id}
+            onChange={setGuildId}
+          />
+          {!guild.isAdministrator && (
+            <p class={page.error} role="alert">
+              {texts.noAdministrator}
+            </p>
+          )}
+          <Rows>
+            <SwitchRow
+              label={texts.history}
+              hint={texts.historyHint}
+              checked={history}
+              disabled={!bot.hasContentIntent}
+              onChange={setWantsHistory}
+            />
+            {history && latest?.state === "DONE" && (
+              <SwitchRow label={texts.reread} hint={texts.rereadHint} checked={reread} onChange={setReread} />
+            )}
+          </Rows>
+          <FormActions>
+            <Button type="submit" kind={latest ? "plain" : "primary"} disabled={busy}>
+              {texts.preview}
+            </Button>
+          </FormActions>
+        </>
+      )}
+    </Form>
+  );
+}

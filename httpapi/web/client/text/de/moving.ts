@@ -1,0 +1,51 @@
+import type { Texts } from "..";
+
+export const moving: Texts["imports"]["moving"] = {
+  method: "Methode",
+  bot: "Mit Bot",
+  template: "Vorlage",
+  file: "Exportdatei",
+  lead: "Kopiert Rollen, Kanäle, Berechtigungen und Mitglieder, auf Wunsch auch den Verlauf. Auf Discord ändert sich nichts.",
+  connectTitle: "1. Bot verbinden",
+  connectNote:
+    "Leg im Developer Portal von Discord eine Anwendung an. Schalte auf ihrer Seite „Bot“ Server Members Intent und Message Content Intent ein, und klick auf „Reset Token“.",
+  token: "Bot-Token",
+  tokenHint: "Wird verschlüsselt gespeichert und am Ende des Imports gelöscht. Gib nie das Token eines Nutzers ein.",
+  connect: "Verbinden",
+  checkAgain: "Erneut prüfen",
+  connected: (name) => `Verbunden als ${name}.`,
+  install: "Bot zu deinem Discord-Server hinzufügen",
+  noGuild: "Der Bot ist noch auf keinem Discord-Server. Füg ihn hinzu und prüf erneut.",
+  noMembers:
+    "Server Members Intent ist aus, deshalb erscheinen Mitglieder erst, wenn sie ankommen. Schalte ihn ein und prüf erneut.",
+  noContent:
+    "Message Content Intent ist aus, deshalb lässt sich der Verlauf nicht importieren. Schalte ihn ein und prüf erneut.",
+  noAdministrator:
+    "Der Bot ist kein Administrator, deshalb lässt Discord Kanäle und Verläufe, die er nicht sieht, ohne Hinweis weg. Mach seine Rolle zum Administrator und prüf erneut.",
+  importTitle: "2. Importieren",
+  importNote: "Zuerst siehst du eine Vorschau. Importiere am Tag des Umzugs noch einmal, um Neues zu holen.",
+  guild: "Discord-Server",
+  history: "Nachrichtenverlauf importieren",
+  historyHint:
+    "Discords Bedingungen erlauben das Kopieren nicht eindeutig. Sag deinen Mitgliedern vorher Bescheid; sie können ihre Nachrichten löschen lassen.",
+  reread: "Alte Nachrichten erneut lesen",
+  rereadHint: "Übernimmt spätere Änderungen und Reaktionen, dauert aber viel länger.",
+  preview: "Vorschau erstellen",
+  loginTitle: "3. Anmeldung mit Discord einrichten",
+  loginNote: "Füg auf der Seite „OAuth2“ der Anwendung diese Weiterleitung hinzu, und kopier Client-ID und Secret.",
+  loginOn: "Mitglieder können sich mit Discord anmelden.",
+  turnOn: "Einschalten",
+  linkTitle: "4. Link auf Discord posten",
+  linkNote:
+    "Jedes Mitglied kommt mit Namen, Rollen und Nachrichten an. Öffne den Link auch selbst, um deine zu übernehmen.",
+  noLink: "Der Link erscheint hier nach Schritt 2 und 3.",
+  closed:
+    "Die Registrierung ist geschlossen, deshalb können Mitglieder keine Konten anlegen. Ändere das in den Einstellungen dieses Servers.",
+  arrived: (n, all) => `Angekommen: ${n} von ${all}`,
+  templateNote:
+    "Legt eine neue Community mit Rollen, Kanälen und Berechtigungen an, aber ohne Mitglieder und Nachrichten. Den Link findest du in Discords Servereinstellungen unter „Servervorlage“.",
+  templateLink: "Link zur Vorlage",
+  afterImport:
+    "Mitglieder bekommen ihr Konto, indem sie sich mit Discord anmelden: siehe Schritt 3 und 4 unter „Discord“, „Mit Bot“.",
+  deleteNote: "Der Import wird beendet und sein Token gelöscht. Was schon importiert ist, bleibt.",
+};

@@ -1,0 +1,13 @@
+export const arrival = {
+  moved: "Moved here from Discord",
+  lead: "Log in with Discord to keep your name, roles and messages.",
+  linkLead: "Link Discord to add your roles and messages to this account.",
+  notAdmitted: "Discord is linked, but you aren't a member here. If trying again doesn't help, ask for an invite.",
+  notJoining: "Not joining?",
+  erase: "Erase my messages",
+  eraseNote:
+    "After you confirm with Discord, your imported profile and messages are permanently erased from this server. To join later, you'll need an invite.",
+  erased: "Your messages are being erased",
+  secureTitle: "Add a password or passkey",
+  secureLead: (name: string) => `Then you can log in as ${name} without Discord.`,
+};
