@@ -51,8 +51,8 @@ func TestFront(t *testing.T) {
 		contains     []string
 	}{
 		{builtIn, "/", curl, 200, []string{`<div id="app">`, about}},
-		{builtIn, "/join/abc", browser, 200, []string{`<div id="app">`}},
-		{builtIn, "/join/abc", curl, 404, []string{unknown}},
+		{builtIn, "/c/abc", browser, 200, []string{`<div id="app">`}},
+		{builtIn, "/c/abc", curl, 404, []string{unknown}},
 		{builtIn, "/assets/old.js", curl, 404, []string{unknown}},
 		{builtIn, "/api/nothing", browser, 404, []string{unknown}},
 		{other, "/", curl, 200, []string{"<script>start()</script>", about, "</noscript></body>"}},

@@ -47,7 +47,7 @@ type InvitedTo struct {
 
 	InvitesPaused bool `json:"invitesPaused,omitempty"`
 
-	Avatar *FileID `json:"-"` // the edge makes AvatarLink from it
+	Avatar *FileID `json:"-" cbor:"avatar"` // the edge makes AvatarLink from it
 }
 
 // IsOpen reports whether the invite can still be used.

@@ -76,7 +76,7 @@ func TestGuildOverRoughConnection(t *testing.T) {
 	report := run(t, to, openGuild(t, s, withHistory))
 	t.Log(report)
 	wantLines(t, report, "Read Message History, or Connect in a voice channel: 1 (#drop-box)", "(Harvest party)", "(:badge:)", "word lists: 1 (Spam)",
-		"s n a i l", "it is a bot", "(pia)", "only its name is imported: 1", "a field has a wrong type: 1")
+		"s n a i l", "it is a bot", "(pia)", "only its name is imported: 1", "can't be read: left out: 1")
 	for sql, want := range map[string][]string{
 		selectMembers:  {"Leo", "Mia.k Queen Bee Staff", "Olga Community Admin", "Tom Muted"},
 		selectChannels: sampleChannels,
@@ -206,6 +206,19 @@ func TestExportGivesNoPermissions(t *testing.T) {
 			t.Errorf("%+v: want %v", link, want)
 		}
 	}
+}
+
+func TestGuildReportsLockedOutRoles(t *testing.T) {
+	t.Parallel()
+	s := startDiscord(t)
+	s.Edit(func() {
+		s.Channel("Porch").Overwrites = append(s.Channel("staff").Overwrites, fake.Overwrite{ID: fake.MutedRole, Deny: fake.Connect})
+	})
+	report, err := dryRun(t, importer.Target{}, openGuild(t, s, withHistory))
+	if err != nil {
+		t.Fatal(err)
+	}
+	wantLines(t, report, "#Porch is hidden from these roles", "does no harm: 1 (@Staff)")
 }
 
 func TestAbandonedGuild(t *testing.T) {

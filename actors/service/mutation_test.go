@@ -14,6 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -22,6 +23,9 @@ import (
 func TestMutatedRequestsAreNeverInternal(t *testing.T) {
 	stub := &dispatchtest.Cluster{}
 	s := newServiceWith(t, grantingWebhooks{stub})
+	if err := s.cfg.DB.UnlockSecrets(t.Context(), persistence.EncryptionKeys{}); err != nil {
+		t.Fatal(err)
+	}
 	s.cfg.SearchGIFs = func(context.Context, protocol.SearchGIFs) (protocol.GIFPage, error) { return protocol.GIFPage{}, nil }
 	allowedAll := owner // instance owner with all permissions
 	allowedAll.Actions = protocol.EveryAction()

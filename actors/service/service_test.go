@@ -9,6 +9,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/dispatch/dispatchtest"
+	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -46,8 +47,9 @@ func newServiceWith(t *testing.T, actors dispatch.Asker) *Service {
 	exec(`INSERT INTO channel (id, community_id, name, type) VALUES ($1, $1, 'known', 'TEXT')`, someUUID)
 	return New(dispatch.New(dispatch.Config{Cluster: actors, DB: db}), Config{
 		Cluster: actors, DB: db, Passwords: dispatchtest.Hasher{}, Voice: voiceStub{},
-		Machine: func() (m protocol.Machine) { return m },
-		Console: func(context.Context) (c protocol.Console) { return c },
+		Machine:       func() (m protocol.Machine) { return m },
+		Console:       func(context.Context) (c protocol.Console) { return c },
+		DiscordReader: sources.DiscordReader{}, // without a URL, it reaches nothing
 		CheckSemaphore: func(context.Context, string) (string, error) {
 			return "", protocol.BadRequest(protocol.ReasonBadRequest, "no database")
 		},

@@ -66,6 +66,8 @@ func openDiscord(ctx context.Context, cfg *config, command *cli.Command) (source
 		req.Token = string(token)
 	case req != protocol.CreateDiscordImport{}:
 		return source, fmt.Errorf("--guild, --history and --reread need --token-file, %w", errUsage)
+	case !command.Args().Present():
+		return source, fmt.Errorf("name one export, a template link or --token-file, %w", errUsage)
 	case command.Args().Len() == 1 && discordimport.TemplateCode(command.Args().First()) != "":
 		req.Template = command.Args().First()
 	default:

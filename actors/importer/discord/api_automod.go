@@ -1,7 +1,9 @@
 package discord
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/protocol"
@@ -49,10 +51,22 @@ func (w *structureWriter) addAutoMod() {
 	}
 }
 
+// rustEscape also matches an escaped backslash, so that it doesn't begin another escape.
+var rustEscape = regexp.MustCompile(`\\(\\|[uU]\{[[:xdigit:]]+\}|u[[:xdigit:]]{4}|U[[:xdigit:]]{8})`)
+
+func patternFromRust(pattern string) string {
+	return rustEscape.ReplaceAllStringFunc(pattern, func(escape string) string {
+		if escape == `\\` {
+			return escape
+		}
+		return `\x{` + strings.Trim(escape[2:], "{}") + `}`
+	})
+}
+
 func (g *Guild) autoModSettings(r *autoModRule) protocol.AutoModSettings {
 	s := protocol.AutoModSettings{
 		Name: r.Name, Kind: protocol.AutoModWords, Enabled: r.Enabled, SkipNames: r.Trigger != triggerProfile,
-		Words: r.Metadata.Words, Patterns: r.Metadata.Patterns, Allowed: r.Metadata.Allowed, Limit: r.Metadata.MentionLimit,
+		Words: r.Metadata.Words, Patterns: convertAll(r.Metadata.Patterns, patternFromRust), Allowed: r.Metadata.Allowed, Limit: r.Metadata.MentionLimit,
 	}
 	if r.Trigger == triggerMentions {
 		s.Kind = protocol.AutoModMentions

@@ -88,6 +88,7 @@ func (w *structureWriter) addChannels() {
 		}
 		w.add(locationOf(c), record)
 		w.reportChannel(c, lost)
+		w.reportLockedOut(c, overrides)
 		if threads := w.skippedThreads[c.ID]; len(threads) > 0 {
 			inherited, _ := w.access.Overrides(privateThreadIn(c))
 			w.add(locationOf(c), importer.KnownChannels{Channels: threads, Overrides: inherited})
@@ -108,6 +109,17 @@ func (w *structureWriter) reportChannel(c *discord.Channel, lost protocol.Action
 	w.reportIf(c.Type == discord.ChannelPrivateThread, location, importer.KindChannel, "there are no private threads here: it is a private channel")
 }
 
+// reportLockedOut has the channel in its reason, so that the report lists each one instead of some examples.
+func (w *structureWriter) reportLockedOut(c *discord.Channel, overrides []protocol.Override) {
+	lockedOut := w.access.LockedOut(accessOf(c), overrides)
+	for _, r := range w.guild.Roles {
+		if slices.Contains(lockedOut, r.ID) && c.Thread == nil {
+			w.out.Repaired("@"+r.Name, importer.KindChannelPermissions, importer.Printable(locationOf(c))+
+				" is hidden from these roles, because another role denies Connect or reading there: allow them to view it if that does no harm")
+		}
+	}
+}
+
 // forumOf applies each setting that is valid here.
 func (w *structureWriter) forumOf(c *discord.Channel, guidelines string) *protocol.Forum {
 	forum, settings := protocol.NewForum(), protocol.ValueOr(c.ForumChannel, discord.ForumChannel{})
@@ -120,7 +132,7 @@ func (w *structureWriter) forumOf(c *discord.Channel, guidelines string) *protoc
 	}
 	try(protocol.UpdateForum{Guidelines: new(fmt.Sprintf("%.*s", protocol.MaxGuidelines, guidelines))})
 	for _, tag := range settings.AvailableTags {
-		id, name := w.ids.Tag(keyOf(tag.ID)), fmt.Sprintf("%.*s", protocol.MaxTagName, tag.Name)
+		id, name := w.ids.Tag(keyOf(tag.ID)), fmt.Sprintf("%.*s", protocol.MaxTagName, cmp.Or(tag.Name, protocol.ValueOr(tag.EmojiName, "")))
 		if tag.ID == 0 { // in a template
 			id = w.ids.Tag(keyOf(c.ID) + importer.Key(tag.Name))
 		}

@@ -3,8 +3,10 @@ package discord
 import (
 	"cmp"
 	"encoding/json"
+	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/discord/rest"
@@ -15,6 +17,7 @@ import (
 // apiMessage is a message as Discord sends it.
 type apiMessage struct {
 	discord.Message
+	Attachments []apiAttachment                `json:"attachments"`
 	Stickers    []apiSticker                   `json:"sticker_items"`
 	Components  json.RawMessage                `json:"components"`
 	Snapshots   []struct{ Message apiMessage } `json:"message_snapshots"`
@@ -26,6 +29,24 @@ type apiMessage struct {
 	} `json:"interaction"`
 
 	isDamaged bool
+}
+
+type apiAttachment struct {
+	discord.Attachment
+	Title string // the name without its extension, if Discord has removed characters from Filename
+	Flags int
+}
+
+func (a apiAttachment) name() string {
+	const spoilerFlag = 1 << 3
+	name, isSpoiler := strings.CutPrefix(a.Filename, protocol.SpoilerPrefix)
+	if extension := filepath.Ext(name); a.Title != "" {
+		name = strings.TrimSuffix(strings.TrimPrefix(a.Title, protocol.SpoilerPrefix), extension) + extension
+	}
+	if isSpoiler || a.Flags&spoilerFlag != 0 {
+		return protocol.SpoilerPrefix + name
+	}
+	return name
 }
 
 type apiSticker struct {
@@ -94,10 +115,10 @@ func (m *apiMessage) exportedContent(route string) *forwarded {
 	return &forwarded{
 		Timestamp: exportedTime(m.Timestamp), Content: text, Stickers: rawList(convertAll(m.Stickers, exportedSticker)),
 		Embeds: rawList(convertAll(embeds, func(e discord.Embed) embed { return exportedEmbed(e, route) })),
-		Attachments: rawList(convertAll(m.Attachments, func(a discord.Attachment) attachment {
+		Attachments: rawList(convertAll(m.Attachments, func(a apiAttachment) attachment {
 			f := rest.FileAt(a.URL)
 			f.Message = route
-			return attachment{ID: a.ID.String(), FileName: a.Filename, URL: f.String()}
+			return attachment{ID: a.ID.String(), FileName: a.name(), URL: f.String()}
 		})),
 	}
 }
@@ -114,8 +135,8 @@ type fileComponent struct {
 
 func (m *apiMessage) addFilesOf(components []fileComponent) {
 	for _, c := range components {
-		if c.File.URL != "" && !slices.ContainsFunc(m.Attachments, func(a discord.Attachment) bool { return a.ID == c.File.ID }) {
-			m.Attachments = append(m.Attachments, discord.Attachment{ID: c.File.ID, Filename: c.Name, URL: c.File.URL})
+		if c.File.URL != "" && !slices.ContainsFunc(m.Attachments, func(a apiAttachment) bool { return a.ID == c.File.ID }) {
+			m.Attachments = append(m.Attachments, apiAttachment{Attachment: discord.Attachment{ID: c.File.ID, Filename: c.Name, URL: c.File.URL}})
 		}
 		m.addFilesOf(c.Components)
 	}

@@ -53,7 +53,7 @@ func (g *Guild) ReadHistory(ctx context.Context, out importer.HistoryOutput) err
 
 // newConverter returns an Export that knows the roles and places which messages can mention.
 func (g *Guild) newConverter() *Export {
-	e := &Export{options: Options{Public: true}, places: map[string]*place{}, roles: map[string]*knownRole{}, profiled: map[membership]bool{}}
+	e := &Export{isRemote: true, options: Options{Public: true}, places: map[string]*place{}, roles: map[string]*knownRole{}, profiled: map[membership]bool{}}
 	in := &guild{ID: g.guild.ID.String()}
 	for _, r := range g.guild.Roles {
 		e.roles[r.ID.String()] = &knownRole{role: role{Name: strings.TrimPrefix(r.Name, "@")}, guild: in.ID}

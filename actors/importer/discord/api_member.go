@@ -71,7 +71,7 @@ func (w *structureWriter) addMembers() {
 		case m.User.Bot:
 			w.out.LeaveOut(name, importer.KindMember, "it is a bot, and stays on Discord with its role: the manual says how to run it here")
 		case m.Pending:
-			w.out.LeaveOut(name, importer.KindMember, "it hasn't accepted the rules on Discord")
+			w.out.LeaveOut(name, importer.KindMember, "they haven't accepted the rules on Discord")
 		default:
 			member := importer.Member{
 				Community: w.community, User: keyOf(m.User.ID), JoinedAt: optionalTime(m.JoinedAt), Nickname: protocol.ValueOr(m.Nick, ""),

@@ -26,7 +26,7 @@ type messageWriter struct {
 
 	// Of the current message.
 	votes       []importer.Vote
-	attachments []discord.Attachment
+	attachments []apiAttachment
 }
 
 // Add implements importer.Output.
@@ -71,7 +71,7 @@ func (w *messageWriter) addMessage(ctx context.Context, m *apiMessage) (err erro
 	id := m.ID.String()
 	route := "/channels/" + w.reader.place.channel.ID + "/messages/" + id
 	if m.isDamaged {
-		w.reader.reportRepair(id, "a field has a wrong type")
+		w.reader.reportRepair(id, "a detail of it can't be read: left out")
 	}
 	if len(m.Components) > len("null") {
 		w.reader.reportRepair(id, "its buttons and menus work only with its bot on Discord: left out")
@@ -80,7 +80,9 @@ func (w *messageWriter) addMessage(ctx context.Context, m *apiMessage) (err erro
 	if converted.Reactions, err = w.fetchReactions(ctx, route, m); err != nil {
 		return err
 	}
-	w.votes, w.attachments = nil, m.Attachments
+	if w.votes, w.attachments = nil, m.Attachments; len(m.Snapshots) > 0 {
+		w.attachments = slices.Concat(m.Attachments, m.Snapshots[0].Message.Attachments)
+	}
 	if m.Poll != nil && len(m.Poll.Answers) > 0 {
 		if converted.poll, err = w.fetchPoll(ctx, m); err != nil {
 			return err
@@ -133,7 +135,7 @@ func (w *messageWriter) fetchReactions(ctx context.Context, route string, m *api
 		}
 		var users []user
 		for reactionType, count := range []int{r.Count - r.CountDetails.Burst, r.CountDetails.Burst} {
-			if count <= 0 {
+			if count <= 0 || name == "" {
 				continue
 			}
 			found, err := w.fetchUsers(ctx, fmt.Sprintf("%s/reactions/%s?type=%d&", route, url.PathEscape(name), reactionType))

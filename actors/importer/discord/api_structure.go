@@ -50,6 +50,9 @@ func (g *Guild) readStructure(_ context.Context, out importer.Output) error {
 	w.addExpressions()
 	w.addAutoMod()
 	for _, missing := range g.gaps {
+		if missing.isWarning { // of unknown number, so they don't count as records of their kind
+			missing.kind, missing.reason = "warnings", string(missing.kind)+": "+missing.reason
+		}
 		out.LeaveOut(missing.location, missing.kind, missing.reason)
 	}
 	return w.err

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -16,11 +17,34 @@ import (
 func TestTemplateCode(t *testing.T) {
 	t.Parallel()
 	for link, want := range map[string]string{
-		"https://discord.new/aB3": "aB3", " discord.new/aB3/ ": "aB3", "<https://ptb.discord.com/template/aB3?x=1>": "aB3",
+		"https://discord.new/aB3": "aB3", "discord.new/aB3/\n": "aB3", "<https://ptb.discord.com/template/aB3?x=1>": "aB3",
 		"https://discord.gg/aB3": "", "https://discord.new/../users": "", "export": "",
 	} {
 		if got := TemplateCode(link); got != want {
 			t.Errorf("%q: %q, want %q", link, got, want)
+		}
+	}
+}
+
+func TestPatternFromRust(t *testing.T) {
+	t.Parallel()
+	if got := patternFromRust(`[\u0300-\u{36f}]\\u0300`); got != `[\x{0300}-\x{36f}]\\u0300` {
+		t.Error(got)
+	}
+}
+
+func TestAttachmentNames(t *testing.T) {
+	t.Parallel()
+	for fields, want := range map[string]string{
+		`"attachments": [{"filename": "c953.png", "title": "Отчёт"}]`:                            "Отчёт.png",
+		`"attachments": [{"filename": "SPOILER_c.png", "title": "ä"}]`:                           "SPOILER_ä.png",
+		`"attachments": [{"filename": "end.png", "flags": 8}]`:                                   "SPOILER_end.png",
+		`"flags": 32768, "components": [{"type": 13, "name": "log.txt", "file": {"url": "/a"}}]`: "log.txt",
+	} {
+		var m apiMessage
+		err := json.Unmarshal([]byte("{"+fields+"}"), &m)
+		if got := string(m.exported("").Attachments); err != nil || !strings.Contains(got, `"`+want+`"`) {
+			t.Errorf("%s: %s, %v", fields, got, err)
 		}
 	}
 }

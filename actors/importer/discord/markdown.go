@@ -107,7 +107,7 @@ func (t *text) convertName(content string) (span importer.Span, length int) {
 		return importer.Span{Text: "@everyone", Everyone: true}, len("@everyone")
 	case strings.HasPrefix(content, "@here"):
 		return importer.Span{Text: "@here", Here: true}, len("@here")
-	case t.export.isRemote():
+	case t.export.isRemote:
 		return span, 0
 	case content[0] == '@':
 		for _, u := range t.users {

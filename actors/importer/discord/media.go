@@ -23,7 +23,7 @@ var longHash = regexp.MustCompile(`-[0-9a-f]{16}\.[^./]*$`)
 //
 // leavesFolder is true if the file is not found and reference is a relative path out of the imported folder.
 func (e *Export) findMedia(base, reference string) (found string, leavesFolder bool) {
-	if e.isRemote() {
+	if e.isRemote {
 		return reference, false
 	}
 	if reference == "" || len(reference) > maxReference || strings.Contains(reference, "://") {

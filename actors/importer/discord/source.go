@@ -16,6 +16,8 @@ type Options struct {
 
 // Export is a folder with exports, or a zip file of it. It implements importer.Source.
 type Export struct {
+	isRemote bool // it only converts the messages of a Guild, whose references to files are rest.File
+
 	options      Options
 	archive      *archive.Archive
 	usage        *archive.Usage
@@ -57,9 +59,6 @@ func Open(ctx context.Context, path string, options Options) (*Export, error) {
 	e.findPlaces()
 	return e, nil
 }
-
-// isRemote reports whether the Export only converts the messages of a Guild. References to files are then rest.File.
-func (e *Export) isRemote() bool { return e.archive == nil }
 
 // Close implements io.Closer.
 func (e *Export) Close() error { return e.archive.Close() }

@@ -55,7 +55,9 @@ type discovery struct {
 // NewClient returns a Client.
 func NewClient() *Client {
 	discoveries, _ := lru.New[string, *discovery](protocol.MaxSSOProviders) // fails only for sizes below one
-	return &Client{http: &http.Client{Transport: transport{}, Timeout: requestTimeout}, discoveries: discoveries}
+	c := &Client{discoveries: discoveries}
+	c.http = &http.Client{Transport: transport{&c.Discord}, Timeout: requestTimeout}
+	return c
 }
 
 type statusError int
@@ -63,10 +65,14 @@ type statusError int
 func (s statusError) Error() string { return fmt.Sprintf("the response has status %d", int(s)) }
 
 // transport limits the size of responses. It turns redirects and error pages into errors without their bodies.
-type transport struct{}
+type transport struct{ site *discord.Site }
 
-func (transport) RoundTrip(req *http.Request) (*http.Response, error) {
-	resp, err := http.DefaultTransport.RoundTrip(req)
+func (t transport) RoundTrip(req *http.Request) (*http.Response, error) {
+	send := http.DefaultTransport.RoundTrip
+	if strings.HasPrefix(req.URL.String(), t.site.API("/")) {
+		send = roundTripDiscord
+	}
+	resp, err := send(req)
 	if err != nil {
 		return nil, err
 	}

@@ -29,6 +29,30 @@ func (c *Client) discordOAuth(p Provider, redirectURI string) *oauth2.Config {
 	}
 }
 
+// roundTripDiscord identifies itself as Discord demands, and waits out one short rate limit.
+func roundTripDiscord(req *http.Request) (*http.Response, error) {
+	const maxWait = 2 * time.Second
+	req = req.Clone(req.Context())
+	req.Header.Set("User-Agent", discord.UserAgent)
+	resp, err := http.DefaultTransport.RoundTrip(req)
+	if err != nil || resp.StatusCode != http.StatusTooManyRequests {
+		return resp, err
+	}
+	wait, _ := time.ParseDuration(cmp.Or(resp.Header.Get("Retry-After"), "1") + "s")
+	if wait > maxWait {
+		return resp, nil
+	}
+	_ = resp.Body.Close()
+	select {
+	case <-req.Context().Done():
+	case <-time.After(wait):
+	}
+	if req.GetBody != nil {
+		req.Body, _ = req.GetBody() // a form in memory
+	}
+	return http.DefaultTransport.RoundTrip(req)
+}
+
 // Memberships are the answers to questions about some guilds.
 type Memberships struct {
 	Confirmed []protocol.GuildMembership
@@ -78,7 +102,6 @@ func (c *Client) askDiscord(ctx context.Context, token *oauth2.Token, route stri
 		return err
 	}
 	token.SetAuthHeader(req)
-	req.Header.Set("User-Agent", discord.UserAgent)
 	resp, err := c.http.Do(req)
 	if err != nil {
 		return err
@@ -96,7 +119,6 @@ func (c *Client) revoke(ctx context.Context, p Provider, token *oauth2.Token) {
 	}
 	req.SetBasicAuth(p.ClientID, p.ClientSecret)
 	req.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	req.Header.Set("User-Agent", discord.UserAgent)
 	if resp, err := c.http.Do(req); err == nil {
 		_ = resp.Body.Close()
 	}

@@ -77,3 +77,15 @@ func (t *translation) lostByHolder(h holder, own discord.Overwrite, overrides *r
 	}
 	return lost
 }
+
+// LockedOut returns the roles whose holders read a channel on Discord, but not with its overrides here.
+func (g *Guild) LockedOut(c Channel, overrides []protocol.Override) (roles []discord.Snowflake) {
+	there, here := g.overwritesOf(c), rules.Channel{Overrides: rules.NewOverrides(overrides)}
+	for _, h := range g.holders[:len(g.roles)] {
+		if there.ofHolder(h.roles, discord.Overwrite{}).Has(bitsIn(c.Type, protocol.ActionReadChannel)) &&
+			!rules.ChannelActions(h.here, here).Has(protocol.ActionReadChannel) {
+			roles = append(roles, h.roles[0])
+		}
+	}
+	return roles
+}

@@ -63,8 +63,14 @@ type Overwrite struct {
 
 // Types of channels.
 const (
-	Text, Voice, Category, Announcement       = 0, 2, 4, 5
-	PublicThread, PrivateThread, Stage, Forum = 11, 12, 13, 15
+	Text          = 0
+	Voice         = 2
+	Category      = 4
+	Announcement  = 5
+	PublicThread  = 11
+	PrivateThread = 12
+	Stage         = 13
+	Forum         = 15
 )
 
 // Channel is a channel, category or thread.

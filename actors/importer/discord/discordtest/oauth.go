@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"slices"
+	"strings"
 )
 
 // Authorize returns where the page at authorizeURL sends a user who agrees.
@@ -35,14 +36,21 @@ func (s *Server) addOAuth(routes *http.ServeMux) {
 	})
 	asClient := func(path string, serve http.HandlerFunc) {
 		routes.HandleFunc("POST /api/v10/oauth2"+path, func(w http.ResponseWriter, r *http.Request) {
-			if id, secret, _ := r.BasicAuth(); id == BotID.String() && secret == ClientSecret {
+			if id, secret, _ := r.BasicAuth(); id == BotID.String() && secret == ClientSecret && strings.HasPrefix(r.UserAgent(), "DiscordBot (") {
 				serve(w, r)
 			} else {
 				reply(w, http.StatusUnauthorized, Object{"error": "invalid_client"})
 			}
 		})
 	}
+	hasLimited := false
 	asClient("/token", func(w http.ResponseWriter, r *http.Request) {
+		if !hasLimited {
+			hasLimited = true
+			w.Header().Set("Retry-After", "0")
+			reply(w, http.StatusTooManyRequests, Object{"retry_after": 0})
+			return
+		}
 		code := r.PostFormValue("code")
 		user := s.grants[code+r.PostFormValue("redirect_uri")]
 		if delete(s.grants, code+r.PostFormValue("redirect_uri")); user == 0 {

@@ -4,12 +4,40 @@ import "slices"
 
 // Permission bits.
 const (
-	CreateInvite, Kick, Ban, Administrator, ManageChannels, ManageGuild uint64 = 1 << 0, 1 << 1, 1 << 2, 1 << 3, 1 << 4, 1 << 5
-	React, AuditLog, Stream, View, Send, ManageMessages                 uint64 = 1 << 6, 1 << 7, 1 << 9, 1 << 10, 1 << 11, 1 << 13
-	Embed, Attach, History, MentionEveryone, Connect, Speak             uint64 = 1 << 14, 1 << 15, 1 << 16, 1 << 17, 1 << 20, 1 << 21
-	Mute, Deafen, Move, Nickname, ManageNicknames, ManageRoles          uint64 = 1 << 22, 1 << 23, 1 << 24, 1 << 26, 1 << 27, 1 << 28
-	Webhooks, Expressions, ManageThreads, CreateThreads, SendInThreads  uint64 = 1 << 29, 1 << 30, 1 << 34, 1 << 35, 1 << 38
-	Moderate, Soundboard, Polls, Pin, All                               uint64 = 1 << 40, 1 << 42, 1 << 49, 1 << 51, 1<<53 - 1
+	CreateInvite    uint64 = 1 << 0
+	Kick            uint64 = 1 << 1
+	Ban             uint64 = 1 << 2
+	Administrator   uint64 = 1 << 3
+	ManageChannels  uint64 = 1 << 4
+	ManageGuild     uint64 = 1 << 5
+	React           uint64 = 1 << 6
+	AuditLog        uint64 = 1 << 7
+	Stream          uint64 = 1 << 9
+	View            uint64 = 1 << 10
+	Send            uint64 = 1 << 11
+	ManageMessages  uint64 = 1 << 13
+	Embed           uint64 = 1 << 14
+	Attach          uint64 = 1 << 15
+	History         uint64 = 1 << 16
+	MentionEveryone uint64 = 1 << 17
+	Connect         uint64 = 1 << 20
+	Speak           uint64 = 1 << 21
+	Mute            uint64 = 1 << 22
+	Deafen          uint64 = 1 << 23
+	Move            uint64 = 1 << 24
+	Nickname        uint64 = 1 << 26
+	ManageNicknames uint64 = 1 << 27
+	ManageRoles     uint64 = 1 << 28
+	Webhooks        uint64 = 1 << 29
+	Expressions     uint64 = 1 << 30
+	ManageThreads   uint64 = 1 << 34
+	CreateThreads   uint64 = 1 << 35
+	SendInThreads   uint64 = 1 << 38
+	Moderate        uint64 = 1 << 40
+	Soundboard      uint64 = 1 << 42
+	Polls           uint64 = 1 << 49
+	Pin             uint64 = 1 << 51
+	All             uint64 = 1<<53 - 1
 
 	Everyday = View | History | Send | React | Embed | Attach | Polls | CreateThreads | SendInThreads | Connect | Speak | Stream | Soundboard | Nickname
 )

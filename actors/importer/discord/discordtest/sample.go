@@ -7,9 +7,15 @@ import (
 
 // The users and roles of Sample.
 var (
-	Olga, Mia, Leo, Tom, Pia = IDAt(10), IDAt(11), IDAt(12), IDAt(13), IDAt(14)
-	Spammer, Stranger        = IDAt(15), IDAt(16)
-	MutedRole, StaffRole     = IDAt(20), IDAt(21)
+	Olga      = IDAt(10)
+	Mia       = IDAt(11)
+	Leo       = IDAt(12)
+	Tom       = IDAt(13)
+	Pia       = IDAt(14)
+	Spammer   = IDAt(15)
+	Stranger  = IDAt(16)
+	MutedRole = IDAt(20)
+	StaffRole = IDAt(21)
 )
 
 // Sample returns a guild with one of everything. Olga owns it, Mia is staff, Tom is timed out, Pia hasn't accepted the

@@ -10,6 +10,7 @@ import (
 	"io"
 	"io/fs"
 	"net/http"
+	"regexp"
 	"strings"
 	"time"
 
@@ -23,6 +24,9 @@ const (
 	silenceTimeout           = time.Minute // without a byte of the response
 	firstPause, longestPause = 100 * time.Millisecond, 30 * time.Second
 )
+
+// dispensable matches the routes whose failure must not hold up an import.
+var dispensable = regexp.MustCompile(`/reactions/|/(onboarding|scheduled-events|webhooks)$`)
 
 // Client reads as one bot.
 type Client struct {
@@ -54,7 +58,7 @@ func (r *Refusal) Error() string {
 // IsInaccessible reports whether the bot may not read something, or it was deleted or is broken.
 func IsInaccessible(err error) bool {
 	r, ok := errors.AsType[*Refusal](err)
-	return ok && (r.Code != 0 || r.Status >= http.StatusInternalServerError)
+	return ok && (r.Code != 0 || r.Status == http.StatusNotFound && r.Message != "" || r.Status >= http.StatusInternalServerError)
 }
 
 // Get decodes the reply of a route, such as /channels/1/messages?limit=100.
@@ -68,7 +72,7 @@ func (c *Client) Get(ctx context.Context, route string, reply any) error {
 		body.Reset()
 		status, header, err := c.get(ctx, c.site.API(route), c.token, &body, maxResponseBytes)
 		c.limits.update(route, header)
-		if status >= http.StatusInternalServerError && strings.Contains(route, "/reactions/") {
+		if status >= http.StatusInternalServerError && dispensable.MatchString(route) {
 			if badResponses++; badResponses == maxBadResponses {
 				return &Refusal{Status: status}
 			}

@@ -19,7 +19,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// maxBadResponses is how often a server that does answer may fail, before only one file or list of reactions counts as lost.
+// maxBadResponses is how often a server that does answer may fail, before a file or a dispensable route counts as lost.
 const maxBadResponses = 6
 
 // File is a file on one of Discord's file servers.

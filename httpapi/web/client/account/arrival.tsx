@@ -3,6 +3,7 @@ import { ArrivalCard, visitProvider } from "../login/arrival";
 import { Alternative, Card } from "../login/card";
 import * as css from "../login/card.module.css";
 import { Button } from "../parts/button";
+import { TextField } from "../parts/field";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
 import { PasswordField } from "../parts/password";
@@ -61,12 +62,12 @@ function OwnLogin({ next }: { next: string }) {
     <Card>
       <header>
         <h1>{text.arrival.secureTitle}</h1>
-        <p class={css.lead}>{text.arrival.secureLead(username)}</p>
+        <p class={css.lead}>{text.arrival.secureLead}</p>
       </header>
       <Form submit={({ newPassword = "" }) => confirmed(() => changePassword("", newPassword)).then(leave)}>
         {({ errors, busy }) => (
           <>
-            <input hidden name="username" autocomplete="username" value={username} readOnly />
+            <TextField name="username" label={text.login.username} autocomplete="username" value={username} readOnly />
             <PasswordField
               name="newPassword"
               label={text.account.newPassword}

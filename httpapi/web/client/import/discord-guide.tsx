@@ -7,6 +7,7 @@ import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
+import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { deleteImport, importFromDiscord, isRunning } from "../state/import";
 import { text } from "../text";
@@ -29,7 +30,18 @@ export function DiscordGuide({ latest }: { latest?: Import }) {
         {texts.lead} <HelpLink to="moving-from-discord" />
       </p>
       <section class={css.step}>
-        <Heading note={texts.connectNote}>{texts.connectTitle}</Heading>
+        <Heading
+          note={
+            <>
+              {texts.connectNote}{" "}
+              <a href="https://discord.com/developers/applications" target="_blank" rel="noreferrer">
+                Developer Portal
+              </a>
+            </>
+          }
+        >
+          {texts.connectTitle}
+        </Heading>
         <Form submit={async ({ token = "" }) => setBot({ ...(await command("import.discordBot", { token })), token })}>
           {({ errors, busy }) => (
             <>
@@ -48,11 +60,18 @@ export function DiscordGuide({ latest }: { latest?: Import }) {
       </section>
       <section class={css.step} {...useKeptFocus<HTMLElement>()}>
         <Heading note={texts.importNote}>{texts.importTitle}</Heading>
-        {bot && !(latest && isRunning(latest)) && <ImportForm bot={bot} latest={latest} />}
+        {bot && !(latest && (isRunning(latest) || latest.state === "READY")) && (
+          <ImportForm bot={bot} latest={latest} />
+        )}
         {latest && (
           <ul>
-            <ImportEntry key={latest.id} entry={latest} isNewest />
+            <ImportEntry key={latest.id} entry={latest} isNewest={!!bot} />
           </ul>
+        )}
+        {latest?.state === "READY" && (
+          <p>
+            <Button onClick={() => deleteImport(latest.id).catch(toastFailure)}>{texts.changeOptions}</Button>
+          </p>
         )}
       </section>
       <ArrivalSteps clientId={bot?.applicationId} />
@@ -85,10 +104,8 @@ function ImportForm({ bot, latest }: { bot: Connection; latest?: Import }) {
   if (!guild) return null;
   const texts = text.imports.moving;
   const history = wantsHistory && bot.hasContentIntent;
-  const preview = async () => {
-    await importFromDiscord({ token: bot.token, guildId: guild.id, history, reread: history && reread });
-    if (latest?.state === "READY" && latest.discord?.guildId === guild.id) await deleteImport(latest.id); // with its token
-  };
+  const preview = () => importFromDiscord({ token: bot.token, guildId: guild.id, history, reread: history && reread });
+
   return (
     <Form submit={preview}>
       {({ busy }) => (

@@ -32,6 +32,8 @@ export function ImportEntry({ entry, isNewest }: { entry: Import; isNewest: bool
           </h3>
           <small>
             {platformNames[source]}, {name && fileName && [<bdi key="name">{name}</bdi>, ", "]}
+            {entry.discord?.guildId &&
+              `${text.imports.moving[entry.discord.history ? "withHistory" : "withoutHistory"]}, `}
             {fileSize > 0 && `${bytes(fileSize)}, `}
             {moment(createdAt)}
           </small>

@@ -5,6 +5,7 @@ export const kindName = (kind: string) => text.imports.kinds[kind] ?? kind.charA
 
 /** The server counts these parts of an export only to report that it can't read them. */
 const unreadKinds = [
+  "warnings",
   "features",
   "fields",
   "lines of the export",

@@ -1,6 +1,6 @@
 import { useState } from "preact/hooks";
 import { Button } from "../parts/button";
-import { imports, startImport } from "../state/import";
+import { imports, isRunning, startImport } from "../state/import";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { number, percent } from "../text/format";
@@ -16,7 +16,8 @@ import { TokenField } from "./token-field";
 /** What the server does with an export, and how long it still takes. */
 export function Running({ entry }: { entry: Import }) {
   const { progress } = entry;
-  if (!progress) return <p class={css.note}>{text.imports.queued}</p>;
+  const mustWait = imports.value?.some((other) => other.id !== entry.id && isRunning(other));
+  if (!progress) return <p class={css.note}>{mustWait ? text.imports.queued : text.common.loading}</p>;
   const { phase, share, secondsLeft } = progress;
   return (
     <>

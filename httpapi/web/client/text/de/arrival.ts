@@ -10,7 +10,8 @@ export const arrival: Texts["arrival"] = {
   erase: "Meine Nachrichten löschen",
   eraseNote:
     "Nach der Bestätigung mit Discord werden dein importiertes Profil und deine Nachrichten endgültig von diesem Server gelöscht. Um später beizutreten, brauchst du eine Einladung.",
-  erased: "Deine Nachrichten werden gelöscht",
+  erased: "Deine Nachrichten sind in wenigen Minuten gelöscht",
   secureTitle: "Passwort oder Passkey hinzufügen",
-  secureLead: (name) => `Dann kannst du dich auch ohne Discord als ${name} anmelden.`,
+  secureLead:
+    "Sonst verlierst du den Zugang, wenn dieser Server Discord nicht mehr nutzt. Ein Passkey schaltet auch die Zwei-Faktor-Authentifizierung ein.",
 };

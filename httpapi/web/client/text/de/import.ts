@@ -114,6 +114,7 @@ export const imports: Texts["imports"] = {
   kinds: {
     "permissions of roles": "Berechtigungen von Rollen",
     "AutoMod rules": "AutoMod-Regeln",
+    warnings: "Warnungen",
     features: "Funktionen",
     users: "Leute",
     communities: "Communitys",

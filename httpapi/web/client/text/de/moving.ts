@@ -31,6 +31,9 @@ export const moving: Texts["imports"]["moving"] = {
   reread: "Alte Nachrichten erneut lesen",
   rereadHint: "Übernimmt spätere Änderungen und Reaktionen, dauert aber viel länger.",
   preview: "Vorschau erstellen",
+  changeOptions: "Optionen ändern",
+  withHistory: "mit Verlauf",
+  withoutHistory: "ohne Verlauf",
   loginTitle: "3. Anmeldung mit Discord einrichten",
   loginNote: "Füg auf der Seite „OAuth2“ der Anwendung diese Weiterleitung hinzu, und kopier Client-ID und Secret.",
   loginOn: "Mitglieder können sich mit Discord anmelden.",
@@ -45,7 +48,6 @@ export const moving: Texts["imports"]["moving"] = {
   templateNote:
     "Legt eine neue Community mit Rollen, Kanälen und Berechtigungen an, aber ohne Mitglieder und Nachrichten. Den Link findest du in Discords Servereinstellungen unter „Servervorlage“.",
   templateLink: "Link zur Vorlage",
-  afterImport:
-    "Mitglieder bekommen ihr Konto, indem sie sich mit Discord anmelden: siehe Schritt 3 und 4 unter „Discord“, „Mit Bot“.",
+  afterImport: "Mitglieder bekommen ihr Konto, indem sie sich mit Discord anmelden.",
   deleteNote: "Der Import wird beendet und sein Token gelöscht. Was schon importiert ist, bleibt.",
 };

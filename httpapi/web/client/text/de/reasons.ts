@@ -33,7 +33,8 @@ export const reasons: ReasonTexts = {
   SSO_ISSUER_INVALID:
     "Gib eine URL ein, die mit https:// beginnt und keine Parameter hat. HTTP geht nur für localhost.",
   SSO_ISSUER_TAKEN: "Ein anderer Anbieter hat schon diese Issuer-URL.",
-  DISCORD_CLAIMED: "Zu diesem Discord-Konto gibt es hier schon ein Konto. Melde dich damit an.",
+  DISCORD_CLAIMED:
+    "Zu diesem Discord-Konto gibt es hier schon ein Konto. Melde dich an, um es zu nutzen oder zu löschen.",
   DISCORD_ERASED: "Dein importiertes Profil wurde gelöscht. Zum Beitreten brauchst du eine Einladung.",
   DISCORD_GUILD_UNKNOWN: "Der Bot ist nicht auf diesem Discord-Server.",
   DISCORD_INTENT_MISSING: "Schalte für den Bot Message Content Intent ein.",

@@ -7,7 +7,8 @@ export const arrival = {
   erase: "Erase my messages",
   eraseNote:
     "After you confirm with Discord, your imported profile and messages are permanently erased from this server. To join later, you'll need an invite.",
-  erased: "Your messages are being erased",
+  erased: "Your messages will be gone in a few minutes",
   secureTitle: "Add a password or passkey",
-  secureLead: (name: string) => `Then you can log in as ${name} without Discord.`,
+  secureLead:
+    "Without one, you lose access when this server stops using Discord. A passkey also turns on two-factor authentication.",
 };

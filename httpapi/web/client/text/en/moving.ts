@@ -27,6 +27,9 @@ export const moving = {
   reread: "Read old messages again",
   rereadHint: "Picks up later edits and reactions, but takes much longer.",
   preview: "Preview import",
+  changeOptions: "Change options",
+  withHistory: "with history",
+  withoutHistory: "without history",
   loginTitle: "3. Let members log in with Discord",
   loginNote: "On the application's OAuth2 page, add this redirect, and copy the client ID and secret.",
   loginOn: "Members can log in with Discord.",
@@ -39,6 +42,6 @@ export const moving = {
   templateNote:
     "Creates a new community with the roles, channels and permissions, but without members or messages. Get the link from Discord's Server Settings, under Server Template.",
   templateLink: "Template link",
-  afterImport: "Members get their accounts by logging in with Discord: see steps 3 and 4 under Discord, With a bot.",
+  afterImport: "Members get their accounts by logging in with Discord.",
   deleteNote: "The import stops, and its token is deleted. Anything already imported will stay.",
 };

@@ -32,7 +32,7 @@ export const reasons: ReasonTexts = {
   SSO_DENIED: "The login was canceled, or the identity provider refused it.",
   SSO_ISSUER_INVALID: "Enter a URL that starts with https:// and has no query. HTTP works only for localhost.",
   SSO_ISSUER_TAKEN: "Another provider already has this issuer URL.",
-  DISCORD_CLAIMED: "This Discord account already has an account here. Log in to that one.",
+  DISCORD_CLAIMED: "This Discord account already has an account here. Log in to use or delete it.",
   DISCORD_ERASED: "Your imported profile has been deleted. To join, you need an invite.",
   DISCORD_GUILD_UNKNOWN: "The bot isn't in this Discord server.",
   DISCORD_INTENT_MISSING: "Turn on the bot's Message Content Intent.",
