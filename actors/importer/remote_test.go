@@ -212,7 +212,7 @@ func TestGuildReportsLockedOutRoles(t *testing.T) {
 	t.Parallel()
 	s := startDiscord(t)
 	s.Edit(func() {
-		s.Channel("Porch").Overwrites = append(s.Channel("staff").Overwrites, fake.Overwrite{ID: fake.MutedRole, Deny: fake.Connect})
+		s.Channel("Porch").Overwrites = slices.Concat(s.Channel("staff").Overwrites, []fake.Overwrite{{ID: fake.MutedRole, Deny: fake.Connect}})
 	})
 	report, err := dryRun(t, importer.Target{}, openGuild(t, s, withHistory))
 	if err != nil {
