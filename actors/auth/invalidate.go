@@ -19,6 +19,9 @@ const ActorName = "gate"
 func InvalidateAccounts(ctx context.Context, node *cluster.Node, users ...protocol.UserID) error {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cluster.MaxConfirmWait)
 	defer cancel()
+	if node.OutReason() != "" { // it would ask only itself, and Confirm would succeed once it has returned
+		return protocol.ErrNotConfirmed
+	}
 	var all errgroup.Group
 	for _, user := range users {
 		all.Go(func() (err error) {
