@@ -22,6 +22,8 @@ func TestCallFromOutside(t *testing.T) {
 		oskar.Until(fmt.Sprintf(`[...document.querySelectorAll("main [aria-label='In voice-chat'] [role=img]")]
 			.map((mark) => mark.ariaLabel).join() === %q`, want))
 	}
+	// The button returns after the last call's message has changed. Until then, "Call" matches that message in the list of DMs.
+	startCall := func() { bea.ClickOn(`document.querySelector("main button[aria-label=Call]")`) }
 
 	oskar.Go(oskar.PathOf("voice-chat"))
 	oskar.See("No one is in the call")
@@ -62,7 +64,7 @@ func TestCallFromOutside(t *testing.T) {
 	oskar.Until(`location.pathname.startsWith("/dm/")`)
 	bea.Click("Leave")
 	bea.Go(webtest.Eval[string](oskar, "location.pathname"))
-	bea.Click("Call")
+	startCall()
 	bea.See("Ringing…")
 	oskar.Click("Decline")
 	bea.See("Declined")
@@ -71,7 +73,7 @@ func TestCallFromOutside(t *testing.T) {
 	bea.See("Call not answered")
 	oskar.See("Missed call")
 
-	bea.Click("Call")
+	startCall()
 	oskar.Click("Decline")
 	oskar.See("Started a call")
 	oskar.Screenshot("call-line-phone")
@@ -86,7 +88,7 @@ func TestCallFromOutside(t *testing.T) {
 
 	// A call that fails returns to the DM only after the user has read why.
 	bea.Until(blockSignaling)
-	bea.Click("Call")
+	startCall()
 	bea.See("blocking the call's WebSocket connection")
 	bea.Until(`location.pathname === "/call"`)
 	bea.Press("Escape")
