@@ -61,9 +61,20 @@ func (w *responseRecorder) begin(status int) {
 // Unwrap lets http.ResponseController reach the connection.
 func (w *responseRecorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// fail writes an error response, unless the response has already begun. If err is not a *protocol.Error, fail logs it,
-// and the client sees only that the request failed.
+// fail writes an error response, unless the response has already begun.
 func (x *exchange) fail(err error) {
+	clientErr := x.clientError(err)
+	if x.response.status != 0 { // the response has already begun
+		return
+	}
+	if exceeded, ok := errors.AsType[*ratelimit.Error](err); ok { // a rate limit was exceeded
+		setRefusalHeaders(x.w.Header(), exceeded)
+	}
+	writeError(x.w, clientErr)
+}
+
+// clientError logs an error that is not a *protocol.Error, and returns one that says only that the request failed.
+func (x *exchange) clientError(err error) *protocol.Error {
 	clientErr, isClientErr := errors.AsType[*protocol.Error](err)
 	switch {
 	case isClientErr: // the client may see the error as it is
@@ -77,13 +88,7 @@ func (x *exchange) fail(err error) {
 		x.log(slog.LevelError, "request failed; the client received an internal error", err)
 		clientErr = protocol.ErrInternal
 	}
-	if x.response.status != 0 { // the response has already begun
-		return
-	}
-	if exceeded, ok := errors.AsType[*ratelimit.Error](err); ok { // a rate limit was exceeded
-		setRefusalHeaders(x.w.Header(), exceeded)
-	}
-	writeError(x.w, clientErr)
+	return clientErr
 }
 
 // isCanceled reports whether an operation stopped because the client disconnected.

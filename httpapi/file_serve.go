@@ -49,6 +49,10 @@ func (s *Server) serveFile(x *exchange) error {
 }
 
 func (s *Server) sendGranted(x *exchange, grant *protocol.FileGrant) error {
+	return s.sendFile(x, s.pictures.scaledOrOriginal(x, &grant.File, originalOf(grant)))
+}
+
+func originalOf(grant *protocol.FileGrant) storedFile {
 	f := &grant.File
 	disposition := "attachment"
 	mimeType, inline := protocol.SentType(f.MimeType) // a safe type, and whether browsers may display the file
@@ -58,12 +62,11 @@ func (s *Server) sendGranted(x *exchange, grant *protocol.FileGrant) error {
 	if strings.HasPrefix(mimeType, "text/") { // by default browsers expect Latin-1
 		mimeType += "; charset=utf-8"
 	}
-	original := storedFile{
+	return storedFile{
 		storage: f.StorageType, path: grant.Path, size: f.Size, errMissing: protocol.ErrFileNotFound,
 		mimeType: mimeType, tag: `"` + f.Checksum + `"`, cacheControl: fileCacheControl,
 		disposition: contentDisposition(disposition, f.Filename),
 	}
-	return s.sendFile(x, s.pictures.scaledOrOriginal(x, f, original))
 }
 
 // serveThumbnail sends the thumbnail of a video. The entity tag includes its size, because a job can replace it.
@@ -215,9 +218,10 @@ func (w *fileWriter) WriteHeader(status int) {
 	if status >= http.StatusBadRequest {
 		w.isError = true
 		h["Content-Length"] = []string{"0"}
-		for _, name := range []string{"Content-Type", "Content-Disposition", "Cache-Control", "Etag"} {
+		for _, name := range []string{"Content-Type", "Content-Disposition", "Etag"} {
 			h.Del(name)
 		}
+		h.Set("Cache-Control", "no-store")
 	}
 	w.response.WriteHeader(status)
 }

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/httpapi/discordapi"
 	"github.com/rookery-chat/rookery/httpapi/operation"
+	"github.com/rookery-chat/rookery/httpapi/public"
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
@@ -51,6 +52,9 @@ type Server struct {
 	downloads *transferSlots
 
 	pictures *pictureScaler // makes smaller versions of stored pictures
+
+	public         *public.Site
+	publicPictures *pictureScaler // so that members' pictures never wait behind a crawler's
 
 	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
@@ -92,7 +96,8 @@ func New(cfg Config) *Server {
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
 	s.uploadTimePer128KiB = timePer128KiB
-	s.pictures = newPictureScaler(s.cfg.Blobs)
+	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
+	s.public = public.New(public.Config{DB: cfg.DB, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection
 	s.pending.accepted = map[net.Conn]time.Time{}
@@ -210,6 +215,8 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		s.serveGateway(x)
 	case s.cfg.Signal != nil && isSignal(r.URL.Path): // voice signaling, with which clients set up calls
 		s.upgrade(x, s.cfg.Signal)
+	case s.isForVisitors(r):
+		s.serveVisitor(x)
 	case s.isUnknownDiscordRoute(r):
 		_ = s.serveDiscord(x, discordapi.Unknown) // has answered, even if it could not record the refusal
 	default:

@@ -50,7 +50,8 @@ var (
 	_ = auditSubject(protocol.AuditServer, `
 		SELECT name, description, registration_mode AS "registrationMode", member_invites AS "memberInvites",
 			default_storage_quota_bytes AS "defaultQuotaBytes", max_file_size_bytes AS "maxFileSizeBytes",
-			`+auditedRetention+`, log_retention_days AS "logRetentionDays"
+			`+auditedRetention+`, log_retention_days AS "logRetentionDays",
+			allows_publishing AS "allowsPublishing", public_contact AS "publicContact"
 		FROM instance_settings`)
 
 	_ = auditSubject(protocol.AuditUser, `
@@ -94,7 +95,9 @@ var (
 	_ = auditSubject(protocol.AuditChannel, `
 		SELECT c.name, c.type AS "channelType", c.topic, c.category_id AS category, c.position, c.slowmode_seconds AS "slowModeSeconds",
 			c.is_private AND NOT c.private_by_override AS private, c.archived_at IS NOT NULL AS archived, c.permissions_synced AS synced,
-			nullif(c.slowmode_in_threads, false) AS "slowModeInThreads",
+			nullif(c.slowmode_in_threads, false) AS "slowModeInThreads", nullif(c.publication IS NOT NULL, false) AS published,
+			c.publication -> 'language' AS "pageLanguage", c.publication ? 'earlierUntil' AS "publishesEarlier",
+			c.publication -> 'includesBots' AS "publishesBots", c.publication ? 'inviteId' AS "invitesVisitors",
 			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)
 

@@ -12,7 +12,7 @@ import (
 // channelColumns are the fields of protocol.Channel.
 const channelColumns = `c.id, c.name, c.community_id, c.created_at, c.type, c.position, c.slowmode_seconds, ` + isGated + `,
 	c.message_retention_days, c.file_retention_days, c.category_id, c.topic, c.archived_at, c.preset, c.permissions_synced, c.forum,
-	c.user_limit, c.slowmode_in_threads, c.created_by_bot`
+	c.user_limit, c.slowmode_in_threads, c.publication, c.created_by_bot`
 
 var (
 	// selectChannels lists the channels of a community, text channels before voice channels.
@@ -99,7 +99,10 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 
 // DeleteChannel marks a channel as deleted. PurgeDeleted deletes its rows later.
 func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, now protocol.Instant) error {
-	return db.fencedExec(ctx, lease, "delete channel", markChannelDeleted, id, now)
+	b := &pgx.Batch{}
+	b.Queue(deleteVisitorInvite, id, nil)
+	b.Queue(markChannelDeleted, id, now)
+	return db.fencedBatch(ctx, lease, "delete channel", b)
 }
 
 // DeletedChannels lists the most recently deleted channels of a community, at most protocol.MaxChannels. After a

@@ -81,8 +81,9 @@ var (
 		ORDER BY (SELECT sent_at FROM message WHERE direct_message_group_id = own.group_id ORDER BY seq DESC LIMIT 1) DESC
 		LIMIT $2`)
 
-	selectPrivacySettings = query(`SELECT dm_privacy FROM app_user WHERE id = $1`)
-	updatePrivacySettings = query(`UPDATE app_user SET dm_privacy = $2 WHERE id = $1`)
+	selectPrivacySettings = query(`SELECT dm_privacy, public_as, publishes_imported FROM app_user WHERE id = $1`)
+	updatePrivacySettings = query(`
+		UPDATE app_user SET dm_privacy = $2, public_as = coalesce($3, public_as), publishes_imported = coalesce($4, publishes_imported) WHERE id = $1`)
 )
 
 // anyRecipient returns a query for whether a condition holds between the sender $1 and any other of the users $2.
@@ -114,5 +115,5 @@ func (db *DB) PrivacySettings(ctx context.Context, user protocol.UserID) (protoc
 
 // SetPrivacySettings stores the settings of a user.
 func (db *DB) SetPrivacySettings(ctx context.Context, user protocol.UserID, s protocol.PrivacySettings) error {
-	return db.exec(ctx, "store privacy settings", updatePrivacySettings, user, s.DirectMessages)
+	return db.exec(ctx, "store privacy settings", updatePrivacySettings, user, s.DirectMessages, s.PublicAs, s.PublishesImported)
 }

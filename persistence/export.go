@@ -68,7 +68,8 @@ var exportParts = []exportPart{
 		SELECT json_build_object('id', id, 'username', username, 'displayName', display_name, 'email', email,
 			'verified', verified, 'role', role, 'bio', bio, 'status', status, 'availability', availability, 'avatarUrl', avatar_file_id,
 			'bannerUrl', banner_file_id, 'createdAt', ` + iso("created_at") + `, 'lastSeen', ` + iso("last_seen") + `,
-			'directMessagesFrom', dm_privacy, 'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
+			'directMessagesFrom', dm_privacy, 'publicAs', public_as, 'publishesImported', publishes_imported,
+			'storageQuotaBytes', storage_quota_bytes, 'storageUsedBytes', storage_used_bytes,
 			'idForBots', (SELECT s.id::text FROM snowflake s WHERE s.kind = 'app_user' AND s.target = $1 AND NOT s.superseded))
 		FROM app_user WHERE id = $1`)},
 	{"emailAddress.jsonl", query(`

@@ -20,7 +20,8 @@ var (
 			message_retention_days = CASE WHEN $8 THEN $9 ELSE message_retention_days END,
 			log_retention_days = CASE WHEN $10 THEN $11 ELSE log_retention_days END,
 			file_retention_days = CASE WHEN $12 THEN $13 ELSE file_retention_days END,
-			member_invites = coalesce($14, member_invites)`)
+			member_invites = coalesce($14, member_invites),
+			allows_publishing = coalesce($15, allows_publishing), public_contact = coalesce($16, public_contact)`)
 
 	selectStats = query(`
 		SELECT (SELECT count(*) FROM app_user WHERE NOT placeholder AND NOT bot),
@@ -37,7 +38,7 @@ func (db *DB) UpdateInstance(ctx context.Context, lease Lease, c protocol.Update
 	return db.fencedExec(ctx, lease, "update instance settings", updateInstance, at, c.Name,
 		c.Description.Given, c.Description.Value, c.RegistrationMode, c.DefaultStorageQuotaBytes, c.MaxFileSizeBytes,
 		c.MessageRetentionDays.Given, c.MessageRetentionDays.Value, c.LogRetentionDays.Given, c.LogRetentionDays.Value,
-		c.FileRetentionDays.Given, c.FileRetentionDays.Value, c.MemberInvites)
+		c.FileRetentionDays.Given, c.FileRetentionDays.Value, c.MemberInvites, c.AllowsPublishing, c.PublicContact)
 }
 
 // Stats counts users, communities, channels, messages, invites and bans. It reads every message, so call it rarely.
@@ -63,7 +64,7 @@ var (
 	selectInstance = query(`
 		SELECT s.id, s.name, s.description, s.registration_mode, s.default_storage_quota_bytes, s.max_file_size_bytes,
 			s.created_at, s.updated_at, s.vapid_public_key, s.vapid_subject,
-			s.message_retention_days, s.file_retention_days, s.log_retention_days, s.member_invites,
+			s.message_retention_days, s.file_retention_days, s.log_retention_days, s.member_invites, s.allows_publishing, s.public_contact,
 			EXISTS (SELECT FROM app_user WHERE NOT placeholder), EXISTS (SELECT FROM instance_invite WHERE NOT disabled),
 			coalesce(t.value, ''), t.expires_at, ` + publicSSOColumns + `
 		FROM instance_settings s LEFT JOIN instance_secret t ON t.name = '` + setupTokenName + `'`)
@@ -101,6 +102,8 @@ type InstanceRows struct {
 	FileRetentionDays    *int    // age at which files of messages are deleted; nil: with their messages
 	LogRetentionDays     *int    // age at which logs are deleted; nil: never
 	MemberInvites        bool
+	AllowsPublishing     bool
+	PublicContact        string
 
 	HasUsers          bool
 	HasInvites        bool   // there is an invite that is not disabled

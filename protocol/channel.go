@@ -48,6 +48,8 @@ type Channel struct {
 
 	SlowmodeInThreads bool `json:"slowmodeInThreads,omitempty"` // thread replies count as messages for slow mode
 
+	Publication *Publication `json:"publication,omitempty"` // absent unless the channel is published on the web
+
 	CreatedByBot UserID `json:"-" cbor:"-"` // only its community knows this; zero: by a person
 }
 

@@ -1,12 +1,16 @@
 package protocol
 
-// PrivacySettings are a user's choices about who can reach them. It is also the request that changes them.
+// PrivacySettings are a user's choices about who can reach and read them. It is also the request that changes them.
 type PrivacySettings struct {
 	// Who may write to the user, call them, and add them to groups: everyone; friends and the members of the user's
 	// communities; or only friends. "everyone" excludes users who are banned from one of the user's communities, unless
 	// they are friends or share another community. A community to which someone else has added the user is shared only
 	// once the user accepts its rules or an invite, or writes there.
 	DirectMessages string `json:"directMessages" rule:"enum=everyone;communities;friends" enum:"everyone,communities,friends"`
+
+	// What published channels show of the user. A request without these fields keeps their values.
+	PublicAs          *string `json:"publicAs,omitempty" rule:"optional,enum=named;anonymous;hidden" enum:"named,anonymous,hidden"`
+	PublishesImported *bool   `json:"publishesImported,omitempty" rule:"optional,bool"` // also the messages that an import has brought
 }
 
 // GetDirectRefusal asks whether privacy settings would refuse the caller's messages in a direct message group.

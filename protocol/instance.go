@@ -18,6 +18,9 @@ type InstanceSettings struct {
 	MessageRetentionDays *int `json:"messageRetentionDays"` // for messages with their files; null: no limit
 	FileRetentionDays    *int `json:"fileRetentionDays"`    // for the files of messages; null: as long as their messages
 	LogRetentionDays     *int `json:"logRetentionDays"`     // for moderation logs and old logins; null: no limit
+
+	AllowsPublishing bool   `json:"allowsPublishing,omitempty"` // communities can publish channels on the web
+	PublicContact    string `json:"publicContact,omitempty"`    // where visitors of those pages report abuse
 }
 
 // GetInstanceSettings returns the settings of the instance.
@@ -41,6 +44,17 @@ type UpdateInstanceSettings struct {
 	MessageRetentionDays     Patch[int]    `json:"messageRetentionDays" rule:"optional,max=36500,min=1,int"`
 	FileRetentionDays        Patch[int]    `json:"fileRetentionDays" rule:"optional,max=36500,min=1,int"`
 	LogRetentionDays         Patch[int]    `json:"logRetentionDays" rule:"optional,max=36500,min=1,int"`
+
+	AllowsPublishing *bool   `json:"allowsPublishing" rule:"optional,bool"`
+	PublicContact    *string `json:"publicContact" rule:"optional,name,max=200,string"`
+}
+
+// NeededRevision implements RevisionDependent.
+func (u *UpdateInstanceSettings) NeededRevision() Revision {
+	if u.AllowsPublishing != nil || u.PublicContact != nil {
+		return 2
+	}
+	return 0
 }
 
 // InstanceStats contains counts for administrators.

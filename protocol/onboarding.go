@@ -56,6 +56,7 @@ type PublicSettings struct {
 	DesktopBrowserLogin bool                `json:"desktopBrowserLogin,omitempty"` // see AuthorizeDesktop
 
 	MemberInvites        bool `json:"memberInvites,omitempty"`        // as in InstanceSettings
+	AllowsPublishing     bool `json:"allowsPublishing,omitempty"`     // as in InstanceSettings
 	MessageRetentionDays *int `json:"messageRetentionDays,omitempty"` // messages are deleted after this many days; absent: never
 	GIFSearchEnabled     bool `json:"gifSearchEnabled,omitempty"`     // the operator has configured a provider of GIFs
 	PasswordResetEnabled bool `json:"passwordResetEnabled,omitempty"` // the server sends email

@@ -110,6 +110,9 @@ const (
 	RateCommandChange // changes of a bot's commands, each of which all members receive
 
 	RateConnectionTest // tests of the network paths for calls, each of which opens three rooms on a media server
+
+	RateVisitor     // public pages, feeds and sitemaps together
+	RateVisitorFile // the files of public pages
 )
 
 // EventGroup names a set of Socket.IO events that share a rate limit.

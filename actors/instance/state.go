@@ -49,7 +49,7 @@ func (s *State) setupToken(now protocol.Instant) string {
 func (s *State) publicSettings(turn.Turn, protocol.GetPublicSettings) (turn.Outcome, error) {
 	return turn.Outcome{Reply: &protocol.PublicSettings{
 		Name: s.rows.Name, RegistrationMode: s.rows.RegistrationMode, MaxFileSizeBytes: s.rows.MaxFileSize,
-		MessageRetentionDays: s.rows.MessageRetentionDays, MemberInvites: s.rows.MemberInvites,
+		MessageRetentionDays: s.rows.MessageRetentionDays, MemberInvites: s.rows.MemberInvites, AllowsPublishing: s.rows.AllowsPublishing,
 		SSOProviders: s.rows.SSO.Providers, SSORequired: s.rows.SSO.Required,
 	}}, nil
 }
@@ -58,6 +58,7 @@ func (s *State) settingsForClients() *protocol.InstanceSettings {
 	rows := &s.rows
 	return &protocol.InstanceSettings{
 		ID: rows.ID, Name: rows.Name, Description: rows.Description, RegistrationMode: rows.RegistrationMode, MemberInvites: rows.MemberInvites,
+		AllowsPublishing: rows.AllowsPublishing, PublicContact: rows.PublicContact,
 		CreatedAt: rows.CreatedAt, UpdatedAt: rows.UpdatedAt, DefaultStorageQuotaBytes: rows.DefaultQuota, MaxFileSizeBytes: rows.MaxFileSize,
 		VapidPublicKey: rows.VapidKey, VapidSubject: rows.VapidSubject, // for web push
 		MessageRetentionDays: rows.MessageRetentionDays, FileRetentionDays: rows.FileRetentionDays, LogRetentionDays: rows.LogRetentionDays,
@@ -91,6 +92,8 @@ func (s *State) changeSettings(t turn.Turn, change protocol.UpdateInstanceSettin
 		rows.Description = change.Description.Or(rows.Description) // an absent field keeps the old value, null clears it
 		rows.RegistrationMode = protocol.ValueOr(change.RegistrationMode, rows.RegistrationMode)
 		rows.MemberInvites = protocol.ValueOr(change.MemberInvites, rows.MemberInvites)
+		rows.AllowsPublishing = protocol.ValueOr(change.AllowsPublishing, rows.AllowsPublishing)
+		rows.PublicContact = protocol.ValueOr(change.PublicContact, rows.PublicContact)
 		rows.DefaultQuota = protocol.ValueOr(change.DefaultStorageQuotaBytes, rows.DefaultQuota)
 		rows.MaxFileSize = protocol.ValueOr(change.MaxFileSizeBytes, rows.MaxFileSize)
 		rows.MessageRetentionDays = change.MessageRetentionDays.Or(rows.MessageRetentionDays)

@@ -35,6 +35,8 @@ var ByClass = map[protocol.RateClass][]Limit{
 	protocol.RateDryRun:       {{"short", 3, time.Second}, {"medium", 20, time.Minute}, {"long", 200, time.Hour}},
 	protocol.RateInteraction:  {{"short", 5, time.Second}, {"medium", 25, 10 * time.Second}, {"long", 100, time.Minute}},
 	protocol.RateAutocomplete: {{"short", 10, time.Second}, {"medium", 60, 10 * time.Second}, {"long", 240, time.Minute}},
+	protocol.RateVisitor:      standardLimits(20, 240),
+	protocol.RateVisitorFile:  {{"short", 100, time.Second}, {"medium", 600, time.Minute}, {"long", 3000, time.Hour}},
 	// An operator may test each node of a cluster, and again after each change to a firewall.
 	protocol.RateConnectionTest: {{"short", 2, time.Second}, {"medium", 10, time.Minute}, {"long", 100, time.Hour}},
 	// At its start, a bot may register each of its commands, or its list for each of its communities.

@@ -20,6 +20,11 @@ import (
 //go:embed dist
 var dist embed.FS
 
+// Theme has the client's colors, sizes and fonts, for pages that the server renders.
+//
+//go:embed client/theme.css client/fonts/*.woff2
+var Theme embed.FS
+
 // page is the name of the client's only HTML page.
 const page = "index.html"
 

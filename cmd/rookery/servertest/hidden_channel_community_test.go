@@ -20,6 +20,7 @@ type watchedCommunity struct {
 
 	author    load.API // an instance owner outside the community, who writes everywhere
 	authorID  string
+	showcase  string          // a published channel in the author's own community
 	manager   *load.Owner     // an instance owner, who makes the changes and is in every private channel
 	witnesses []*nativeClient // the manager's sockets, one on each node
 
@@ -59,10 +60,11 @@ type watchedChannel struct {
 	overrides []protocol.Override
 
 	// Only text channels have these.
-	message, file string                    // a pinned message with a thread, and its picture
-	poll          string                    // in which the author has voted
-	links         map[*watchedMember]string // signed links to the picture, from when the members could read it
-	position      streamPosition
+	message, file    string                    // a pinned message with a thread, and its picture
+	poll             string                    // in which the author has voted
+	forward, pointer string                    // messages in the showcase
+	links            map[*watchedMember]string // signed links to the picture, from when the members could read it
+	position         streamPosition
 }
 
 // secret is the word that every message of the channel contains, and nothing else does.
@@ -128,6 +130,8 @@ func newWatchedCommunity(t *testing.T, stage *stage, browser *pushBrowser) *watc
 	author := stage.newOwner(t)
 	c.id, c.author, c.authorID = c.manager.Community, stage.nodes[1].api().WithToken(author.Token), author.UserID
 	c.manage("DELETE", "/api/channels/"+c.manager.General, nil, nil)
+	c.showcase = author.General
+	stage.publishAll(t, c.showcase)
 	c.createRoles()
 	for i, name := range []string{"ada", "ben", "cleo", "dev"} {
 		c.addMember(name, stage.nodes[i%2])
@@ -227,6 +231,7 @@ func (c *watchedCommunity) createChannel(name, channelType string, category *wat
 	c.call(c.author, "POST", "/api/polls", poll, &created)
 	ch.poll = created.ID
 	c.call(c.author, "PUT", "/api/polls/"+ch.poll+"/vote", map[string]any{"answers": []int{0}}, nil)
+	c.expose(ch)
 }
 
 func (c *watchedCommunity) reply(api load.API, ch *watchedChannel, text string) {

@@ -20,7 +20,8 @@ func TestHiddenChannelLeaksNowhere(t *testing.T) {
 	}
 	browser, certificate := startPushBrowser(t)
 	database := pgtest.URL(t)
-	stage := newStage(t, database, startCluster(t, database, 2, "--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)...)
+	stage := newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin,
+		"--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)...)
 	seed := testSeed(t)
 	for n := range cases {
 		t.Run(fmt.Sprint("case ", n), func(t *testing.T) {
@@ -53,6 +54,7 @@ func (c *watchedCommunity) checkChange(change accessChange) {
 		c.checkExport(m, now)
 	}
 	c.checkBotAnswers(now)
+	c.checkVisitor()
 	positions := c.positions()
 	c.causeEvents()
 	for _, m := range c.members {

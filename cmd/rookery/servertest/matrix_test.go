@@ -233,8 +233,9 @@ func TestMatrix(t *testing.T) {
 	rows := readMatrix(t)
 	checkEveryOperationListed(t, rows)
 	url := pgtest.URL(t)
-	n := startNode(t, "--database-url", url)
+	n := startNode(t, "--database-url", url, "--public-url", publicOrigin)
 	scenes := newPersonaScenes(t, newStage(t, url, n))
+	t.Run("public pages", scenes.checkPublicPages)
 	var performed []row // fewer than all if subtests are selected
 	for _, r := range rows {
 		t.Run(r.name, func(t *testing.T) {

@@ -82,6 +82,9 @@ func newStage(t testing.TB, databaseURL string, nodes ...*node) *stage {
 	}
 	db := connectPool(t, databaseURL)
 	stage := &stage{nodes: nodes, db: db, ownerID: owner.UserID, instanceRoles: map[string]protocol.AnyID{}}
+	if _, err := db.Exec(ctx, `UPDATE instance_settings SET allows_publishing = true`); err != nil { // the API needs --public-url
+		t.Fatal(err)
+	}
 	raw, err := os.ReadFile(filepath.Join(nodes[0].data, secretsFile))
 	if err != nil {
 		t.Fatal(err)

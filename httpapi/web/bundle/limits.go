@@ -50,6 +50,7 @@ var limits = map[string]int64{
 	"maxInputText":            protocol.MaxInputText,
 	"maxInstanceDescription":  maximumOf[protocol.UpdateInstanceSettings]("Description"),
 	"maxInstanceName":         maximumOf[protocol.UpdateInstanceSettings]("Name"),
+	"maxPublicContact":        maximumOf[protocol.UpdateInstanceSettings]("PublicContact"),
 	"maxListedPrivateAnswers": protocol.MaxListedPrivateAnswers,
 	"maxMemberNote":           maximumOf[protocol.CreateMemberNote]("Text"),
 	"maxMessageText":          protocol.MaxMessageText,

@@ -88,6 +88,15 @@ func StartWithCalls(t testing.TB) *Server {
 	return s
 }
 
+// StartWithPublicURL starts a server that knows its own address.
+func StartWithPublicURL(t testing.TB) *Server {
+	t.Helper()
+	s := newServer(t, pgtest.URL(t), nil)
+	s.args = append(s.args, "--public-url", s.URL)
+	s.Launch(t)
+	return s
+}
+
 // StartCluster starts two nodes with these names, which share an empty database.
 func StartCluster(t testing.TB, firstName, secondName string) (first, second *Server) {
 	t.Helper()

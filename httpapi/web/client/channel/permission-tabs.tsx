@@ -10,6 +10,7 @@ import type { Category, Channel } from "../wire/types";
 import { CheckMember } from "./check-member";
 import { ForumSettings } from "./forum-settings";
 import { Overrides } from "./overrides";
+import { PublicationSettings } from "./publication";
 
 interface Props {
   title: string;
@@ -20,7 +21,7 @@ interface Props {
   children: ComponentChildren;
 }
 
-type Tab = "overview" | "forum" | "permissions" | "checkMember" | "webhooks";
+type Tab = "overview" | "forum" | "permissions" | "checkMember" | "webhooks" | "web";
 
 /** The settings dialog of a channel or category. Users who manage permissions get tabs for them. */
 export function DialogWithPermissions({ title, of, firstTab, onClose, children }: Props) {
@@ -33,6 +34,7 @@ export function DialogWithPermissions({ title, of, firstTab, onClose, children }
     hasTabs && "permissions",
     hasTabs && channel && "checkMember",
     channel?.type === "TEXT" && may("MANAGE_WEBHOOKS", channel) && "webhooks",
+    channel?.type === "TEXT" && mayInCommunity("UPDATE_COMMUNITY", of.communityId) && "web",
   ].filter(Boolean) as Tab[];
   const [chosen, choose] = useState(firstTab);
   const [opened] = useState(() => new Set<Tab>());
@@ -60,6 +62,7 @@ export function DialogWithPermissions({ title, of, firstTab, onClose, children }
       <div hidden={tab !== "permissions"}>{opened.has("permissions") && <Overrides of={of} onClose={onClose} />}</div>
       {tab === "checkMember" && channel && <CheckMember channel={channel} />}
       <div hidden={tab !== "webhooks"}>{opened.has("webhooks") && channel && <Webhooks channel={channel} />}</div>
+      {tab === "web" && channel && <PublicationSettings channel={channel} />}
     </Dialog>
   );
 }

@@ -1,3 +1,4 @@
+import { Globe } from "lucide";
 import { useEffect, useMemo } from "preact/hooks";
 import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
@@ -5,6 +6,7 @@ import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
 import { SearchPanel } from "../find/search-panel"; // not on demand: what is typed after Ctrl+F would go to the text box
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
+import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { onDemand } from "../parts/on-demand";
@@ -18,8 +20,8 @@ import { onKeys } from "../state/key";
 import { phase } from "../state/me";
 import { threadWithUnseenMention } from "../state/notification";
 import { panel } from "../state/panel";
-import { lacks } from "../state/permission";
-import { route } from "../state/route";
+import { isPublished, lacks } from "../state/permission";
+import { pathOf, route } from "../state/route";
 import { openMessage, openTimeline, timelineOf } from "../state/timeline";
 import { endMarkedUnread, markRead } from "../state/unread";
 import { text } from "../text";
@@ -97,6 +99,13 @@ export function Chat({ where, communityId, messageId }: Props) {
         {channel?.topic && <Topic name={name} topic={channel.topic} />}
         <div class={css.tools}>
           {where.kind === "group" && !bot && <CallButton groupId={where.id} />}
+          {isPublished(channel) && (
+            <IconButton
+              icon={Globe}
+              label={text.publication.openPage}
+              onClick={() => open(pathOf.publicChannel(where.id))}
+            />
+          )}
           <PanelButtons channel={channel} isDirect={!communityId} showsMembers={showsMembers} />
         </div>
       </header>

@@ -19,6 +19,7 @@ import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import * as css from "./dock.module.css";
 import { PrivacyNote } from "./privacy-note";
+import { PublicNote } from "./public-note";
 import { ReadOnlyNote } from "./read-only";
 import { ReplyBar } from "./reply";
 import { SlowModeNote } from "./slow-mode";
@@ -52,6 +53,7 @@ export function Dock({ messages, communityId, name }: Props) {
       {group?.otherUserDeleted && <Note>{text.people.otherUserDeleted}</Note>}
       {group?.members.length === 2 && <PrivacyNote key={group.id} groupId={group.id} />}
       {group && !group.isGroup && !parent && <StrangerNote key={`stranger ${group.id}`} messages={messages} />}
+      <PublicNote channelId={where.id} />
       {slowMode > 0 && <SlowModeNote seconds={slowMode} messages={messages} />}
       {replyTarget && <ReplyBar draftId={parent ?? where.id} target={replyTarget} />}
       <Boundary key={parent ?? where.id}>

@@ -24,6 +24,7 @@ import { command } from "../wire/connection";
 import { maxAttachments, maxThreadName } from "../wire/limits";
 import type { Channel, Forum } from "../wire/types";
 import * as css from "./new-post.module.css";
+import { PublicNote } from "./public-note";
 import { existingTags, TagField } from "./tags";
 
 export function Guidelines(props: { text: string }) {
@@ -104,6 +105,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
       }}
     >
       <h2>{text.forum.newPost}</h2>
+      <PublicNote channelId={channel.id} />
       {forum.guidelines && (
         <section class={css.guidelines}>
           <h3>{text.forum.guidelines}</h3>

@@ -1,4 +1,17 @@
-import { CircleCheck, CircleDashed, Eraser, Flag, Link, Lock, LockOpen, Pencil, Pin, PinOff, Trash2 } from "lucide";
+import {
+  CircleCheck,
+  CircleDashed,
+  Eraser,
+  Flag,
+  Globe,
+  Link,
+  Lock,
+  LockOpen,
+  Pencil,
+  Pin,
+  PinOff,
+  Trash2,
+} from "lucide";
 import { ReportDialog } from "../moderation/report-dialog";
 import { copyAndConfirm } from "../parts/clipboard";
 import { CopyId } from "../parts/copy-id";
@@ -6,7 +19,7 @@ import { Menu, MenuItem } from "../parts/menu";
 import { type MenuProps, openDialog } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { me } from "../state/me";
-import { may } from "../state/permission";
+import { isPublished, may } from "../state/permission";
 import { setPinned } from "../state/pin";
 import { pathOf } from "../state/route";
 import {
@@ -63,6 +76,11 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
       <MenuItem icon={Link} onClick={() => copyAndConfirm(link)}>
         {text.chat.copyLink}
       </MenuItem>
+      {isPublished(channel) && (
+        <MenuItem icon={Globe} onClick={() => copyAndConfirm(`${location.origin}/public/posts/${first.id}`)}>
+          {text.publication.copyLink}
+        </MenuItem>
+      )}
       <CopyId kind="thread" id={first.id} communityId={channel.communityId} />
       {isPost && may(first.pinned ? "UNPIN_MESSAGE" : "PIN_MESSAGE", channel) && (
         <MenuItem

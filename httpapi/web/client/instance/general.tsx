@@ -15,7 +15,7 @@ import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { gigabyte, megabyte } from "../text/format";
 import { command } from "../wire/connection";
-import { maxInstanceDescription, maxInstanceName } from "../wire/limits";
+import { maxInstanceDescription, maxInstanceName, maxPublicContact } from "../wire/limits";
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 import { ServerIcon } from "./server-icon";
@@ -50,6 +50,8 @@ function SettingsForm({
   const draft = useDraft({
     ...settings,
     description: settings.description ?? "",
+    allowsPublishing: !!settings.allowsPublishing,
+    publicContact: settings.publicContact ?? "",
     quota: String(Math.round(settings.defaultStorageQuotaBytes / gigabyte)),
     largest: String(Math.round(settings.maxFileSizeBytes / megabyte)),
   });
@@ -70,6 +72,7 @@ function SettingsForm({
       name,
       registrationMode,
       memberInvites,
+      allowsPublishing: saved.allowsPublishing,
       maxFileSizeBytes,
       messageRetentionDays: messageRetentionDays ?? undefined,
     };
@@ -157,6 +160,25 @@ function SettingsForm({
             {...draft.control("logRetentionDays")}
             disabled={isReadOnly}
           />
+          <Rows>
+            <SwitchRow
+              label={text.publication.allow}
+              hint={text.publication.allowHint}
+              checked={draft.values.allowsPublishing}
+              onChange={(allowsPublishing) => draft.set({ allowsPublishing })}
+              disabled={isReadOnly}
+            />
+          </Rows>
+          {draft.values.allowsPublishing && (
+            <TextField
+              {...draft.field("publicContact")}
+              label={text.publication.contact}
+              hint={text.publication.contactHint}
+              error={errors.publicContact}
+              disabled={isReadOnly}
+              maxLength={maxPublicContact}
+            />
+          )}
           <SaveBar {...draft.bar} />
         </>
       )}

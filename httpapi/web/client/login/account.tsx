@@ -9,6 +9,7 @@ import { text } from "../text";
 import { explain, explainRule } from "../text/failure";
 import type { Failure } from "../wire/failure";
 import { maxDisplayName, maxUsername } from "../wire/limits";
+import { destinationOf } from "./destination";
 import { register } from "./entry";
 import { ProviderLogin } from "./sso";
 
@@ -82,10 +83,11 @@ export const NewAccount = (props: Props) => (
 
 const AccountWithPassword = ({ code, button }: Props) => {
   const submit = async ({ username = "", password = "", displayName }: Values) => {
+    const destination = destinationOf() ?? "/";
     const isNew = await register(username.trim(), password, code, displayName);
     hasJustJoined.value = isNew;
     // If the account existed before, the user still has to accept the invite. The page at this URL lets him do that.
-    if ((isNew || !code) && route.peek().at !== "desktop-login") go("/", { replace: true });
+    if ((isNew || !code) && route.peek().at !== "desktop-login") go(destination, { replace: true });
   };
   return (
     <Form submit={submit} explainFields={explainAccount}>

@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import { Button } from "../parts/button";
 import { Form } from "../parts/form";
 import { communities } from "../state/community";
@@ -10,6 +10,7 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import { NewAccount } from "./account";
 import { Alternative } from "./card";
+import { destinationOf } from "./destination";
 import { InviteCard } from "./invite";
 import { LoginForm } from "./login";
 
@@ -55,6 +56,11 @@ const isInList = (communityId = "") =>
 /** The page of an invite for users who are logged in. */
 export function Accept() {
   const currentRoute = route.value;
+  const destination = destinationOf();
+  const isMember = communities.value?.some(({ id }) => destination?.startsWith(pathOf.community(id)));
+  useEffect(() => {
+    if (destination && isMember) go(destination, { replace: true });
+  }, [isMember]);
   if (currentRoute.at !== "join") return null;
   const { code } = currentRoute;
   const accept = async () => {
@@ -62,7 +68,7 @@ export function Accept() {
     const [first] = communityIds;
     await Promise.race([isInList(first), new Promise((resolve) => setTimeout(resolve, longestWait))]);
     hasJustJoined.value = true;
-    go(first ? pathOf.community(first) : "/", { replace: true });
+    go(destination ?? (first ? pathOf.community(first) : "/"), { replace: true });
   };
   return (
     <InviteCard code={code}>

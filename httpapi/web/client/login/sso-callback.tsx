@@ -14,6 +14,7 @@ import { rest } from "../wire/rest";
 import type { FinishSSO, Tokens } from "../wire/types";
 import { Card } from "./card";
 import * as css from "./card.module.css";
+import { destinationOf } from "./destination";
 import { logInBy } from "./finish";
 
 /** It outlasts the component, which the client shows anew when the user logs in. A code works only once. */
@@ -95,5 +96,5 @@ async function logIn(request: FinishSSO, { providerId, returnTo }: Attempt) {
   if (instance.value?.ssoProviders?.some(({ id, isDiscord }) => id === providerId && isDiscord))
     return leave(["home", "login", "claim"].includes(parse(returnTo).at) ? "/discord" : returnTo); // it asks for a password
   const hasUsedLink = hasJustJoined.value && ["join", "claim"].includes(parse(returnTo).at);
-  leave(hasUsedLink ? "/" : returnTo);
+  leave(hasUsedLink ? (destinationOf(returnTo) ?? "/") : returnTo);
 }

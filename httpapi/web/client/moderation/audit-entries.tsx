@@ -68,7 +68,7 @@ const sourceIcons = {
 };
 
 /** Its type makes the compiler demand a label for each kind. */
-const kindLabels: Record<AuditKind, string> = { ...text.audit.serverKinds, ...text.audit.communityKinds };
+const kindLabels = (): Record<AuditKind, string> => ({ ...text.audit.serverKinds, ...text.audit.communityKinds });
 
 function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog; communityId?: string }) {
   const { source, channelId, targetId } = entry;
@@ -88,7 +88,7 @@ function Entry({ entry, page, communityId }: { entry: AuditEntry; page: AuditLog
       {actor ? <Avatar user={actor} size="small" /> : <Icon of={sourceIcons[source]} />}
       <div>
         <b>
-          {kindLabels[entry.kind as AuditKind] ?? entry.kind}
+          {kindLabels()[entry.kind as AuditKind] ?? entry.kind}
           {target && (
             <>
               : <bdi>{target}</bdi>

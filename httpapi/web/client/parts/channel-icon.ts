@@ -1,11 +1,12 @@
-import { Archive, Hash, type IconNode, Lock, MessagesSquare, Volume2 } from "lucide";
-import { isRestricted } from "../state/permission";
+import { Archive, Globe, Hash, type IconNode, Lock, MessagesSquare, Volume2 } from "lucide";
+import { isPublished, isRestricted } from "../state/permission";
 import type { Channel } from "../wire/types";
 
 /** The icon of a channel. */
 export function channelIcon(channel: Channel | undefined): IconNode {
   if (channel?.archivedAt) return Archive;
   if (channel && isRestricted(channel)) return Lock;
+  if (isPublished(channel)) return Globe;
   if (channel?.type === "VOICE") return Volume2;
   return channel?.forum ? MessagesSquare : Hash;
 }

@@ -21,7 +21,7 @@ import { needsFactor, phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
 import { isSettings, lastCommunity, route } from "../state/route";
-import { text } from "../text";
+import { loadAuditTexts, text } from "../text";
 import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
 import { Home } from "./home";
@@ -33,8 +33,12 @@ import { UpdateBar } from "./update";
 
 const Account = onDemand(async () => (await import("../account/account")).Account);
 const Arrival = onDemand(async () => (await import("../account/arrival")).Arrival);
-const Instance = onDemand(async () => (await import("../instance/instance")).Instance);
-const CommunitySettings = onDemand(async () => (await import("../community/settings")).CommunitySettings);
+const Instance = onDemand(
+  async () => (await Promise.all([import("../instance/instance"), loadAuditTexts()]))[0].Instance,
+);
+const CommunitySettings = onDemand(
+  async () => (await Promise.all([import("../community/settings"), loadAuditTexts()]))[0].CommunitySettings,
+);
 const Inbox = onDemand(async () => (await import("../notice/inbox")).Inbox);
 const Friends = onDemand(async () => (await import("../people/friends")).Friends);
 const Clips = onDemand(async () => (await import("../call/clips")).Clips);

@@ -86,6 +86,7 @@ export const pathOf = {
     `/c/${communityId}/${channelId}${messageId && `/${messageId}`}`,
   thread: (communityId: string, channelId: string, parentId: string) =>
     `/c/${communityId}/${channelId}?thread=${parentId}`,
+  publicChannel: (channelId: string) => `/public/channels/${channelId}`,
   community: (communityId: string) => `/c/${communityId}`,
   group: (groupId: string, messageId = "") => `/dm/${groupId}${messageId && `/${messageId}`}`,
   manage: (communityId: string, page: string) => `/c/${communityId}/settings/${page}`,
@@ -141,7 +142,7 @@ document.addEventListener("click", (event) => {
   const opensElsewhere = event.button || event.metaKey || event.ctrlKey || event.shiftKey || event.altKey;
   if (event.defaultPrevented || opensElsewhere) return;
   // The server answers these paths, not the client.
-  if (/^\/(api|api-docs|help|reset|rtc)(\/|$)/.test(link.pathname)) return;
+  if (/^\/(api|api-docs|help|public|reset|rtc)(\/|$)/.test(link.pathname)) return;
   event.preventDefault();
   go(link.pathname + link.search);
 });

@@ -1,8 +1,9 @@
 import type { texts as english } from "./en";
+import type { audit } from "./en/audit";
 import type { imports } from "./en/import";
 
 /** All texts of the client. The compiler checks that every language has the same keys. */
-export type Texts = typeof english & { imports: typeof imports };
+export type Texts = typeof english & { audit: typeof audit; imports: typeof imports };
 
 /** The client's languages, each with its native name. The code is the name of its folder. The first is the default. */
 export const languages = [
@@ -37,4 +38,9 @@ export async function loadTexts() {
 /** Only owners need `text.imports`, so it loads with their page. */
 export async function loadImportTexts() {
   text.imports = (await import(`./${language}/import.ts`)).imports;
+}
+
+/** `text.audit` loads with the settings of a community or the server. Modules must not read it at their top level. */
+export async function loadAuditTexts() {
+  text.audit = (await import(`./${language}/audit.ts`)).audit;
 }

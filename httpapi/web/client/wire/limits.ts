@@ -51,6 +51,7 @@ export const maxPostQuery = 512;
 export const maxPostTags = 5;
 export const maxPostUnread = 50;
 export const maxProviderName = 50;
+export const maxPublicContact = 200;
 export const maxReason = 500;
 export const maxReportComment = 1000;
 export const maxReportsPerRequest = 100;

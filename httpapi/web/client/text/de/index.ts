@@ -1,7 +1,6 @@
 import type { Texts } from "..";
 import { account } from "./account";
 import { arrival } from "./arrival";
-import { audit } from "./audit";
 import { autoMod } from "./automod";
 import { bot } from "./bot";
 import { call } from "./call";
@@ -34,6 +33,7 @@ import { people } from "./people";
 import { poll } from "./poll";
 import { preview } from "./preview";
 import { privacy } from "./privacy";
+import { publication } from "./publication";
 import { raid } from "./raid";
 import { reasons } from "./reasons";
 import { reply } from "./reply";
@@ -44,10 +44,9 @@ import { sso } from "./sso";
 import { trouble } from "./trouble";
 import { webhook } from "./webhook";
 
-export const texts: Omit<Texts, "imports"> = {
+export const texts: Omit<Texts, "audit" | "imports"> = {
   account,
   arrival,
-  audit,
   autoMod,
   bot,
   call,
@@ -80,6 +79,7 @@ export const texts: Omit<Texts, "imports"> = {
   poll,
   preview,
   privacy,
+  publication,
   raid,
   reasons,
   reply,

@@ -9,6 +9,7 @@ export const override: Texts["override"] = {
   overview: "Übersicht",
   permissions: "Rechte",
   forum: "Forum",
+  web: "Web",
   webhooks: "Webhooks",
   checkMember: "Mitglied prüfen",
 

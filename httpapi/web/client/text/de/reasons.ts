@@ -193,6 +193,9 @@ export const reasons: ReasonTexts = {
   FORWARD_NOT_EDITABLE: "Eine weitergeleitete Nachricht kann nicht bearbeitet werden.",
   MESSAGE_DELETED: "Diese Nachricht wurde gelöscht.",
   NOT_FORUM: "Dieser Kanal ist kein Forum.",
+  NOT_PUBLISHABLE: "Nur Foren und Ankündigungskanäle, die jedes Mitglied lesen kann, lassen sich veröffentlichen.",
+  PUBLISHING_OFF:
+    "Das Veröffentlichen muss in den Servereinstellungen erlaubt sein. Starte den Server dafür mit --public-url.",
   TAG_MODERATED: "Diesen Tag kann nur die Moderation hinzufügen oder entfernen.",
   TAG_NOT_FOUND: "Diesen Tag gibt es nicht mehr.",
   TAG_REQUIRED: "Wähle mindestens einen Tag.",

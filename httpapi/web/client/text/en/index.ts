@@ -1,6 +1,5 @@
 import { account } from "./account";
 import { arrival } from "./arrival";
-import { audit } from "./audit";
 import { autoMod } from "./automod";
 import { bot } from "./bot";
 import { call } from "./call";
@@ -33,6 +32,7 @@ import { people } from "./people";
 import { poll } from "./poll";
 import { preview } from "./preview";
 import { privacy } from "./privacy";
+import { publication } from "./publication";
 import { raid } from "./raid";
 import { reasons } from "./reasons";
 import { reply } from "./reply";
@@ -46,7 +46,6 @@ import { webhook } from "./webhook";
 export const texts = {
   account,
   arrival,
-  audit,
   autoMod,
   bot,
   call,
@@ -79,6 +78,7 @@ export const texts = {
   poll,
   preview,
   privacy,
+  publication,
   raid,
   reasons,
   reply,

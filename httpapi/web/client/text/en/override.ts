@@ -8,6 +8,7 @@ export const override = {
   overview: "Overview",
   permissions: "Permissions",
   forum: "Forum",
+  web: "Web",
   webhooks: "Webhooks",
   checkMember: "Check member",
 

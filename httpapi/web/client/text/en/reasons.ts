@@ -185,6 +185,8 @@ export const reasons: ReasonTexts = {
   FORWARD_NOT_EDITABLE: "A forwarded message can't be edited.",
   MESSAGE_DELETED: "This message was deleted.",
   NOT_FORUM: "This channel isn't a forum.",
+  NOT_PUBLISHABLE: "Only forums and announcement channels that every member can read can be published.",
+  PUBLISHING_OFF: "Publishing must be allowed in the server's settings. For that, start the server with --public-url.",
   TAG_MODERATED: "Only moderators can add or remove this tag.",
   TAG_NOT_FOUND: "This tag no longer exists.",
   TAG_REQUIRED: "Choose at least one tag.",

@@ -1,0 +1,175 @@
+package public
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
+)
+
+const (
+	maxIndexedChannels = 2000
+	postsPerPage       = 25
+	repliesPerPage     = 50
+)
+
+// page is the data of a template.
+type page struct {
+	site     *Site
+	Words    *words
+	Channel  *persistence.PublicChannel // nil on the index and for errors
+	Channels []persistence.PublicChannel
+
+	Title, Description string
+	Canonical, Image   string // absolute
+	NoIndex            bool
+	Structured         map[string]any // JSON-LD
+
+	Tag            protocol.AnyID
+	Post           *message
+	Messages       []*message
+	Previous, Next string
+}
+
+// pageOf begins a page in the channel that an ID names, or that has a message with this ID.
+func (s *Site) pageOf(ctx context.Context, id protocol.AnyID) (*page, error) {
+	channels, err := s.DB.PublicChannels(ctx, id)
+	i := slices.IndexFunc(channels, func(c persistence.PublicChannel) bool { return c.IsRequested })
+	if i < 0 {
+		return nil, cmp.Or[error](err, errNotFound)
+	}
+	return &page{site: s, Words: wordsOf(&channels[i]), Channel: &channels[i], Channels: channels}, nil
+}
+
+// wordsOf allows for a language that only newer nodes know.
+func wordsOf(c *persistence.PublicChannel) *words {
+	return cmp.Or(languages[c.Language], languages["en"])
+}
+
+func (s *Site) index(ctx context.Context) (Response, error) {
+	channels, err := s.DB.AllPublicChannels(ctx, maxIndexedChannels)
+	if len(channels) == 0 {
+		return Response{}, cmp.Or[error](err, errNotFound)
+	}
+	words := wordsOf(&channels[0])
+	return render("index", &page{Words: words, Channels: channels, Title: words.Channels, Canonical: s.Origin + "/public"})
+}
+
+// list shows the posts of the channel. subpath is empty or names a tag.
+func (p *page) list(ctx context.Context, subpath, cursor string) (Response, error) {
+	path := channelPath(p.Channel.ID)
+	p.Title, p.Description = p.Channel.Name, markdown.Line(markdown.Parse(markdown.Span{Text: p.Channel.Topic}))
+	if subpath != "" {
+		i := slices.IndexFunc(p.Channel.Tags, func(tag protocol.ForumTag) bool { return subpath == "tags/"+tag.ID.String() })
+		if i < 0 {
+			return Response{}, errNotFound
+		}
+		p.Tag, p.Title, path = p.Channel.Tags[i].ID, p.Channel.Tags[i].Name+" · "+p.Title, path+"/"+subpath
+	}
+	var after persistence.PublicCursor
+	position, id, _ := strings.Cut(cursor, "_")
+	after.Position, _ = strconv.ParseInt(position, 10, 64)
+	after.ID = parseID[protocol.MessageID](id)
+	if cursor != "" && cursor != formatCursor(after) {
+		return Response{}, errNotFound
+	}
+	ids, next, err := p.site.DB.PublicPosts(ctx, p.Channel, p.Tag, after, postsPerPage)
+	if err != nil {
+		return Response{}, err
+	}
+	if err := p.read(ctx, ids); err != nil {
+		return Response{}, err
+	}
+	p.Canonical = p.site.Origin + path
+	if cursor != "" { // each new post gives these pages other addresses
+		p.Canonical, p.NoIndex = p.Canonical+"?after="+cursor, true
+	}
+	if !next.ID.IsZero() {
+		p.Next = path + "?after=" + formatCursor(next)
+	}
+	return render("list", p)
+}
+
+func formatCursor(c persistence.PublicCursor) string { return fmt.Sprintf("%d_%s", c.Position, c.ID) }
+
+// post shows a page of a post, or redirects to the page that has a reply.
+func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber string) (Response, error) {
+	thread, err := p.site.DB.PublicThread(ctx, p.Channel.ID, id)
+	index := slices.Index(thread, id)
+	if index < 0 {
+		return Response{}, cmp.Or[error](err, errNotFound)
+	}
+	if index > 0 {
+		return Response{Location: messagePath(thread, index)}, nil
+	}
+	number, err := strconv.Atoi(pageNumber)
+	if err != nil || number < 1 || number > pageWith(len(thread)-1) {
+		return Response{}, errNotFound
+	}
+	replies := thread[1+(number-1)*repliesPerPage : min(len(thread), 1+number*repliesPerPage)]
+	if err := p.read(ctx, slices.Concat(thread[:1], replies)); err != nil || len(p.Messages) == 0 {
+		return Response{}, cmp.Or[error](err, errNotFound)
+	}
+	p.Post = p.Messages[0]
+	p.linkReplies(thread)
+	p.Title, p.Description, p.NoIndex = p.Post.Title, p.Post.Summary(), p.Post.stored.HasNewAuthor
+	p.Canonical, p.Image, p.Structured = p.site.Origin+pagePath(id, number), p.imageOf(p.Post), p.structuredData(len(thread)-1)
+	if number > 1 {
+		p.Title += fmt.Sprintf(" · %s %d", p.Words.Page, number)
+		p.Messages, p.Previous = p.Messages[1:], pagePath(id, number-1)
+	}
+	if number < pageWith(len(thread)-1) {
+		p.Next = pagePath(id, number+1)
+	}
+	return render("post", p)
+}
+
+// linkReplies relates the messages to their post. An inline reply gets a link in place of its quote, if the original is public.
+func (p *page) linkReplies(thread []protocol.MessageID) {
+	authors := map[protocol.MessageID]string{}
+	for _, m := range p.Messages {
+		authors[m.ID] = m.Author
+		m.IsByPoster = m != p.Post && !m.IsBot && m.stored.AuthorID == p.Post.stored.AuthorID
+		if i := slices.Index(thread, m.stored.ReplyToID); i >= 0 {
+			m.OriginalPath, m.OriginalAuthor = messagePath(thread, i), cmp.Or(authors[thread[i]], p.Words.EarlierReply)
+		}
+	}
+}
+
+// pageWith returns the page of a message, by its index in the thread.
+func pageWith(index int) int { return 1 + max(0, index-1)/repliesPerPage }
+
+func pagePath(post protocol.MessageID, number int) string {
+	if number == 1 {
+		return postPath(post)
+	}
+	return postPath(post) + "?page=" + strconv.Itoa(number)
+}
+
+func messagePath(thread []protocol.MessageID, index int) string {
+	return pagePath(thread[0], pageWith(index)) + "#" + thread[index].String()
+}
+
+// JoinPath leads to the same channel or post in the web client, through the invite if there is one.
+func (p *page) JoinPath() string {
+	target, code := fmt.Sprintf("/c/%s/%s", p.Channel.CommunityID, p.Channel.ID), url.PathEscape(p.Channel.InviteCode)
+	if p.Post != nil {
+		target += "?thread=" + p.Post.ID.String()
+	}
+	switch {
+	case !p.site.HasWebClient && code == "":
+		return "/"
+	case !p.site.HasWebClient:
+		return "/#/join/" + code // as in Semaphore Chat
+	case code == "":
+		return target
+	}
+	return "/join/" + code + "?next=" + url.QueryEscape(target)
+}

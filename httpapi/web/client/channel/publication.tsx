@@ -1,0 +1,90 @@
+import { useState } from "preact/hooks";
+import { openConfirm } from "../parts/confirm";
+import { CopyField } from "../parts/copy-field";
+import { HelpLink } from "../parts/help-link";
+import * as page from "../parts/page.module.css";
+import { Rows } from "../parts/rows";
+import { SelectField } from "../parts/select";
+import { SwitchRow } from "../parts/switch";
+import { useRead } from "../parts/use-load";
+import { isRestricted } from "../state/permission";
+import { pathOf } from "../state/route";
+import { language, languages, text } from "../text";
+import { explain } from "../text/failure";
+import { command } from "../wire/connection";
+import type { Channel, PublishChannel } from "../wire/types";
+
+/** The tab that publishes a channel on the web. A change applies at once. */
+export function PublicationSettings({ channel }: { channel: Channel }) {
+  const { id, publication } = channel;
+  const words = text.publication;
+  const server = useRead("settings", "instance.public", {}).value;
+  const isOff = server && !server.allowsPublishing;
+  // Each new object renders the switches again, which resets one whose change was refused or canceled.
+  const [{ error }, setOutcome] = useState<{ error?: string }>({});
+  const change = (fields: Omit<PublishChannel, "id">) =>
+    command("publication.set", { id, ...fields }).then(
+      () => setOutcome({}),
+      (failure) => setOutcome({ error: explain(failure) }),
+    );
+  const confirm = (title: string, note: string, button: string, action: () => Promise<unknown>) => {
+    setOutcome({});
+    openConfirm({ title, note, button, action });
+  };
+  const unpublish = () =>
+    confirm(words.stopTitle, words.stopNote, words.stopButton, () => command("publication.delete", { id }));
+  const publishEarlier = () =>
+    confirm(words.earlierTitle, words.earlierNote, words.earlierButton, () => change({ includesEarlier: true }));
+  return (
+    <div class={page.form}>
+      <Rows>
+        <SwitchRow
+          label={words.publish}
+          hint={words.publishHint}
+          checked={!!publication}
+          disabled={isOff && !publication}
+          onChange={(isOn) => (isOn ? change({ language: language === "de" ? "de" : "en" }) : unpublish())}
+        />
+      </Rows>
+      {isOff && <p class={page.note}>{words.notAllowed}</p>}
+      {publication && isRestricted(channel) && <p class={page.note}>{words.paused}</p>}
+      {error && (
+        <p class={page.error} role="alert">
+          {error}
+        </p>
+      )}
+      {publication && (
+        <>
+          <CopyField label={words.address} value={location.origin + pathOf.publicChannel(id)} />
+          <Rows>
+            <SwitchRow
+              label={words.invites}
+              hint={words.invitesHint}
+              checked={!!publication.inviteId}
+              onChange={(invitesVisitors) => change({ invitesVisitors })}
+            />
+            <SwitchRow
+              label={words.earlier}
+              hint={words.earlierHint}
+              checked={!!publication.earlierUntil}
+              onChange={(isOn) => (isOn ? publishEarlier() : change({ includesEarlier: false }))}
+            />
+            <SwitchRow
+              label={words.bots}
+              hint={words.botsHint}
+              checked={publication.includesBots}
+              onChange={(includesBots) => change({ includesBots })}
+            />
+          </Rows>
+          <SelectField
+            label={words.language}
+            value={publication.language}
+            options={languages.map(({ code, name }) => ({ value: code, name }))}
+            onChange={(code) => change({ language: code })}
+          />
+        </>
+      )}
+      <HelpLink to="publishing" />
+    </div>
+  );
+}

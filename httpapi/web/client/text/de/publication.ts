@@ -1,0 +1,41 @@
+import type { Texts } from "..";
+
+export const publication: Texts["publication"] = {
+  note: "Alle im Web können diesen Kanal lesen.",
+  privacyLink: "Namen oder Nachrichten verbergen",
+  openPage: "Öffentliche Seite öffnen",
+  copyLink: "Öffentlichen Link kopieren",
+  allow: "Veröffentlichen im Web erlauben",
+  allowHint: "Community-Admins können Foren und Ankündigungskanäle für alle lesbar machen, auch für Suchmaschinen.",
+  contact: "Kontakt bei Missbrauch",
+  contactHint: "Eine E-Mail-Adresse oder ein Link. Steht auf jeder öffentlichen Seite.",
+  publish: "Im Web veröffentlichen",
+  publishHint:
+    "Alle können neue Nachrichten ohne Konto lesen, auch Suchmaschinen. Nur für Foren und Ankündigungskanäle, die jedes Mitglied lesen kann.",
+  paused: "Die Seiten sind offline, solange dieser Kanal vor einem Mitglied verborgen ist.",
+  notAllowed: "Das Veröffentlichen ist in den Servereinstellungen ausgeschaltet.",
+  address: "Öffentlicher Link",
+  invites: "Besucher beitreten lassen",
+  invitesHint: "Zeigt „Beitreten und antworten“ mit einer unbefristeten Einladung in deinem Namen.",
+  earlier: "Frühere Nachrichten einschließen",
+  earlierHint: "Importierte Nachrichten bleiben verborgen, bis ihre Verfasser zustimmen.",
+  earlierTitle: "Frühere Nachrichten veröffentlichen?",
+  earlierNote:
+    "Ihre Verfasser wussten nicht, dass sie öffentlich werden. Sag es ihnen vorher. Suchmaschinen und Archive können Kopien behalten.",
+  earlierButton: "Nachrichten veröffentlichen",
+  bots: "Bots und Webhooks einschließen",
+  botsHint: "Lass das aus, wenn einer davon Nachrichten aus einem anderen Chat überträgt.",
+  language: "Sprache der Seiten",
+  stopTitle: "Veröffentlichung beenden?",
+  stopNote:
+    "Die Seiten und die Einladung funktionieren dann nicht mehr. Veröffentlichst du den Kanal erneut, gelten die jetzigen Nachrichten als frühere.",
+  stopButton: "Veröffentlichung beenden",
+  publicAs: "In Kanälen, die im Web stehen",
+  publicAsHint:
+    "Gilt auch für schon gesendete Nachrichten. Mitglieder sehen deinen Namen und deine Nachrichten weiterhin.",
+  named: "Meinen Namen zeigen",
+  anonymous: "Meinen Namen verbergen",
+  hidden: "Meine Nachrichten verbergen",
+  imported: "Meine importierten Nachrichten veröffentlichen",
+  importedHint: "Diese Kanäle dürfen dann zeigen, was du vor dem Umzug der Community geschrieben hast.",
+};

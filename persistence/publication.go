@@ -1,0 +1,91 @@
+package persistence
+
+import (
+	"context"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// This file decides what visitors can read. Every statement in public_*.go goes through isPublished and isPublic.
+
+// isOpenToMembers is an SQL condition: the channel c is hidden from no one, and the role Member is enough to read it.
+var isOpenToMembers = `NOT c.is_private AND ` + RowExists(`FROM role r WHERE r.community_id = c.community_id AND `+hasKind(protocol.RoleMember)+`
+	AND (r.actions @> '{READ_CHANNEL,READ_MESSAGE}' OR EXISTS (SELECT FROM permission_override o WHERE o.channel_id = c.id
+		AND o.target_id IN (r.id, '00000000-0000-0000-0000-000000000000') AND 'READ_CHANNEL' = ANY (o.allow)))`)
+
+const allowsPublishing = `EXISTS (SELECT FROM instance_settings WHERE allows_publishing)`
+
+// isPublished is an SQL condition: visitors can read the channel c now.
+var isPublished = `c.publication IS NOT NULL AND c.deleted_at IS NULL AND ` + allowsPublishing + ` AND ` + isOpenToMembers + `
+	AND (SELECT deleted_at IS NULL FROM community WHERE id = c.community_id)`
+
+// withPublished begins a statement with the table "published": the channels c that match a condition and isPublished.
+func withPublished(condition string) string {
+	return `WITH published AS MATERIALIZED (
+		SELECT c.id, c.community_id, (c.publication -> 'includesBots')::boolean AS includes_bots,
+			c.public_periods + multirange(tstzrange('-infinity', coalesce(c.publication ->> 'earlierUntil', '-infinity')::timestamptz)) AS periods
+		FROM channel c WHERE ` + condition + ` AND ` + isPublished + `)`
+}
+
+// isPublic returns an SQL condition: the message with this alias is in the row "published", and visitors can read it. For a
+// reply, it must also hold for the post.
+//
+// Placeholders and accounts that are being deleted count as banned. The messages of a deleted account are hidden, because
+// its choice is no longer known. A forward has the words of someone who wrote them elsewhere.
+func isPublic(alias string) string {
+	return strings.ReplaceAll(`(m.channel_id = published.id AND m.deleted_at IS NULL
+		AND published.periods @> m.sent_at AND published.periods @> coalesce(m.edited_at, m.sent_at)
+		AND num_nonnulls(m.extra -> 'forwarded', m.extra -> 'announces', m.extra -> 'thread' -> 'emptied') = 0
+		AND NOT `+RowExists(`FROM cleared_thread t WHERE t.message_id = m.parent_message_id AND t.through_seq >= m.seq`)+`
+		AND (published.includes_bots OR m.extra -> 'webhookId' IS NULL)
+		AND coalesce((
+			SELECT NOT u.banned AND u.public_as <> 'hidden' AND (published.includes_bots OR NOT u.bot) AND (u.publishes_imported OR NOT `+wasImported+`)
+			FROM app_user u WHERE u.id = m.author_id
+		), m.extra -> 'webhookId' IS NOT NULL AND NOT `+wasImported+`)) IS TRUE`, "m.", alias+".")
+}
+
+// wasImported is IsImported for the message m, in a form for which Postgres never hashes all imported rows.
+var wasImported = RowExists(`FROM import_row r WHERE r.kind = 'message' AND r.id = m.id`)
+
+// hasNewAuthor is an SQL condition on the message m. Moderators get a day to delete spam before search engines list it.
+var hasNewAuthor = RowExists(`FROM app_user u WHERE u.id = m.author_id AND u.created_at > now() - interval '1 day' AND u.role <> 'OWNER'`)
+
+var (
+	selectPublishingOff  = query(`SELECT NOT ` + allowsPublishing)
+	selectNotPublishable = query(`SELECT NOT (` + isOpenToMembers + `) FROM channel c WHERE c.id = $1`)
+	updatePublication    = query(`UPDATE channel SET publication = $2 WHERE id = $1`)
+	// deleteVisitorInvite deletes the invite of the channel $1, unless it is $2.
+	deleteVisitorInvite = query(`
+		DELETE FROM instance_invite WHERE id = (SELECT (publication ->> 'inviteId')::uuid FROM channel WHERE id = $1) AND id IS DISTINCT FROM $2`)
+)
+
+// PublicationChange publishes a channel, changes its publication, or ends it.
+type PublicationChange struct {
+	Channel  protocol.ChannelID
+	Old, New *protocol.Publication // nil: not published
+	Invite   *protocol.Invite      // to create
+}
+
+// ChangePublication returns protocol.ErrPublishingOff or protocol.ErrNotPublishable if a new publication would show nothing.
+func (db *DB) ChangePublication(ctx context.Context, lease Lease, c PublicationChange) error {
+	return db.fencedTx(ctx, lease, "change publication", func(tx pgx.Tx) error {
+		if c.Old == nil && c.New != nil {
+			if err := refuseIf(ctx, tx, protocol.ErrPublishingOff, selectPublishingOff); err != nil {
+				return err
+			}
+			if err := refuseIf(ctx, tx, protocol.ErrNotPublishable, selectNotPublishable, c.Channel); err != nil {
+				return err
+			}
+		}
+		b := &pgx.Batch{}
+		b.Queue(deleteVisitorInvite, c.Channel, protocol.ValueOr(c.New, protocol.Publication{}).InviteID)
+		if c.Invite != nil {
+			queueInvite(b, *c.Invite)
+		}
+		b.Queue(updatePublication, c.Channel, c.New)
+		return tx.SendBatch(ctx, b).Close()
+	})
+}
