@@ -35,7 +35,7 @@ TEST_FLAGS := -json -count=1 -vet=off -ldflags=-s
 SOAK_FLAGS := -count=1 -vet=off -ldflags=-s -timeout 90m
 SERVER_TESTS := ./cmd/rookery/servertest
 # Of the tests with whole servers, soak runs those whose names begin like this. Other packages with longer tests run whole.
-SOAK_TESTS := Kill|Outage|Cluster|Network|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|HiddenChannelLeaks|Gateway|Events$$|Matrix|ObjectAccess|FileMemory|OperationGrowth
+SOAK_TESTS := Kill|Outage|Cluster|Network|Slow|Bad|RightsEnd|Conversations|Badges|Resume|Raid|Failover|Upgrade|PublicPageCost|HiddenChannelLeaks|Gateway|Events$$|Matrix|ObjectAccess|FileMemory|OperationGrowth
 SOAK_PACKAGES = $(sort $(dir $(addprefix ./,$(shell git grep -lE 'rapid\.Check|pgtest\.(Size|IsSoak)' '*_test.go' ':!$(SERVER_TESTS)' ':!httpapi/web'))))
 MAIN_FLOW := Clients|Conversations|Native|DirectMessages|Notifications|FileUploads|GatewayMessageEvents|VoicePresence
 test test-packaging soak pictures: export ROOKERY_TEST_BINARY := $(CURDIR)/bin/rookery

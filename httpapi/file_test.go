@@ -530,8 +530,8 @@ func TestServeFile(t *testing.T) {
 		t.Errorf("range of a HEAD: got %d %v, want 200 with the length %d", head.status, head.header, size)
 	}
 	other := call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", `If-Match: "x"`, withToken)
-	if other.status != 412 || other.header.Get("Cache-Control") != "" || other.header.Get("Etag") != "" {
-		t.Errorf("If-Match with another tag: got %d %v, want 412 without Cache-Control and Etag", other.status, other.header)
+	if other.status != 412 || other.header.Get("Cache-Control") != "no-store" || other.header.Get("Etag") != "" {
+		t.Errorf("If-Match with another tag: got %d %v, want 412 with no-store and without Etag", other.status, other.header)
 	}
 	several := call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", "Range: bytes=0-4, 10-14", withToken)
 	if several.status != 206 || !strings.HasPrefix(several.header.Get("Content-Type"), "multipart/byteranges; boundary=") ||

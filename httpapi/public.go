@@ -2,6 +2,7 @@ package httpapi
 
 import (
 	"cmp"
+	"crypto/sha256"
 	"math"
 	"net/http"
 	"strconv"
@@ -15,6 +16,9 @@ import (
 
 // allVisitors is the user whose download slots all visitors share.
 var allVisitors = protocol.UserID{15: 1}
+
+// networkDownloads is how many of those slots one network can take.
+const networkDownloads = 8
 
 // isForVisitors leaves another web client its own files, such as robots.txt.
 func (s *Server) isForVisitors(r *http.Request) bool {
@@ -58,19 +62,29 @@ func (s *Server) answerVisitor(x *exchange) error {
 	x.w.Header().Set("Cache-Control", "no-cache")
 	switch {
 	case response.File != nil:
-		x.Caller.UserID = allVisitors
-		defer func() { x.Caller = protocol.Caller{} }() // for the access log
-		f := s.publicPictures.scaledOrOriginal(x, &response.File.File, originalOf(response.File))
-		f.cacheControl = "no-cache"
-		x.w.Header().Del("Content-Security-Policy") // files have their own
-		if response.File.File.FileType != "IMAGE" {
-			x.w.Header().Set("X-Robots-Tag", "noindex, nofollow")
-		}
-		return s.sendFile(x, f)
+		return s.sendPublicFile(x, response.File, call.Caller.Network())
 	case response.Location != "":
 		http.Redirect(x.w, x.r, response.Location, http.StatusFound)
 	default:
 		writeBody(x.w, x.r, http.StatusOK, []string{response.Type}, response.Body)
 	}
 	return nil
+}
+
+func (s *Server) sendPublicFile(x *exchange, grant *protocol.FileGrant, network string) error {
+	hash := sha256.Sum256([]byte(network))
+	release, err := s.publicDownloads.acquire(x.r.Context(), protocol.UserID(hash[:16]))
+	if err != nil {
+		return err
+	}
+	defer release()
+	x.Caller.UserID = allVisitors
+	defer func() { x.Caller = protocol.Caller{} }() // for the access log
+	f := s.publicPictures.scaledOrOriginal(x, &grant.File, originalOf(grant))
+	f.cacheControl = "no-cache"
+	x.w.Header().Del("Content-Security-Policy") // files have their own
+	if grant.File.FileType != "IMAGE" {
+		x.w.Header().Set("X-Robots-Tag", "noindex, nofollow")
+	}
+	return s.sendFile(x, f)
 }

@@ -53,8 +53,9 @@ type Server struct {
 
 	pictures *pictureScaler // makes smaller versions of stored pictures
 
-	public         *public.Site
-	publicPictures *pictureScaler // so that members' pictures never wait behind a crawler's
+	public          *public.Site
+	publicDownloads *transferSlots // by network
+	publicPictures  *pictureScaler // so that members' pictures never wait behind a crawler's
 
 	uploadTimePer128KiB time.Duration // how long a client may take to upload 128 KiB; shorter in tests
 
@@ -95,9 +96,10 @@ func New(cfg Config) *Server {
 	s.exports = newTransferSlots(maxExports /* per node */, maxExports /* per user */, errManyExports)
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
+	s.publicDownloads = newTransferSlots(userDownloads, networkDownloads, errManyDownloads)
 	s.uploadTimePer128KiB = timePer128KiB
 	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
-	s.public = public.New(public.Config{DB: cfg.DB, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
+	s.public = public.New(public.Config{DB: cfg.DB, Key: cfg.Files, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection
 	s.pending.accepted = map[net.Conn]time.Time{}

@@ -96,7 +96,7 @@ var (
 		SELECT c.name, c.type AS "channelType", c.topic, c.category_id AS category, c.position, c.slowmode_seconds AS "slowModeSeconds",
 			c.is_private AND NOT c.private_by_override AS private, c.archived_at IS NOT NULL AS archived, c.permissions_synced AS synced,
 			nullif(c.slowmode_in_threads, false) AS "slowModeInThreads", nullif(c.publication IS NOT NULL, false) AS published,
-			c.publication -> 'language' AS "pageLanguage", c.publication ? 'earlierUntil' AS "publishesEarlier",
+			c.publication -> 'language' AS "pageLanguage", c.publication -> 'includesEarlier' AS "publishesEarlier",
 			c.publication -> 'includesBots' AS "publishesBots", c.publication ? 'inviteId' AS "invitesVisitors",
 			c.forum, nullif(c.user_limit, 0) AS "userLimit", `+auditedRetention+`, `+auditedOverrides("channel_id")+`
 		FROM channel c WHERE c.id = target.id AND c.deleted_at IS NULL`)

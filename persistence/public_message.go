@@ -27,7 +27,7 @@ type PublicMessage struct {
 	IsImported   bool
 	HasNewAuthor bool
 	SentAt       protocol.Instant
-	EditedAt     protocol.Instant // zero: never
+	EditedAt     protocol.Instant // or renamed; zero: never
 	Spans        []protocol.Span
 	Extra        *protocol.MessageExtra
 	Files        []protocol.Attachment
@@ -44,7 +44,7 @@ type PublicCursor struct {
 var isPublicWithPost = isPublic("m") + `
 	AND (m.parent_message_id IS NULL OR (SELECT ` + isPublic("post") + ` FROM message post WHERE post.id = m.parent_message_id))`
 
-// publicPosts returns a query that checks up to $4 candidates in their order, and stops after $5 public posts. It also selects
+// publicPosts returns a query that checks up to $4 candidates in their order, and stops after $3 public posts. It also selects
 // the last possible candidate if it gets that far, so that the next page can continue there.
 func publicPosts(candidates string) string {
 	return query(withPublished(`c.id = $1`) + `
@@ -53,14 +53,14 @@ func publicPosts(candidates string) string {
 				SELECT position, id, (SELECT m.parent_message_id IS NULL AND ` + isPublic("m") + ` FROM message m WHERE m.id = candidate.id) AS is_public,
 					row_number() OVER () = $4 AS is_last
 				FROM (` + candidates + ` LIMIT $4) AS candidate (position, id, at) WHERE at >= lower(published.periods) OFFSET 0
-			) AS checked WHERE is_public OR is_last LIMIT $5
+			) AS checked WHERE is_public OR is_last LIMIT $3
 		) AS page`)
 }
 
-// listedPosts returns a query for the posts with the tag $6 after the PublicCursor ($2, $3).
+// listedPosts returns a query for the posts with the tag $6 after the PublicCursor ($2, $5).
 func listedPosts(solved string) string {
 	return `(SELECT created_at, message_id FROM thread_listing WHERE channel_id = $1 AND tag_id = $6 AND solved = ` + solved + `
-		AND (created_at, message_id) < (to_timestamp($2::bigint / 1000.0)::timestamptz(3), $3) ORDER BY 1 DESC, 2 DESC LIMIT $4)`
+		AND (created_at, message_id) < (to_timestamp($2::bigint / 1000.0)::timestamptz(3), $5) ORDER BY 1 DESC, 2 DESC LIMIT $4)`
 }
 
 var (
@@ -68,7 +68,7 @@ var (
 		SELECT (extract(epoch FROM created_at) * 1000)::bigint, message_id, created_at
 		FROM (` + listedPosts("true") + ` UNION ALL ` + listedPosts("false") + `) AS listed ORDER BY created_at DESC, message_id DESC`)
 	selectPublicAnnouncements = publicPosts(`
-		SELECT seq, id, coalesce(position_at, sent_at) FROM message WHERE channel_id = $1 AND seq < $2 AND id <> $3 ORDER BY seq DESC`)
+		SELECT seq, id, coalesce(position_at, sent_at) FROM message WHERE channel_id = $1 AND seq < $2 ORDER BY seq DESC`)
 
 	selectPublicThread = query(withPublished(`c.id = $1`) + `
 		SELECT thread.id FROM published, message post, LATERAL (
@@ -85,16 +85,16 @@ var (
 					nullif(u.display_name, ''), u.username)
 				FROM app_user u WHERE u.id = m.author_id AND u.public_as = 'named'), ''),
 			coalesce((SELECT bot FROM app_user WHERE id = m.author_id), true), ` + wasImported + `, ` + hasNewAuthor + `,
-			m.sent_at, m.edited_at, m.spans, m.extra,
+			m.sent_at, greatest(m.edited_at, nullif(` + namedAt + `, m.sent_at)), m.spans, m.extra,
 			(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id)
-				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND f.deleted_at IS NULL),
+				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND ` + isPublicFile + `),
 			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
 				WHERE ` + isPublic("reply") + `)
 		FROM published, message m WHERE m.id = ANY ($2::uuid[]) AND ` + isPublicWithPost + ` ORDER BY array_position($2::uuid[], m.id)`)
 
 	selectPublicFile = query(withPublished(`c.id = (SELECT channel_id FROM message WHERE id = $1)`) + `
 		SELECT ` + grantColumns + ` FROM published, message m JOIN message_attachment a ON a.message_id = m.id JOIN file f ON f.id = a.file_id
-		WHERE m.id = $1 AND f.id = $2 AND f.deleted_at IS NULL AND ` + isPublicWithPost)
+		WHERE m.id = $1 AND f.id = $2 AND ` + isPublicFile + ` AND ` + isPublicWithPost)
 )
 
 // PublicPosts lists up to limit posts after a cursor, the newest first. tag may be zero. next is zero at the end. Among many
@@ -102,13 +102,12 @@ var (
 func (db *DB) PublicPosts(
 	ctx context.Context, c *PublicChannel, tag protocol.AnyID, after PublicCursor, limit int,
 ) (posts []protocol.MessageID, next PublicCursor, err error) {
-	const top = 1 << 47 // above any seq, and still a valid time
-	if after.Position <= 0 || after.Position > top {
-		after.Position = top
+	if after.ID.IsZero() {
+		after.Position = 1 << 47 // above any seq, and still a valid time
 	}
-	sql, args := selectPublicAnnouncements, []any{c.ID, after.Position, zeroNotNull(protocol.AnyID(after.ID)), maxCheckedPosts, limit + 1}
+	sql, args := selectPublicAnnouncements, []any{c.ID, after.Position, limit + 1, maxCheckedPosts}
 	if c.IsForum {
-		sql, args = selectPublicPosts, append(args, zeroNotNull(tag))
+		sql, args = selectPublicPosts, append(args, zeroNotNull(protocol.AnyID(after.ID)), zeroNotNull(tag))
 	}
 	type checked struct {
 		PublicCursor

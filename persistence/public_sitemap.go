@@ -26,6 +26,8 @@ type SitemapPost struct {
 	ChangedAt protocol.Instant
 }
 
+const changedAt = `greatest(m.sent_at, m.edited_at, ` + namedAt + `)`
+
 var (
 	// selectSitemaps looks at the last ten messages of each range. A channel always has its last sitemap.
 	selectSitemaps = query(withPublished(`true`) + `
@@ -33,7 +35,8 @@ var (
 			LATERAL (SELECT coalesce(min(seq), 0) / $1 AS first, coalesce(max(seq), 0) / $1 AS last FROM message WHERE channel_id = published.id) AS span,
 			generate_series(span.first, span.last) AS number,
 			LATERAL (
-				SELECT max(m.sent_at) FILTER (WHERE ` + isPublicWithPost + `) AS changed_at, max(coalesce(m.position_at, m.sent_at)) AS ends_at
+				SELECT max(` + changedAt + `) FILTER (WHERE ` + isPublicWithPost + `) AS changed_at,
+					max(coalesce(m.position_at, m.sent_at)) AS ends_at
 				FROM (SELECT * FROM message WHERE channel_id = published.id AND seq >= number * $1 AND seq < (number + 1) * $1
 					ORDER BY seq DESC LIMIT 10) AS m
 			) AS tail
@@ -41,7 +44,7 @@ var (
 
 	selectSitemapPosts = query(withPublished(`c.id = $1`) + `
 		SELECT post.* FROM published, LATERAL (
-			SELECT coalesce(m.parent_message_id, m.id) AS id, max(coalesce(m.edited_at, m.sent_at)) FROM message m
+			SELECT coalesce(m.parent_message_id, m.id) AS id, max(` + changedAt + `) FROM message m
 			WHERE m.channel_id = $1 AND m.seq >= $2::bigint * $3 AND m.seq < ($2::bigint + 1) * $3 AND ` + isPublic("m") + ` GROUP BY 1 OFFSET 0
 		) AS post
 		WHERE (SELECT ` + isPublic("m") + ` AND NOT ` + hasNewAuthor + ` FROM message m WHERE m.id = post.id) ORDER BY post.id`)

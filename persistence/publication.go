@@ -26,7 +26,8 @@ var isPublished = `c.publication IS NOT NULL AND c.deleted_at IS NULL AND ` + al
 func withPublished(condition string) string {
 	return `WITH published AS MATERIALIZED (
 		SELECT c.id, c.community_id, (c.publication -> 'includesBots')::boolean AS includes_bots,
-			c.public_periods + multirange(tstzrange('-infinity', coalesce(c.publication ->> 'earlierUntil', '-infinity')::timestamptz)) AS periods
+			c.public_periods + CASE WHEN (c.publication -> 'includesEarlier')::boolean
+				THEN multirange(tstzrange('-infinity', lower(c.public_periods))) ELSE '{}' END AS periods
 		FROM channel c WHERE ` + condition + ` AND ` + isPublished + `)`
 }
 
@@ -38,6 +39,7 @@ func withPublished(condition string) string {
 func isPublic(alias string) string {
 	return strings.ReplaceAll(`(m.channel_id = published.id AND m.deleted_at IS NULL
 		AND published.periods @> m.sent_at AND published.periods @> coalesce(m.edited_at, m.sent_at)
+		AND published.periods @> coalesce(`+namedAt+`, m.sent_at)
 		AND num_nonnulls(m.extra -> 'forwarded', m.extra -> 'announces', m.extra -> 'thread' -> 'emptied') = 0
 		AND NOT `+RowExists(`FROM cleared_thread t WHERE t.message_id = m.parent_message_id AND t.through_seq >= m.seq`)+`
 		AND (published.includes_bots OR m.extra -> 'webhookId' IS NULL)
@@ -46,6 +48,11 @@ func isPublic(alias string) string {
 			FROM app_user u WHERE u.id = m.author_id
 		), m.extra -> 'webhookId' IS NOT NULL AND NOT `+wasImported+`)) IS TRUE`, "m.", alias+".")
 }
+
+const namedAt = `(m.extra -> 'thread' ->> 'namedAt')::timestamptz`
+
+// isPublicFile is an SQL condition on the attachment f of the public message m. Adding a file doesn't count as an edit.
+const isPublicFile = `f.deleted_at IS NULL AND published.periods @> greatest(f.uploaded_at, m.sent_at)`
 
 // wasImported is IsImported for the message m, in a form for which Postgres never hashes all imported rows.
 var wasImported = RowExists(`FROM import_row r WHERE r.kind = 'message' AND r.id = m.id`)

@@ -2,10 +2,10 @@ package protocol
 
 // Publication has the settings of a channel that visitors can read on the web. Clients must say so before a member writes there.
 type Publication struct {
-	Language     string    `json:"language" enum:"en,de"`  // of the pages' own texts
-	EarlierUntil *Instant  `json:"earlierUntil,omitempty"` // when an admin published all earlier messages
-	IncludesBots bool      `json:"includesBots"`           // and webhooks, both of which may bridge people who never agreed
-	InviteID     *InviteID `json:"inviteId,omitempty"`     // behind "Join to reply"
+	Language        string    `json:"language" enum:"en,de"` // of the pages' own texts
+	IncludesEarlier bool      `json:"includesEarlier"`       // messages from before the channel was published
+	IncludesBots    bool      `json:"includesBots"`          // and webhooks, both of which may bridge people who never agreed
+	InviteID        *InviteID `json:"inviteId,omitempty"`    // behind "Join to reply"
 }
 
 // PublishChannel publishes a forum or a channel in which members can't send messages, or changes its Publication. Every

@@ -19,11 +19,7 @@ func (s *State) publishChannel(t turn.Turn, req protocol.PublishChannel) (turn.O
 	}
 	p := protocol.ValueOr(c.Publication, protocol.Publication{Language: "en"})
 	p.Language, p.IncludesBots = protocol.ValueOr(req.Language, p.Language), protocol.ValueOr(req.IncludesBots, p.IncludesBots)
-	if !protocol.ValueOr(req.IncludesEarlier, p.EarlierUntil != nil) {
-		p.EarlierUntil = nil
-	} else if p.EarlierUntil == nil {
-		p.EarlierUntil = &t.Now
-	}
+	p.IncludesEarlier = protocol.ValueOr(req.IncludesEarlier, p.IncludesEarlier)
 	change := persistence.PublicationChange{Channel: c.ID, Old: c.Publication, New: &p}
 	if !protocol.ValueOr(req.InvitesVisitors, p.InviteID != nil) {
 		p.InviteID = nil

@@ -1,11 +1,11 @@
 // Package public renders published channels for visitors without an account: pages, feeds, sitemaps and robots.txt.
-// persistence/publication.go decides which messages are public. This package decides which of their parts are, in message.go.
+// persistence/publication.go decides which messages are public. This package decides which of their parts are.
 //
 // A Site sees only the URL of a request, so no answer can depend on cookies or other headers. It reads the primary Postgres
 // for each request, asks no actor, and caches nothing. So whatever hides a message takes effect on all nodes as soon as it is stored.
 //
 // # Concurrency
 //
-// A Site is safe for concurrent use. It answers only a few requests at a time, which bounds both the connections and the CPU
-// that visitors take from the chat.
+// A Site is safe for concurrent use. It answers only a few requests at a time, which bounds the connections that visitors take
+// from the chat, and the CPU for rendering.
 package public

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"hash/crc32"
+	"reflect"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -14,10 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-const (
-	maxSummary = 200  // characters
-	maxNodes   = 2000 // a message with more formats is shown as plain text, because each costs a template call
-)
+const maxSummary = 200 // characters
 
 // message has the only fields of a message that templates can reach.
 type message struct {
@@ -85,87 +83,16 @@ func (p *page) describePost(m *message) {
 	if !thread.Automatic && (p.Channel.IsForum || !whole.HasForeignThreadName()) { // anyone can name an announcement's thread
 		m.Title = thread.Name
 	}
-	m.Title = cmp.Or(m.Title, shorten(markdown.Line(m.Body[:min(1, len(m.Body))]), protocol.MaxThreadName), p.Words.Untitled)
+	m.Title = cmp.Or(m.Title, shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
+	if len(m.Body) > 1 && m.Body[0].Type == markdown.Heading && reflect.DeepEqual(m.Body[0].Children, textIn(markdown.Heading, m.Title).Children) {
+		m.Body = m.Body[1:]
+	}
 	m.IsSolved = thread.Solved && p.Channel.IsForum
 	for _, t := range p.Channel.Tags {
 		if slices.Contains(thread.TagIDs, t.ID) {
 			m.Tags = append(m.Tags, tag{t.Name, channelPath(p.Channel.ID) + "/tags/" + t.ID.String()})
 		}
 	}
-}
-
-// bodyOf returns the text, the poll without votes, and the embeds without link previews.
-func (p *page) bodyOf(m *persistence.PublicMessage, mentions map[protocol.AnyID]string) []markdown.Node {
-	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
-	spans := m.Spans[:max(0, len(m.Spans)-extra.FallbackSpans)]
-	for i := range spans { // before parsing, which turns a mention in code or in a link into text
-		spans[i].Text = new(p.textOf(&spans[i], mentions))
-	}
-	body := protocol.ParseSpans(spans)
-	if m.IsImported { // importers turn some replies into quotes, with the name and words of someone who never agreed
-		body = slices.DeleteFunc(body, func(n markdown.Node) bool { return n.Type == markdown.Quote })
-	}
-	if extra.Poll != nil {
-		body = append(body, pollBlocks(extra.Poll)...)
-	}
-	for i := range extra.Embeds {
-		if embed := &extra.Embeds[i]; !embed.IsPreview() {
-			body = append(body, embedBlock(embed))
-		}
-	}
-	count := 0
-	for n := range markdown.All(body) {
-		if count++; n.Type == markdown.Text {
-			count += strings.Count(n.Text, "\n")
-		}
-	}
-	if count > maxNodes {
-		return []markdown.Node{textIn(markdown.Paragraph, markdown.Line(body))}
-	}
-	return body
-}
-
-func (p *page) textOf(s *protocol.Span, mentions map[protocol.AnyID]string) string {
-	switch s.Type {
-	case protocol.SpanPlaintext, protocol.SpanCodeBlock, protocol.SpanEmoji, protocol.SpanSpecial:
-		return protocol.ValueOr(s.Text, "")
-	case protocol.SpanUser:
-		return cmp.Or(mentions[protocol.AnyID(protocol.ValueOr(s.UserID, protocol.UserID{}))], p.Words.Member)
-	case protocol.SpanChannel, protocol.SpanCommunity:
-		return cmp.Or(mentions[protocol.ValueOr(cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID), protocol.AnyID{})], p.Words.Channel)
-	}
-	return p.Words.Group
-}
-
-func textIn(kind markdown.Type, text string) markdown.Node {
-	return markdown.Node{Type: kind, Children: []markdown.Node{{Type: markdown.Text, Text: text}}}
-}
-
-func pollBlocks(poll *protocol.Poll) []markdown.Node {
-	answers := markdown.Node{Type: markdown.List}
-	for _, answer := range poll.Answers {
-		answers.Children = append(answers.Children, textIn(markdown.Item, answer.Text))
-	}
-	return []markdown.Node{textIn(markdown.Heading, poll.Question), answers}
-}
-
-func embedBlock(e *protocol.Embed) markdown.Node {
-	block := markdown.Node{Type: markdown.Quote}
-	add := func(title, link, text string) {
-		heading := textIn(markdown.Heading, title)
-		if link != "" {
-			heading.Children = []markdown.Node{{Type: markdown.Link, Detail: link, Children: heading.Children}}
-		}
-		if title != "" {
-			block.Children = append(block.Children, heading)
-		}
-		block.Children = append(block.Children, markdown.Parse(markdown.Span{Text: text})...)
-	}
-	add(e.Title, e.URL, e.Description)
-	for _, field := range e.Fields {
-		add(field.Name, "", field.Value)
-	}
-	return block
 }
 
 // imageTypes are those that all browsers show, and that can't have scripts.
@@ -186,6 +113,40 @@ func filesOf(m *persistence.PublicMessage) []file {
 
 // Summary is the beginning of the text, without spoilers.
 func (m *message) Summary() string { return shorten(markdown.Line(m.Body), maxSummary) }
+
+// Excerpt is the Summary for a list, which doesn't repeat a title that was taken from the text.
+func (m *message) Excerpt() string {
+	if m.Title == firstLine(m.Body) {
+		return strings.TrimPrefix(m.Summary(), m.Title)
+	}
+	return m.Summary()
+}
+
+// firstLine skips lines that are empty or only notify everyone.
+func firstLine(blocks []markdown.Node) string {
+	for _, block := range blocks {
+		for _, nodes := range splitLines(block) {
+			if line := markdown.Line(nodes); line != "" && !slices.Contains(specialMentions, line) {
+				return line
+			}
+		}
+	}
+	return ""
+}
+
+func splitLines(block markdown.Node) [][]markdown.Node {
+	lines := [][]markdown.Node{nil}
+	for _, n := range block.Children {
+		for i, text := range strings.Split(n.Text, "\n") {
+			if i > 0 || block.Type == markdown.Quote || block.Type == markdown.List {
+				lines = append(lines, nil)
+			}
+			n.Text = text
+			lines[len(lines)-1] = append(lines[len(lines)-1], n)
+		}
+	}
+	return lines
+}
 
 // Initial stands in for the avatar, which isn't public.
 func (m *message) Initial() string { return strings.ToUpper(fmt.Sprintf("%.1s", m.Author)) }

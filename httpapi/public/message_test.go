@@ -37,7 +37,7 @@ func TestContent(t *testing.T) {
 	secret := new("secret")
 	for want, spans := range map[string][]protocol.Span{
 		"<strong>a</strong><br><em>b</em> 🎉":    {plain("**a**\n*b* :tada:")},
-		`<ol><li value="3">`:                    {plain("3. a\n4. b")},
+		`<ol dir="auto"><li value="3">`:         {plain("3. a\n4. b")},
 		"<tr><th>a</th><th>b</th></tr><tr><td>": {plain("| a | b |\n|---|---|\n| c | d |")},
 		"<code>&lt;b&gt;":                       {plain("```go\n<b>\n```")},
 		`rel="nofollow ugc">a</a>`:              {plain("[a](https://example.com)")},
@@ -47,12 +47,26 @@ func TestContent(t *testing.T) {
 		"<code>@member":                         {plain("`"), {Type: protocol.SpanUser, Text: secret, UserID: &protocol.UserID{9}}, plain("`")},
 		"#Ada":                                  {{Type: protocol.SpanChannel, Text: secret, ChannelID: &protocol.ChannelID{1}}},
 		"#channel":                              {{Type: protocol.SpanCommunity, Text: secret, CommunityID: &protocol.AnyID{9}}},
+		"Hi @member":                            {plain("Hi "), plain("@secret")},
+		"a\uFFFD[31m":                           {plain("a\x1b[31m")},
+		"<title>Release 3 ·":                    {plain("@everyone\n**Release 3**\nText")},
 		"@group":                                {{Type: protocol.SpanRole, Text: secret}},
 		"my own words":                          {plain("> **secret**: secret\nmy own words")},
 	} {
 		got, err := render("post", pageWithPost("Ada", persistence.PublicMessage{Spans: spans, IsImported: true}))
 		if body := string(got.Body); err != nil || !strings.Contains(body, want) || strings.Contains(body, *secret) {
 			t.Errorf("want %s, got %v %.5000s", want, err, body)
+		}
+	}
+}
+
+func TestEmbeds(t *testing.T) {
+	t.Parallel()
+	id := protocol.AnyID{9}.String()
+	extra := &protocol.MessageExtra{Embeds: []protocol.Embed{{Title: "<@" + id + ">", Description: "<@&" + id + "> <#" + id + ">"}}}
+	for isImported, want := range map[bool]string{false: "@member @group #channel", true: ""} {
+		if got := pageWithPost("Ada", persistence.PublicMessage{Extra: extra, IsImported: isImported}).Description; got != want {
+			t.Errorf("imported: %t: got %q, want %q", isImported, got, want)
 		}
 	}
 }

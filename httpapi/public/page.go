@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -73,11 +72,8 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 		}
 		p.Tag, p.Title, path = p.Channel.Tags[i].ID, p.Channel.Tags[i].Name+" · "+p.Title, path+"/"+subpath
 	}
-	var after persistence.PublicCursor
-	position, id, _ := strings.Cut(cursor, "_")
-	after.Position, _ = strconv.ParseInt(position, 10, 64)
-	after.ID = parseID[protocol.MessageID](id)
-	if cursor != "" && cursor != formatCursor(after) {
+	after, isValid := cursorKey(p.site.Key).open(cursor)
+	if cursor != "" && !isValid {
 		return Response{}, errNotFound
 	}
 	ids, next, err := p.site.DB.PublicPosts(ctx, p.Channel, p.Tag, after, postsPerPage)
@@ -89,18 +85,20 @@ func (p *page) list(ctx context.Context, subpath, cursor string) (Response, erro
 	}
 	p.Canonical = p.site.Origin + path
 	if cursor != "" { // each new post gives these pages other addresses
-		p.Canonical, p.NoIndex = p.Canonical+"?after="+cursor, true
+		p.Canonical, p.NoIndex, p.Previous = p.Canonical+"?after="+cursor, true, path
 	}
 	if !next.ID.IsZero() {
-		p.Next = path + "?after=" + formatCursor(next)
+		p.Next = path + "?after=" + cursorKey(p.site.Key).seal(next)
 	}
 	return render("list", p)
 }
 
-func formatCursor(c persistence.PublicCursor) string { return fmt.Sprintf("%d_%s", c.Position, c.ID) }
-
 // post shows a page of a post, or redirects to the page that has a reply.
 func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber string) (Response, error) {
+	number, err := strconv.Atoi(pageNumber)
+	if err != nil || number < 1 {
+		return Response{}, errNotFound
+	}
 	thread, err := p.site.DB.PublicThread(ctx, p.Channel.ID, id)
 	index := slices.Index(thread, id)
 	if index < 0 {
@@ -109,8 +107,7 @@ func (p *page) post(ctx context.Context, id protocol.MessageID, pageNumber strin
 	if index > 0 {
 		return Response{Location: messagePath(thread, index)}, nil
 	}
-	number, err := strconv.Atoi(pageNumber)
-	if err != nil || number < 1 || number > pageWith(len(thread)-1) {
+	if number > pageWith(len(thread)-1) {
 		return Response{}, errNotFound
 	}
 	replies := thread[1+(number-1)*repliesPerPage : min(len(thread), 1+number*repliesPerPage)]

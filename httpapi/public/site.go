@@ -34,6 +34,7 @@ type Config struct {
 	DB           *persistence.DB
 	Origin       string // of absolute links; empty: nothing is published
 	HasWebClient bool   // the built-in one, which can return to a post
+	Key          []byte // a secret that all nodes share
 }
 
 // Site answers visitors.

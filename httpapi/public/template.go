@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"embed"
 	"html/template"
+	"net/mail"
 	"slices"
 	"strings"
 	"sync"
 	"time"
+	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/httpapi/web"
 	"github.com/rookery-chat/rookery/protocol"
@@ -26,7 +28,7 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"timestamp":   timestamp,
 	"lines":       func(text string) []string { return strings.Split(text, "\n") },
 	"line":        func(n markdown.Node) string { return markdown.Line([]markdown.Node{n}) },
-	"literal":     func(text string) []markdown.Node { return markdown.ParseLiteral(markdown.Span{Text: text}) },
+	"contact":     contact,
 	"number": func(item markdown.Node) string {
 		return strings.TrimFunc(item.Detail, func(r rune) bool { return r < '0' || r > '9' })
 	},
@@ -58,7 +60,25 @@ func ErrorPage(status int) Response {
 func render(name string, data any) (Response, error) {
 	var body bytes.Buffer
 	err := templates.ExecuteTemplate(&body, name, data)
-	return Response{Type: "text/html; charset=utf-8", Body: body.Bytes()}, err
+	return Response{Type: "text/html; charset=utf-8", Body: bytes.Map(replaceControl, body.Bytes())}, err
+}
+
+// replaceControl handles the characters of pasted terminal output that HTML forbids.
+func replaceControl(r rune) rune {
+	if r < ' ' && r != '\t' && r != '\n' && r != '\r' {
+		return utf8.RuneError
+	}
+	return r
+}
+
+func contact(text string) []markdown.Node {
+	address, err := mail.ParseAddress(text)
+	if err != nil {
+		return markdown.ParseLiteral(markdown.Span{Text: text})
+	}
+	link := textIn(markdown.Link, text)
+	link.Detail = "mailto:" + address.Address
+	return []markdown.Node{link}
 }
 
 func timestamp(at protocol.Instant) string {

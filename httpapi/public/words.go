@@ -9,19 +9,19 @@ import (
 
 // words are the pages' own texts in one language.
 type words struct {
-	Language, DateLayout                                                 string
-	Channels, Tags, AllPosts, NoPosts, Older, Previous, Next, Page, Feed string
-	Solved, Untitled, Reply, Replies, Edited, ReplyingTo, EarlierReply   string
-	Anonymous, Poster, Member, Group, Channel, MembersOnly               string
-	Join, JoinToReply, LogIn, LogInToReply, MayLackReplies, Report       string
+	Language, DateLayout                                                         string
+	Channels, Tags, AllPosts, NoPosts, Newest, Older, Previous, Next, Page, Feed string
+	Solved, Poll, Untitled, Reply, Replies, Edited, ReplyingTo, EarlierReply     string
+	Anonymous, Poster, Member, Group, Channel, MembersOnly                       string
+	Join, JoinToReply, LogIn, LogInToReply, MayLackReplies, Report               string
 }
 
 var languages = map[string]*words{
 	"en": {
 		Language: "en", DateLayout: "Jan 2, 2006",
 		Channels: "Channels", Tags: "Tags", AllPosts: "All posts", NoPosts: "No public posts here yet", Older: "Older posts",
-		Previous: "Previous page", Next: "Next page", Page: "Page", Feed: "Atom feed",
-		Solved: "Solved", Untitled: "Untitled post", Reply: "reply", Replies: "replies", Edited: "edited",
+		Newest: "Newest posts", Previous: "Previous page", Next: "Next page", Page: "Page", Feed: "Atom feed",
+		Solved: "Solved", Poll: "Poll: ", Untitled: "Untitled post", Reply: "reply", Replies: "replies", Edited: "edited",
 		ReplyingTo: "Replying to", EarlierReply: "an earlier message",
 		Anonymous: "Anonymous", Poster: "Original poster", Member: "@member", Group: "@group", Channel: "#channel", MembersOnly: "members only",
 		Join: "Join community", JoinToReply: "Join to reply", LogIn: "Log in", LogInToReply: "Log in to reply",
@@ -30,8 +30,8 @@ var languages = map[string]*words{
 	"de": {
 		Language: "de", DateLayout: "2.1.2006",
 		Channels: "Kanäle", Tags: "Tags", AllPosts: "Alle Beiträge", NoPosts: "Hier gibt es noch keine öffentlichen Beiträge", Older: "Ältere Beiträge",
-		Previous: "Vorherige Seite", Next: "Nächste Seite", Page: "Seite", Feed: "Atom-Feed",
-		Solved: "Gelöst", Untitled: "Beitrag ohne Titel", Reply: "Antwort", Replies: "Antworten", Edited: "bearbeitet",
+		Newest: "Neueste Beiträge", Previous: "Vorherige Seite", Next: "Nächste Seite", Page: "Seite", Feed: "Atom-Feed",
+		Solved: "Gelöst", Poll: "Umfrage: ", Untitled: "Beitrag ohne Titel", Reply: "Antwort", Replies: "Antworten", Edited: "bearbeitet",
 		ReplyingTo: "Antwort auf", EarlierReply: "eine frühere Nachricht",
 		Anonymous: "Anonym", Poster: "Verfasser", Member: "@Mitglied", Group: "@Gruppe", Channel: "#Kanal", MembersOnly: "nur für Mitglieder",
 		Join: "Community beitreten", JoinToReply: "Beitreten und antworten", LogIn: "Anmelden", LogInToReply: "Anmelden und antworten",

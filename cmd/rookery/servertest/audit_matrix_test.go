@@ -11,7 +11,7 @@ import (
 )
 
 // unchangedByMatrix lists the logged operations that find nothing to change in a scene.
-var unchangedByMatrix = []string{"joining.approve", "moderation.undeafen", "moderation.unmute", "preview.remove", "role.reset"}
+var unchangedByMatrix = []string{"joining.approve", "moderation.undeafen", "moderation.unmute", "preview.remove", "publication.delete", "role.reset"}
 
 // checkAuditLog checks what the rows of the matrix have written: an entry for each logged operation that has succeeded,
 // none for a refusal or a read, and no secret.

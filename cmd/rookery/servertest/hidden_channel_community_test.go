@@ -63,6 +63,7 @@ type watchedChannel struct {
 	message, file    string                    // a pinned message with a thread, and its picture
 	poll             string                    // in which the author has voted
 	forward, pointer string                    // messages in the showcase
+	restrictedNews   []string                  // written while the channel was hidden from someone
 	links            map[*watchedMember]string // signed links to the picture, from when the members could read it
 	position         streamPosition
 }

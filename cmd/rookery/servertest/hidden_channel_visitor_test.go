@@ -43,6 +43,12 @@ func (c *watchedCommunity) checkVisitor() {
 			check(false, tracesOfPost(c.showcase, ch.forward, ch.file, ch.name))
 			check(false, map[string]string{"/public/posts/" + ch.pointer: ch.name, "/public/files/" + ch.pointer + "/" + ch.file: "PNG"})
 			check(true, map[string]string{"/public/posts/" + ch.pointer: "pointer"})
+			for _, news := range ch.restrictedNews {
+				check(false, map[string]string{"/public/posts/" + ch.message: news, "/public/channels/" + ch.id: news})
+			}
+		}
+		if channel.Private || channel.Overrides.Hide() {
+			ch.restrictedNews = append(ch.restrictedNews, c.news(ch)) // which this step is about to write
 		}
 	}
 }

@@ -15,10 +15,14 @@ func (c personaScenes) checkPublicPages(t *testing.T) {
 	for _, name := range []string{"forum", "private", "hidden"} {
 		c.stage.publishAll(t, scene.vars[name])
 	}
+	upload := uploader{t, n, c.stage.token(t, scene.id("target"), newID())}
+	file := upload.mustUpload("hull.png", "image/png", pixel, map[string]any{"resourceType": "MESSAGE_ATTACHMENT"}).ID.String()
+	c.stage.exec(t, `INSERT INTO message_attachment (id, message_id, file_id, position)
+		SELECT gen_random_uuid(), id, $1, 9 FROM message WHERE author_id = $2`, file, scene.id("target"))
 	missing := visit(t, n, "/public/posts/"+newID().String())
 	for pattern, public := range map[string][]string{
 		"/public/channels/%s": {"forum"}, "/public/channels/%s/feed.xml": {"forum"}, "/public/sitemap_%s_0.xml": {"forum"},
-		"/public/posts/%s": {"post", "ownPost"}, "/public/files/" + scene.vars["post"] + "/%s": nil,
+		"/public/posts/%s": {"post", "ownPost"}, "/public/files/%s/" + file: {"post"},
 	} {
 		for name, id := range scene.vars {
 			path := fmt.Sprintf(pattern, url.PathEscape(id))

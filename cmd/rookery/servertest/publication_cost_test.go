@@ -6,7 +6,6 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
@@ -44,7 +43,7 @@ func TestPublicPageCost(t *testing.T) {
 			INSERT INTO message (id, channel_id, seq, author_id, sent_at, extra)
 			SELECT CASE WHEN n = $posts AND is_forum THEN '$friend' ELSE gen_random_uuid() END, id, n, '$target',
 				'2020-01-01'::timestamptz + n / 7 * interval '1.001 seconds', CASE WHEN is_forum THEN json_build_object('thread', json_build_object(
-					'name', 'post', 'solved', n % 2 = 0, 'tagIds', CASE WHEN n % 3 = 0 THEN '{$me}' ELSE '{}' END::uuid[])) END
+					'name', 'post', 'solved', n % 2 = 0, 'tagIds', CASE WHEN n % 4 = 0 THEN '{$me}' ELSE '{}' END::uuid[])) END
 			FROM generate_series(1, $posts) AS n, (VALUES ('$forum'::uuid, true), ('$second', false)) AS c (id, is_forum);
 			INSERT INTO import_row (kind, id, run_id) SELECT 'message', id, 0 FROM message WHERE author_id = '$target' AND seq BETWEEN 2 AND $posts - 2000`))
 		check(err)
@@ -56,6 +55,7 @@ func TestPublicPageCost(t *testing.T) {
 	before, err := n.stats()
 	check(err)
 
+	chatTables := regexp.MustCompile(`FROM (message|channel|community|app_user|membership|file|instance_settings)`)
 	const repeats = 12 // Postgres may change the plan after five
 	measure := func(f publicForum, path string) (calls, buffers float64) {
 		f.visit(path)
@@ -69,11 +69,8 @@ func TestPublicPageCost(t *testing.T) {
 		cost, err := postgres.Take(t.Context())
 		check(err)
 		for _, s := range cost.Statements {
-			if s.Calls >= repeats { // others are background work
-				if strings.Contains(s.SQL, "publication") {
-					calls += s.Calls / repeats
-				}
-				buffers += s.Buffers / repeats
+			if s.Calls >= repeats && chatTables.MatchString(s.SQL) { // others are background work
+				calls, buffers = calls+s.Calls/repeats, buffers+s.Buffers/repeats
 			}
 		}
 		t.Logf("%s posts, %s: %v queries, %.0f buffers, %v", f.vars["posts"], path, calls, buffers, took)
@@ -86,15 +83,20 @@ func TestPublicPageCost(t *testing.T) {
 			t.Errorf("%s costs more in the large channel, or has more than three queries", path)
 		}
 	}
-	for _, path := range []string{"/sitemap.xml", "/public/sitemap_" + forums[1].vars["forum"] + "_9.xml", "/public/channels/$second?after=15000_$me"} {
+	for _, path := range []string{"/sitemap.xml", "/public/sitemap_" + forums[1].vars["forum"] + "_9.xml"} {
 		if _, buffers := measure(forums[1], path); buffers > 50_000 {
 			t.Errorf("%s reads the whole channel", path)
 		}
 	}
-	for path, want := range map[string]int{"/public/channels/$forum": 2001, "/public/channels/$second": 2001} {
+	for path, want := range map[string]int{"/public/channels/$forum": 2001, "/public/channels/$second": 2001, "/public/channels/$forum/tags/$me": 500} {
 		if posts := crawl(forums[1], path); len(posts) != want || len(slices.Compact(slices.Sorted(slices.Values(posts)))) != want {
 			t.Errorf("the pages of %s list %d posts, want %d different ones", path, len(posts), want)
 		}
+	}
+	forums[1].sql(`INSERT INTO message (id, channel_id, seq, author_id, sent_at, parent_message_id)
+		SELECT gen_random_uuid(), '$forum', $posts + n, '$target', now(), '$friend' FROM generate_series(1, 10000) AS n`)
+	if calls, _ := measure(forums[1], "/public/posts/$friend?page=200"); calls != 3 {
+		t.Errorf("the last page of the longest post takes %v queries", calls)
 	}
 	after, err := n.stats()
 	check(err)

@@ -15,10 +15,11 @@ func visit(t *testing.T, n *node, path string, header ...string) response {
 	return fetch(t, "GET", n.url()+path, "", header...)
 }
 
-// publishAll marks any channel as published, with all that is ever written there.
+// publishAll marks any channel as published, with all that was written there so far.
 func (s *stage) publishAll(t *testing.T, channel string) {
 	t.Helper()
-	s.exec(t, `UPDATE channel SET publication = '{"language":"en","includesBots":false,"earlierUntil":"2999-01-01T00:00:00Z"}' WHERE id = $1`, channel)
+	s.exec(t, `UPDATE channel SET public_periods = '{[-infinity,)}' WHERE id = $1`, channel)
+	s.exec(t, `UPDATE channel SET publication = '{"language":"en","includesBots":false}' WHERE id = $1`, channel)
 }
 
 // tracesOfPost returns the paths that show a post with a picture, and a text that each then contains.

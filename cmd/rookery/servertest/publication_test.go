@@ -1,6 +1,7 @@
 package servertest
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"net/http"
@@ -72,6 +73,34 @@ func TestPublication(t *testing.T) {
 	expectCleanLogs(t, stage.nodes...)
 }
 
+func TestPublishingIsOffByDefault(t *testing.T) {
+	t.Parallel()
+	database := pgtest.URL(t)
+	n := startNode(t, "--database-url", database)
+	owner, err := n.api().Setup(within(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	api := n.api().WithToken(owner.Token)
+	var forum struct{ ID string }
+	settings := map[string]any{"communityId": owner.Community, "name": "staff", "type": "TEXT", "isPrivate": true}
+	if err := api.Call(within(t), "POST", "/api/forums", settings, &forum); err != nil {
+		t.Fatal(err)
+	}
+	expectRefusal := func(method, path, body string, want *protocol.Error) {
+		t.Helper()
+		if err := api.Call(within(t), method, path, json.RawMessage(body), nil); err == nil || !strings.Contains(err.Error(), want.Message) {
+			t.Errorf("%s: got %v, want %v", path, err, want)
+		}
+	}
+	expectRefusal("PUT", "/api/channels/"+forum.ID+"/publication", `{}`, protocol.ErrPublishingOff)
+	expectRefusal("PATCH", "/api/instance/settings", `{"allowsPublishing":true}`, protocol.ErrPublishingOff) // without --public-url
+	if _, err := connectDatabase(t, database).Exec(within(t), `UPDATE instance_settings SET allows_publishing = true`); err != nil {
+		t.Fatal(err)
+	}
+	expectRefusal("PUT", "/api/channels/"+forum.ID+"/publication", `{}`, protocol.ErrNotPublishable)
+}
+
 func checkConsent(f publicForum) {
 	const list, choose = "/public/channels/$forum", `PUT /api/privacy-settings {"directMessages":"everyone",`
 	f.expect(list, "$question", "!$post")
@@ -90,8 +119,16 @@ func checkConsent(f publicForum) {
 
 	f.as("me", `PATCH /api/channels/$forum {"isPrivate":true}`)
 	f.reply("me", "behind closed doors")
+	f.as("me", `PATCH /api/threads/$post {"name":"Renamed"}`)
+	f.as("me", `PATCH /api/messages/$ownPost {"spans":[{"type":"PLAINTEXT","text":"edited"}]}`)
+	f.sql(`UPDATE file SET uploaded_at = now() WHERE id = '$photo'`)
 	f.as("me", `PATCH /api/channels/$forum {"isPrivate":false}`)
+	f.as("me", `PUT /api/channels/$forum/publication {"includesEarlier":false}`)
+	f.as("me", `PUT /api/channels/$forum/publication {"includesEarlier":true}`)
 	f.reply("me", "in the open")
+	f.expect(list, "!$post", "!$ownPost")
+	f.expect(questionPage, "!$photo")
+	f.expect("/public/files/$question/$photo", "Page not found")
 	f.vars["shy"] = f.reply("witness", "a shy answer")
 	f.write("me", `POST /api/threads/$question/replies {"parentMessageId":"$question","replyToId":"$shy","spans":[{"type":"PLAINTEXT","text":"yes"}]}`)
 	f.expect(questionPage, "in the open", "!behind closed doors", "a shy answer", "Replying to", "!noindex")
@@ -99,14 +136,23 @@ func checkConsent(f publicForum) {
 	f.expect(questionPage, "in the open", "!a shy answer", "!$shy", "!Replying to")
 	f.expect(list, "2 replies")
 
+	f.sql(`UPDATE message SET author_id = '$bot' WHERE id = '$shy'`)
+	f.expect(questionPage, "!$shy")
 	f.sql(`UPDATE message SET author_id = NULL, extra = '{"webhookId":"$shy","name":"Bridged"}' WHERE id = '$shy'`)
 	f.expect(questionPage, "!Bridged")
 	f.as("me", `PUT /api/channels/$forum/publication {"includesBots":true}`)
 	f.expect(questionPage, "Bridged", "!behind closed doors")
+	f.sql(`INSERT INTO cleared_thread (message_id, through_seq) VALUES ('$question', 1000)`)
+	f.expect(questionPage, "oily larch", "!in the open")
 
 	f.as("me", `DELETE /api/channels/$forum/publication {}`)
 	f.as("me", `PUT /api/channels/$forum/publication {}`)
 	f.expect(list, "No public posts")
+	var isLogged bool
+	const entry = `SELECT changes::text LIKE '%published%' FROM audit_entry WHERE kind = 'publication.delete' AND actor_id = '$me'`
+	if err := f.stage.db.QueryRow(within(f.t), f.expand(entry)).Scan(&isLogged); !isLogged {
+		f.t.Errorf("the audit log lacks the end of the publication: %v", err)
+	}
 }
 
 // Discourse's cache was poisoned through headers (CVE-2021-43794 and others), and proxies cached its errors (CVE-2021-41271).
@@ -142,6 +188,10 @@ func checkPublicFields(f publicForum) {
 	for path, trace := range tracesOfPost(f.vars["forum"], "$question", "$photo", "Tamsin") {
 		f.expect(path, trace, "!confidential", "!$target", "!$target.name", "!$witness", "!$general")
 	}
+	f.sql(`UPDATE file SET size = size + (25 << 20) WHERE id = '$photo'`)
+	f.expect(questionPage, "members only")
+	f.expect("/public/files/$question/$photo", "Page not found")
+	f.sql(`UPDATE file SET size = size - (25 << 20) WHERE id = '$photo'`)
 	f.sql(`UPDATE message_attachment SET message_id = '$secret' WHERE file_id = '$photo'`)
 	f.expect("/public/files/$question/$photo", "Page not found")
 	f.expect("/public/files/$secret/$photo", "Page not found")

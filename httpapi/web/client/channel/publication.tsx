@@ -66,7 +66,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
             <SwitchRow
               label={words.earlier}
               hint={words.earlierHint}
-              checked={!!publication.earlierUntil}
+              checked={publication.includesEarlier}
               onChange={(isOn) => (isOn ? publishEarlier() : change({ includesEarlier: false }))}
             />
             <SwitchRow

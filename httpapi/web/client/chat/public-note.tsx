@@ -5,13 +5,17 @@ import { isPublished } from "../state/permission";
 import { text } from "../text";
 import * as css from "./dock.module.css";
 
-/** Stands at each text box of a published channel. */
-export const PublicNote = ({ channelId }: { channelId: string }) =>
-  isPublished(channelOf(channelId)) ? (
+/** Stands at the text boxes of a published channel, also while roles keep its pages offline. */
+export function PublicNote({ channelId }: { channelId: string }) {
+  const channel = channelOf(channelId);
+  if (!channel?.publication || channel.isPrivate) return null;
+  const { note, pausedNote, privacyLink } = text.publication;
+  return (
     <p class={css.note} role="status">
       <Icon of={Globe} />
       <span>
-        {text.publication.note} <a href="/settings/privacy">{text.publication.privacyLink}</a>
+        {isPublished(channel) ? note : pausedNote} <a href="/settings/privacy">{privacyLink}</a>
       </span>
     </p>
-  ) : null;
+  );
+}

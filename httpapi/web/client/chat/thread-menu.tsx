@@ -77,8 +77,8 @@ export function ThreadMenu({ first, ...menu }: MenuProps & { first: Message }) {
         {text.chat.copyLink}
       </MenuItem>
       {isPublished(channel) && (
-        <MenuItem icon={Globe} onClick={() => copyAndConfirm(`${location.origin}/public/posts/${first.id}`)}>
-          {text.publication.copyLink}
+        <MenuItem icon={Globe} onClick={() => open(`/public/posts/${first.id}`)}>
+          {text.publication.openPage}
         </MenuItem>
       )}
       <CopyId kind="thread" id={first.id} communityId={channel.communityId} />

@@ -91,7 +91,14 @@ function describeNumber(field: string, value: number): string {
 }
 
 /** Other fields can have text that a user has typed, which stays as it is even if it looks like a constant. */
-const fieldsWithConstants = new Set(["channelType", "defaultSort", "kind", "registrationMode", "status"]);
+const fieldsWithConstants = new Set([
+  "channelType",
+  "defaultSort",
+  "kind",
+  "pageLanguage",
+  "registrationMode",
+  "status",
+]);
 const fieldsWithIds = /^(category|channel|joinChannel|communities|createdBy|members|roles|roleOrder|userId|\w+Ids)$/;
 
 function describeText(field: string, value: string, nameOf: NameOf): string {

@@ -57,7 +57,7 @@ export const isShown = (channel: ChannelRef) => !isViewedAsRole(channel.communit
 /** Whether not every member sees a channel. */
 export const isRestricted = (channel: Channel) => channel.isPrivate || !!permissionsOf(channel)?.restricted;
 
-/** Whether what members write in a channel now can appear on the web. */
+/** Whether a channel is published on the web, and no restriction keeps its pages offline. */
 export const isPublished = (channel: Channel | undefined) => !!channel?.publication && !isRestricted(channel);
 
 /** Owners of the server have every permission everywhere. */

@@ -4134,7 +4134,7 @@ export interface PublicUser {
 
 export interface Publication {
   language: "en" | "de";
-  earlierUntil?: string;
+  includesEarlier: boolean;
   includesBots: boolean;
   inviteId?: string;
 }

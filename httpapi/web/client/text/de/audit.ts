@@ -290,6 +290,8 @@ export const audit: Texts["audit"] = {
   },
 
   values: {
+    en: "Englisch",
+    de: "Deutsch",
     TEXT: "Text",
     VOICE: "Sprache",
     ACTIVITY: "Letzte Aktivität",

@@ -288,6 +288,8 @@ export const audit = {
   },
 
   values: {
+    en: "English",
+    de: "German",
     TEXT: "Text",
     VOICE: "Voice",
     ACTIVITY: "Recent activity",

@@ -1,0 +1,113 @@
+package public
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+	"github.com/rookery-chat/rookery/protocol/markdown"
+)
+
+// A message with more than maxNodes formats and lines is shown as plain text, because each costs a template call.
+const maxNodes = 2000
+
+// bodyOf returns the text, the poll without votes, and the embeds without link previews.
+func (p *page) bodyOf(m *persistence.PublicMessage, mentions map[protocol.AnyID]string) []markdown.Node {
+	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
+	spans := m.Spans[:max(0, len(m.Spans)-extra.FallbackSpans)]
+	for i := range spans { // before parsing, which turns a mention in code or in a link into text
+		spans[i].Text = new(p.textOf(&spans[i], mentions))
+	}
+	body := protocol.ParseSpans(spans)
+	if extra.Poll != nil {
+		body = append(body, p.pollBlocks(extra.Poll)...)
+	}
+	for i := range extra.Embeds {
+		if embed := &extra.Embeds[i]; !embed.IsPreview() {
+			body = append(body, p.embedBlock(embed))
+		}
+	}
+	if m.IsImported { // importers turn replies and shared messages into quotes and embeds, with the words of someone who never agreed
+		body = slices.DeleteFunc(body, func(n markdown.Node) bool { return n.Type == markdown.Quote })
+	}
+	count := 0
+	for n := range markdown.All(body) {
+		if count++; n.Type == markdown.Text {
+			count += strings.Count(n.Text, "\n")
+		}
+	}
+	if count > maxNodes {
+		return []markdown.Node{textIn(markdown.Paragraph, markdown.Line(body))}
+	}
+	return body
+}
+
+var (
+	// formerMention matches what the server leaves of a mention that must not notify: the name in a span of its own.
+	formerMention   = regexp.MustCompile(`^@[\pL\pN_.-]{1,40}$`)
+	specialMentions = []string{"@everyone", "@here", "@channel"}
+	embedTag        = regexp.MustCompile(`<(@[!&]?|#)[0-9a-fA-F-]+>`)
+)
+
+// withoutTags replaces the mentions in the text of an embed.
+func (p *page) withoutTags(text string) string {
+	return embedTag.ReplaceAllStringFunc(text, func(tag string) string {
+		switch {
+		case tag[1] == '#':
+			return p.Words.Channel
+		case tag[2] == '&':
+			return p.Words.Group
+		}
+		return p.Words.Member
+	})
+}
+
+func (p *page) textOf(s *protocol.Span, mentions map[protocol.AnyID]string) string {
+	if s.Type == protocol.SpanPlaintext && !s.Code && formerMention.MatchString(protocol.ValueOr(s.Text, "")) && !slices.Contains(specialMentions, *s.Text) {
+		return p.Words.Member
+	}
+	switch s.Type {
+	case protocol.SpanPlaintext, protocol.SpanCodeBlock, protocol.SpanEmoji, protocol.SpanSpecial:
+		return protocol.ValueOr(s.Text, "")
+	case protocol.SpanUser:
+		return cmp.Or(mentions[protocol.AnyID(protocol.ValueOr(s.UserID, protocol.UserID{}))], p.Words.Member)
+	case protocol.SpanChannel, protocol.SpanCommunity:
+		return cmp.Or(mentions[protocol.ValueOr(cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID), protocol.AnyID{})], p.Words.Channel)
+	}
+	return p.Words.Group
+}
+
+func textIn(kind markdown.Type, text string) markdown.Node {
+	return markdown.Node{Type: kind, Children: []markdown.Node{{Type: markdown.Text, Text: text}}}
+}
+
+func (p *page) pollBlocks(poll *protocol.Poll) []markdown.Node {
+	answers := markdown.Node{Type: markdown.List}
+	for _, answer := range poll.Answers {
+		answers.Children = append(answers.Children, textIn(markdown.Item, answer.Text))
+	}
+	return []markdown.Node{textIn(markdown.Heading, p.Words.Poll+poll.Question), answers}
+}
+
+func (p *page) embedBlock(e *protocol.Embed) markdown.Node {
+	block := markdown.Node{Type: markdown.Quote}
+	add := func(title, link, text string) {
+		title, text = p.withoutTags(title), p.withoutTags(text)
+		heading := textIn(markdown.Heading, title)
+		if link != "" {
+			heading.Children = []markdown.Node{{Type: markdown.Link, Detail: link, Children: heading.Children}}
+		}
+		if title != "" {
+			block.Children = append(block.Children, heading)
+		}
+		block.Children = append(block.Children, markdown.Parse(markdown.Span{Text: text})...)
+	}
+	add(e.Title, e.URL, e.Description)
+	for _, field := range e.Fields {
+		add(field.Name, "", field.Value)
+	}
+	return block
+}
