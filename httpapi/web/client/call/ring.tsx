@@ -38,9 +38,10 @@ function ring(started: CallStarted) {
   const { dmGroupId } = started;
   if (call.peek()?.where.id === dmGroupId || isBlocked(started.startedBy)) return;
   removeRing(dmGroupId);
-  rings.value = [...rings.value, { ...started, since: Date.now(), missed: false }];
+  const incoming = { ...started, since: Date.now(), missed: false };
+  rings.value = [...rings.value, incoming];
   if (!isSilenced(dmGroupId)) stopSound.set(dmGroupId, playRing());
-  setTimeout(markMissed, ringsForMs, dmGroupId);
+  setTimeout(() => rings.value.includes(incoming) && markMissed(dmGroupId), ringsForMs); // not a later call
 }
 
 /** Removes a call that was answered, declined or closed. */
