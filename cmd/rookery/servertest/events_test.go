@@ -114,6 +114,9 @@ func (r row) viewerNames() []string {
 	return names
 }
 
+// lateEvents follow the reply to a row only after the voice room has batched its hints, so a barrier can overtake them.
+var lateEvents = map[string]string{"voice.join": "voiceChannelUserJoined", "voice.refreshGroup": "dmVoiceCallStarted"}
+
 // verify performs a row through a node and compares what viewers show with what a new client gets.
 func (a *audience) verify(t *testing.T, n *node, r row, stale staleViews) {
 	t.Helper()
@@ -122,6 +125,14 @@ func (a *audience) verify(t *testing.T, n *node, r row, stale staleViews) {
 	}
 	if got := r.perform(t, n, a.scene); got.status != r.status {
 		t.Errorf("%s as %s: got %s, want %d", r.name, a.scene.caller.name, got, r.status)
+	}
+	if name, isLate := lateEvents[r.name]; isLate {
+		await(t, "the caller receives "+name, func() bool {
+			v := a.viewers[0]
+			v.mu.Lock()
+			defer v.mu.Unlock()
+			return slices.ContainsFunc(v.events, func(e receivedEvent) bool { return e.name == name })
+		})
 	}
 	a.awaitDelivery(t, n)
 	for _, v := range a.viewers {
