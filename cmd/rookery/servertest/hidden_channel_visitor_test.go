@@ -43,8 +43,9 @@ func (c *watchedCommunity) checkVisitor() {
 			check(false, tracesOfPost(c.showcase, ch.forward, ch.file, ch.name))
 			check(false, map[string]string{"/public/posts/" + ch.pointer: ch.name, "/public/files/" + ch.pointer + "/" + ch.file: "PNG"})
 			check(true, map[string]string{"/public/posts/" + ch.pointer: "pointer"})
+			pages := visit(c.t, n, "/public/posts/"+ch.message).body + visit(c.t, n, "/public/channels/"+ch.id).body
 			for _, news := range ch.restrictedNews {
-				check(false, map[string]string{"/public/posts/" + ch.message: news, "/public/channels/" + ch.id: news})
+				c.expect(visitor, ch, news, strings.Contains(pages, news), false)
 			}
 		}
 		if channel.Private || channel.Overrides.Hide() {
