@@ -1,6 +1,6 @@
 // Package httpapi serves HTTP. Most requests call an operation of the table in package protocol, and one generic
 // endpoint serves them all. The package has special code for what depends on HTTP: tokens in cookies, files, the web
-// client, health checks, and the upgrade to websockets.
+// client, pages for visitors (package public), health checks, and the upgrade to websockets.
 //
 // It also implements the conventions of the REST API: order of checks, error bodies, CORS, security headers, rate
 // limits and entity tags. Existing clients, which were written for another server called Semaphore Chat, rely on them.

@@ -1,5 +1,7 @@
 package protocol
 
+import "slices"
+
 // Limits of a MessageExtra. Lengths are in code points.
 const (
 	MaxShownName        = 80     // MessageExtra.Name, Forwarded.From, Sticker.Name
@@ -63,6 +65,14 @@ type MessageExtra struct {
 
 // AnnouncesJoin means that the author of a message has joined the community.
 const AnnouncesJoin = "JOIN"
+
+// WithoutFallback returns the spans of a message without the description of e, which may be nil.
+func (e *MessageExtra) WithoutFallback(spans []Span) []Span {
+	if e == nil {
+		return spans
+	}
+	return slices.Clip(spans[:max(0, len(spans)-e.FallbackSpans)])
+}
 
 // Size estimates how many bytes of memory e uses, so that caches can limit their size. It returns 0 for nil.
 func (e *MessageExtra) Size() int {

@@ -151,10 +151,7 @@ func AddFallback(message protocol.MessageID, spans []protocol.Span, extra *proto
 
 // OwnSpans returns the spans of a message without its fallback.
 func OwnSpans(m *protocol.Message) []protocol.Span {
-	if m.Extra == nil {
-		return m.Spans
-	}
-	return slices.Clip(m.Spans[:max(0, len(m.Spans)-m.Extra.FallbackSpans)])
+	return m.Extra.WithoutFallback(m.Spans)
 }
 
 // KeepFallback returns the spans of an edited message, followed by the fallback that the message had before. Clients that

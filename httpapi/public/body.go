@@ -17,7 +17,7 @@ const maxNodes = 2000
 // bodyOf returns the text, the poll without votes, and the embeds without link previews.
 func (p *page) bodyOf(m *persistence.PublicMessage, mentions map[protocol.AnyID]string) []markdown.Node {
 	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
-	spans := m.Spans[:max(0, len(m.Spans)-extra.FallbackSpans)]
+	spans := extra.WithoutFallback(m.Spans)
 	for i := range spans { // before parsing, which turns a mention in code or in a link into text
 		spans[i].Text = new(p.textOf(&spans[i], mentions))
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // checkPublicPages tries every ID of the visitor's scene in every public path. Only the forum and its posts exist there,
-// whoever asks, although the private channels are marked as published too.
+// for every persona, although the private channels are marked as published too.
 func (c personaScenes) checkPublicPages(t *testing.T) {
 	scene, n := c.byLetter[anonymous.letter], c.stage.nodes[0]
 	for _, name := range []string{"forum", "private", "hidden"} {
