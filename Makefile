@@ -29,7 +29,7 @@ EXAMPLES := deploy/examples
 TOURS := cmd/rookery/servertest/testdata/bots
 PRELOAD := cmd/rookery/launcher/preload
 # The commit from which a cluster upgrades node by node.
-PREVIOUS_RELEASE := 1ae122e4
+PREVIOUS_RELEASE := d4d70ccd
 # Analysis is left to check, and linking takes half the time without debug information.
 TEST_FLAGS := -json -count=1 -vet=off -ldflags=-s
 SOAK_FLAGS := -count=1 -vet=off -ldflags=-s -timeout 90m

@@ -37,10 +37,3 @@ func (db *DB) MembersWithRoles(ctx context.Context, community protocol.Community
 	}
 	return members, err
 }
-
-var countMemberships = query(`SELECT count(*) FROM membership WHERE community_id = $1`)
-
-// MemberCount counts the members of a community.
-func (db *DB) MemberCount(ctx context.Context, community protocol.CommunityID) (int, error) {
-	return readValueOrZero[int](ctx, db, "count members", countMemberships, community)
-}

@@ -256,8 +256,7 @@ type NotifyStepResult struct {
 type Attendance struct {
 	// Online lists the members who appear online, whom @here mentions.
 	Online func(context.Context, *Notice) ([]protocol.UserID, error)
-	// Connected lists the users whose clients count on events, even if they are invisible or about to resume. Without it, no
-	// message becomes a broadcast.
+	// Connected lists the users whose clients count on events, even if they are invisible or about to resume.
 	Connected func(context.Context, *Notice) ([]protocol.UserID, error)
 }
 
@@ -284,10 +283,8 @@ func (db *DB) NotifyStep(ctx context.Context, now protocol.Instant, who Attendan
 			_, err := tx.Exec(ctx, deleteNotice, n.Message)
 			return err
 		}
-		if who.Connected != nil {
-			if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
-				return err
-			}
+		if err := chooseBroadcast(ctx, tx, &r.Notice); err != nil {
+			return err
 		}
 		toPush, err := notifyBatch(ctx, tx, &r, who)
 		if err == nil && !r.More && r.Notice.Pass == firstPass {
@@ -327,11 +324,7 @@ func (n *Notice) args(ctx context.Context, now protocol.Instant, who Attendance)
 	if n.Pass == noBroadcast {
 		return args, nil
 	}
-	findConnected := who.Connected
-	if findConnected == nil { // an older node has joined since the broadcast began
-		findConnected = who.Online
-	}
-	connected, err := findConnected(ctx, n)
+	connected, err := who.Connected(ctx, n)
 	return append(args, n.nextOf(connected)), err
 }
 

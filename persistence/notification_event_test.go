@@ -152,6 +152,7 @@ func TestNotifyGrowth(t *testing.T) {
 	r.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), id, $1, $2 FROM app_user WHERE username LIKE 'u%' ON CONFLICT DO NOTHING`, protocol.CommunityID{1}, protocol.RoleID{1})
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT gen_random_uuid(), id, id::text, '{}' FROM app_user`)
+	r.exec(`UPDATE membership SET notification_level = 'all' WHERE user_id = $1`, r.me) // so that it is no broadcast
 	r.exec(`ANALYZE`)
 	special := protocol.SpecialChannel
 	all := r.message(1, "@channel")

@@ -9,6 +9,3 @@ type SetBotToken struct {
 type NotifyBots struct {
 	OfInvites bool `json:"i,omitempty"`
 }
-
-// NeededRevision implements RevisionDependent.
-func (*NotifyBots) NeededRevision() Revision { return 2 }

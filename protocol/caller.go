@@ -24,7 +24,7 @@ type Caller struct {
 	// CountsReactions is true for a client that doesn't need all users of a reaction in a reply.
 	CountsReactions bool `cbor:",omitempty"`
 
-	// Profile is shared by all requests of the user, so don't change it. It is nil for webhooks, and from nodes of revision 1.
+	// Profile is shared by all requests of the user, so don't change it. It is nil for webhooks.
 	Profile *SenderProfile `cbor:",omitempty"`
 
 	// Bot is true for a bot. Its token is its only login, so Session and Token are the same.

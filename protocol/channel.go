@@ -201,11 +201,3 @@ type ChannelsReordered struct {
 	CommunityID CommunityID `json:"communityId"`
 	Channels    []Channel   `json:"channels"`
 }
-
-// NeededRevision implements RevisionDependent.
-func (r *UpdateChannel) NeededRevision() Revision {
-	if ValueOr(r.SlowmodeInThreads, false) {
-		return 2
-	}
-	return 0
-}

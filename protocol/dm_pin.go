@@ -20,10 +20,10 @@ type (
 var (
 	DirectPin = Define[PinDirect, None](Operation{
 		Name: "dm.pin", Method: "PUT", Path: "/api/direct-messages/{id}/pins/{messageId}", Status: 204,
-		Home: KindDM, Key: "id", Permission: ActionCreateMessage, PeopleOnly: true, Revision: 2,
+		Home: KindDM, Key: "id", Permission: ActionCreateMessage, PeopleOnly: true,
 	})
 	DirectPins = DefineGranted[ListDirectPins, TimedGrant, []PinnedMessage](Operation{
 		Name: "dm.pins", Method: "GET", Path: "/api/direct-messages/{id}/pins", Rate: RateBurst,
-		Home: KindDM, Key: "id", Permission: ActionReadMessage, PeopleOnly: true, Revision: 2,
+		Home: KindDM, Key: "id", Permission: ActionReadMessage, PeopleOnly: true,
 	})
 )

@@ -22,8 +22,7 @@ type Addition struct {
 	Emoji   string    `json:"e,omitempty"` // empty: the name
 }
 
-// EraseAdditions is EraseMessages for additions. It spares a name that someone else has replaced. Nodes of revision 1
-// refuse it, so jobs repeat it until the upgrade is done.
+// EraseAdditions is EraseMessages for additions. It spares a name that someone else has replaced.
 type EraseAdditions struct {
 	Additions []Addition `json:"a"` // at most MaxErased
 }

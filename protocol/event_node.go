@@ -6,7 +6,7 @@ package protocol
 // reuse their seqs.
 const ActivationReplaced = "succeeded" // as in "the old activation was succeeded by a new one"
 
-// Replacement is the payload of ActivationReplaced. Nodes of revision 1 send none.
+// Replacement is the payload of ActivationReplaced.
 type Replacement struct {
 	LastSentAt Instant `json:"t,omitzero"` // of the last stored message
 }

@@ -50,7 +50,7 @@ var (
 		Audit: NotLogged, // it only reads
 	})
 	ImportDiscord = Define[CreateDiscordImport, Import](Operation{
-		Name: "import.discord", Method: "POST", Path: "/api/instance/imports/discord", Revision: 2, Rate: RateSSO,
+		Name: "import.discord", Method: "POST", Path: "/api/instance/imports/discord", Rate: RateSSO,
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
 		Audit: LoggedChange(AuditImport),
 	})

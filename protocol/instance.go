@@ -49,14 +49,6 @@ type UpdateInstanceSettings struct {
 	PublicContact    *string `json:"publicContact" rule:"optional,name,max=200,string"`
 }
 
-// NeededRevision implements RevisionDependent.
-func (u *UpdateInstanceSettings) NeededRevision() Revision {
-	if u.AllowsPublishing != nil || u.PublicContact != nil {
-		return 2
-	}
-	return 0
-}
-
 // InstanceStats contains counts for administrators.
 type InstanceStats struct {
 	TotalUsers       int64 `json:"totalUsers"`

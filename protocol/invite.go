@@ -190,11 +190,11 @@ var (
 	})
 	CommunityInviteListAll = DefineGranted[ListAllInvites, TimedGrant, InvitePage](Operation{
 		Name: "communityInvite.listAll", Method: "GET", Path: "/api/community-invites/{communityId}",
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: 2,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 	})
 	CommunityInviteRevoke = Define[RevokeInvite, None](Operation{
 		Name: "communityInvite.revoke", Method: "DELETE", Path: "/api/community-invites/{communityId}/{inviteId}", Status: 204,
-		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity, Revision: 2,
+		Home: KindCommunity, Key: "communityId", Permission: ActionUpdateCommunity,
 		Audit: LoggedChange(AuditInvite),
 	})
 	CommunityInviteDelete = Define[DeleteCommunityInvite, None](Operation{

@@ -21,5 +21,5 @@ type FoundMembers struct {
 // MemberBrowse lists members for those who also have a permission to manage or sanction them.
 var MemberBrowse = DefineGranted[BrowseMembers, MembersGrant, FoundMembers](Operation{
 	Name: "member.browse", Method: "GET", Path: "/api/membership/community/{communityId}/browse",
-	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember, Revision: 2,
+	Home: KindCommunity, Key: "communityId", Permission: ActionReadMember,
 })

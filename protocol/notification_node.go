@@ -70,7 +70,7 @@ type AskOnlineMembers struct {
 type OnlineMembers struct {
 	Users       []UserID         `json:"u"`
 	Unavailable []MemberPresence `json:"v,omitempty"` // those of Users who are idle or don't want to be disturbed
-	Members     int              `json:"n,omitempty"` // online or not; 0 from nodes of revision 1
+	Members     int              `json:"n,omitempty"` // online or not
 }
 
 // OnlyMentionsNotify informs a channel that no user has LevelAll there. This saves work: for the next 30 seconds, only

@@ -66,19 +66,19 @@ type (
 var (
 	PreferenceUpdate = Define[UpdatePreferences, Preferences](Operation{
 		Name: "preference.update", Method: "PATCH", Path: "/api/notifications/communities/{id}",
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	PreferenceMute = Define[MuteChannel, Preferences](Operation{
 		Name: "preference.mute", Method: "PUT", Path: "/api/notifications/communities/{id}/mute/{targetId}",
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	PreferenceUnmute = Define[UnmuteChannel, Preferences](Operation{
 		Name: "preference.unmute", Method: "DELETE", Path: "/api/notifications/communities/{id}/mute/{targetId}",
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 	PreferenceArrange = Define[ArrangeCommunities, Preferences](Operation{
 		Name: "preference.arrange", Method: "PUT", Path: "/api/community-order",
-		Home: KindUser, Key: KeyCaller, PeopleOnly: true, Revision: 2,
+		Home: KindUser, Key: KeyCaller, PeopleOnly: true,
 	})
 )
 

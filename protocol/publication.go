@@ -28,12 +28,12 @@ var (
 	PublicationSet = Define[PublishChannel, Channel](Operation{
 		Name: "publication.set", Method: "PUT", Path: "/api/channels/{id}/publication",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity,
-		Audit: LoggedChange(AuditChannel), PeopleOnly: true, Revision: 2,
+		Audit: LoggedChange(AuditChannel), PeopleOnly: true,
 	})
 	PublicationDelete = Define[UnpublishChannel, Channel](Operation{
 		Name: "publication.delete", Method: "DELETE", Path: "/api/channels/{id}/publication",
 		Home: KindCommunity, Key: "id", Locate: LocateChannel, Permission: ActionUpdateCommunity,
-		Audit: LoggedChange(AuditChannel), PeopleOnly: true, Revision: 2,
+		Audit: LoggedChange(AuditChannel), PeopleOnly: true,
 	})
 )
 

@@ -201,7 +201,7 @@ var (
 	})
 	RaidKick = Define[KickRaiders, BannedRaiders](Operation{
 		Name: "raid.kick", Method: "POST", Path: "/api/raid-protection/{communityId}/kick", Status: 200,
-		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(), Revision: 2,
+		Home: KindCommunity, Key: "communityId", Permission: ActionKickUser, Audit: Logged(),
 	})
 )
 

@@ -155,14 +155,6 @@ type (
 	}
 )
 
-// NeededRevision implements RevisionDependent. An older node would delete the message in place of the name.
-func (r *ReportMessage) NeededRevision() Revision {
-	if r.ThreadName {
-		return 2
-	}
-	return 0
-}
-
 // Operations on reports.
 var (
 	ReportCreateForMessage = Define[ReportMessage, None](Operation{

@@ -361,27 +361,3 @@ type RoleUnassigned struct {
 	UserID      UserID      `json:"userId"`
 	RoleID      RoleID      `json:"roleId"`
 }
-
-// NeededRevision implements RevisionDependent.
-func (r *DeleteInstanceRole) NeededRevision() Revision {
-	if r.Force == "true" {
-		return 2
-	}
-	return 0
-}
-
-// NeededRevision implements RevisionDependent.
-func (r *CreateRole) NeededRevision() Revision {
-	if r.ReplyInThreads != nil || ValueOr(r.Group, "") != "" {
-		return 2
-	}
-	return 0
-}
-
-// NeededRevision implements RevisionDependent.
-func (r *UpdateRole) NeededRevision() Revision {
-	if r.ReplyInThreads != nil || ValueOr(r.Group, "") != "" {
-		return 2
-	}
-	return 0
-}

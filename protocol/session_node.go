@@ -14,10 +14,10 @@ type DropCachedPages struct{}
 // and have not connected to another node since.
 type NodeLost struct{}
 
-// AskConnectedUsers asks a node which users have a connection to it. The answer is *ConnectedUsers. Revision 2.
+// AskConnectedUsers asks a node which users have a connection to it. The answer is *ConnectedUsers.
 type AskConnectedUsers struct{}
 
-// AskSubscribers asks a relay for the user of each socket in a topic, also a parked one. The answer is *ConnectedUsers. Revision 2.
+// AskSubscribers asks a relay for the user of each socket in a topic, also a parked one. The answer is *ConnectedUsers.
 type AskSubscribers struct {
 	Topic Topic `json:"t"`
 }

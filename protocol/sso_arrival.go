@@ -54,11 +54,3 @@ var (
 	ErrDiscordLoginNeeded = Forbidden(defineReason("DISCORD_LOGIN_NEEDED"),
 		"This person can log in with Discord. Only an owner can create a link, and only if no role or timeout restricts them")
 )
-
-// NeededRevision implements RevisionDependent.
-func (p *SaveSSOProvider) NeededRevision() Revision {
-	if p.Issuer == DiscordOrigin {
-		return 2
-	}
-	return 0
-}

@@ -80,11 +80,11 @@ var (
 	ThreadRemove = Define[RemoveThread, Moderated](Operation{
 		Name: "thread.remove", Method: "DELETE", Path: "/api/threads/{parentMessageId}",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionManageThreads,
-		Audit: Logged(), Revision: 2,
+		Audit: Logged(),
 	})
 	ThreadRemoveName = Define[RemoveThreadName, Message](Operation{
 		Name: "thread.removeName", Method: "DELETE", Path: "/api/threads/{parentMessageId}/name",
 		Home: KindChannel, Key: "parentMessageId", Locate: LocateMessage, Permission: ActionReadMessage,
-		Audit: Logged(), Revision: 2,
+		Audit: Logged(),
 	})
 )

@@ -8,10 +8,10 @@ package protocol
 type Revision int
 
 const (
-	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release 1ae122e4.
-	OldestRevision Revision = 1
+	// OldestRevision is the lowest revision that can be in a cluster with this node: that of release d4d70ccd.
+	OldestRevision Revision = 2
 	// CurrentRevision is the revision of this node.
-	CurrentRevision Revision = 2
+	CurrentRevision Revision = 3
 )
 
 // ErrUpgrading refuses a request that needs a higher revision than some node of the cluster has.

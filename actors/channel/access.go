@@ -50,9 +50,6 @@ func (c *accessCache) put(now protocol.Instant, user protocol.UserID, a *protoco
 		}
 	}
 	cached := &cachedAccess{Access: *a, receivedAt: now}
-	if !a.HasReplies {
-		cached.Actions, cached.Denied = rules.RepliesFollowing(a.Actions), rules.RepliesFollowing(a.Denied)
-	}
 	cached.Settings.Forum = nil // State.settings has it once for all users
 	c.users[user], c.mentionable, cached.Mentionable = cached, protocol.ValueOr(a.Mentionable, nil), nil
 	c.isScreened = a.Screened

@@ -113,9 +113,6 @@ func TestLayout(t *testing.T) {
 	wantError(t, create(b, "y", protocol.ChannelText)().err, errChannelNameTaken)
 	wantError(t, w.run(w.s.moveCategory(w.turn(admin), protocol.MoveCategory{ID: b, BeforeID: &a})).err, errNoCategory)
 
-	w.s.lowestRevision = func() protocol.Revision { return 1 }
-	wantError(t, create(b, "x", protocol.ChannelText)().err, errChannelNameTaken)
-	w.s.lowestRevision = nil
 	create(b, "x", protocol.ChannelText)()
 	create(b, "x", protocol.ChannelVoice)()
 	if got := w.flatList(); got != "/x /general C/y C/x /v C/x" {

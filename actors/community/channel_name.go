@@ -13,10 +13,7 @@ var errChannelNameTaken = protocol.Conflict(protocol.ReasonChannelNameTaken, "Ch
 
 // checkChannelName refuses a name that is taken. c has its present name, which is empty for a new channel.
 func (s *State) checkChannelName(c protocol.Channel, name string) error {
-	mayShare := name == c.Name || s.lowestRevision == nil || s.lowestRevision() >= 2 // older nodes can't edit a channel with a namesake
-	if slices.ContainsFunc(s.channels, func(other protocol.Channel) bool {
-		return other.Name == name && (!mayShare || !c.MayTakeNameOf(&other))
-	}) {
+	if slices.ContainsFunc(s.channels, func(other protocol.Channel) bool { return other.Name == name && !c.MayTakeNameOf(&other) }) {
 		return errChannelNameTaken
 	}
 	return nil

@@ -22,11 +22,7 @@ func New() *turn.Kind[State] {
 			if err != nil {
 				return nil, err
 			}
-			s, err := load(ctx, env.DB, env.Node.ExtendInterest, id, t)
-			if s != nil {
-				s.lowestRevision = func() protocol.Revision { return env.Node.View().LowestRevision() }
-			}
-			return s, err
+			return load(ctx, env.DB, env.Node.ExtendInterest, id, t)
 		},
 		FirstTurn: func(s *State, t turn.Turn) turn.Outcome {
 			return turn.Outcome{

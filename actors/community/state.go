@@ -19,8 +19,6 @@ const generalChannel = "general"
 
 // State is a community in memory. Never modify s.channels, s.categories or s.roles in place, because replies share these slices.
 type State struct {
-	lowestRevision func() protocol.Revision // of all nodes; nil: the current one
-
 	db             *persistence.DB
 	extendInterest extendInterest
 	id             protocol.CommunityID

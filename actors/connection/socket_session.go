@@ -4,7 +4,6 @@ import (
 	"crypto/rand"
 	"encoding/base64"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -151,11 +150,10 @@ func resumeToken(key protocol.ResumeKey) string {
 
 // parseResumeToken returns the key in a session token. It reports false if the token is malformed.
 func parseResumeToken(token string) (key protocol.ResumeKey, ok bool) {
-	secret, _, _ := strings.Cut(token, ".") // tokens of revision 1 end with a dot
-	if len(secret) != base64.RawURLEncoding.EncodedLen(len(key)) {
+	if len(token) != base64.RawURLEncoding.EncodedLen(len(key)) {
 		return key, false
 	}
-	_, err := base64.RawURLEncoding.Decode(key[:], []byte(secret))
+	_, err := base64.RawURLEncoding.Decode(key[:], []byte(token))
 	return key, err == nil
 }
 

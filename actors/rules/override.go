@@ -212,7 +212,7 @@ func (e OverrideEditor) CheckChange(before, after *Overrides) error {
 	if named.Has(protocol.ActionReadChannel) {
 		named = named.Union(viewing)
 	}
-	if err := CheckGrant(false /* instance owners are not checked at all */, e.Actions, RepliesFollowing(named).Names()); err != nil {
+	if err := CheckGrant(false /* instance owners are not checked at all */, e.Actions, repliesFollowing(named).Names()); err != nil {
 		return err
 	}
 	for i, r := range slices.Concat(e.RolesAbove, e.PeerRoles) {

@@ -138,13 +138,13 @@ func DeniesWriting(denied protocol.ActionSet) bool {
 // withReplies makes what an override says about sending apply to threads too, unless it names them.
 func (e effect) withReplies() effect {
 	if !e.named().Has(protocol.ActionReplyInThreads) {
-		e.allow, e.deny = RepliesFollowing(e.allow), RepliesFollowing(e.deny)
+		e.allow, e.deny = repliesFollowing(e.allow), repliesFollowing(e.deny)
 	}
 	return e
 }
 
-// RepliesFollowing adds replying in threads to a set that has sending.
-func RepliesFollowing(s protocol.ActionSet) protocol.ActionSet {
+// repliesFollowing adds replying in threads to a set that has sending.
+func repliesFollowing(s protocol.ActionSet) protocol.ActionSet {
 	if s.Has(protocol.ActionCreateMessage) {
 		return s.Union(replying)
 	}

@@ -48,7 +48,7 @@ func ChangedRoleActions(names []string, before, grantable protocol.ActionSet) []
 // parent and is newer than exact lists. So it comes and goes with CREATE_MESSAGE, unless the request says what is wanted.
 func DecideReplies(names []string, before, grantable protocol.ActionSet, wanted *bool) []string {
 	all := protocol.ParseActionSet(names)
-	gained, lost := RepliesFollowing(all.Without(before)), before.Without(all).Has(protocol.ActionCreateMessage)
+	gained, lost := repliesFollowing(all.Without(before)), before.Without(all).Has(protocol.ActionCreateMessage)
 	byDefault := !lost && overlap(all.Union(before), replying) || overlap(gained, replying) && overlap(grantable, replying)
 	if protocol.ValueOr(wanted, byDefault) {
 		return withSplitsOf(names, all.Union(replying))

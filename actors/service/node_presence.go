@@ -27,7 +27,7 @@ func (d *NodeDirectory) EndPresenceAfterDeaths(db *persistence.DB) {
 			defer panics.Log(d.log, "end the presence of a dead node's users")
 			view := d.node.View()
 			first := slices.IndexFunc(view.Members, func(m cluster.Member) bool { return slices.Contains(survivors, m.ID) })
-			if first < 0 || view.Members[first].ID != d.node.ID() || view.LowestRevision() < 2 {
+			if first < 0 || view.Members[first].ID != d.node.ID() {
 				return
 			}
 			err := d.endPresenceOfAbsent(db)

@@ -84,10 +84,8 @@ func (s *Service) communityPresence(c command[protocol.GetCommunityPresence]) (p
 		return p, err
 	}
 	p.OnlineUserIDs = append([]protocol.UserID{} /* not null */, online.Users...)
-	if p.OnlineCount, p.MemberCount = len(online.Users), online.Members; p.MemberCount == 0 {
-		p.MemberCount, err = s.cfg.DB.MemberCount(c, c.Req.CommunityID)
-	}
-	return p, err
+	p.OnlineCount, p.MemberCount = len(online.Users), online.Members
+	return p, nil
 }
 
 // onlineUsers is a set of users who are online. Several goroutines may add users.

@@ -21,8 +21,7 @@ func (s *server) newTranslator(linkKey protocol.FileSigner) *translate.Translato
 		}
 		return s.dispatcher.Do(ctx, op, caller, in)
 	}
-	hasRevision := func(needed protocol.Revision) bool { return s.dispatcher.HasRevision(needed) }
-	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey, HasRevision: hasRevision})
+	return translate.New(translate.Config{Do: do, Store: s.db, Files: linkKey})
 }
 
 func (s *server) newDiscordAPI() *discordapi.API {

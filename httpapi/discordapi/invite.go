@@ -2,7 +2,6 @@ package discordapi
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -50,7 +49,7 @@ func createInvite(r *request) (any, error) {
 // otherwise its own. search only narrows the former.
 func (r *request) openInvites(community protocol.CommunityID, search string) (list []protocol.Invite, isManager bool, err error) {
 	list, err = r.UsableInvites(community, search)
-	if !translate.IsRefusal(err) && !errors.Is(err, protocol.ErrUpgrading) {
+	if !translate.IsRefusal(err) {
 		return list, true, err
 	}
 	list, err = translate.Do[[]protocol.Invite](r.View, protocol.CommunityInviteList, translate.Fields{"communityId": community})

@@ -121,23 +121,3 @@ func (f *flatLayout) endEmbed() {
 		last.Image, last.Thumbnail = cmp.Or(last.Image, embed.Image), cmp.Or(last.Thumbnail, embed.Thumbnail)
 	}
 }
-
-// PackButtons joins rows of buttons if there are more rows than nodes of revision 1 accept.
-func PackButtons(rows []Component) (packed []Component) {
-	const oldLimit = 5
-	if len(rows) <= oldLimit || len(rows) > maxLayoutComponents {
-		return rows
-	}
-	hasButtons := func(row Component) bool { return len(row.Components) > 0 && row.Components[0].Type == ComponentButton }
-	for _, row := range rows {
-		i := slices.IndexFunc(packed, func(earlier Component) bool {
-			return hasButtons(earlier) && hasButtons(row) && len(earlier.Components)+len(row.Components) <= protocol.MaxRowButtons
-		})
-		if row.BeforeEmbed = 0; i < 0 {
-			packed = append(packed, row)
-		} else {
-			packed[i].Components = slices.Concat(packed[i].Components, row.Components)
-		}
-	}
-	return packed
-}

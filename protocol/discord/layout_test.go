@@ -2,7 +2,6 @@ package discord
 
 import (
 	"encoding/json"
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -36,23 +35,6 @@ func TestLayoutKeepsItsOrder(t *testing.T) {
 		}
 		if addRows(0); err != nil || got != want {
 			t.Errorf("got %q, %v; want %q", got, err, want)
-		}
-	}
-}
-
-func TestPackButtons(t *testing.T) {
-	t.Parallel()
-	button := []Component{{Components: []Component{{Type: ComponentButton}}}}
-	menu := []Component{{Components: []Component{{Type: ComponentStringSelect}}}}
-	for want, rows := range map[string][]Component{
-		"[1 1 1 1 1]": slices.Repeat(button, 5), "[5 1 3]": slices.Concat(button, menu, slices.Repeat(button, 7)),
-	} {
-		var sizes []int
-		for _, row := range PackButtons(rows) {
-			sizes = append(sizes, len(row.Components))
-		}
-		if fmt.Sprint(sizes) != want {
-			t.Errorf("rows of %v, want %s", sizes, want)
 		}
 	}
 }

@@ -10,11 +10,7 @@ import (
 )
 
 func (s *Service) attendance() persistence.Attendance {
-	who := persistence.Attendance{Online: s.onlineMembers}
-	if s.cfg.Node.View().LowestRevision() >= 2 { // older nodes would not show a broadcast to a member who returns
-		who.Connected = s.connectedReaders
-	}
-	return who
+	return persistence.Attendance{Online: s.onlineMembers, Connected: s.connectedReaders}
 }
 
 // onlineMembers asks the community's actor. Without an answer, it judges by last_seen.

@@ -70,12 +70,8 @@ func (v *View) actionRowsOf(req *discord.MessageRequest) (*[]protocol.ActionRow,
 	if err != nil || !req.Components.Given {
 		return nil, err
 	}
-	hasOldNodes := v.t.cfg.HasRevision != nil && !v.t.cfg.HasRevision(2)
-	if w := v.Caller.Webhook; w != nil && (w.Bot == nil || hasOldNodes) {
+	if w := v.Caller.Webhook; w != nil && w.Bot == nil {
 		sent = onlyLinkButtons(sent)
-	}
-	if hasOldNodes {
-		sent = discord.PackButtons(sent)
 	}
 	if len(sent) > protocol.MaxActionRows {
 		return nil, discord.Invalid("components", "Must have 20 or fewer rows of buttons and menus.")

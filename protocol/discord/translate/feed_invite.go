@@ -1,7 +1,6 @@
 package translate
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -23,7 +22,7 @@ func (s *step) readInvites(o *Outline) (known knownInvites, list []protocol.Invi
 		return known, nil, nil
 	}
 	known = knownInvites{CreatedAt: map[string]protocol.Instant{}, askedAt: time.Now()}
-	if list, err = s.UsableInvites(o.Native.Community.ID, ""); IsRefusal(err) || errors.Is(err, protocol.ErrUpgrading) {
+	if list, err = s.UsableInvites(o.Native.Community.ID, ""); IsRefusal(err) {
 		return knownInvites{}, nil, nil
 	}
 	for _, i := range list {

@@ -18,8 +18,6 @@ type Config struct {
 	Do    func(ctx context.Context, op *protocol.Operation, caller protocol.Caller, in protocol.Input) (any, error)
 	Store Store
 	Files protocol.FileSigner // makes the links to files unguessable
-
-	HasRevision func(protocol.Revision) bool // like Dispatcher.HasRevision; nil: all nodes are current
 }
 
 // Store is the part of *persistence.DB that a Translator needs, which documents the methods.

@@ -56,7 +56,6 @@ function AllInvites({ communityId }: { communityId: string }) {
       action: () => revoke(id),
     });
   };
-  if (source.failure?.errorCode === "UPGRADE_IN_PROGRESS") return <OwnInvites communityId={communityId} />;
   return (
     <>
       <div class={css.toolbar}>

@@ -23,7 +23,6 @@ import { userOf } from "../state/user";
 import { text } from "../text";
 import { moment, number } from "../text/format";
 import { on, read } from "../wire/connection";
-import type { Failure } from "../wire/failure";
 import type { BrowseMembers, Membership } from "../wire/types";
 import type { MemberSelection } from "./bulk-roles";
 import { BulkRoles } from "./bulk-roles";
@@ -65,13 +64,7 @@ export function Members({ communityId }: { communityId: string }) {
     source,
     more,
   } = usePages("members", key, async (offset = "0") => {
-    const found = await read("member.browse", { ...wanted, offset: Number(offset), limit: pageSize }).catch(
-      async (failure: Failure) => {
-        if (failure.errorCode !== "UPGRADE_IN_PROGRESS" || filter) throw failure;
-        const first = await read("member.search", { communityId, query: search, limit: pageSize });
-        return { members: first, total: first.length };
-      },
-    );
+    const found = await read("member.browse", { ...wanted, offset: Number(offset), limit: pageSize });
     keepMembers(communityId, found.members);
     const end = Number(offset) + pageSize;
     return {

@@ -20,6 +20,8 @@ export async function readPages<T>(load: LoadPage<T>, wanted = Number.POSITIVE_I
   return list;
 }
 
-/** Appends a page. A node of an older release may ignore the token and repeat a page, which ends the list. */
-export const withPage = <T>(list: Page<T>, { rows, next }: Page<T>): Page<T> =>
-  next === list.next ? { rows: list.rows } : { rows: [...list.rows, ...rows], next };
+/** Appends a page. */
+export const withPage = <T>(list: Page<T>, { rows, next }: Page<T>): Page<T> => ({
+  rows: [...list.rows, ...rows],
+  next,
+});

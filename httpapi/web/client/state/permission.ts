@@ -27,7 +27,7 @@ export const permissionsOf = ({ id, communityId }: ChannelRef) => permissionsIn(
 export function may(permission: Action, channel: ChannelRef): boolean {
   const known = permissionsOf(channel);
   if (!known) return mayInCommunity(permission, channel.communityId);
-  return permission === "REPLY_IN_THREADS" ? known.threadReply : known.actions.includes(permission); // older nodes lack that action
+  return known.actions.includes(permission);
 }
 
 const actsAsOwner = (communityId: string) => isServerOwner(me.value) && !isViewedAsRole(communityId);

@@ -33,7 +33,7 @@ const counts = resource({
   },
 });
 
-/** How many members have each role. A node of an older release doesn't say. */
+/** How many members have each role. */
 export const holderCounts = (communityId: string) => counts.at(communityId);
 
 /** Whether this is the role that every new member gets. */

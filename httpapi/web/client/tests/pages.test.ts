@@ -18,7 +18,3 @@ test("pages are read until there are enough rows", async () => {
   for (const [list, wanted, rows, next] of cases)
     assert.deepEqual(await readPages(pagesOf(list), wanted), { rows: [...rows], next });
 });
-
-test("a repeated page ends the list", async () => {
-  assert.deepEqual(await readPages(() => pagesOf("abc")()), { rows: ["a", "b"] });
-});
