@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -167,7 +168,10 @@ const writeSize = 64 << 10
 // error for the client depends on its size. But reading always stops at protocol.MaxUpload.
 func (u *upload) receiveContent(file io.Reader, declaredType string) error {
 	u.received = countingReader{r: file, instanceLimit: u.allowance.Limit}
-	mimeType, content, err := filecheck.Clean(&u.received, declaredType, u.s.cfg.RefusedTypes)
+	dir, _ := u.s.cfg.Blobs.LocalPath(protocol.StorageLocal, "")
+	spool := &filecheck.Spool{Dir: dir, Limit: min(u.allowance.Limit, u.allowance.Remaining, protocol.MaxUpload)}
+	defer spool.Close()
+	mimeType, content, err := filecheck.Clean(&u.received, declaredType, u.s.cfg.RefusedTypes, spool)
 	if err != nil {
 		return err
 	}
@@ -181,7 +185,15 @@ func (u *upload) receiveContent(file io.Reader, declaredType string) error {
 	if _, err = buffered.ReadFrom(content); err == nil {
 		err = buffered.Flush()
 	}
-	if errors.Is(err, picture.ErrFormat) {
+	switch {
+	case errors.Is(err, video.ErrTooComplex):
+		return errComplexVideo
+	case errors.Is(err, filecheck.ErrSpoolFailed):
+		return asStorageError(err)
+	case errors.Is(err, filecheck.ErrSpoolLimit):
+		_, err = io.Copy(io.Discard, &u.received)
+		u.size = u.received.n // so that check refuses the file
+	case errors.Is(err, picture.ErrFormat):
 		u.discard()
 		u.isDamaged = true
 		_, err = io.Copy(io.Discard, &u.received)

@@ -36,7 +36,8 @@ type storedFile struct {
 	tag           string // strong entity tag
 	cacheControl  string
 	disposition   string // Content-Disposition; empty: none
-	errMissing    error  // the error for the client if the storage has no content
+	mayBeVideo    bool
+	errMissing    error // the error for the client if the storage has no content
 }
 
 // serveFile sends the content of a file, scaled if the request asks for it.
@@ -65,7 +66,7 @@ func originalOf(grant *protocol.FileGrant) storedFile {
 	return storedFile{
 		storage: f.StorageType, path: grant.Path, size: f.Size, errMissing: protocol.ErrFileNotFound,
 		mimeType: mimeType, tag: `"` + f.Checksum + `"`, cacheControl: fileCacheControl,
-		disposition: contentDisposition(disposition, f.Filename),
+		disposition: contentDisposition(disposition, f.Filename), mayBeVideo: f.FileType != "IMAGE",
 	}
 }
 
@@ -108,6 +109,10 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 		return err
 	}
 	defer func() { _ = content.close() }() // in case of a panic; normally it is closed below
+	mask, err := s.maskOf(x, &f, content)
+	if err != nil {
+		return err
+	}
 	h["Content-Type"], h["Etag"], h["Cache-Control"] = []string{f.mimeType}, []string{f.tag}, []string{f.cacheControl}
 	if f.mimeType != "application/pdf" { // Safari shows an empty page instead of a PDF in a sandbox
 		h["Content-Security-Policy"] = []string{"sandbox"} // no scripts
@@ -118,7 +123,7 @@ func (s *Server) sendFile(x *exchange, f storedFile) error {
 	r.Header.Del("If-None-Match")     // isCachedByClient has checked it
 	r.Header.Del("If-Modified-Since") // files have no modification times here
 	r.Header.Del("If-Unmodified-Since")
-	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, content)
+	http.ServeContent(newFileWriter(x, f.size), r, "" /* no name */, time.Time{} /* no modification time */, mask.Apply(content))
 	readErr := content.close()
 	isClientConnected := x.r.Context().Err() == nil
 	if readErr != nil && isClientConnected {

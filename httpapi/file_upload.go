@@ -30,6 +30,7 @@ var (
 	errBadMultipart    = protocol.BadRequest(protocol.ReasonMalformedBody, "Multipart: body is not well-formed")
 	errManyParts       = protocol.BadRequest(protocol.ReasonMalformedBody, "Too many parts")
 	errFieldTooLong    = protocol.BadRequest(protocol.ReasonMalformedBody, "Field value too long")
+	errComplexVideo    = protocol.BadRequest(protocol.ReasonMalformedBody, "The video has too many parts. Send it in a ZIP file.")
 )
 
 // uploadHandler returns the handler of an operation that receives a file. The function handle must store the file and

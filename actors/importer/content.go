@@ -13,6 +13,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -38,6 +39,7 @@ var (
 	errRefusedType = &NoContentError{"this server does not accept its type"}
 	errTooLarge    = &NoContentError{"it is larger than 1 GB"}
 	errBadImage    = &NoContentError{"it is a damaged image whose metadata cannot be removed"}
+	errBadVideo    = &NoContentError{"it is a video whose metadata cannot be removed"}
 	errNoAvatar    = &NoContentError{"it is no valid JPEG, PNG, GIF or WebP image, or is too large"}
 	errNoSound     = &NoContentError{"it is no audio file, or is larger than 1 MB"}
 	errCheckFailed = &NoContentError{"the server failed to check it"}
@@ -78,6 +80,8 @@ func (s *Store) StoreContent(ctx context.Context, from io.Reader, declaredType, 
 		return Content{}, in.err
 	case errors.Is(err, picture.ErrFormat):
 		return Content{}, errBadImage
+	case errors.Is(err, video.ErrTooComplex):
+		return Content{}, errBadVideo
 	}
 	return content, err
 }
@@ -85,7 +89,12 @@ func (s *Store) StoreContent(ctx context.Context, from io.Reader, declaredType, 
 func (s *Store) storeContent(ctx context.Context, in io.Reader, declaredType, resource, path string) (c Content, err error) {
 	defer panics.Recover(&err)
 	originalSum, storedSum := sha256.New(), sha256.New()
-	mediaType, clean, err := filecheck.Clean(io.TeeReader(in, originalSum), declaredType, s.RefusedTypes)
+	spool := &filecheck.Spool{Limit: protocol.MaxUpload}
+	defer spool.Close()
+	if !s.IsDryRun() {
+		spool.Dir, _ = s.Blobs.LocalPath(protocol.StorageLocal, "")
+	}
+	mediaType, clean, err := filecheck.Clean(io.TeeReader(in, originalSum), declaredType, s.RefusedTypes, spool)
 	if _, isRefused := errors.AsType[*protocol.Error](err); isRefused {
 		return c, errRefusedType
 	} else if err != nil {

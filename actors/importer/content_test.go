@@ -43,6 +43,7 @@ func TestStoreContent(t *testing.T) {
 	s := &importer.Store{Target: importer.Target{Blobs: blobs, RefusedTypes: []string{"application/pdf"}}}
 	withComment := jpegImage[:2] + "\xff\xfe\x00\x08secret" + jpegImage[2:]
 	withoutHeight := strings.Replace(jpegImage, "\x08\x00\x02\x00\x03", "\x08\x00\x00\x00\x03", 1)
+	const movie = "\x00\x00\x00\x10ftypmp42\x00\x00\x00\x00\x00\x00\x00\x13moov\x00\x00\x00\x0b"
 	const attachment, avatar = protocol.FileAttachment, protocol.FileUserAvatar
 	for name, c := range map[string]struct {
 		from                 io.Reader
@@ -51,6 +52,8 @@ func TestStoreContent(t *testing.T) {
 	}{
 		"photo with metadata":      {strings.NewReader(withComment), attachment, "image/jpeg", jpegImage},
 		"avatar with metadata":     {strings.NewReader(withComment), avatar, "image/jpeg", jpegImage},
+		"video with a position":    {strings.NewReader(movie + "udta+10"), attachment, "video/mp4", movie + "free\x00\x00\x00"},
+		"motion photo":             {strings.NewReader(jpegImage + movie + "udta+10"), attachment, "image/jpeg", jpegImage},
 		"image without a height":   {strings.NewReader(withoutHeight), attachment, protocol.TypeUnknown, withoutHeight},
 		"avatar without a height":  {strings.NewReader(withoutHeight), avatar, "", ""},
 		"webhook avatar of text":   {strings.NewReader("hello"), protocol.FileMessageAvatar, "", ""},

@@ -3,8 +3,10 @@ package filecheck
 import (
 	"bytes"
 	"io"
+	"sync"
 
 	"github.com/rookery-chat/rookery/persistence/filecheck/picture"
+	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -12,9 +14,9 @@ import (
 // that the sender declares, or "". The error is a *protocol.Error if refusedTypes has the type of the file, and
 // otherwise an error of in.
 //
-// Reading content fails with picture.ErrFormat if the file is an image whose metadata can't be removed. Such a file must
-// not be stored.
-func Clean(in io.Reader, contentType string, refusedTypes []string) (mimeType string, content io.Reader, err error) {
+// Reading content fails with picture.ErrFormat if the file is an image whose metadata can't be removed. For a video, it can
+// fail with video.ErrTooComplex, ErrSpoolLimit or ErrSpoolFailed. Such files must not be stored. The caller closes spool afterward.
+func Clean(in io.Reader, contentType string, refusedTypes []string, spool *Spool) (mimeType string, content io.Reader, err error) {
 	head, err := io.ReadAll(io.LimitReader(in, sniffLength))
 	if err != nil {
 		return "", nil, err
@@ -27,7 +29,11 @@ func Clean(in io.Reader, contentType string, refusedTypes []string) (mimeType st
 	if stripped := picture.Strip(detectedTypeName(head), content); stripped != nil {
 		content = stripped
 	}
-	return storedType(declared, head), content, nil
+	if video.NeedsScan(head) {
+		original := content // not read yet, so that the caller can still refuse the file by its type
+		content = lazyReader(sync.OnceValues(func() (io.Reader, error) { return spool.mask(original) }))
+	}
+	return storedType(declared, head), video.Filter(head, content), nil
 }
 
 // CheckImage sets the width and height of an image or video. f needs its MimeType, FileType and ResourceType.

@@ -42,7 +42,7 @@ func cleanImage(content []byte, refusedTypes []string) (*image, error) {
 	if !slices.Contains(strings.Split(acceptImage, ", "), img.mimeType) {
 		return nil, errImage
 	}
-	_, cleaned, err := filecheck.Clean(bytes.NewReader(content), img.mimeType, refusedTypes)
+	_, cleaned, err := filecheck.Clean(bytes.NewReader(content), img.mimeType, refusedTypes, &filecheck.Spool{} /* no videos */)
 	if err != nil {
 		return nil, err
 	}

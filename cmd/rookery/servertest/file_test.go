@@ -411,7 +411,7 @@ func TestFileAborted(t *testing.T) {
 			t.Fatal(err)
 		}
 		fmt.Fprintf(c, "POST /api/file-upload HTTP/1.1\r\nHost: x\r\nAuthorization: Bearer %s\r\nContent-Type: multipart/form-data; boundary=b\r\nContent-Length: 10000000\r\n\r\n"+
-			"--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.mp4\"\r\nContent-Type: video/mp4\r\n\r\n%s", scene.token, mp4)
+			"--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.bin\"\r\nContent-Type: application/octet-stream\r\n\r\n", scene.token)
 		_, _ = c.Write(make([]byte, 1<<20))
 		await(t, "the server stores a part of the file", func() bool { return len(n.storedFiles()) > 0 })
 		_ = c.Close()

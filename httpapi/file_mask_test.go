@@ -1,0 +1,74 @@
+package httpapi
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"net/http/httptest"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+const (
+	videoStart        = "\x00\x00\x00\x10ftypqt  \x00\x00\x00\x00\x00\x00\x00\x16moov\x00\x00\x00\x0e"
+	videoWithPosition = videoStart + "udta+10+20"
+	cleanVideo        = videoStart + "free\x00\x00\x00\x00\x00\x00"
+)
+
+func TestVideoLosesPosition(t *testing.T) {
+	t.Parallel()
+	server := newFileServer(t)
+	a := server.upload(uploadForm("notes.txt", "text/plain", []byte(videoWithPosition), protocol.FileAttachment))
+	var f protocol.File
+	if err := json.Unmarshal([]byte(a.body), &f); err != nil || f.Checksum != fmt.Sprintf("%x", sha256.Sum256([]byte(cleanVideo))) {
+		t.Fatalf("upload: %d %s", a.status, a.body)
+	}
+	var path string
+	const showToAll = `UPDATE file SET resource_type = 'USER_AVATAR' RETURNING storage_path`
+	if err := server.db.Pool().QueryRow(t.Context(), showToAll).Scan(&path); err != nil {
+		t.Fatal(err)
+	}
+	path = filepath.Join(server.dir, path)
+	stored, _ := os.ReadFile(path)
+	if string(stored) != cleanVideo || server.files() != 1 {
+		t.Fatalf("stored %q and %d files", stored, server.files())
+	}
+
+	if err := os.WriteFile(path, []byte(videoWithPosition), 0o600); err != nil { // as an earlier release stored it
+		t.Fatal(err)
+	}
+	for _, from := range []int{30, 0, 35} {
+		a = call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", withToken, fmt.Sprintf("Range: bytes=%d-", from))
+		if a.body != cleanVideo[from:] {
+			t.Errorf("from byte %d: %d %q", from, a.status, a.body)
+		}
+	}
+	x := &exchange{r: httptest.NewRequest("GET", "/", nil)}
+	x.Caller.UserID = allVisitors
+	unknown := originalOf(&protocol.FileGrant{File: protocol.File{MimeType: protocol.TypeUnknown, Size: f.Size}})
+	mask, err := server.http.maskOf(x, &unknown, strings.NewReader(videoWithPosition))
+	if len(mask) == 0 {
+		t.Errorf("visitors get the position in a file of unknown type: %v", err)
+	}
+}
+
+func TestRefusedVideos(t *testing.T) {
+	t.Parallel()
+	server := newFileServer(t)
+	if _, err := server.db.Pool().Exec(t.Context(), `UPDATE app_user SET storage_quota_bytes = 20000`); err != nil {
+		t.Fatal(err)
+	}
+	for want, content := range map[string]string{
+		"quota":          videoWithPosition + strings.Repeat("x", 20000),
+		"too many parts": "\x00\x00\x00\x00moov" + strings.Repeat("\x00\x00\x00\x08trak", 2000),
+	} {
+		a := server.upload(uploadForm("a.mov", "video/quicktime", []byte(content), protocol.FileAttachment))
+		if !strings.Contains(a.body, want) || server.files() != 0 {
+			t.Errorf("%s: %d %s, %d files", want, a.status, a.body, server.files())
+		}
+	}
+}

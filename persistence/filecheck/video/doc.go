@@ -1,0 +1,20 @@
+// Package video removes metadata from videos, above all the position at which they were recorded. It decodes nothing and
+// only overwrites bytes, so a file keeps its size and its indexes stay valid.
+//
+// There are two steps:
+//
+//   - Scan reads the structure of an MP4, QuickTime, Matroska or AVI file and returns a Mask: the bytes to overwrite. It must
+//     seek, because cameras write the index last, and only the index distinguishes frames from a GPS log.
+//   - Filter reads every byte once, and overwrites the metadata inside frames. A transport stream needs only this step.
+//
+// # Concurrency
+//
+// A Mask never changes and can be shared. A reader is for one goroutine. Scan needs a few MB for a camera's file, but about
+// 100 MB at its limits, so callers must limit how many scans run at once.
+//
+// # Decisions
+//
+//   - Every maker has its own place for the position. So in MP4 and AVI, only what players need stays.
+//   - That excludes subtitles, because drones and dash cams write their GPS log as subtitles.
+//   - Damage is no error, because players tolerate much of it. If frames can't be located, the data around them stays.
+package video
