@@ -2,6 +2,7 @@ package video
 
 import (
 	"bufio"
+	"bytes"
 	"io"
 )
 
@@ -45,7 +46,20 @@ type frameCleaner struct {
 	mdpmLeft, exifLeft int    // bytes
 }
 
+// clean skips the middle of a piece that has no signature, which is much faster.
 func (f *frameCleaner) clean(p []byte) {
+	const edge = 16 // bytes in which a signature may continue from the previous piece, or into the next
+	if len(p) > 2*edge && !bytes.Contains(p, []byte("MDPM")) && !bytes.Contains(p, []byte("Exif")) {
+		f.cleanEachByte(p[:edge])
+		p = p[edge:]
+		if f.mdpmLeft <= 0 && f.exifLeft <= 0 {
+			*f, p = frameCleaner{}, p[len(p)-edge:]
+		}
+	}
+	f.cleanEachByte(p)
+}
+
+func (f *frameCleaner) cleanEachByte(p []byte) {
 	const escape = 0x000003 // H.264 inserts the 3, so that data can't look like a start code
 	recent, earlier := f.recent, f.earlier
 	for i, c := range p {

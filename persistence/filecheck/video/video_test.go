@@ -146,6 +146,22 @@ func TestEscapesStay(t *testing.T) {
 	}
 }
 
+func TestFramesSplitAnywhere(t *testing.T) {
+	pixels := strings.Repeat(frame, 5)
+	for _, signature := range []string{mdpm + "\x04..", "\xff\xe1\x00\x1aExif\x00\x00"} {
+		file := fileType + pixels + signature + position + pixels
+		want := clean(t, file)
+		for split := range len(file) {
+			got, cleaner := []byte(file), &frameCleaner{}
+			cleaner.clean(got[:split])
+			cleaner.clean(got[split:])
+			if string(got) != want {
+				t.Errorf("split at %d: got %q", split, got)
+			}
+		}
+	}
+}
+
 func TestScanErrors(t *testing.T) {
 	for kind, count := range map[string]int{"udta": maxEdits, "trak": maxTracks} {
 		file := fileType + boxOf("moov", strings.Repeat(boxOf(kind), count+1))
