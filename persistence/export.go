@@ -97,6 +97,9 @@ var exportParts = []exportPart{
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))
 		FROM membership m JOIN community c ON c.id = m.community_id WHERE m.user_id = $1 AND c.deleted_at IS NULL
 		ORDER BY m.joined_at, m.id`)},
+	{"publicNames.jsonl", query(`
+		SELECT json_build_object('communityId', community_id, 'anonymousUntil', ` + iso("ended_at") + `)
+		FROM ended_name WHERE user_id = $1 ORDER BY ended_at, id`)},
 	{"recentJoins.jsonl", query(`
 		SELECT json_build_object('communityId', community_id, 'joinedAt', ` + iso("joined_at") + `, 'released', released)
 		FROM newcomer WHERE user_id = $1 ORDER BY joined_at, community_id`)},

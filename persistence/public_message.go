@@ -22,7 +22,8 @@ type PublicMessage struct {
 	ParentID     protocol.MessageID
 	ReplyToID    protocol.MessageID
 	AuthorID     protocol.UserID
-	Author       string // empty: anonymous
+	Author       string           // empty: anonymous
+	NamedAfter   protocol.Instant // messages until then must not name the author, not even in a mention
 	IsBot        bool
 	IsImported   bool
 	HasNewAuthor bool
@@ -83,14 +84,17 @@ var (
 			coalesce(CASE WHEN m.extra -> 'webhookId' IS NOT NULL THEN m.extra ->> 'name' END, (
 				SELECT coalesce((SELECT nickname FROM membership WHERE user_id = u.id AND community_id = published.community_id),
 					nullif(u.display_name, ''), u.username)
-				FROM app_user u WHERE u.id = m.author_id AND u.public_as = 'named'), ''),
+				FROM app_user u WHERE u.id = m.author_id AND u.public_as = 'named' AND m.sent_at > coalesce(ended.at, '-infinity')), ''),
+			ended.at,
 			coalesce((SELECT bot FROM app_user WHERE id = m.author_id), true), ` + wasImported + `, ` + hasNewAuthor + `,
 			m.sent_at, greatest(m.edited_at, nullif(` + namedAt + `, m.sent_at)), m.spans, m.extra,
 			(SELECT json_agg((` + attachmentText + `)::json ORDER BY a.position, a.id)
 				FROM message_attachment a JOIN file f ON f.id = a.file_id WHERE a.message_id = m.id AND ` + isPublicFile + `),
 			(SELECT count(*) FROM (SELECT * FROM message WHERE parent_message_id = m.id ORDER BY seq DESC LIMIT $3) AS reply
 				WHERE ` + isPublic("reply") + `)
-		FROM published, message m WHERE m.id = ANY ($2::uuid[]) AND ` + isPublicWithPost + ` ORDER BY array_position($2::uuid[], m.id)`)
+		FROM published, message m,
+			LATERAL (SELECT max(ended_at) FROM ended_name WHERE community_id = published.community_id AND user_id = m.author_id) AS ended (at)
+		WHERE m.id = ANY ($2::uuid[]) AND ` + isPublicWithPost + ` ORDER BY array_position($2::uuid[], m.id)`)
 
 	selectPublicFile = query(withPublished(`c.id = (SELECT channel_id FROM message WHERE id = $1)`) + `
 		SELECT ` + grantColumns + ` FROM published, message m JOIN message_attachment a ON a.message_id = m.id JOIN file f ON f.id = a.file_id

@@ -11,10 +11,8 @@ import (
 
 // This file decides what visitors can read. Every statement in public_*.go goes through isPublished and isPublic.
 
-// isOpenToMembers is an SQL condition: the channel c is hidden from no one, and the role Member is enough to read it.
-var isOpenToMembers = `NOT c.is_private AND ` + RowExists(`FROM role r WHERE r.community_id = c.community_id AND `+hasKind(protocol.RoleMember)+`
-	AND (r.actions @> '{READ_CHANNEL,READ_MESSAGE}' OR EXISTS (SELECT FROM permission_override o WHERE o.channel_id = c.id
-		AND o.target_id IN (r.id, '00000000-0000-0000-0000-000000000000') AND 'READ_CHANNEL' = ANY (o.allow)))`)
+// isOpenToMembers is an SQL condition: no role hides the channel c, and the role Member is enough to read it.
+var isOpenToMembers = RowExists(`FROM open_to_members(c.community_id, c.id, ` + isGated + `)`)
 
 const allowsPublishing = `EXISTS (SELECT FROM instance_settings WHERE allows_publishing)`
 
@@ -27,7 +25,8 @@ func withPublished(condition string) string {
 	return `WITH published AS MATERIALIZED (
 		SELECT c.id, c.community_id, (c.publication -> 'includesBots')::boolean AS includes_bots,
 			c.public_periods + CASE WHEN (c.publication -> 'includesEarlier')::boolean
-				THEN multirange(tstzrange('-infinity', lower(c.public_periods))) ELSE '{}' END AS periods
+				THEN multirange(tstzrange('-infinity', coalesce(c.earlier_until, lower(c.public_periods)))) - c.private_periods
+				ELSE '{}' END AS periods
 		FROM channel c WHERE ` + condition + ` AND ` + isPublished + `)`
 }
 
@@ -63,7 +62,12 @@ var hasNewAuthor = RowExists(`FROM app_user u WHERE u.id = m.author_id AND u.cre
 var (
 	selectPublishingOff  = query(`SELECT NOT ` + allowsPublishing)
 	selectNotPublishable = query(`SELECT NOT (` + isOpenToMembers + `) FROM channel c WHERE c.id = $1`)
-	updatePublication    = query(`UPDATE channel SET publication = $2 WHERE id = $1`)
+
+	selectFormerPublication = query(`SELECT former_publication - 'inviteId' FROM channel WHERE id = $1`)
+	updatePublication       = query(`
+		UPDATE channel SET publication = $2, former_publication = coalesce(publication, former_publication),
+			earlier_until = CASE WHEN $3 THEN now() ELSE earlier_until END
+		WHERE id = $1`)
 	// deleteVisitorInvite deletes the invite of the channel $1, unless it is $2.
 	deleteVisitorInvite = query(`
 		DELETE FROM instance_invite WHERE id = (SELECT (publication ->> 'inviteId')::uuid FROM channel WHERE id = $1) AND id IS DISTINCT FROM $2`)
@@ -74,6 +78,14 @@ type PublicationChange struct {
 	Channel  protocol.ChannelID
 	Old, New *protocol.Publication // nil: not published
 	Invite   *protocol.Invite      // to create
+
+	// AddsEarlier makes IncludesEarlier cover all messages until now. Otherwise it covers the same ones as before.
+	AddsEarlier bool
+}
+
+// FormerPublication returns the options that an unpublished channel had, or nil.
+func (db *DB) FormerPublication(ctx context.Context, channel protocol.ChannelID) (*protocol.Publication, error) {
+	return readValueOrZero[*protocol.Publication](ctx, db, "read former publication", selectFormerPublication, channel)
 }
 
 // ChangePublication returns protocol.ErrPublishingOff or protocol.ErrNotPublishable if a new publication would show nothing.
@@ -92,7 +104,7 @@ func (db *DB) ChangePublication(ctx context.Context, lease Lease, c PublicationC
 		if c.Invite != nil {
 			queueInvite(b, *c.Invite)
 		}
-		b.Queue(updatePublication, c.Channel, c.New)
+		b.Queue(updatePublication, c.Channel, c.New, c.AddsEarlier)
 		return tx.SendBatch(ctx, b).Close()
 	})
 }

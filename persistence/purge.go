@@ -77,6 +77,7 @@ var purges = []purge{
 			deleteRows("community_voice_deafen", "community_id"),
 			deleteRows("membership", "community_id"),
 			deleteRows("member_join", "community_id"),
+			deleteRows("ended_name", "community_id"),
 			deleteRows("member_note", "community_id"),
 			deleteReportsOfCommunity,
 		},

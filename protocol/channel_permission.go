@@ -20,6 +20,8 @@ type ChannelPermissions struct {
 	SeeRemoved        bool `json:"seeRemoved"`
 
 	Restricted bool `json:"restricted,omitempty"` // roles or overrides hide the channel from some members
+	// OpenToRoles means that only overrides of single members make it Restricted. They don't take public pages offline.
+	OpenToRoles bool `json:"openToRoles,omitempty"`
 
 	TimedOutUntil *Instant `json:"timedOutUntil"`
 	// The roles that alone suffice to post here, the highest first. The lists are empty if the user may post.

@@ -9,7 +9,7 @@ type Publication struct {
 }
 
 // PublishChannel publishes a forum or a channel in which members can't send messages, or changes its Publication. Every
-// member must be able to read it. Absent fields keep their value, which is at first "en" or false.
+// role must be able to read it. Absent fields keep their last value, also after unpublishing; at first it is "en" or false.
 type PublishChannel struct {
 	ID              ChannelID `path:"id" json:"id" rule:"pathUUID"`
 	Language        *string   `json:"language" rule:"optional,enum=en;de"`
@@ -18,7 +18,7 @@ type PublishChannel struct {
 	InvitesVisitors *bool     `json:"invitesVisitors" rule:"optional,bool"` // creates an invite of the caller, or deletes it
 }
 
-// UnpublishChannel takes a channel off the web, and deletes its Publication and that invite.
+// UnpublishChannel takes a channel off the web, and deletes that invite.
 type UnpublishChannel struct {
 	ID ChannelID `path:"id" json:"id" rule:"pathUUID"`
 }

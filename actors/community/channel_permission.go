@@ -111,7 +111,8 @@ func (s *State) channelPermissions(v viewer, c protocol.Channel) protocol.Channe
 		PostingRoleNames: []string{}, PostingRoleIDs: []protocol.RoleID{},
 	}
 	o := s.overridesOf(c.ID)
-	p.Restricted = o.Hide() || !rules.ChannelActions(v.newcomer, rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
+	newcomersRead := rules.ChannelActions(v.newcomer, rules.Channel{Overrides: o}).Has(protocol.ActionReadChannel)
+	p.Restricted, p.OpenToRoles = o.Hide() || !newcomersRead, newcomersRead && o.HideOnlyFromMembers()
 	if p.Post || !p.View || c.ArchivedAt != nil {
 		return p
 	}

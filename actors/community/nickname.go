@@ -55,7 +55,7 @@ func (s *State) setNickname(t turn.Turn, req protocol.SetNickname) (turn.Outcome
 // storeNickname stores and publishes a nickname that is allowed, and then sends the alerts about it.
 func (s *State) storeNickname(t turn.Turn, user protocol.UserID, nickname string, alerts ...turn.Message) (turn.Outcome, error) {
 	return turn.Await(func(ctx context.Context) error {
-		return s.db.SetNickname(ctx, t.Lease, s.id, user, nickname)
+		return s.db.SetNickname(ctx, t.Lease, s.id, user, nickname, t.Caller.UserID == user)
 	}, func(t turn.Turn) (turn.Outcome, error) {
 		s.changeNickname(user, nickname)
 		// Also if it is unchanged: an earlier activation may have stored it, and failed before it published it.

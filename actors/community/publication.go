@@ -1,6 +1,7 @@
 package community
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/rookery-chat/rookery/actors/rules"
@@ -17,19 +18,31 @@ func (s *State) publishChannel(t turn.Turn, req protocol.PublishChannel) (turn.O
 	if c.Publication == nil && c.Forum == nil && !s.isForAnnouncements(c) {
 		return turn.Outcome{}, protocol.ErrNotPublishable
 	}
-	p := protocol.ValueOr(c.Publication, protocol.Publication{Language: "en"})
-	p.Language, p.IncludesBots = protocol.ValueOr(req.Language, p.Language), protocol.ValueOr(req.IncludesBots, p.IncludesBots)
-	p.IncludesEarlier = protocol.ValueOr(req.IncludesEarlier, p.IncludesEarlier)
-	change := persistence.PublicationChange{Channel: c.ID, Old: c.Publication, New: &p}
-	if !protocol.ValueOr(req.InvitesVisitors, p.InviteID != nil) {
-		p.InviteID = nil
-	} else if p.InviteID == nil {
+	current := protocol.ValueOr(c.Publication, protocol.Publication{})
+	change := persistence.PublicationChange{
+		Channel: c.ID, Old: c.Publication, AddsEarlier: protocol.ValueOr(req.IncludesEarlier, false) && !current.IncludesEarlier,
+	}
+	inviteID := current.InviteID
+	if !protocol.ValueOr(req.InvitesVisitors, inviteID != nil) {
+		inviteID = nil
+	} else if inviteID == nil {
 		if change.Invite, err = s.inviteForVisitors(t); err != nil {
 			return turn.Outcome{}, err
 		}
-		p.InviteID = &change.Invite.ID
+		inviteID = &change.Invite.ID
 	}
-	return s.changePublication(t, c, change)
+	return s.changePublication(c, func(ctx context.Context) (*protocol.Publication, error) {
+		former, err := s.db.FormerPublication(ctx, c.ID)
+		if err != nil {
+			return nil, err
+		}
+		last := cmp.Or(c.Publication, former, &protocol.Publication{Language: "en"})
+		change.New = &protocol.Publication{
+			Language: protocol.ValueOr(req.Language, last.Language), IncludesBots: protocol.ValueOr(req.IncludesBots, last.IncludesBots),
+			IncludesEarlier: protocol.ValueOr(req.IncludesEarlier, last.IncludesEarlier), InviteID: inviteID,
+		}
+		return change.New, s.db.ChangePublication(ctx, t.Lease, change)
+	})
 }
 
 func (s *State) unpublishChannel(t turn.Turn, req protocol.UnpublishChannel) (turn.Outcome, error) {
@@ -37,7 +50,9 @@ func (s *State) unpublishChannel(t turn.Turn, req protocol.UnpublishChannel) (tu
 	if err != nil {
 		return turn.Outcome{}, err
 	}
-	return s.changePublication(t, c, persistence.PublicationChange{Channel: c.ID, Old: c.Publication})
+	return s.changePublication(c, func(ctx context.Context) (*protocol.Publication, error) {
+		return nil, s.db.ChangePublication(ctx, t.Lease, persistence.PublicationChange{Channel: c.ID, Old: c.Publication})
+	})
 }
 
 // isForAnnouncements goes by permissions, because any edit or import of overrides changes the preset.
@@ -56,11 +71,9 @@ func (s *State) inviteForVisitors(t turn.Turn) (*protocol.Invite, error) {
 	return &invite, err
 }
 
-func (s *State) changePublication(t turn.Turn, c protocol.Channel, change persistence.PublicationChange) (turn.Outcome, error) {
-	c.Publication = change.New
-	return turn.Await(func(ctx context.Context) error {
-		return s.db.ChangePublication(ctx, t.Lease, change)
-	}, func(t turn.Turn) (turn.Outcome, error) {
+func (s *State) changePublication(c protocol.Channel, store func(context.Context) (*protocol.Publication, error)) (turn.Outcome, error) {
+	return turn.AwaitResult(store, func(t turn.Turn, stored *protocol.Publication) (turn.Outcome, error) {
+		c.Publication = stored
 		s.replaceChannels(c)
 		out, err := s.invitesChanged(t, &c)
 		out.Events = append(out.Events, s.channelEvent(protocol.EventChannelUpdated, c))

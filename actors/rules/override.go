@@ -116,6 +116,18 @@ func (o *Overrides) NameView() bool { return o.orEmpty().all.named().Has(protoco
 // Hide reports whether an override denies seeing the channel.
 func (o *Overrides) Hide() bool { return o.orEmpty().all.deny.Has(protocol.ActionReadChannel) }
 
+// HideOnlyFromMembers reports whether overrides deny seeing the channel, and all of those are of single members.
+func (o *Overrides) HideOnlyFromMembers() bool {
+	if !o.Hide() {
+		return false
+	}
+	ofGroups := o.everyone.deny
+	for _, e := range o.roles {
+		ofGroups = ofGroups.Union(e.deny)
+	}
+	return !ofGroups.Has(protocol.ActionReadChannel)
+}
+
 // NameRole reports whether a role has an override.
 func (o *Overrides) NameRole(id protocol.RoleID) bool { return o.orEmpty().roles[id] != effect{} }
 

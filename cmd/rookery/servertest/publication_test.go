@@ -26,6 +26,7 @@ func TestPublication(t *testing.T) {
 	for name, check := range map[string]func(publicForum){
 		"consent": checkConsent, "headers": checkVisitorHeaders, "fields": checkPublicFields, "invite": checkVisitorInvite,
 		"announcements": checkAnnouncements, "pages of replies": checkReplyPages,
+		"names": checkPublicNames, "periods": checkPublicPeriods, "denial for one member": checkMemberDenial,
 	} {
 		t.Run(name, func(t *testing.T) { check(newPublicForum(t, stage)) })
 	}
@@ -147,7 +148,7 @@ func checkConsent(f publicForum) {
 
 	f.as("me", `DELETE /api/channels/$forum/publication {}`)
 	f.as("me", `PUT /api/channels/$forum/publication {}`)
-	f.expect(list, "No public posts")
+	f.expect(list, "$question", "!$post")
 	var isLogged bool
 	const entry = `SELECT changes::text LIKE '%published%' FROM audit_entry WHERE kind = 'publication.delete' AND actor_id = '$me'`
 	if err := f.stage.db.QueryRow(within(f.t), f.expand(entry)).Scan(&isLogged); !isLogged {

@@ -1204,6 +1204,7 @@ export interface ChannelPermissions {
   deleteAny: boolean;
   seeRemoved: boolean;
   restricted?: boolean;
+  openToRoles?: boolean;
   timedOutUntil: string | null;
   postingRoleNames: string[];
   postingRoleIds: string[];
