@@ -4,45 +4,42 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-// A message with more than maxNodes formats and lines is shown as plain text, because each costs a template call.
-const maxNodes = 2000
-
 // bodyOf returns the text, the poll without votes, and the embeds without link previews.
-func (p *page) bodyOf(m *persistence.PublicMessage, mentions map[protocol.AnyID]string) []markdown.Node {
+func (p *page) bodyOf(m *persistence.PublicMessage) []markdown.Node {
 	extra := protocol.ValueOr(m.Extra, protocol.MessageExtra{})
 	spans := extra.WithoutFallback(m.Spans)
 	for i := range spans { // before parsing, which turns a mention in code or in a link into text
-		spans[i].Text = new(p.textOf(&spans[i], mentions))
+		spans[i].Text = new(p.textOf(&spans[i], m.SentAt))
 	}
 	body := protocol.ParseSpans(spans)
 	if extra.Poll != nil {
 		body = append(body, p.pollBlocks(extra.Poll)...)
 	}
-	for i := range extra.Embeds {
-		if embed := &extra.Embeds[i]; !embed.IsPreview() {
-			body = append(body, p.embedBlock(embed))
-		}
-	}
 	if m.IsImported { // importers turn replies and shared messages into quotes and embeds, with the words of someone who never agreed
 		body = slices.DeleteFunc(body, func(n markdown.Node) bool { return n.Type == markdown.Quote })
 	}
-	count := 0
-	for n := range markdown.All(body) {
-		if count++; n.Type == markdown.Text {
-			count += strings.Count(n.Text, "\n")
-		}
-	}
-	if count > maxNodes {
-		return []markdown.Node{textIn(markdown.Paragraph, markdown.Line(body))}
+	for _, embed := range embedsOf(m) {
+		body = append(body, p.embedBlock(embed))
 	}
 	return body
+}
+
+func embedsOf(m *persistence.PublicMessage) (embeds []*protocol.Embed) {
+	if m.Extra == nil || m.IsImported {
+		return nil
+	}
+	for i := range m.Extra.Embeds {
+		if embed := &m.Extra.Embeds[i]; !embed.IsPreview() {
+			embeds = append(embeds, embed)
+		}
+	}
+	return embeds
 }
 
 var (
@@ -65,7 +62,7 @@ func (p *page) withoutTags(text string) string {
 	})
 }
 
-func (p *page) textOf(s *protocol.Span, mentions map[protocol.AnyID]string) string {
+func (p *page) textOf(s *protocol.Span, sentAt protocol.Instant) string {
 	if s.Type == protocol.SpanPlaintext && !s.Code && formerMention.MatchString(protocol.ValueOr(s.Text, "")) && !slices.Contains(specialMentions, *s.Text) {
 		return p.Words.Member
 	}
@@ -73,9 +70,14 @@ func (p *page) textOf(s *protocol.Span, mentions map[protocol.AnyID]string) stri
 	case protocol.SpanPlaintext, protocol.SpanCodeBlock, protocol.SpanEmoji, protocol.SpanSpecial:
 		return protocol.ValueOr(s.Text, "")
 	case protocol.SpanUser:
-		return cmp.Or(mentions[protocol.AnyID(protocol.ValueOr(s.UserID, protocol.UserID{}))], p.Words.Member)
+		author := p.namedAuthors[protocol.ValueOr(s.UserID, protocol.UserID{})]
+		if author == nil || author.NamedAfter != 0 && sentAt <= author.NamedAfter {
+			return p.Words.Member
+		}
+		return "@" + author.Author
 	case protocol.SpanChannel, protocol.SpanCommunity:
-		return cmp.Or(mentions[protocol.ValueOr(cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID), protocol.AnyID{})], p.Words.Channel)
+		id := protocol.ValueOr(cmp.Or((*protocol.AnyID)(s.ChannelID), s.CommunityID), protocol.AnyID{})
+		return cmp.Or(p.channelNames[id], p.Words.Channel)
 	}
 	return p.Words.Group
 }

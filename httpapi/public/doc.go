@@ -6,6 +6,6 @@
 //
 // # Concurrency
 //
-// A Site is safe for concurrent use. It answers only a few requests at a time, which bounds the connections that visitors take
-// from the chat, and the CPU for rendering.
+// A Site is safe for concurrent use. share.go bounds the connections and the CPU time that visitors take from the chat, and
+// budget.go the work for one page.
 package public

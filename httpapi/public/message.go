@@ -15,7 +15,10 @@ import (
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
 
-const maxSummary = 200 // characters
+const (
+	maxSummary    = 200 // characters
+	maxTitleLines = 20  // of a text, in which firstLine looks for a title
+)
 
 // message has the only fields of a message that templates can reach.
 type message struct {
@@ -55,20 +58,23 @@ func (p *page) read(ctx context.Context, ids []protocol.MessageID) error {
 }
 
 func (p *page) show(stored []persistence.PublicMessage) {
-	mentions := map[protocol.AnyID]string{} // a mention reveals no name that the page doesn't show anyway
+	p.channelNames, p.namedAuthors = map[protocol.AnyID]string{}, map[protocol.UserID]*persistence.PublicMessage{}
 	for i := range p.Channels {
-		mentions[protocol.AnyID(p.Channels[i].ID)] = "#" + p.Channels[i].Name
+		p.channelNames[protocol.AnyID(p.Channels[i].ID)] = "#" + p.Channels[i].Name
 	}
 	for i := range stored {
 		if m := &stored[i]; m.Author != "" && !m.AuthorID.IsZero() {
-			mentions[protocol.AnyID(m.AuthorID)] = "@" + m.Author
+			p.namedAuthors[m.AuthorID] = m
 		}
 	}
-	for i := range stored {
-		s := &stored[i]
+	for i, isFormatted := range chooseFormatted(stored) {
+		s, bodyOf := &stored[i], p.plainBodyOf
+		if isFormatted {
+			bodyOf = p.bodyOf
+		}
 		m := &message{
 			stored: s, Words: p.Words, ID: s.ID, Author: cmp.Or(s.Author, p.Words.Anonymous), IsBot: s.IsBot,
-			SentAt: s.SentAt, EditedAt: s.EditedAt, Body: p.bodyOf(s, mentions), Files: filesOf(s), Replies: s.Replies,
+			SentAt: s.SentAt, EditedAt: s.EditedAt, Body: bodyOf(s), Files: filesOf(s), Replies: s.Replies,
 		}
 		if s.ParentID.IsZero() {
 			p.describePost(m)
@@ -137,7 +143,7 @@ func firstLine(blocks []markdown.Node) string {
 func splitLines(block markdown.Node) [][]markdown.Node {
 	lines := [][]markdown.Node{nil}
 	for _, n := range block.Children {
-		for i, text := range strings.Split(n.Text, "\n") {
+		for i, text := range strings.SplitN(n.Text, "\n", maxTitleLines) {
 			if i > 0 || block.Type == markdown.Quote || block.Type == markdown.List {
 				lines = append(lines, nil)
 			}

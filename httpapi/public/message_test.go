@@ -42,7 +42,7 @@ func TestContent(t *testing.T) {
 		"<code>&lt;b&gt;":                       {plain("```go\n<b>\n```")},
 		`rel="nofollow ugc">a</a>`:              {plain("[a](https://example.com)")},
 		"14 November 2023":                      {plain("<t:1700000000:D>")},
-		">a a a ":                               {plain(strings.Repeat("*a* ", maxNodes))},
+		">*a* *a* ":                             {plain(strings.Repeat("*a* ", maxMessageCost))},
 		"@Ada":                                  {{Type: protocol.SpanUser, Text: secret, UserID: &protocol.UserID{2}}},
 		"<code>@member":                         {plain("`"), {Type: protocol.SpanUser, Text: secret, UserID: &protocol.UserID{9}}, plain("`")},
 		"#Ada":                                  {{Type: protocol.SpanChannel, Text: secret, ChannelID: &protocol.ChannelID{1}}},
@@ -98,6 +98,10 @@ var hostilePieces = []string{
 func TestTextStaysText(t *testing.T) {
 	t.Parallel()
 	texts := rapid.SliceOfN(rapid.SampledFrom(hostilePieces), 1, 12)
+	for _, piece := range hostilePieces {
+		checkStaysText(t, piece+"a")
+		checkStaysText(t, "https://example.com/"+piece)
+	}
 	for seed := range 300 {
 		checkStaysText(t, strings.Join(texts.Example(seed), ""))
 	}

@@ -26,6 +26,10 @@ type page struct {
 	Channel  *persistence.PublicChannel // nil on the index and for errors
 	Channels []persistence.PublicChannel
 
+	// A mention reveals no name that the page doesn't show anyway.
+	channelNames map[protocol.AnyID]string
+	namedAuthors map[protocol.UserID]*persistence.PublicMessage
+
 	Title, Description string
 	Canonical, Image   string // absolute
 	NoIndex            bool
@@ -133,7 +137,8 @@ func (p *page) linkReplies(thread []protocol.MessageID) {
 	authors := map[protocol.MessageID]string{}
 	for _, m := range p.Messages {
 		authors[m.ID] = m.Author
-		m.IsByPoster = m != p.Post && !m.IsBot && m.stored.AuthorID == p.Post.stored.AuthorID
+		// On a reply with a name, the mark would reveal who wrote an anonymous post.
+		m.IsByPoster = m != p.Post && !m.IsBot && m.stored.AuthorID == p.Post.stored.AuthorID && m.Author == p.Post.Author
 		if i := slices.Index(thread, m.stored.ReplyToID); i >= 0 {
 			m.OriginalPath, m.OriginalAuthor = messagePath(thread, i), cmp.Or(authors[thread[i]], p.Words.EarlierReply)
 		}

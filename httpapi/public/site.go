@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"net/url"
+	"runtime"
 	"strings"
 	"time"
 
@@ -12,10 +13,7 @@ import (
 )
 
 const (
-	connectionShare = 8   // visitors get one of this many database connections, and at least one
-	maxWaiting      = 256 // requests
-	waitTimeout     = 5 * time.Second
-	readTimeout     = 10 * time.Second
+	readTimeout = 10 * time.Second
 
 	maxFileSize = 25 << 20 // bytes; the server must not become a file host
 )
@@ -40,8 +38,7 @@ type Config struct {
 // Site answers visitors.
 type Site struct {
 	Config
-	admitted chan struct{} // one element for each request that waits or runs
-	running  chan struct{}
+	share *share
 }
 
 // Response is a document, a file or a redirect.
@@ -57,7 +54,7 @@ func New(cfg Config) *Site {
 	if cfg.DB == nil {
 		return &Site{}
 	}
-	return &Site{cfg, make(chan struct{}, maxWaiting), make(chan struct{}, max(1, cfg.DB.Connections()/connectionShare))}
+	return &Site{cfg, newShare(cfg.DB.Connections(), runtime.GOMAXPROCS(0))}
 }
 
 // Has reports whether a path belongs to this package.
@@ -73,24 +70,12 @@ func (s *Site) Get(ctx context.Context, u *url.URL) (Response, error) {
 		}
 		return Response{}, errNotFound
 	}
-	select {
-	case s.admitted <- struct{}{}:
-		defer func() { <-s.admitted }()
-	default:
-		return Response{}, errBusy
-	}
-	select {
-	case s.running <- struct{}{}:
-		defer func() { <-s.running }()
-	case <-time.After(waitTimeout):
-		return Response{}, errBusy
-	case <-ctx.Done():
-		return Response{}, ctx.Err()
-	}
-	// Canceling a statement closes its connection, which a visitor could do over and over.
-	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
-	defer cancel()
-	return s.route(ctx, strings.TrimSuffix(u.Path, "/"), u.Query())
+	return s.share.run(ctx, func() (Response, error) {
+		// Canceling a statement closes its connection, which a visitor could do over and over.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), readTimeout)
+		defer cancel()
+		return s.route(ctx, strings.TrimSuffix(u.Path, "/"), u.Query())
+	})
 }
 
 func (s *Site) route(ctx context.Context, path string, query url.Values) (Response, error) {

@@ -6,7 +6,6 @@ import (
 	"html/template"
 	"net/mail"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 	"unicode/utf8"
@@ -26,12 +25,8 @@ var templates = template.Must(template.New("").Funcs(template.FuncMap{
 	"channelPath": channelPath,
 	"postPath":    postPath,
 	"timestamp":   timestamp,
-	"lines":       func(text string) []string { return strings.Split(text, "\n") },
-	"line":        func(n markdown.Node) string { return markdown.Line([]markdown.Node{n}) },
+	"htmlOf":      htmlOf,
 	"contact":     contact,
-	"number": func(item markdown.Node) string {
-		return strings.TrimFunc(item.Detail, func(r rune) bool { return r < '0' || r > '9' })
-	},
 }).ParseFS(sources, "*.html"))
 
 // Assets returns the styles and fonts by path. All are embedded, so it ignores errors.

@@ -114,7 +114,12 @@ func isWord(r rune) bool {
 // spaces is the content of a character class that equals \s in JavaScript. isSpace matches the same characters.
 const spaces = `\t-\r\pZ\x{FEFF}`
 
-func isSpace(r rune) bool { return (r >= '\t' && r <= '\r') || r == 0xFEFF || unicode.Is(unicode.Z, r) }
+func isSpace(r rune) bool {
+	if r < utf8.RuneSelf {
+		return r == ' ' || (r >= '\t' && r <= '\r')
+	}
+	return r == 0xFEFF || unicode.Is(unicode.Z, r)
+}
 
 func isDigit(r rune) bool { return r >= '0' && r <= '9' }
 
