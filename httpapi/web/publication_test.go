@@ -74,4 +74,23 @@ func TestPublication(t *testing.T) {
 	inspect(bea, "public-post")
 	bea.Click("Join to reply") // a member goes straight to the post
 	bea.Fill("Message in this thread", "Thanks")
+
+	bea.Go("/c/" + community + "/" + id)
+	bea.Click("Forum settings")
+	bea.Click("Permissions")
+	bea.Click("These roles and members")
+	bea.Click("Save")
+	bea.See("The public pages of #questions will go offline.")
+	awaitPublic(post, "Which glue")
+	bea.Click("Take pages offline")
+	bea.SeeNot("unsaved change")
+	bea.Click("Web")
+	bea.See("The pages are offline")
+	bea.Click("Close")
+
+	bea.Go("/instance/settings")
+	bea.Click("Allow publishing on the web")
+	bea.Click("Save")
+	bea.Click("Take pages offline")
+	bea.SeeNot("unsaved change")
 }

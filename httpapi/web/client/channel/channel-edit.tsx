@@ -19,6 +19,7 @@ import { AudienceChoice } from "./audience";
 import { CategoryField, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { move } from "./move";
+import { afterWarning, warningForClosing } from "./offline-warning";
 import { DialogWithPermissions } from "./permission-tabs";
 
 /** The dialog with the settings of a channel and, if it is private, its members. */
@@ -39,8 +40,7 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
   // Users who can't manage permissions lack that tab. They can still limit a channel to a list of members.
   const hasPermissionsTab = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", channel.communityId);
   const isMoved = "categoryId" in draft.changes;
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
+  const save = async () => {
     const renamed = { ...current, name: name.trim() };
     if (isMoved && hasNamesake({ ...renamed, categoryId: categoryId || null }))
       return setError(explainFacts({ code: "conflict", errorCode: "CHANNEL_NAME_TAKEN" }));
@@ -63,6 +63,10 @@ export function EditChannel(props: { channel: Channel; firstTab?: string; onClos
     } catch (reason) {
       setError(explain(reason));
     }
+  };
+  const submit = (event: SubmitEvent) => {
+    event.preventDefault();
+    return afterWarning(draft.changes.isPrivate ? warningForClosing([current]) : "", save);
   };
   const showsPeople = !hasPermissionsTab && current.isPrivate && may("READ_MEMBER", channel);
   const overview = (

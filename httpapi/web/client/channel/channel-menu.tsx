@@ -8,6 +8,7 @@ import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { MoveItems } from "./move-items";
+import { warningForClosing } from "./offline-warning";
 
 export const openChannelSettings = (channel: Channel, firstTab?: string) =>
   openDialogOnDemand(async () => (await import("./channel-edit")).EditChannel, { channel, firstTab });
@@ -15,12 +16,12 @@ export const openChannelSettings = (channel: Channel, firstTab?: string) =>
 export const openNewChannel = (communityId: string, categoryId?: string, original?: Channel) =>
   openDialogOnDemand(async () => (await import("./new-channel")).NewChannel, { communityId, categoryId, original });
 
-export const confirmChannelDeletion = ({ id, name }: Channel) =>
+export const confirmChannelDeletion = (channel: Channel) =>
   openConfirm({
-    title: text.channel.deleteChannelTitle(name),
-    note: text.channel.deleteChannelNote,
+    title: text.channel.deleteChannelTitle(channel.name),
+    note: `${warningForClosing([channel])} ${text.channel.deleteChannelNote}`,
     button: text.channel.deleteChannel,
-    action: () => command("channel.delete", { id }),
+    action: () => command("channel.delete", { id: channel.id }),
   });
 
 /** Archives a channel after a confirmation, or restores it. */

@@ -10,7 +10,7 @@ import * as sortable from "../parts/sortable.module.css";
 import { channelGroupsIn } from "../state/category";
 import { channelsIn } from "../state/channel";
 import { onKeys } from "../state/key";
-import { isRestricted, may, mayInCommunity } from "../state/permission";
+import { isPublished, isRestricted, may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { formatDuration } from "../text/duration";
 import type { Category, Channel } from "../wire/types";
@@ -148,7 +148,7 @@ function ChannelRow({ channel, handle }: { channel: Channel; handle: ComponentCh
   const { name, slowmodeSeconds, archivedAt } = channel;
   const icon = channelIcon(channel);
   const about = [
-    isRestricted(channel) && text.channel.private,
+    isRestricted(channel) && !isPublished(channel) && text.channel.private,
     slowmodeSeconds > 0 && text.channel.slow(formatDuration(slowmodeSeconds)),
   ].filter(Boolean);
   const mayChange = may("UPDATE_CHANNEL", channel);

@@ -24,6 +24,7 @@ import { Audience } from "./audience";
 import * as own from "./audience.module.css";
 import { audienceOf, withAudience, withoutAudience } from "./audience-draft";
 import { ChannelPeople } from "./channel-people";
+import { afterWarning, warningForOverrides, warningForSync } from "./offline-warning";
 import { OpeningRoles } from "./opening-roles";
 import { countChanges, type Override, withEveryone } from "./override-draft";
 import { OverrideEditor } from "./override-editor";
@@ -83,12 +84,14 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
     if (chosenPreset && chosenPreset !== "NORMAL") await set({ preset: chosenPreset });
     if (differs(audienceOf)) await (members ? setPrivateMembers(id, members) : endPrivate());
   };
-  const sync = () => {
+  const warnAndSave = async () => afterWarning(await warningForOverrides(of, overrides), () => apply(save));
+  const sync = async (synced: Channel) => {
+    const warning = await warningForSync(synced, synced.categoryId);
     const { replaceTitle, replaceNote, replace } = text.override;
     const action = () => apply((keepAccess) => command("override.sync", { id, keepAccess }).then(endPrivate));
     if (preset === "CUSTOM" || audienceOf(overrides).length + changes > 0)
-      confirm(replaceTitle, replaceNote, replace, action);
-    else action().catch(toastFailure);
+      confirm(replaceTitle, `${replaceNote} ${warning}`, replace, action);
+    else await afterWarning(warning, action);
   };
   return (
     <div class={css.form}>
@@ -96,7 +99,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
         <SyncState
           channel={channel}
           isSynced={saved.isSynced && (saved.staysPrivate || !channel.isPrivate)}
-          onSync={sync}
+          onSync={() => sync(channel).catch(toastFailure)}
         />
       ) : (
         <CategoryLead id={id} communityId={communityId} />
@@ -130,7 +133,7 @@ export function Overrides({ of, onClose }: { of: Channel | Category; onClose: ()
       <p>
         <HelpLink to="moderation#who-sees-a-channel" />
       </p>
-      <SaveBar changes={changes} onUndo={undo} onSave={() => apply(save)} />
+      <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { useRead } from "../parts/use-load";
-import { isRestricted } from "../state/permission";
+import { isPublished } from "../state/permission";
 import { pathOf } from "../state/route";
 import { language, languages, text } from "../text";
 import { explain } from "../text/failure";
@@ -35,6 +35,8 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
     confirm(words.stopTitle, words.stopNote, words.stopButton, () => command("publication.delete", { id }));
   const publishEarlier = () =>
     confirm(words.earlierTitle, words.earlierNote, words.earlierButton, () => change({ includesEarlier: true }));
+  const exclude = (fields: Omit<PublishChannel, "id">) =>
+    confirm(words.offlineTitle, words.excludeNote, words.offlineButton, () => change(fields));
   return (
     <div class={page.form}>
       <Rows>
@@ -47,7 +49,7 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
         />
       </Rows>
       {isOff && <p class={page.note}>{words.notAllowed}</p>}
-      {publication && isRestricted(channel) && <p class={page.note}>{words.paused}</p>}
+      {publication && !isPublished(channel) && <p class={page.note}>{words.paused}</p>}
       {error && (
         <p class={page.error} role="alert">
           {error}
@@ -67,13 +69,13 @@ export function PublicationSettings({ channel }: { channel: Channel }) {
               label={words.earlier}
               hint={words.earlierHint}
               checked={publication.includesEarlier}
-              onChange={(isOn) => (isOn ? publishEarlier() : change({ includesEarlier: false }))}
+              onChange={(isOn) => (isOn ? publishEarlier() : exclude({ includesEarlier: false }))}
             />
             <SwitchRow
               label={words.bots}
               hint={words.botsHint}
               checked={publication.includesBots}
-              onChange={(includesBots) => change({ includesBots })}
+              onChange={(includesBots) => (includesBots ? change : exclude)({ includesBots })}
             />
           </Rows>
           <SelectField

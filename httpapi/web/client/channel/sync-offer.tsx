@@ -4,6 +4,7 @@ import * as css from "../parts/page.module.css";
 import { toastFailure } from "../parts/toast";
 import { text } from "../text";
 import type { Category, Channel } from "../wire/types";
+import { afterWarning, warningForSync } from "./offline-warning";
 
 interface Props {
   channel: Channel;
@@ -16,7 +17,9 @@ interface Props {
 export function SyncOffer({ channel, category, move, onClose }: Props) {
   const choose = (syncPermissions: boolean) => () => {
     onClose();
-    move(syncPermissions).catch(toastFailure);
+    warningForSync(channel, syncPermissions ? category.id : undefined)
+      .then((warning) => afterWarning(warning, () => move(syncPermissions)))
+      .catch(toastFailure);
   };
   return (
     <Dialog title={text.channel.syncTitle} onClose={onClose}>

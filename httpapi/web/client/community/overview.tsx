@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { warningForClosing } from "../channel/offline-warning";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextArea, TextField } from "../parts/field";
@@ -8,6 +9,7 @@ import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/
 import { Tile } from "../parts/tile";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { SaveBar } from "../settings/save-bar";
+import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
 import { mayInCommunity } from "../state/permission";
 import { text } from "../text";
@@ -141,10 +143,11 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
 
 /** The section that deletes the community. */
 function DeleteSection({ community: { id, name } }: { community: Community }) {
+  const warning = warningForClosing(channelsIn(id).value ?? []);
   const confirmDeletion = () =>
     openConfirm({
       title: text.community.deleteTitle(name),
-      note: text.community.deleteNote,
+      note: `${warning} ${text.community.deleteNote}`,
       button: text.community.deleteCommunity,
       typed: name,
       action: () => command("community.delete", { id }),

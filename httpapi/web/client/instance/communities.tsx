@@ -7,6 +7,7 @@ import { usePages } from "../parts/use-pages";
 import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
+import { instance } from "../state/me";
 import { mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { date, number } from "../text/format";
@@ -72,7 +73,8 @@ export function Communities() {
           action={() => remove(deleting.id)}
           onClose={() => setDeleting(undefined)}
         >
-          {text.instance.deleteCommunityNote(deleting.memberCount)}
+          {text.instance.deleteCommunityNote(deleting.memberCount)}{" "}
+          {instance.value?.allowsPublishing && text.publication.communityOfflineNote}
         </Confirm>
       )}
     </>

@@ -1,3 +1,4 @@
+import { afterWarning } from "../channel/offline-warning";
 import { TextArea, TextField } from "../parts/field";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
@@ -78,8 +79,9 @@ function SettingsForm({
     };
     toast(text.form.saved);
   };
+  const warning = draft.changes.allowsPublishing === false ? text.publication.serverOfflineNote : "";
   return (
-    <Form submit={save}>
+    <Form submit={() => afterWarning(warning, save)}>
       {({ errors }) => (
         <>
           <TextField

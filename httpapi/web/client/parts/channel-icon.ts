@@ -5,8 +5,8 @@ import type { Channel } from "../wire/types";
 /** The icon of a channel. */
 export function channelIcon(channel: Channel | undefined): IconNode {
   if (channel?.archivedAt) return Archive;
-  if (channel && isRestricted(channel)) return Lock;
   if (isPublished(channel)) return Globe;
+  if (channel && isRestricted(channel)) return Lock;
   if (channel?.type === "VOICE") return Volume2;
   return channel?.forum ? MessagesSquare : Hash;
 }

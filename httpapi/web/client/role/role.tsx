@@ -1,4 +1,5 @@
 import { useState } from "preact/hooks";
+import { afterWarning, warningForRole } from "../channel/offline-warning";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { CopyId } from "../parts/copy-id";
@@ -91,6 +92,11 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
     await rolesIn(communityId).reload();
     setEdited({}); // the server may spell the group differently
   };
+  const warnAndSave = async () =>
+    afterWarning(
+      role && changedPermissions > 0 ? await warningForRole(communityId, { ...role, actions: [...actions] }) : "",
+      save,
+    );
   return (
     <div class={page.form}>
       {role?.isDefault ? (
@@ -153,7 +159,7 @@ export function RoleEditor({ communityId, role, original, onCreate, onDuplicate 
         {role && <CopyId kind="role" id={role.id} communityId={communityId} as={Button} />}
         <HelpLink to="moderation#roles" />
       </div>
-      <SaveBar changes={changes} onUndo={undo} onSave={save} />
+      <SaveBar changes={changes} onUndo={undo} onSave={warnAndSave} />
     </div>
   );
 }

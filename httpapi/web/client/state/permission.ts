@@ -58,7 +58,8 @@ export const isShown = (channel: ChannelRef) => !isViewedAsRole(channel.communit
 export const isRestricted = (channel: Channel) => channel.isPrivate || !!permissionsOf(channel)?.restricted;
 
 /** Whether a channel is published on the web, and no restriction keeps its pages offline. */
-export const isPublished = (channel: Channel | undefined) => !!channel?.publication && !isRestricted(channel);
+export const isPublished = (channel: Channel | undefined) =>
+  !!channel?.publication && !channel.isPrivate && (!isRestricted(channel) || !!permissionsOf(channel)?.openToRoles);
 
 /** Owners of the server have every permission everywhere. */
 export const isServerOwner = (user: { role?: string } | undefined) => user?.role === "OWNER";
