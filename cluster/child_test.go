@@ -7,7 +7,6 @@ import (
 	"os"
 	"os/signal"
 	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -16,6 +15,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
 )
 
 // activationCounts counts the running activations of this process by actor id.
@@ -45,7 +45,7 @@ func (c *activationCounts) ids() []string {
 
 // memberConfig configures a node for the tests with several processes. It has counters, and a named actor
 // "activations" that replies to whoami with the ids of the activations on the node.
-func memberConfig(join ...string) cluster.Config {
+func memberConfig(referee cluster.Referee) cluster.Config {
 	running := &activationCounts{byID: map[string]int{}}
 	var self atomic.Pointer[cluster.Node]
 	kind := cluster.Kind{Name: "counter", Props: func(id string) *actor.Props {
@@ -63,7 +63,7 @@ func memberConfig(join ...string) cluster.Config {
 		})
 	}}
 	return cluster.Config{
-		Listen: "127.0.0.1:0", Join: join, Kinds: []cluster.Kind{kind}, Log: testLog(),
+		Listen: "127.0.0.1:0", Referee: referee, Kinds: []cluster.Kind{kind}, Log: testLog(),
 		Prepare: func(n *cluster.Node) error {
 			self.Store(n)
 			_, err := n.Spawn("activations", actor.PropsFromFunc(func(ctx actor.Context) {
@@ -78,8 +78,13 @@ func memberConfig(join ...string) cluster.Config {
 
 // childMain runs a node in a process of its own until SIGTERM. It prints "started ADDRESS ID", and
 // "rejoined ID" each time the node has a new id.
-func childMain(join string) {
-	cfg := memberConfig(strings.Split(join, ",")...)
+func childMain(databaseURL string) {
+	db, err := persistence.Open(context.Background(), persistence.Config{URL: databaseURL, IsClustered: true})
+	if err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+	cfg := memberConfig(db.Referee())
 	if os.Getenv("CLUSTER_LOG") != "" {
 		cfg.Log = slog.New(slog.NewTextHandler(os.Stderr, nil))
 	}

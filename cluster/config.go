@@ -37,8 +37,7 @@ type Config struct {
 	// Client certificates are verified against ClientCAs, or RootCAs if there are none.
 	TLS *tls.Config
 
-	// Referee decides which nodes are members. Without it gossip alone does, which is only good for tests and benchmarks:
-	// both sides of a network partition keep serving.
+	// Referee decides which nodes are members. It is required with Listen.
 	Referee Referee
 
 	Kinds []Kind
@@ -102,6 +101,9 @@ func (c Config) withDefaults() (Config, error) {
 	}
 	if c.Listen == "" && len(c.Join) > 0 {
 		return c, errors.New("cluster: Join needs Listen; a node without Listen cannot join others")
+	}
+	if c.Listen != "" && c.Referee == nil {
+		return c, errors.New("cluster: Listen needs a Referee")
 	}
 	return c, nil
 }

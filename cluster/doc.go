@@ -9,8 +9,8 @@
 //   - A named actor (Node.Spawn) runs on the node that started it. Other nodes reach it by node id and name.
 //   - A hostedActor is an activation or a named actor on this node.
 //   - A view is the list of members as one node knows it. The topology is the present view and the recent views.
-//   - Gossip finds members and detects their failure, with package memberlist. It starts at the seeds, the addresses in
-//     Config.Join.
+//   - Gossip carries the descriptions of nodes and detects their failure, with package memberlist. It starts at the seeds,
+//     the addresses in Config.Join. Being in gossip makes no node a member.
 //   - Remoting writes messages to other nodes, with package protoactor-go, which also runs the actors. In that package,
 //     Props say how to create an actor, a PID is its address, and its mailbox is the queue of its messages.
 //   - The referee stores the table of members. A node is admitted when it reaches all members over gossip and remoting. It

@@ -12,6 +12,15 @@ var (
 	Decode       = decode
 )
 
+// Functions of harness_test.go.
+var (
+	LogOfTests   = testLog
+	RefereeOf    = refereeOf
+	StartNode    = startNode
+	AwaitMembers = awaitMembers
+	Eventually   = eventually
+)
+
 // SetResendDelay sets how long an ask waits for the answer of another node before it is sent again. Call it
 // before the first ask.
 func (n *Node) SetResendDelay(d time.Duration) { n.resendDelay = d }
@@ -36,11 +45,3 @@ func SkipWithRaceDetector(t testing.TB) {
 
 // DeriveTLS is a function of tls.go.
 var DeriveTLS = deriveTLS
-
-// Admit makes a node that gossip knows a member, although it has not answered the hello.
-func (n *Node) Admit(id string) {
-	n.membership.mu.Lock()
-	n.membership.admitted[id] = true
-	n.membership.mu.Unlock()
-	n.membership.updateView()
-}

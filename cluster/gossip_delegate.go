@@ -23,10 +23,9 @@ type gossipMeta struct {
 	Draining bool              `json:"d,omitempty"`
 	Kinds    []string          `json:"k"`           // of actors that the node can run
 	Name     string            `json:"n,omitempty"` // Config.Name
-	TLS      bool              `json:"t,omitempty"` // always true; without it, nodes of revision 1 connect in plaintext
 	Revision protocol.Revision `json:"r,omitempty"`
 
-	HasReferee bool `json:"e,omitempty"`
+	HasReferee bool `json:"e"` // always true; without it, nodes of revision 2 admit this one by gossip alone
 }
 
 func (m gossipMeta) member(id string) Member {
@@ -80,7 +79,13 @@ func hasID(id string) func(memberlist.Node) bool {
 	return func(m memberlist.Node) bool { return m.Name == id }
 }
 
-func (d *gossipDelegate) NotifyJoin(m *memberlist.Node) { d.NotifyUpdate(m) }
+func (d *gossipDelegate) NotifyJoin(m *memberlist.Node) {
+	var meta gossipMeta
+	if json.Unmarshal(m.Meta, &meta) == nil && meta.isTooOld() {
+		d.membership.node.log.Error("a node is too old for this cluster and is not admitted; "+tooOldRemedy, "address", meta.address())
+	}
+	d.NotifyUpdate(m)
+}
 
 func (d *gossipDelegate) NotifyUpdate(m *memberlist.Node) {
 	copied := memberlist.Node{Name: m.Name, Addr: slices.Clone(m.Addr), Port: m.Port, Meta: slices.Clone(m.Meta)}
@@ -162,7 +167,7 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	d.membership.mu.Unlock()
 	b, err := json.Marshal(gossipMeta{
 		Host: self.Host, Port: self.Port, Draining: self.Draining, Kinds: self.kinds, Name: self.Name,
-		TLS: true, Revision: protocol.CurrentRevision, HasReferee: d.membership.referee != nil,
+		Revision: protocol.CurrentRevision, HasReferee: true,
 	})
 	if err != nil || len(b) > limit {
 		d.membership.node.log.Error("the description of this node is too long for gossip, so other nodes ignore it; "+
@@ -172,16 +177,9 @@ func (d *gossipDelegate) NodeMeta(limit int) []byte {
 	return b
 }
 
-// NotifyMsg receives a deadNotice: another node has declared this one dead. Nodes send no other messages over gossip.
-func (d *gossipDelegate) NotifyMsg(b []byte) {
-	var notice deadNotice
-	if json.Unmarshal(b, &notice) == nil {
-		d.membership.handleDeadNotice(notice)
-	}
-}
-
 // The other methods of memberlist.Delegate do nothing: all state is in NodeMeta.
 
+func (d *gossipDelegate) NotifyMsg([]byte)                {}
 func (d *gossipDelegate) GetBroadcasts(int, int) [][]byte { return nil }
 func (d *gossipDelegate) LocalState(bool) []byte          { return nil }
 func (d *gossipDelegate) MergeRemoteState([]byte, bool)   {}

@@ -1,8 +1,6 @@
 package cluster
 
 import (
-	"context"
-	"log/slog"
 	"reflect"
 	"testing"
 	"time"
@@ -19,7 +17,7 @@ type connectionBlocker chan struct{}
 
 func (b connectionBlocker) Serialize() (remote.RootSerialized, error) {
 	<-b
-	return serializedEnvelope{&wirepb.Envelope{Type: signalHello}}, nil
+	return serializedEnvelope{&wirepb.Envelope{Type: signalSentCount}}, nil
 }
 
 // text is the message of the tests in this package.
@@ -32,32 +30,8 @@ func init() { registerType("word", reflect.TypeFor[text]()) }
 // When an actor moves, a third node must receive the messages from the previous node before those from
 // the new one, even if the connection of the previous node is slow.
 func TestMessagesOfPreviousNodeArriveFirst(t *testing.T) {
-	SkipWithRaceDetector(t)
-	nodes := make([]*Node, 3)
-	var join []string
-	for i := range nodes {
-		n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Join: join, Log: slog.New(slog.DiscardHandler)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		nodes[i], join = n, append(join, n.GossipAddr())
-		t.Cleanup(func() {
-			ctx, cancel := context.WithTimeout(context.Background(), time.Minute)
-			defer cancel()
-			if err := n.Stop(ctx); err != nil {
-				t.Error(err)
-			}
-		})
-	}
+	nodes := startCluster(t, 3)
 	previousNode, newNode, receiver := nodes[0], nodes[1], nodes[2]
-	knows := func(n, other *Node) bool { return n.topology.Load().view.find(other.ID()) != nil }
-	deadline := time.Now().Add(time.Minute)
-	for !knows(previousNode, receiver) || !knows(newNode, previousNode) || !knows(newNode, receiver) {
-		if time.Now().After(deadline) {
-			t.Fatal("the nodes do not know each other after a minute")
-		}
-		time.Sleep(time.Millisecond)
-	}
 	previousNode.compareTimeout = time.Minute
 	received := make(chan string, 3)
 	if _, err := receiver.Spawn("receiver", actor.PropsFromFunc(func(ctx actor.Context) {

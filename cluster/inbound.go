@@ -86,8 +86,6 @@ func (e *inboundEndpoint) handleMessage(env *wirepb.Envelope, sender *actor.PID)
 func (e *inboundEndpoint) handleSignal(env *wirepb.Envelope, sender *actor.PID) {
 	n := e.node
 	switch env.Type {
-	case signalHello: // the sender tests the connection
-		n.sendAnswer(sender, askResult{status: statusDone})
 	case signalRelease: // the sender runs the actor now
 		released := n.activations.handOver(actorKey{env.Kind, env.Id}) // nil: the actor is not running here
 		go func() {

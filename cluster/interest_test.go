@@ -192,7 +192,7 @@ func TestInterestSurvivesRejoin(t *testing.T) {
 			n := map[string]*Node{"sender": sender, "receiver": receiver}[whoRejoins]
 			rejoined := make(chan struct{}, 16)
 			n.OnLoss(func() { rejoined <- struct{}{} })
-			n.membership.handleDeadNotice(deadNotice{DeadID: n.ID()})
+			refereeOf(t).PutOut(n.ID(), problemDead)
 			<-rejoined // when it goes out
 			<-rejoined
 			awaitLeftOut(t, sender, receiver, Key{2})

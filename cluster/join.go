@@ -140,10 +140,11 @@ func (g *membership) awaitJoined(ctx context.Context, t *term) error {
 // serveWhenAccepted waits until all members have this node in their view: only then do they tell it about lost rights.
 func (g *membership) serveWhenAccepted(t *term) {
 	n := g.node
-	for began := time.Now(); !g.isAccepted(t, time.Since(began) > admissionTimeout); sleep(t.ctx, viewDelay) {
+	for !g.isAccepted(t) {
 		if t.ctx.Err() != nil {
 			return
 		}
+		sleep(t.ctx, viewDelay)
 	}
 	g.updateView()
 	if t.exclusions > 0 {
@@ -167,8 +168,7 @@ func (g *membership) serveWhenAccepted(t *term) {
 	close(t.joined)
 }
 
-// isAccepted doesn't wait for nodes without a referee once it is late.
-func (g *membership) isAccepted(t *term, isLate bool) bool {
+func (g *membership) isAccepted(t *term) bool {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	for p := range t.members() {
@@ -176,11 +176,5 @@ func (g *membership) isAccepted(t *term, isLate bool) bool {
 			return false
 		}
 	}
-	for id, meta := range g.delegate.aliveMetas() {
-		isUnrefereed := id != t.id && (g.referee == nil || !meta.HasReferee)
-		if isUnrefereed && !isLate && !g.admitted[id] && !g.declaredDead[id] {
-			return false
-		}
-	}
-	return t.isAdmitted || g.referee == nil
+	return t.isAdmitted
 }

@@ -127,7 +127,7 @@ func TestAdvertisedPorts(t *testing.T) {
 			t.Errorf("remoting at %s, want %s", m.Address(), nextPort(t, outside))
 		}
 	}
-	if _, err := cluster.Start(t.Context(), cluster.Config{Listen: "127.0.0.1:0", Advertise: outside}); err == nil {
+	if _, err := cluster.Start(t.Context(), cluster.Config{Listen: "127.0.0.1:0", Advertise: outside, Referee: refereeOf(t)}); err == nil {
 		t.Error("accepted an advertised port although the listening port is not fixed")
 	}
 }

@@ -82,10 +82,6 @@ func (g *membership) renewLease(t *term) {
 	if t.servingSince.IsZero() || t.ctx.Err() != nil {
 		return
 	}
-	if g.referee == nil {
-		g.node.lease.end.Store(endless)
-		return
-	}
 	// awakeAt stands still during a pause until the next heartbeat, because a new node may have replaced all members.
 	acceptedByAll := t.awakeAt
 	for p := range t.members() {
@@ -147,12 +143,9 @@ func (n *Node) Confirm(ctx context.Context) error {
 	defer cancel()
 	since := time.Now()
 	g.mu.Lock()
-	t, hasUnrefereed := g.term, len(g.admitted) > 0
+	t := g.term
 	t.wakePeers()
 	g.mu.Unlock()
-	if hasUnrefereed {
-		n.Flush()
-	}
 	for ctx.Err() == nil && t.ctx.Err() == nil {
 		g.mu.Lock()
 		isConfirmed, progress := n.IsServing() && g.viewVersion == t.version && t.isConfirmed(since), g.progress

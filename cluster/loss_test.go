@@ -98,11 +98,11 @@ func TestMessagesOfBrokenConnectionAreReported(t *testing.T) {
 	}
 }
 
-// isAnswered reports whether the member answers a hello signal within a second.
+// isAnswered reports whether the member answers a signal within a second.
 func (n *Node) isAnswered(m *Member) bool {
 	ctx, cancel := context.WithTimeout(n.ctx, time.Second)
 	defer cancel()
-	return n.requestSignal(ctx, m, &wirepb.Envelope{Type: signalHello, Node: m.idHash}).status == statusDone
+	return n.requestSignal(ctx, m, &wirepb.Envelope{Type: signalSentCount, Node: m.idHash}).status == statusDone
 }
 
 // blockingLog blocks every goroutine that logs an error until resume is closed.
@@ -111,6 +111,8 @@ type blockingLog struct {
 	reached chan<- struct{}
 	resume  <-chan struct{}
 }
+
+func (blockingLog) Enabled(context.Context, slog.Level) bool { return true }
 
 func (l blockingLog) Handle(ctx context.Context, r slog.Record) error {
 	if r.Level == slog.LevelError {

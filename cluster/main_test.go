@@ -3,7 +3,6 @@ package cluster_test
 import (
 	"context"
 	"fmt"
-	"log/slog"
 	"os"
 	"reflect"
 	"testing"
@@ -17,12 +16,20 @@ import (
 
 // TestMain runs the tests, or a single node if spawnChild started this process.
 func TestMain(m *testing.M) {
-	if join := os.Getenv("ROOKERY_CLUSTER_TEST"); join != "" {
-		childMain(join)
+	if databaseURL := os.Getenv("ROOKERY_CLUSTER_TEST"); databaseURL != "" {
+		childMain(databaseURL)
 		return
 	}
 	os.Exit(m.Run())
 }
+
+var (
+	testLog      = cluster.LogOfTests
+	refereeOf    = cluster.RefereeOf
+	startNode    = cluster.StartNode
+	awaitMembers = cluster.AwaitMembers
+	eventually   = cluster.Eventually
+)
 
 // The messages of the tests.
 type (
@@ -47,34 +54,6 @@ func init() {
 	}
 }
 
-// testLog discards everything unless the variable CLUSTER_LOG is set.
-func testLog() *slog.Logger {
-	if os.Getenv("CLUSTER_LOG") != "" {
-		return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelDebug}))
-	}
-	return slog.New(slog.DiscardHandler)
-}
-
-// startNode starts a node that stops at the end of the test.
-func startNode(t testing.TB, cfg cluster.Config) *cluster.Node {
-	t.Helper()
-	if cfg.Log == nil {
-		cfg.Log = testLog()
-	}
-	n, err := cluster.Start(t.Context(), cfg)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		ctx, cancel := context.WithTimeout(context.Background(), 10*time.Second)
-		defer cancel()
-		if err := n.Stop(ctx); err != nil {
-			t.Error(err)
-		}
-	})
-	return n
-}
-
 // ask returns the reply of a virtual actor, which must be of type T.
 func ask[T any](t testing.TB, n *cluster.Node, kind, id string, msg any) T {
 	t.Helper()
@@ -89,22 +68,6 @@ func ask[T any](t testing.TB, n *cluster.Node, kind, id string, msg any) T {
 		t.Fatalf("ask %s/%s %T: got %T", kind, id, msg, v)
 	}
 	return reply
-}
-
-// eventually waits until condition returns true, for at most 30 seconds, because the machine may be busy.
-func eventually(t testing.TB, what string, condition func() bool) {
-	t.Helper()
-	timeout := time.NewTimer(30 * time.Second)
-	defer timeout.Stop()
-	tick := time.NewTicker(5 * time.Millisecond)
-	defer tick.Stop()
-	for !condition() {
-		select {
-		case <-timeout.C:
-			t.Fatalf("did not happen in time: %s", what)
-		case <-tick.C:
-		}
-	}
 }
 
 // counter is the actor of most tests. It adds numbers and saves the sum when it is released.

@@ -47,7 +47,6 @@ type membership struct {
 	lastView       map[string]bool // ids of the members in the view
 	viewVersion    int64           // of the table on which the view was built
 	declaredDead   map[string]bool // ids that this node never admits again
-	admitted       map[string]bool // nodes without a referee; false: has not answered over remoting yet, or is too old
 	progress       chan struct{}   // see announceProgress
 }
 
@@ -56,7 +55,7 @@ func newMembership(n *Node) (*membership, error) {
 	g := &membership{
 		node: n, referee: n.cfg.Referee, term: newTerm(n.ctx, n.system.ID),
 		updateRequests: newWakeSignal(), loopDone: make(chan struct{}), progress: make(chan struct{}),
-		lastView: map[string]bool{}, declaredDead: map[string]bool{}, admitted: map[string]bool{},
+		lastView: map[string]bool{}, declaredDead: map[string]bool{},
 	}
 	g.delegate = newGossipDelegate(g)
 	n.lease.revoke(g.term.problem)
@@ -162,7 +161,7 @@ func (g *membership) shutdown(graceful bool) error {
 		g.node.lease.end.Store(endless) // for the last asks of background work; the node has no clients and no actors
 	}
 	g.mu.Unlock()
-	if g.referee != nil && g.stopLoop != nil {
+	if g.stopLoop != nil {
 		g.resign(t)
 	}
 	return g.closeGossip(graceful)
@@ -186,7 +185,7 @@ func (g *membership) closeGossip(announce bool) error {
 
 func (g *membership) run(ctx context.Context) {
 	defer close(g.loopDone)
-	tick, contact, notifyDead := time.Tick(tickInterval), time.Tick(contactInterval), time.Tick(deadNoticeInterval)
+	tick, contact := time.Tick(tickInterval), time.Tick(contactInterval)
 	for ctx.Err() == nil {
 		select {
 		case <-ctx.Done():
@@ -196,8 +195,6 @@ func (g *membership) run(ctx context.Context) {
 			g.updateView()
 		case <-tick:
 			g.tick()
-		case <-notifyDead:
-			g.notifyDeadMembers()
 		case <-contact:
 			g.contactSeedsIfAlone()
 		}
@@ -246,8 +243,7 @@ func (g *membership) otherMembers() []Member {
 		return nil
 	}
 	t, alive := g.term, g.delegate.aliveMetas()
-	delete(alive, t.id)
-	members := g.unrefereedMembers(alive)
+	var members []Member
 	for p := range t.members() {
 		if meta, isAlive := alive[p.record.ID]; isAlive {
 			p.meta = &meta

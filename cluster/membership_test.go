@@ -7,29 +7,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
-// startPair starts two nodes that know each other.
-func startPair(t *testing.T) (a, b *Node) {
-	t.Helper()
-	SkipWithRaceDetector(t)
-	start := func(join ...string) *Node {
-		n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Join: join})
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = n.Stop(n.ctx) })
-		return n
-	}
-	a = start()
-	b = start(a.GossipAddr())
-	changed := make(chan struct{}, 16)
-	a.OnView(func(View) { changed <- struct{}{} })
-	for len(a.View().Members) != 2 || a.View().Members[0].Draining || a.View().Members[1].Draining {
-		<-changed
-	}
-	return a, b
-}
-
-// Without a referee, a node that was declared dead rejoins under a new id, and no view of the others has both ids.
+// A node that was put out rejoins under a new id, and no view of the others has both ids.
 func TestRejoin(t *testing.T) {
 	a, b := startPair(t)
 	oldID := b.ID()
@@ -38,10 +16,7 @@ func TestRejoin(t *testing.T) {
 	b.OnLoss(func() { rejoined <- struct{}{} })
 	views := make(chan View, 64)
 	a.OnView(func(v View) { views <- v })
-	a.membership.mu.Lock()
-	a.membership.declaredDead[oldID] = true
-	a.membership.mu.Unlock()
-	a.membership.updateRequests.send()
+	refereeOf(t).PutOut(oldID, problemDead)
 	<-rejoined
 	if b.ID() == oldID || b.Stats().Rejoins != 1 {
 		t.Fatal(b.ID(), b.Stats().Rejoins)
@@ -57,6 +32,7 @@ func TestRejoin(t *testing.T) {
 		}
 	}
 	// Messages that b sent under its old id may be missing without a report.
+	eventually(t, "no recovery is under way", func() bool { return !a.Recovering() })
 	a.checkSentCount(oldPair, 1000)
 	if a.Recovering() {
 		t.Error("a loss of messages from a former member was reported")
@@ -80,10 +56,7 @@ func TestJoinedWithoutOthers(t *testing.T) {
 		{[]string{self, "127.0.0.1:1"}, true},
 		{[]string{"127.0.0.1:1"}, false},
 	} {
-		n, err := Start(t.Context(), Config{Listen: self, Join: row.join})
-		if err != nil {
-			t.Fatal(err)
-		}
+		n := startNode(t, Config{Listen: self, Join: row.join})
 		if n.HasJoined() {
 			t.Errorf("%v: the node did not wait for others", row.join)
 		}

@@ -100,20 +100,6 @@ func startMember(t testing.TB, db *database, others ...*cluster.Node) *cluster.N
 	return n
 }
 
-// awaitMembers waits until exactly these nodes are members for each other and may own actors.
-func awaitMembers(t testing.TB, nodes ...*cluster.Node) {
-	t.Helper()
-	eventually(t, fmt.Sprintf("%d nodes are members", len(nodes)), func() bool {
-		for _, n := range nodes {
-			members := n.View().Members
-			if len(members) != len(nodes) || slices.ContainsFunc(members, func(m cluster.Member) bool { return m.Draining }) {
-				return false
-			}
-		}
-		return true
-	})
-}
-
 // All nodes reach the same activation of each actor, the actors are distributed over the nodes, and they
 // keep their state when a node leaves. Each node adds 1 to each counter.
 func TestThreeNodes(t *testing.T) {

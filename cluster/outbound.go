@@ -20,7 +20,6 @@ func endpointOf(address string) *actor.PID { return actor.NewPID(address, endpoi
 // part of the protocol between nodes.
 const (
 	// Requests:
-	signalHello     = "!hello"   // tests whether remoting works
 	signalRelease   = "!release" // the sender now runs the actor named in the envelope; answered when that actor has stopped
 	signalSentCount = "!told"    // the body is the number of messages sent to the receiver's named actors
 	signalPing      = "!ping"    // the body is a ping

@@ -42,15 +42,7 @@ func TestPeerQueueLimits(t *testing.T) {
 
 // A full queue refuses messages, and a message that is too large is refused always.
 func TestEnqueueRefuses(t *testing.T) {
-	n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() {
-		if err := n.Stop(t.Context()); err != nil {
-			t.Error(err)
-		}
-	}()
+	n := startCluster(t, 1)[0]
 	n.peerQueues.maxMessages = 10
 	const peer = "127.0.0.1:1" // no node listens there
 	q := n.peerQueues.queue(peer)

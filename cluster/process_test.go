@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 // child is a node in a process of its own, which runs childMain.
@@ -23,10 +25,10 @@ type child struct {
 	newIDs chan string
 }
 
-func spawnChild(t *testing.T, join string) *child {
+func spawnChild(t *testing.T, databaseURL string) *child {
 	t.Helper()
 	c := &child{cmd: exec.Command(os.Args[0]), newIDs: make(chan string, 8)}
-	c.cmd.Env = append(os.Environ(), "ROOKERY_CLUSTER_TEST="+join)
+	c.cmd.Env = append(os.Environ(), "ROOKERY_CLUSTER_TEST="+databaseURL)
 	c.cmd.Stderr = os.Stderr
 	out, err := c.cmd.StdoutPipe()
 	if err != nil {
@@ -149,8 +151,14 @@ func TestProcesses(t *testing.T) {
 	if testing.Short() {
 		t.Skip("takes half a minute")
 	}
-	n := startNode(t, memberConfig())
-	killed, paused, terminated := spawnChild(t, n.GossipAddr()), spawnChild(t, n.GossipAddr()), spawnChild(t, n.GossipAddr())
+	url := pgtest.FewConnections(pgtest.URL(t))
+	db, err := persistence.Open(t.Context(), persistence.Config{URL: url, IsClustered: true})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(db.Close)
+	n := startNode(t, memberConfig(db.Referee()))
+	killed, paused, terminated := spawnChild(t, url), spawnChild(t, url), spawnChild(t, url)
 	eventually(t, "all four nodes are members", func() bool { return len(n.View().Members) == 4 })
 	p := startProbe(n)
 	defer p.end()
@@ -186,9 +194,7 @@ func TestProcesses(t *testing.T) {
 	p.report(t, "busy")
 
 	paused.signal(t, syscall.SIGSTOP)
-	pauseEnd := time.NewTimer(8 * time.Second)
 	eventually(t, "the paused node is no member", func() bool { return !isMember(n, paused.currentID()) })
-	<-pauseEnd.C
 	p.report(t, "SIGSTOP")
 	paused.signal(t, syscall.SIGCONT)
 	resumed, oldID := time.Now(), paused.id

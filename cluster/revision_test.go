@@ -3,9 +3,9 @@ package cluster_test
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/hashicorp/memberlist"
 
@@ -63,7 +63,7 @@ func TestTooOldNodeIsRefused(t *testing.T) {
 	}
 	expectNoPlaintext(t, n)
 
-	next := cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}, Log: log.logger()}
+	next := cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}, Referee: refereeOf(t)}
 	if _, err := cluster.Start(t.Context(), next); err == nil || !strings.Contains(err.Error(), old.address+" is too old") {
 		t.Errorf("start beside the old node: %v", err)
 	}
@@ -72,23 +72,37 @@ func TestTooOldNodeIsRefused(t *testing.T) {
 func TestLowestRevision(t *testing.T) {
 	cluster.SkipWithRaceDetector(t)
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
-	awaitMembers(t, n, startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Join: []string{n.GossipAddr()}}))
-	admit := func(id string, revision, wantLowest protocol.Revision) *gossipOnlyNode {
+	referee := refereeOf(t)
+	for revision, want := range map[protocol.Revision]protocol.Revision{
+		protocol.CurrentRevision + 1: protocol.CurrentRevision, protocol.OldestRevision: protocol.OldestRevision,
+	} {
+		id := fmt.Sprint("revision ", revision)
 		other := startGossipOnlyNode(t, id, revision, n.GossipAddr())
-		eventually(t, "the "+id+" node is a member", func() bool {
-			n.Admit(id) // it cannot answer the hello
-			_, isMember := n.View().Member(id)
-			return isMember
+		table, _ := referee.Heartbeat(t.Context(), &protocol.NodeRecord{
+			ID: id, Address: other.address, GossipAddress: other.gossip.LocalNode().Address(),
 		})
-		if got := n.View().LowestRevision(); got != wantLowest {
-			t.Errorf("beside the %s node: %d, want %d", id, got, wantLowest)
+		_ = referee.ChangeMembers(t.Context(), table.Version, []protocol.NodeRecord{{ID: id, IsMember: true}})
+		eventually(t, id+" is a member", func() bool { return isMember(n, id) })
+		if got := n.View().LowestRevision(); got != want {
+			t.Errorf("beside %s: %d, want %d", id, got, want)
 		}
-		return other
+		_ = referee.Resign(t.Context(), id)
+		awaitMembers(t, n)
+		if got := n.View().LowestRevision(); got != protocol.CurrentRevision {
+			t.Errorf("after %s has left: %d", id, got)
+		}
 	}
-	admit("newer", protocol.CurrentRevision+1, protocol.CurrentRevision)
-	older := admit("older", protocol.OldestRevision, protocol.OldestRevision)
-	if err := older.gossip.Leave(time.Minute); err != nil {
-		t.Fatal(err)
-	}
-	eventually(t, "the revision rises", func() bool { return n.View().LowestRevision() == protocol.CurrentRevision })
+}
+
+// Nodes of the previous release read these keys.
+func TestGossipMeta(t *testing.T) {
+	cluster.SkipWithRaceDetector(t)
+	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Name: "holm"})
+	awaitMembers(t, n)
+	self, _ := n.View().Member(n.ID())
+	want := fmt.Sprintf(`{"h":"127.0.0.1","p":%d,"k":null,"n":"holm","r":%d,"e":true}`, self.Port, protocol.CurrentRevision)
+	other := startGossipOnlyNode(t, "other", protocol.OldestRevision, n.GossipAddr())
+	eventually(t, "gossip has "+want, func() bool {
+		return slices.ContainsFunc(other.gossip.Members(), func(m *memberlist.Node) bool { return string(m.Meta) == want })
+	})
 }

@@ -82,13 +82,16 @@ func TestSecretAndCertificates(t *testing.T) {
 		"foreign certificate": {secret, newAuthority(t).config(t)},
 		"derived key":         {secret, nil},
 	}
+	referee := refereeOf(t)
 	t.Run("outsiders", func(t *testing.T) {
 		for name, o := range outsiders {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
-				n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Join: []string{a.GossipAddr()}, Secret: o.secret, TLS: o.conf})
-				if got := len(n.View().Members); got != 1 {
-					t.Errorf("the outsider sees %d members", got)
+				n := startNode(t, cluster.Config{
+					Listen: "127.0.0.1:0", Join: []string{a.GossipAddr()}, Secret: o.secret, TLS: o.conf, Referee: referee,
+				})
+				if got := len(n.View().Members); got != 1 || n.IsServing() {
+					t.Errorf("the outsider sees %d members; it serves: %t", got, n.IsServing())
 				}
 				if v, err := n.AskNode(t.Context(), a.ID(), "echo", add{1}); err == nil {
 					t.Errorf("the outsider got an answer: %v", v)

@@ -3,7 +3,6 @@ package cluster
 import (
 	"context"
 	"errors"
-	"log/slog"
 	"strconv"
 	"sync"
 	"testing"
@@ -32,24 +31,7 @@ func startListeners(t *testing.T, count int) []*Node {
 			}
 		})
 	}}
-	var nodes []*Node
-	var join []string
-	for range count {
-		n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Join: join, Kinds: []Kind{kind}, Log: slog.New(slog.DiscardHandler)})
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Cleanup(func() { _ = n.Stop(n.ctx) })
-		nodes, join = append(nodes, n), []string{n.GossipAddr()}
-	}
-	for _, n := range nodes {
-		changed := make(chan struct{}, 16)
-		n.OnView(func(View) { changed <- struct{}{} })
-		for view := n.View(); len(view.Members) != count || view.Members[0].Draining || view.Members[count-1].Draining; view = n.View() {
-			<-changed
-		}
-	}
-	return nodes
+	return startCluster(t, count, kind)
 }
 
 // Asks without waiting arrive in order and expire, both for an actor of the same node and for one of another node.

@@ -18,12 +18,16 @@ func TestInvalidConfig(t *testing.T) {
 	for name, cfg := range map[string]cluster.Config{
 		"secret":              {Listen: "127.0.0.1:0", Secret: []byte("short")},
 		"join without listen": {Join: []string{"127.0.0.1:1"}},
+		"no referee":          {Listen: "127.0.0.1:0"},
 		"listen":              {Listen: "127.0.0.1"},
 		"port":                {Listen: "127.0.0.1:70000"},
 		"kind twice":          {Kinds: []cluster.Kind{{Name: "a", Props: props}, {Name: "a", Props: props}}},
 		"kind name":           {Kinds: []cluster.Kind{{Name: "a/b", Props: props}}},
 		"kind without props":  {Kinds: []cluster.Kind{{Name: "a"}}},
 	} {
+		if name != "no referee" {
+			cfg.Referee = refereeOf(t)
+		}
 		if n, err := cluster.Start(t.Context(), cfg); err == nil {
 			t.Errorf("%s: the node started", name)
 			_ = n.Stop(t.Context())
@@ -38,7 +42,7 @@ func TestSeedsWithoutOthers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	a := startNode(t, cluster.Config{Listen: self, Join: []string{self, "127.0.0.1:1", "no-such-host.invalid:7946"}})
+	a := startNode(t, cluster.Config{Listen: self, Join: []string{self, "127.0.0.1:1", "no-such-host..invalid:7946"}})
 	if a.GossipAddr() != self || len(a.View().Members) != 1 {
 		t.Fatal(a.GossipAddr(), a.View())
 	}
@@ -52,7 +56,8 @@ func TestSeedsWithoutOthers(t *testing.T) {
 func TestStartErrors(t *testing.T) {
 	cluster.SkipWithRaceDetector(t)
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0"})
-	if _, err := cluster.Start(t.Context(), cluster.Config{Log: testLog(), Listen: a.GossipAddr()}); !errors.Is(err, syscall.EADDRINUSE) || !strings.Contains(err.Error(), "gossip") {
+	_, err := cluster.Start(t.Context(), cluster.Config{Log: testLog(), Listen: a.GossipAddr(), Referee: refereeOf(t)})
+	if !errors.Is(err, syscall.EADDRINUSE) || !strings.Contains(err.Error(), "gossip") {
 		t.Fatal(err)
 	}
 	ctx, cancel := context.WithCancel(t.Context())

@@ -61,9 +61,7 @@ func (t *term) probation() time.Duration {
 
 // begin lets the node join under the id of t, which gossip already uses.
 func (g *membership) begin(t *term) {
-	if g.referee != nil {
-		go g.sendHeartbeats(t)
-	}
+	go g.sendHeartbeats(t)
 	go g.serveWhenAccepted(t)
 }
 
@@ -95,7 +93,7 @@ func (g *membership) goOutIfEnded(ctx context.Context) {
 	seeds := g.gossipAddresses()
 	g.term, g.isRestarting = t, true
 	// Only this node was cut off, so the nodes that it has declared dead may be alive.
-	g.declaredDead, g.lastView, g.admitted = map[string]bool{}, map[string]bool{}, map[string]bool{}
+	g.declaredDead, g.lastView = map[string]bool{}, map[string]bool{}
 	g.mu.Unlock()
 
 	n.log.Warn("this node is out of the cluster; its actors and clients move to other nodes, and it returns by itself",

@@ -1,64 +1,13 @@
 package cluster
 
 import (
-	"context"
 	"errors"
 	"slices"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-// memoryReferee lets tests decide about members. Package servertest has real faults.
-type memoryReferee struct {
-	mu    sync.Mutex
-	table protocol.NodeTable
-}
-
-func (r *memoryReferee) index(id string) int {
-	return slices.IndexFunc(r.table.Nodes, func(n protocol.NodeRecord) bool { return n.ID == id })
-}
-
-func (r *memoryReferee) Heartbeat(_ context.Context, self *protocol.NodeRecord) (protocol.NodeTable, error) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if r.index(self.ID) < 0 {
-		r.table.Nodes = append(r.table.Nodes, *self)
-	}
-	r.table.Nodes[r.index(self.ID)].HeartbeatAt = time.Now()
-	return protocol.NodeTable{Version: r.table.Version, Nodes: slices.Clone(r.table.Nodes)}, nil
-}
-
-func (r *memoryReferee) ChangeMembers(_ context.Context, version int64, changes []protocol.NodeRecord) error {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if version == r.table.Version || version < 0 {
-		r.table.Version++
-		for _, c := range changes {
-			node := &r.table.Nodes[r.index(c.ID)]
-			node.IsMember, node.Problem = c.IsMember, c.Problem
-		}
-	}
-	return nil
-}
-
-func (r *memoryReferee) Resign(ctx context.Context, id string) error {
-	return r.ChangeMembers(ctx, -1, []protocol.NodeRecord{{ID: id}})
-}
-
-func startRefereed(t *testing.T, r *memoryReferee) *Node {
-	t.Helper()
-	SkipWithRaceDetector(t)
-	n, err := Start(t.Context(), Config{Listen: "127.0.0.1:0", Referee: r})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { _ = n.Stop(n.ctx) })
-	<-currentTerm(n).joined
-	return n
-}
 
 func currentTerm(n *Node) *term {
 	n.membership.mu.Lock()
@@ -68,9 +17,10 @@ func currentTerm(n *Node) *term {
 
 // A node that is put out stops serving, and returns under a new id.
 func TestPutOutAndReturn(t *testing.T) {
-	referee := &memoryReferee{}
-	a := startRefereed(t, referee)
-	b := startRefereed(t, referee) // it has no seeds
+	SkipWithRaceDetector(t)
+	a := startCluster(t, 1)[0]
+	b := startNode(t, Config{Listen: "127.0.0.1:0"})
+	<-currentTerm(b).joined
 	if _, isKnown := a.View().Member(b.ID()); !isKnown {
 		t.Fatal("a node serves before all members know it")
 	}
@@ -78,7 +28,7 @@ func TestPutOutAndReturn(t *testing.T) {
 	a.OnDeath(func() { deaths <- struct{}{} })
 	b.OnLoss(func() { losses <- struct{}{} })
 	old := b.ID()
-	_ = referee.ChangeMembers(t.Context(), -1, []protocol.NodeRecord{{ID: old, Problem: "as the test wants"}})
+	refereeOf(t).PutOut(old, "as the test wants")
 	<-losses
 	_, err := b.Ask(t.Context(), "kind", "id", "message")
 	if b.ID() == old || b.OutReason() != "as the test wants" || !errors.Is(err, protocol.ErrUnavailable) {
@@ -104,9 +54,7 @@ func TestProbationGrows(t *testing.T) {
 
 // Confirm doesn't succeed while a member that has missed a message has not recovered, and a node that has left doesn't delay it.
 func TestConfirmAfterLoss(t *testing.T) {
-	referee := &memoryReferee{}
-	a := startRefereed(t, referee)
-	b := startRefereed(t, referee)
+	a, b := startPair(t)
 	recovered := make(chan struct{}, 1)
 	b.OnLoss(func() { recovered <- struct{}{} })
 	a.topology.Load().view.find(b.ID()).sent.count.Add(1)

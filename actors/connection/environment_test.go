@@ -21,6 +21,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/relay"
 	"github.com/rookery-chat/rookery/actors/socket"
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/clustertest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -66,6 +67,8 @@ type environment struct {
 	takeRequests    chan protocol.TakeSocketSession // see settings
 
 	serial uint64 // number of the last published event
+
+	referee clustertest.Referee
 }
 
 // testNode is one node of the environment.
@@ -121,7 +124,7 @@ func (env *environment) startNode(cfg *settings, join []string) *testNode {
 		fakeKind(protocol.KindUser, env.receiveUser), fakeKind(protocol.KindChannel, env.receiveTopic), fakeKind(protocol.KindCommunity, env.receiveTopic),
 	}}
 	if cfg.nodes > 1 {
-		clusterConfig.Listen = "127.0.0.1:0"
+		clusterConfig.Listen, clusterConfig.Referee = "127.0.0.1:0", &env.referee
 	}
 	clusterConfig.Prepare = func(node *cluster.Node) (err error) {
 		relayConfig := cfg.relay

@@ -18,6 +18,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/cluster/clustertest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -63,6 +64,7 @@ func runNodes(ctx context.Context, args []string) {
 // simulatedCluster is a cluster whose nodes run in this process.
 type simulatedCluster struct {
 	nodes    []*cluster.Node
+	referee  clustertest.Referee
 	received atomic.Int64 // events that the nodes have received, together
 }
 
@@ -90,6 +92,7 @@ func (c *simulatedCluster) grow(ctx context.Context, size int) {
 func (c *simulatedCluster) startNode(ctx context.Context) *cluster.Node {
 	cfg := cluster.Config{
 		Log: slog.New(slog.DiscardHandler), Name: fmt.Sprintf("node%d.example.com", len(c.nodes)), Listen: "127.0.0.1:0",
+		Referee: &c.referee,
 		Prepare: func(n *cluster.Node) error {
 			_, err := n.Spawn("relay", actor.PropsFromFunc(func(ctx actor.Context) {
 				if _, ok := ctx.Message().(*protocol.Fanout); ok {

@@ -28,7 +28,7 @@ func TestNetworkFault(t *testing.T) {
 	} {
 		t.Run(fault.name, func(t *testing.T) {
 			t.Parallel()
-			nw := startNetwork(t, binary, pgtest.URL(t), 3)
+			nw := startNetwork(t, pgtest.URL(t), 3)
 			h := nw.recordHistory()
 			// The early losses are requested before the nodes notice the fault. They may fail, but must hold if they don't.
 			early := map[*victim]host{
@@ -135,7 +135,7 @@ func TestNetworkBriefFault(t *testing.T) {
 		duration := 4*time.Second + time.Duration(random.IntN(3000))*time.Millisecond
 		t.Run(fmt.Sprintf("%v, clients move: %t", duration, clientsMove), func(t *testing.T) {
 			t.Parallel()
-			nw := startNetwork(t, binary, pgtest.URL(t), 3)
+			nw := startNetwork(t, pgtest.URL(t), 3)
 			h := nw.recordHistory()
 			rules := between([]host{0}, []host{2}, dropAll)
 			nw.block(rules...)
@@ -158,7 +158,7 @@ func TestNetworkBriefFault(t *testing.T) {
 // TestNetworkOfTwo splits two nodes with rules that reject packets, so that each seems to have crashed. Only one may stay.
 func TestNetworkOfTwo(t *testing.T) {
 	t.Parallel()
-	nw := startNetwork(t, binary, pgtest.URL(t), 2)
+	nw := startNetwork(t, pgtest.URL(t), 2)
 	h := nw.recordHistory()
 	victims := []*victim{h.newVictim(lossByBan), h.newVictim(lossByLogout)}
 
@@ -185,7 +185,7 @@ func TestNetworkOfTwo(t *testing.T) {
 // must not displace the first.
 func TestNetworkAtStart(t *testing.T) {
 	t.Parallel()
-	nw := newNetwork(t, binary, pgtest.URL(t), 2)
+	nw := newNetwork(t, pgtest.URL(t), 2)
 	running := nw.startNext()
 	w := newWorkload(t, running, 4)
 	rules := between([]host{0}, []host{1}, dropAll)

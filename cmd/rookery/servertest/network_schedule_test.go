@@ -27,7 +27,7 @@ func TestNetworkSchedule(t *testing.T) {
 		t.Run(fmt.Sprint(size, " nodes"), func(t *testing.T) {
 			t.Parallel()
 			s := &schedule{random: rand.New(rand.NewPCG(testSeed(t), uint64(size))), postgres: pgtest.NewServer(t), down: map[host]bool{}}
-			s.network = startNetwork(t, binary, s.postgres.URL(), size)
+			s.network = startNetwork(t, s.postgres.URL(), size)
 			s.history = s.recordHistory()
 			// Every kind of fault begins one episode.
 			kinds := []faultKind{s.split, s.breakLink, s.loseOneWay, s.cutPostgres, s.pauseNode, s.killNode, s.restartPostgres, s.isolate}
@@ -262,7 +262,7 @@ func (s *schedule) restartPostgres() (repair func()) {
 func TestNetworkFlapping(t *testing.T) {
 	t.Parallel()
 	skipUnlessSoak(t)
-	nw := startNetwork(t, binary, pgtest.URL(t), 3)
+	nw := startNetwork(t, pgtest.URL(t), 3)
 	h := nw.recordHistory()
 	rules := between([]host{0}, []host{2}, dropAll)
 	for range 4 {
@@ -285,30 +285,19 @@ func TestNetworkFlapping(t *testing.T) {
 	expectNeverOut(t, nw.nodes[:2]...)
 }
 
-// TestNetworkWithoutReferee shows that the check of a history can fail. It isolates a node of the previous release, in
-// which both sides of a split go on.
-func TestNetworkWithoutReferee(t *testing.T) {
+// TestNetworkViolationsAreFound shows that the check of a history can fail: it records a ban that never happened.
+func TestNetworkViolationsAreFound(t *testing.T) {
 	t.Parallel()
 	skipUnlessSoak(t)
-	database := pgtest.Empty(t).Pool().Config().ConnString()
-	nw := startNetwork(t, previousProgram(t), database, 3)
-	h := nw.recordHistory()
+	h := startNetwork(t, pgtest.URL(t), 2).recordHistory()
 	v := h.newVictim(lossByBan)
-
-	rules := between([]host{2}, []host{0, 1}, dropAll)
-	nw.block(rules...)
-	awaitMembers(t, nw.nodes[0], 2)
-	awaitMembers(t, nw.nodes[2], 1)
-	// If the isolated node loaded the community only after the ban, it would know the ban.
-	await(t, "the isolated node serves the member", func() bool { return h.try(v.pinnedUser, []host{2}, v.channels, sendByREST) })
-	h.revoke(v, 0)
-	if !h.awaitAnswer(v) {
-		t.Fatal("the ban was not confirmed")
-	}
-	pause(t.Context(), longerThanExclusion)
-	nw.unblock(rules...)
-	awaitCluster(t, nw.nodes)
-	h.awaitService(nw.hosts)
+	ban := &moment{len(h.attemptsSoFar()) - 1, h.senders.begun()}
+	v.confirmation.Store(ban)
+	close(v.answered)
+	await(t, "the member sends and receives", func() bool {
+		return h.try(v.pinnedUser, h.hosts, v.channels[:1], sendByREST) &&
+			slices.ContainsFunc(v.deliveries(), func(d delivery) bool { return ban.precedes(d.channelMessage) })
+	})
 	h.dismiss(v)
 
 	found := h.violations()

@@ -63,7 +63,6 @@ func between(these, those []host, f filter) (rules []firewallRule) {
 // all nodes.
 type network struct {
 	t          *testing.T
-	program    string
 	directURL  string // of the database, for the test
 	networkURL string // of the database, for the nodes
 	namespaces map[host]netns.Namespace
@@ -73,9 +72,9 @@ type network struct {
 }
 
 // newNetwork creates the hosts of a cluster, but starts no node.
-func newNetwork(t *testing.T, program, databaseURL string, size int) *network {
+func newNetwork(t *testing.T, databaseURL string, size int) *network {
 	t.Helper()
-	nw := &network{t: t, program: program, directURL: databaseURL, namespaces: map[host]netns.Namespace{postgresHost: netns.New(t)}}
+	nw := &network{t: t, directURL: databaseURL, namespaces: map[host]netns.Namespace{postgresHost: netns.New(t)}}
 	for h := range host(size) {
 		namespace := netns.New(t)
 		for other, theirs := range nw.namespaces {
@@ -88,9 +87,9 @@ func newNetwork(t *testing.T, program, databaseURL string, size int) *network {
 }
 
 // startNetwork starts a node on each host of a new network, and waits until they form one cluster.
-func startNetwork(t *testing.T, program, databaseURL string, size int) *network {
+func startNetwork(t *testing.T, databaseURL string, size int) *network {
 	t.Helper()
-	nw := newNetwork(t, program, databaseURL, size)
+	nw := newNetwork(t, databaseURL, size)
 	for range size {
 		nw.startNext()
 	}
@@ -109,7 +108,7 @@ func (nw *network) startNext() *node {
 	}
 	join := []string{"--join", strings.Join(seeds, ",")}
 	args := []string{
-		programPrefix + nw.namespaces[h].Wrap(nw.t, nw.program), "--database-url", nw.networkURL, "--cluster-listen", h.gossip(),
+		programPrefix + nw.namespaces[h].Wrap(nw.t, binary), "--database-url", nw.networkURL, "--cluster-listen", h.gossip(),
 		"--node-name", h.String(), "--metrics-token", metricsToken,
 	}
 	if h > 0 {
