@@ -110,7 +110,7 @@ func (server *fileServer) upload(body string) answer {
 // files returns the number of stored files, also of those without a row.
 func (server *fileServer) files() (n int) {
 	_ = filepath.WalkDir(server.dir, func(_ string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "storage-") {
 			n++
 		}
 		return nil

@@ -1,18 +1,16 @@
 package httpapi
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"syscall"
 
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 )
-
-var errStorageFull = protocol.Unavailable(protocol.ReasonDiskFull, "The server has no disk space for the export: free some, then continue the upload")
 
 // receiveImportPart receives one part of an exported archive, which an instance owner uploads in order to import it. It
 // returns the state of the import. The state names the part that the client should send next. So a reply that got lost,
@@ -28,6 +26,9 @@ func (s *Server) receiveImportPart(x *exchange) (state any, err error) {
 			return nil, err
 		}
 		return importdb.FindTask(x.r.Context(), s.cfg.DB, grant.ID) // the unchanged state
+	}
+	if err := s.cfg.Blobs.CheckRoom(s.cfg.Blobs.NewFileStorageType(), grant.Size); err != nil {
+		return nil, cmp.Or(s.discardImportPart(x), err)
 	}
 	if err := s.storeImportPart(x, grant); err != nil {
 		return nil, err
@@ -91,9 +92,5 @@ func partError(err error) error {
 	case errors.Is(err, errBudget):
 		return protocol.ErrBodyTooLarge(protocol.ImportPartSize)
 	}
-	err = receiveError(err) // unwraps an error of the storage, and turns a failed connection into errUploadAborted
-	if errors.Is(err, syscall.ENOSPC) {
-		return errStorageFull
-	}
-	return err
+	return receiveError(err) // unwraps an error of the storage, and turns a failed connection into errUploadAborted
 }

@@ -89,7 +89,7 @@ func (s *pictureScaler) waitForScaled(x *exchange, original storedFile, path str
 	defer cancel()
 	select {
 	case r := <-result:
-		if r.Err != nil {
+		if r.Err != nil && !errors.Is(r.Err, protocol.ErrNoDiskSpace) {
 			x.log(slog.LevelWarn, "a picture could not be scaled; the client received the original", r.Err)
 		}
 		return r.Val.(scaledPicture), r.Err
@@ -151,6 +151,9 @@ func (s *pictureScaler) typeOfStored(ctx context.Context, storage, path string, 
 // scaleAndStore scales a picture, stores the result and returns its size. If the result is not smaller than the original,
 // or the picture cannot be scaled, it stores an empty file, so that no node tries again.
 func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, path string, width int) (int64, error) {
+	if err := s.blobs.CheckRoom(original.storage, original.size); err != nil { // or each request would scale it in vain
+		return 0, err
+	}
 	select {
 	case s.slot <- struct{}{}:
 		defer func() { <-s.slot }()
@@ -177,15 +180,10 @@ func (s *pictureScaler) scaleAndStore(ctx context.Context, original storedFile, 
 
 // store writes a file to the storage. If that fails, no incomplete file remains.
 func (s *pictureScaler) store(ctx context.Context, storage, path string, content []byte) error {
-	ctx, abort := context.WithCancel(ctx)
-	defer abort()
 	w, err := s.blobs.Create(ctx, storage, path)
 	if err != nil {
 		return err
 	}
-	if _, err := w.Write(content); err != nil {
-		abort() // makes Close discard what was written
-		return errors.Join(err, w.Close())
-	}
+	_, _ = w.Write(content) // Close returns its error
 	return w.Close()
 }

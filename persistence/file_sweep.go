@@ -36,12 +36,12 @@ var (
 	// the ID in them: scaled images (thumbnails/ID-width) and uploaded parts of imports (imports/ID/number).
 	selectOrphanPaths = query(`
 		SELECT b.path FROM unnest($1::text[]) AS b (path)
-		WHERE ` + noBackupIsRunning + `
-			AND NOT EXISTS (SELECT FROM file f WHERE f.storage_path = b.path)
+		WHERE NOT EXISTS (SELECT FROM file f WHERE f.storage_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.thumbnail_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.id = substring(b.path FROM '^thumbnails/([0-9a-f-]{36})-[0-9]+$')::uuid)
 			AND NOT EXISTS (SELECT FROM import_task t
 				WHERE t.id = substring(b.path FROM '^imports/([0-9a-f-]{36})/')::uuid)`)
+	selectDeletableOrphans = query(selectOrphanPaths + ` AND ` + noBackupIsRunning)
 )
 
 // DeletedFile is a file that is marked as deleted.
@@ -65,6 +65,11 @@ func (db *DB) DeleteFileRows(ctx context.Context, files []protocol.FileID) error
 // OrphanPaths returns those of the paths that belong to no file and no import.
 func (db *DB) OrphanPaths(ctx context.Context, paths []string) ([]string, error) {
 	return listRows(ctx, db, "look for orphaned bytes", pgx.RowTo[string], selectOrphanPaths, paths)
+}
+
+// DeletableOrphans is like OrphanPaths, but returns none while a backup is running.
+func (db *DB) DeletableOrphans(ctx context.Context, paths []string) ([]string, error) {
+	return listRows(ctx, db, "look for orphaned bytes", pgx.RowTo[string], selectDeletableOrphans, paths)
 }
 
 var lockForBackup = query(`SELECT pg_advisory_lock_shared($1::integer, 0)`)

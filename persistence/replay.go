@@ -34,6 +34,7 @@ var (
 
 	setEgressID          = query(`UPDATE egress_session SET egress_id = $2 WHERE id = $1 AND status = 'active'`)
 	moveReplay           = query(`UPDATE egress_session SET node = $3 WHERE id = $1 AND node = $2 AND status = 'active'`)
+	selectHasReplay      = query(`SELECT EXISTS (SELECT FROM egress_session WHERE id = $1)`)
 	selectNodesOfReplays = query(`SELECT id, node FROM egress_session WHERE id = ANY ($1) AND status = 'active'`)
 
 	// claimReplays assigns the recordings $2 to the node $1. That node may have had another name when they began.
@@ -82,6 +83,11 @@ func (db *DB) MoveReplay(ctx context.Context, id protocol.AnyID, oldNode, newNod
 func (db *DB) NodesOfReplays(ctx context.Context, ids []protocol.AnyID) (map[protocol.AnyID]string, error) {
 	nodes, err := CollectMap[protocol.AnyID, string](ctx, db.pool, selectNodesOfReplays, ids)
 	return nodes, TranslateError(err, "list recordings")
+}
+
+// HasReplay reports whether a recording is this database's, even if it has ended.
+func (db *DB) HasReplay(ctx context.Context, id protocol.AnyID) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "look for recording", selectHasReplay, id)
 }
 
 // ClaimReplays records that a node has found the files of recordings on its disk. It returns those that are still active.

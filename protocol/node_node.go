@@ -12,6 +12,7 @@ type NodeLoad struct {
 	RunsDatabase   bool           `json:"d,omitempty"`
 	StorageProblem string         `json:"p,omitempty"`
 	Storage        *StorageSurvey `json:"f,omitempty"`
+	LowDisk        *LowDisk       `json:"l,omitempty"`
 }
 
 // StorageSurvey is what a node has found in its directory and bucket for files. Nodes compare their surveys to find out

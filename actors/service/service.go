@@ -33,6 +33,8 @@ type Config struct {
 	Nodes      *NodeDirectory                         // sends requests to all nodes; nil: to none, as in most tests
 	Console    func(context.Context) protocol.Console // describes what the cluster does at the moment
 
+	StorageHealth func(context.Context) (protocol.StorageHealth, error)
+
 	// Semaphore is another chat server, whose data can be imported. CheckSemaphore connects to its database at a URL
 	// that an instance owner has typed. It returns the address and name of the database without the password. Errors
 	// about the URL or the database are a *protocol.Error.

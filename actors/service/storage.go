@@ -4,6 +4,7 @@ import "github.com/rookery-chat/rookery/protocol"
 
 func init() {
 	atEdge(protocol.StorageInstance, (*Service).instanceStorage)
+	atEdge(protocol.StorageCheck, (*Service).storageHealth)
 	atEdge(protocol.StorageMine, (*Service).ownStorage)
 	atEdge(protocol.StorageGet, (*Service).userStorage)
 	atEdge(protocol.StorageList, (*Service).listStorage)
@@ -13,6 +14,10 @@ func (s *Service) instanceStorage(c command[protocol.None]) (protocol.InstanceSt
 	storage, err := s.cfg.DB.InstanceStorage(c)
 	storage.Server = s.cfg.Machine() // the load and the disks of this node
 	return storage, err
+}
+
+func (s *Service) storageHealth(c command[protocol.None]) (protocol.StorageHealth, error) {
+	return s.cfg.StorageHealth(c)
 }
 
 func (s *Service) ownStorage(c command[protocol.None]) (protocol.UserStorage, error) {

@@ -47,8 +47,9 @@ func completeAdminCommand(command cli.Command, action admin.Action) *cli.Command
 func (s *server) serveAdmin(ctx context.Context, dir string, addr net.Addr) (stop func()) {
 	stop, err := admin.Serve(ctx, dir, admin.Config{
 		API: s.http, Log: s.log,
-		Reload: s.nodeDirectory.Reload, // makes all nodes reload their state from the database
-		State:  func(ctx context.Context) (admin.State, error) { return s.adminState(ctx, addr) },
+		Reload:  s.nodeDirectory.Reload, // makes all nodes reload their state from the database
+		Storage: s.storageHealth,
+		State:   func(ctx context.Context) (admin.State, error) { return s.adminState(ctx, addr) },
 	})
 	if err != nil {
 		s.log.Warn("commands such as rookery user do not reach this server", "error", err)

@@ -46,7 +46,7 @@ var layers = []struct {
 	{"actors/channel", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/dm", []string{"actors/conversation", "actors/turn", "actors/rules", "cluster", "persistence", "protocol"}},
 	{"actors/media", []string{"actors/media/sfu", "actors/media/turnrelay", "actors/voiceroom", "cluster", "persistence", "protocol"}},
-	{"actors/media/replay", []string{"actors/media/replay", "protocol/panics"}},
+	{"actors/media/replay", []string{"actors/media/replay", "persistence/disk", "protocol/panics"}},
 	{"actors/media/sfu", []string{"actors/media/turnrelay", "protocol"}},
 	{"actors/media/turnrelay", nil},
 	{"actors/media/recorder", []string{"actors/media/replay", "actors/media/sfu", "cluster", "persistence", "protocol"}},

@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 )
 
 // storageFlags are the flags that say where a server stores its data.
@@ -27,6 +28,7 @@ func backupCommand() *cli.Command {
 		ArgsUsage: "FILE | - | verify FILE",
 		Flags: []cli.Flag{
 			&cli.Uint32Flag{Name: allowMissingFlag, Usage: "`number` of uploaded files that are known to be lost", HideDefault: true},
+			&cli.BoolFlag{Name: "replace", Usage: "replace FILE even if it is another server's archive"},
 		},
 	}, backUp, storageFlags...)
 }
@@ -40,12 +42,16 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 	case args.Len() != 1 || args.First() == "verify" || args.First() == "":
 		return fmt.Errorf("backup needs one file, or - for standard output, or verify and a file, %w", errUsage)
 	}
-	if !hasDatabase(cfg) { // neither --database-url nor an embedded Postgres in the data directory
-		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url",
-			cfg.data)
+	if err := requireDatabase(cfg); err != nil {
+		return err
 	}
+	db, err := openOrCreateDatabase(ctx, cfg)
+	if err != nil {
+		return err
+	}
+	defer db.close()
 	create := func(to io.Writer) (*backup.Summary, error) {
-		return writeArchive(ctx, cfg, int64(command.Uint32(allowMissingFlag)), to)
+		return writeArchive(ctx, cfg, db, int64(command.Uint32(allowMissingFlag)), to)
 	}
 	file := args.First()
 	if file == "-" {
@@ -55,19 +61,33 @@ func backUp(ctx context.Context, cfg *config, command *cli.Command) error {
 		}
 		return printSummary(os.Stderr, "backed up", summary)
 	}
-	summary, err := createFile(file, create)
+	summary, err := createFile(file, func(to io.Writer) (*backup.Summary, error) {
+		if !command.Bool("replace") {
+			if err := requireOwnArchive(ctx, db.DB, file); err != nil {
+				return nil, err
+			}
+		}
+		return create(to)
+	})
 	if err != nil {
 		return err
 	}
 	return printSummary(command.Root().Writer, "backed up to "+file, summary)
 }
 
-func writeArchive(ctx context.Context, cfg *config, allowedMissing int64, to io.Writer) (*backup.Summary, error) {
-	db, err := openOrCreateDatabase(ctx, cfg) // only opens: there is a database
-	if err != nil {
-		return nil, err
+// requireOwnArchive protects the old server's archive on a new machine, where the nightly backup may run before the restore.
+func requireOwnArchive(ctx context.Context, db *persistence.DB, file string) error {
+	isOther, err := backup.IsOfAnotherServer(ctx, db, file)
+	switch {
+	case err != nil:
+		return fmt.Errorf("no backup was made, because %s may be another server's archive (%w): name another file, or add --replace", file, err)
+	case isOther:
+		return fmt.Errorf("no backup was made, because %s is another server's archive: restore it, name another file, or add --replace", file)
 	}
-	defer db.close()
+	return nil
+}
+
+func writeArchive(ctx context.Context, cfg *config, db *storedDatabase, allowedMissing int64, to io.Writer) (*backup.Summary, error) {
 	blobs, err := blob.Open(ctx, cfg.blobConfig())
 	if err != nil {
 		return nil, fmt.Errorf("open file storage: %w", err)
@@ -106,14 +126,9 @@ func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*
 		_ = file.Close()
 		_ = os.Remove(file.Name()) // after the rename there is nothing to remove
 	}()
-	summary, err := create(file)
+	summary, err := create(disk.KeepReserve(filepath.Dir(name), file))
 	if err != nil {
 		return nil, err
-	}
-	// On a new machine, the nightly backup of the empty server may run before the operator has restored the old archive.
-	if summary.Users() == 0 && hasUsers(name) {
-		return nil, fmt.Errorf("this server has no users, so its backup does not replace %s, which has some: "+
-			"restore that archive, or name another file", name)
 	}
 	if err := file.Sync(); err != nil {
 		return nil, fmt.Errorf("write archive: %w", err)
@@ -143,16 +158,6 @@ func archivePath(name string) (string, error) {
 	return filepath.EvalSymlinks(name)
 }
 
-// hasUsers reports whether a file is an archive of a server with users.
-func hasUsers(name string) bool {
-	archive, err := backup.Open(name, nil /* no progress */)
-	if err != nil {
-		return false
-	}
-	defer archive.Close()
-	return archive.Users() > 0
-}
-
 // printSummary prints what an archive contains and what it lacks. The output begins with headline, such as "backed up".
 func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 	archivedFiles := s.Files - s.Missing
@@ -161,6 +166,10 @@ func printSummary(out io.Writer, headline string, s *backup.Summary) error {
 	if s.Missing > 0 {
 		fmt.Fprintf(out, "warning: the archive lacks %d of %d files, which were not in the storage: missing/ in it lists them\n",
 			s.Missing, s.Files)
+	}
+	if s.NeedsClaim {
+		fmt.Fprintln(out, "warning: the storage already had files, so the restored server deletes none there: "+
+			"if it replaces the old server, run rookery storage claim with the same settings")
 	}
 	for _, table := range s.UnknownTables {
 		fmt.Fprintf(out, "table %s is not part of Rookery and was skipped\n", table)

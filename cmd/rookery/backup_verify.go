@@ -9,6 +9,7 @@ import (
 	"github.com/urfave/cli/v3"
 
 	"github.com/rookery-chat/rookery/persistence/backup"
+	"github.com/rookery-chat/rookery/persistence/disk"
 )
 
 // verifyBackup implements "rookery backup verify". It checks that the archive is undamaged and has its files, and then
@@ -76,5 +77,5 @@ func verifyInPostgres(ctx context.Context, cfg *config, archive *backup.Archive)
 		return err
 	}
 	defer db.close()
-	return archive.Verify(ctx, db.url)
+	return disk.Watch(ctx, cfg.databaseDir(), func(ctx context.Context) error { return archive.Verify(ctx, db.url) })
 }

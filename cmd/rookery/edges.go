@@ -47,8 +47,9 @@ func (s *server) openEdges(keys *secrets) error {
 		PasskeyDomain:  passkey.DomainOf(s.cfg.publicURL),
 		Files:          linkKey,
 		Console:        console.New(s.node).Get, // shows instance owners what the cluster does
-		Machine:        machine,                 // a function that returns the load of this machine
-		CheckSemaphore: semaphore.CheckURL,      // for imports from Semaphore Chat
+		Machine:        s.machine,
+		StorageHealth:  s.storageHealth,
+		CheckSemaphore: semaphore.CheckURL, // for imports from Semaphore Chat
 	})
 	// A client can refer to a message before it is in Postgres, so both remember where each new message was posted.
 	s.relay.OnNewMessage(func(id protocol.MessageID, topic protocol.Topic) {

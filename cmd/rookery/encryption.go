@@ -88,8 +88,8 @@ func resetEncryptionKeyCommand() *cli.Command {
 
 func resetEncryptionKey(ctx context.Context, cfg *config, command *cli.Command) error {
 	const loss = "authenticator apps, and the secrets of single sign-on providers and webhooks, must be set up again"
-	if !hasDatabase(cfg) {
-		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url", cfg.data)
+	if err := requireDatabase(cfg); err != nil {
+		return err
 	}
 	db, err := openOrCreateDatabase(ctx, cfg)
 	if err != nil {

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io"
 	"net"
-	"path/filepath"
 	"time"
 
 	"github.com/rookery-chat/rookery/httpapi"
@@ -56,18 +55,6 @@ func (s *server) checkDatabase(ctx context.Context) error {
 		return err
 	}
 	return s.writer.CheckStoring()
-}
-
-// walSegment is the size in bytes of one file of Postgres's write-ahead log. Postgres stops if it has no room for the next.
-const walSegment = 16 << 20
-
-// hasFullDisk reports whether the embedded Postgres has too little disk space to run.
-func (c *config) hasFullDisk() bool {
-	if c.databaseURL != "" { // the server uses an external Postgres
-		return false
-	}
-	free, known := freeSpace(filepath.Join(c.data, postgresDir))
-	return known && free < walSegment
 }
 
 // instanceInfo returns what the front page shows about the instance. It calls two operations as an anonymous client

@@ -20,6 +20,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/rookery/settings"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
@@ -161,7 +162,7 @@ func runImport(ctx context.Context, cfg *config, command *cli.Command, open open
 			return err
 		}
 	}
-	return terminal.Run(ctx, target, job)
+	return disk.Watch(ctx, cfg.databaseDir(), func(ctx context.Context) error { return terminal.Run(ctx, target, job) })
 }
 
 // inspectTarget opens the database for a dry run, without creating or migrating it. An export can be checked on any
@@ -244,6 +245,9 @@ func openTarget(ctx context.Context, cfg *config) (target importer.Target, close
 	opened = append(opened, func() { _ = target.Blobs.Close() })
 	target.Reload = func(ctx context.Context) error { return reloadServer(ctx, cfg.data) }
 	if err := target.Blobs.CheckAccess(ctx); err != nil {
+		return target, nil, err
+	}
+	if _, err := target.Blobs.Ownership(ctx, target.DB); err != nil { // before the imported files make a foreign storage look like ours
 		return target, nil, err
 	}
 	return target, opened.close, nil

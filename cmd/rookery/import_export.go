@@ -71,6 +71,7 @@ func (s *server) startImports() {
 			DB: s.db, Blobs: s.blobs, RefusedTypes: filecheck.ParseTypes(s.cfg.refusedTypes), Reload: s.nodeDirectory.Reload,
 			URL: s.cfg.urlForImports(),
 		},
-		Dir: filepath.Join(s.cfg.data, importsDir), Open: sources.Open, DiscordReader: s.cfg.discord.reader(), FreeSpace: freeSpace, Log: s.log,
+		Dir: filepath.Join(s.cfg.data, importsDir), Open: sources.Open, DiscordReader: s.cfg.discord.reader(),
+		DatabaseDir: s.cfg.databaseDir(), Log: s.log,
 	})
 }

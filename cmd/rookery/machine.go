@@ -9,10 +9,12 @@ import (
 )
 
 // machine returns the load and size of this machine. Values that the operating system does not report are zero.
-func machine() protocol.Machine {
+func (s *server) machine() protocol.Machine {
 	m := protocol.Machine{CPUCores: runtime.NumCPU(), Platform: runtime.GOOS}
 	m.Hostname, _ = os.Hostname()
-	readMachine(&m) // adds memory, disk, CPU model, load average and uptime
+	readMachine(&m) // adds memory, CPU model, load average and uptime
+	disk := s.measureDisk()
+	m.DiskTotalBytes, m.DiskUsedBytes, m.DiskFreeBytes = disk.Total, disk.Used, disk.Free
 	m.MemoryUsedPercent = percent(m.MemoryUsedBytes, m.MemoryTotalBytes)
 	m.DiskUsedPercent = percent(m.DiskUsedBytes, m.DiskTotalBytes)
 	return m

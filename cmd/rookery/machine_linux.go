@@ -13,7 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// readMachine sets the values that come from the files of proc(5) and from the root file system.
+// readMachine sets the values that come from the files of proc(5).
 func readMachine(m *protocol.Machine) {
 	memory := readValues("/proc/meminfo")
 	m.MemoryTotalBytes, m.MemoryFreeBytes = parseBytes(memory["MemTotal"]), parseBytes(memory["MemAvailable"])
@@ -24,13 +24,6 @@ func readMachine(m *protocol.Machine) {
 	}
 	if text, err := os.ReadFile("/proc/uptime"); err == nil {
 		_, _ = fmt.Sscan(string(text), &m.Uptime)
-	}
-	var fs syscall.Statfs_t
-	if err := syscall.Statfs("/", &fs); err == nil {
-		blockSize := uint64(fs.Bsize)
-		// Bfree counts all free blocks. Bavail leaves out those that are reserved for root.
-		m.DiskTotalBytes, m.DiskFreeBytes = fs.Blocks*blockSize, fs.Bavail*blockSize
-		m.DiskUsedBytes = (fs.Blocks - fs.Bfree) * blockSize
 	}
 }
 
@@ -56,15 +49,6 @@ func readValues(path string) map[string]string {
 func parseBytes(text string) uint64 {
 	kilobytes, _ := strconv.ParseUint(strings.TrimSuffix(text, " kB"), 10, 64)
 	return kilobytes * 1024
-}
-
-// freeSpace returns how many bytes this process can still write to the file system of a directory.
-func freeSpace(dir string) (free uint64, known bool) {
-	var fs syscall.Statfs_t
-	if err := syscall.Statfs(dir, &fs); err != nil {
-		return 0, false
-	}
-	return fs.Bavail * uint64(fs.Bsize), true
 }
 
 // processorTime returns how much processor time this process has used.

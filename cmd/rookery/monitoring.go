@@ -95,6 +95,7 @@ func (s *server) stats() metrics.Stats {
 		Database: metrics.PoolOf(s.db.Pool()),
 		Replicas: s.db.ReplicaStats(),
 		Pages:    s.db.PageStats(), // the cache for pages of messages
+		Disk:     *s.disk.Load(),
 		Voice: metrics.Voice{Rooms: s.monitor.calls.Rooms.Load(), Users: s.monitor.calls.Users.Load(),
 			Recordings: s.recorder.Running()},
 	}

@@ -24,7 +24,7 @@ const (
 )
 
 // serve opens everything in order, runs until the context ends, and then closes everything in reverse order.
-func serve(ctx context.Context, cfg *config, command *cli.Command) error {
+func serve(ctx context.Context, cfg *config, command *cli.Command) (err error) {
 	log, err := cfg.logger(os.Stderr)
 	if err != nil {
 		return err
@@ -46,6 +46,7 @@ func serve(ctx context.Context, cfg *config, command *cli.Command) error {
 		return err
 	}
 	defer https.close() // closes the ports
+	defer func() { err = cfg.blameFullDisk(err) }()
 	if err := makeDataDir(cfg.data); err != nil {
 		return err
 	}
@@ -133,7 +134,7 @@ func openPostgres(ctx context.Context, cfg *config, log *slog.Logger) (url strin
 	}
 	pg, err := embedded.Start(ctx, embedded.Config{Dir: filepath.Join(cfg.data, postgresDir), Log: log})
 	if err != nil {
-		return "", nil, err
+		return "", nil, cfg.blameFullDisk(err)
 	}
 	return pg.URL(), func() {
 		ctx, cancel := context.WithTimeout(context.Background(), closeTimeout)

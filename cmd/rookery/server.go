@@ -32,6 +32,7 @@ import (
 	"github.com/rookery-chat/rookery/httpapi/operation"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck"
 	"github.com/rookery-chat/rookery/persistence/jobs"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -82,6 +83,8 @@ type server struct {
 	noticeService atomic.Pointer[notice.Service]  // set by startJobs; atomic, because actors may read it before that
 	previews      atomic.Pointer[preview.Service] // atomic for the same reason; nil: link previews are off
 	ready         atomic.Bool                     // the server accepts clients
+	disk          atomic.Pointer[disk.Usage]      // from measureDisk
+	ownership     atomic.Value                    // the protocol.Ownership that checkOwnership has last logged
 }
 
 // newServer makes all parts. A part comes after those that it needs. addr is where the server will listen for clients.
@@ -164,6 +167,8 @@ func (s *server) startPeriodic() {
 		// publishes such changes again when it is loaded.
 		repeat(republishInterval, actorJobs.LoadUnacknowledged),
 		repeat(storageCheckInterval, s.checkStorage),
+		repeat(storageCheckInterval, s.watchDisk()),
+		repeat(blob.RenewInterval, func(ctx context.Context) { s.checkOwnership(ctx) }),
 	}
 }
 
@@ -174,7 +179,7 @@ func (s *server) startJobs(ctx context.Context) (err error) {
 		jobs.ScheduledTask{Name: "replay.expire", Schedule: everyMinute, Do: s.recorder.Expire},
 		jobs.MeasureFiles(s.db, s.blobs, filecheck.Measure)) // finds the width and height of images and videos
 	tasks = append(tasks, actorJobs.Tasks()...)
-	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs)...)
+	tasks = append(tasks, jobs.FileTasks(s.db, s.blobs, s.log)...)
 	_, sendEmail := s.newMailer()
 	s.jobs, err = jobs.Start(ctx, jobs.Config{
 		DB: s.db, Tasks: tasks, MayRunTasks: s.node.IsServing, Log: s.log,

@@ -119,6 +119,7 @@ func (s *server) localNode() service.LocalNode {
 			return protocol.NodeLoad{
 				Version: version, Sockets: s.socketPoller.Stats().Open, Actors: s.node.Stats().Activations,
 				RunsDatabase: s.cfg.databaseURL == "", Storage: s.storage.survey.Load(), StorageProblem: s.storageProblem(),
+				LowDisk: s.lowDisk(),
 			}
 		},
 		ConnectedUsers: s.sockets.ConnectedUsers,

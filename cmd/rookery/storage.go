@@ -50,6 +50,8 @@ func (s *server) openBlobs(ctx context.Context) (err error) {
 	if err := s.blobs.CheckAccess(ctx); err != nil {
 		s.log.Warn("file storage does not answer: uploads and downloads fail until it does", "error", err)
 	}
+	s.checkOwnership(ctx) // before the first upload
+	s.measureDisk()
 	return nil
 }
 

@@ -27,6 +27,13 @@ func hasDatabase(cfg *config) bool {
 	return cfg.databaseURL != "" || err == nil
 }
 
+func requireDatabase(cfg *config) error {
+	if !hasDatabase(cfg) {
+		return fmt.Errorf("there is no database in %s: name the directory with --data, or the database with --database-url", cfg.data)
+	}
+	return nil
+}
+
 // openOrCreateDatabase connects to the database without migrating it. If the embedded Postgres is needed and not running,
 // it is started, and runs until close is called. Starting it creates an empty database if there is none.
 func openOrCreateDatabase(ctx context.Context, cfg *config) (*storedDatabase, error) {

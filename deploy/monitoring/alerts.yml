@@ -16,6 +16,11 @@ groups:
         expr: increase(rookery_writes_failed_total[10m]) > 0
         labels: {severity: critical}
         annotations: {summary: "Postgres rejected writes from {{ $labels.instance }}, and their rows are lost"}
+      - alert: RookeryLowDisk
+        expr: rookery_disk_free_bytes < 2 * rookery_disk_reserve_bytes
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} is running out of disk space, and will refuse uploads"}
       - alert: RookeryWriteQueueGrows
         expr: rookery_write_queue_rows / rookery_write_queue_limit_rows > 0.3
         for: 1m

@@ -34,6 +34,8 @@ type Summary struct {
 
 	// UnknownTables are not part of the schema, so Restore omits them. Restore and Verify set this field.
 	UnknownTables []string
+	// NeedsClaim means that Restore has found files in the storage, which therefore stays another database's.
+	NeedsClaim bool
 }
 
 // copySettings are the settings of a transaction that copies rows. The text of a value depends on the first four, and

@@ -145,7 +145,7 @@ func (i *instance) content() []string {
 	i.t.Helper()
 	var list []string
 	for _, table := range i.texts(`SELECT relname::text FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
-		AND relname NOT IN ('schema_migration', 'voice_room') ORDER BY relname`) {
+		AND relname NOT IN ('schema_migration', 'storage_claim', 'voice_room') ORDER BY relname`) {
 		list = append(list, i.texts(`SELECT '`+table+` ' || (to_jsonb(t) - '{epoch,storage_type}'::text[])::text FROM `+table+` t ORDER BY 1`)...)
 	}
 	for _, path := range i.texts(`SELECT storage_path FROM file WHERE deleted_at IS NULL ORDER BY 1`) {

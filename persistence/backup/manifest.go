@@ -56,7 +56,7 @@ func (m *Manifest) Rows(table string) int64 {
 }
 
 // Users returns the number of users.
-func (m *Manifest) Users() int64 { return m.Rows("app_user") }
+func (m *Manifest) Users() int64 { return m.Rows(userTable) }
 
 func readManifest(archive io.Reader) (m Manifest, err error) {
 	const maxManifest = 4 << 20 // bytes; a manifest needs about one line per database column
@@ -90,6 +90,7 @@ var omittedTables = []string{
 	"cluster_node", "cluster_version", // nodes write them when they start
 	"import_task",    // an import needs the file that was uploaded for it, which is not backed up
 	"outgoing_email", // a restore must not revive links that have been used since
+	"storage_claim",  // a restored copy must not delete the files of the original
 }
 
 // selectTables returns the ordinary tables (relkind 'r') with their columns. It omits the tables in the list $1, tables

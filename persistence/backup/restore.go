@@ -2,6 +2,7 @@ package backup
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -29,6 +30,11 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 	if err := blobs.CheckAccess(ctx); err != nil {
 		return err
 	}
+	isEmpty, err := blobs.BeginRestore(ctx)
+	if err != nil {
+		return err
+	}
+	a.NeedsClaim = !isEmpty
 	onFile := func(e entry) error {
 		name := strings.TrimPrefix(e.name, filesFolder)
 		if err := storeFile(ctx, blobs, name, e); err != nil {
@@ -40,6 +46,9 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 		if err := persistence.RestoreKeyFile(ctx, tx, a.EncryptionKey); err != nil {
 			return err
 		}
+		if err := persistence.SetMayAdopt(ctx, tx, isEmpty); err != nil {
+			return err
+		}
 		// The old server may have had another kind of storage. NewFileStorageType is the kind in which this one stores files.
 		const setStorageType = `UPDATE file SET storage_type = $1 WHERE storage_type <> $1`
 		if _, err := tx.Exec(ctx, setStorageType, blobs.NewFileStorageType()); err != nil {
@@ -49,7 +58,10 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 		_, err := tx.Exec(ctx, `UPDATE actor_lease SET epoch = epoch + 1000000`)
 		return err
 	}
-	return a.load(ctx, db, onFile, beforeCommit) // stores the rows in one transaction, and calls onFile for each file
+	if err := a.load(ctx, db, onFile, beforeCommit); err != nil || !isEmpty {
+		return err
+	}
+	return blobs.EndRestore(ctx)
 }
 
 // checkRelease returns an error if the format or the schema of the archive is newer than this release supports.
@@ -92,7 +104,7 @@ func storeFile(ctx context.Context, blobs *blob.Store, name string, e entry) err
 	if _, err = io.Copy(w, e.content); err != nil {
 		cancel() // so that Close does not store a part of the file
 	}
-	return errors.Join(err, w.Close())
+	return cmp.Or(err, w.Close())
 }
 
 // compareFile returns an error if the stored file, which has the given size, differs from the file of the archive.

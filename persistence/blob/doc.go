@@ -4,6 +4,13 @@
 //
 // Buckets work only in a program that imports package buckets.
 //
+// # Ownership
+//
+// To a wrong database, every file looks like an orphan. So only the database that owns a storage deletes from it. The owner
+// keeps a claim both in a row and in the storage, and renews it like a lease. An empty database, a restored archive and a
+// dump lack the claim. A physical copy has it, like a promoted standby, but misses the renewals of the original. So Postgres
+// at a new address waits until the claim has expired.
+//
 // # Concurrency
 //
 // Store and Sweeper are safe for concurrent use; a Reader is not. All of them block on the disk or the network, so actors

@@ -46,9 +46,13 @@ func ImportPartPath(id protocol.AnyID, number int) string {
 	return ImportFolder(id) + strconv.Itoa(number)
 }
 
+const filePattern = `[0-9a-f]{2}/[0-9a-f]{30}`
+
+// isFile reports whether a path is from NewPath. Unlike other blobs, these can't be made again.
+var isFile = regexp.MustCompile(`^` + filePattern + `$`).MatchString
+
 // ownPath matches this server's own paths. SweepOrphans must spare all others: they may be the operator's files.
-var ownPath = regexp.MustCompile(`^(?:` +
-	`[0-9a-f]{2}/[0-9a-f]{30}|` + // a file
+var ownPath = regexp.MustCompile(`^(?:` + filePattern + `|` +
 	`thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` + // a thumbnail (ID.jpg) or a scaled image (ID-width)
 	`imports/[0-9a-f-]{36}/[0-9]+` + // an uploaded part of an import (ID/number)
 	`)(?:\.[0-9a-f]+\.tmp)?$`) // any of them may be half-written

@@ -1,6 +1,7 @@
 package blob
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -20,11 +21,7 @@ import (
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const (
-	uploadPartSize    = 5 << 20 // bytes; S3 allows no smaller parts
-	uploadConcurrency = 2       // parts that one upload sends at the same time, each from memory
-	listPage          = 1000    // blobs that list reads at once
-)
+const listPage = 1000 // blobs that list reads at once
 
 // ErrNotFound means that there is no blob (the bytes of one file) with the given path.
 var ErrNotFound = errors.New("no such blob")
@@ -45,6 +42,7 @@ type Store struct {
 	buckets        map[string]*cloudblob.Bucket // by storage type; the directory is opened as a Bucket, too
 	dir            string                       // path of the directory
 	unshared       atomic.Bool                  // see SetUnshared
+	isGuest        atomic.Bool                  // the storage for new files is another database's, and needs a guestMarker
 }
 
 // storageTypes has the storage type for each scheme of a bucket URL.
@@ -119,6 +117,17 @@ func skipOptionalChecksums(bucket *url.URL) {
 // NewFileStorageType returns the storage type in which this server stores new files.
 func (b *Store) NewFileStorageType() string { return b.typeOfNewFiles }
 
+// NewFileDir returns the directory for new files, or "" if they go to a bucket.
+func (b *Store) NewFileDir() string {
+	if b.typeOfNewFiles != protocol.StorageLocal {
+		return ""
+	}
+	return b.dir
+}
+
+// String names the storage for new files. It omits the URL of a bucket, which may contain a secret.
+func (b *Store) String() string { return cmp.Or(b.NewFileDir(), "the bucket of --blob-url") }
+
 // StorageTypes returns all storage types that this server can read.
 func (b *Store) StorageTypes() []string { return slices.Sorted(maps.Keys(b.buckets)) }
 
@@ -143,47 +152,7 @@ func (b *Store) Close() error {
 	return err
 }
 
-// Create returns a writer for a new blob. The blob is stored only if Close returns nil. To abort, cancel ctx before
-// Close; a bucket may keep the uploaded parts until its own clean-up deletes them.
-// Create, Size and Open return protocol.ErrFileUnsupported if this server has no storage of the given type.
-func (b *Store) Create(ctx context.Context, storageType, path string) (io.WriteCloser, error) {
-	if b.unshared.Load() {
-		return nil, ErrNotShared
-	}
-	bucket := b.buckets[storageType]
-	if bucket == nil {
-		return nil, protocol.ErrFileUnsupported
-	}
-	w, err := bucket.NewWriter(ctx, path, &cloudblob.WriterOptions{
-		ContentType: "application/octet-stream", BufferSize: uploadPartSize, MaxConcurrency: uploadConcurrency,
-	})
-	if err != nil {
-		return nil, persistence.OneLine(fmt.Errorf("write blob: %w", err))
-	}
-	if storageType == protocol.StorageLocal {
-		return &syncedFile{w, filepath.Join(b.dir, filepath.FromSlash(path))}, nil
-	}
-	return w, nil
-}
-
-// syncedFile is a new file in a directory. Close syncs it to the disk, so that it survives a loss of power.
-type syncedFile struct {
-	io.WriteCloser
-	path string
-}
-
-func (f *syncedFile) Close() error {
-	if err := f.WriteCloser.Close(); err != nil {
-		return err
-	}
-	if err := persistence.SyncPath(f.path); err != nil {
-		return fmt.Errorf("write blob: %w", err)
-	}
-	_ = persistence.SyncPath(filepath.Dir(f.path)) // syncs the file's name; fails where directories cannot be synced
-	return nil
-}
-
-// Delete deletes a blob. It returns nil if there is none.
+// Delete deletes a blob. It returns nil if there is none. See MayDelete.
 func (b *Store) Delete(ctx context.Context, storageType, path string) error {
 	if b.unshared.Load() {
 		return ErrNotShared
@@ -225,6 +194,31 @@ func (b *Store) list(ctx context.Context, storageType, prefix string, onBlobs fu
 		token = next
 	}
 	return nil
+}
+
+// someFiles returns the paths of about count uploaded files, or of all if there are fewer.
+func (b *Store) someFiles(ctx context.Context, storageType string, count int) (paths []string, err error) {
+	bucket := b.buckets[storageType]
+	top := bucket.List(&cloudblob.ListOptions{Delimiter: "/"})
+	for len(paths) < count {
+		folder, err := top.Next(ctx)
+		if err == io.EOF { //nolint:errorlint // a wrapped EOF means a lost connection
+			break
+		}
+		var page []*cloudblob.ListObject
+		if err == nil && slices.Contains(folders, folder.Key) {
+			page, _, err = bucket.ListPage(ctx, cloudblob.FirstPageToken, listPage, &cloudblob.ListOptions{Prefix: folder.Key})
+		}
+		if err != nil {
+			return nil, persistence.OneLine(fmt.Errorf("list blobs: %w", err))
+		}
+		for _, blob := range page {
+			if isFile(blob.Key) {
+				paths = append(paths, blob.Key)
+			}
+		}
+	}
+	return paths, nil
 }
 
 // LocalPath returns the path of a blob in the file system. exists is false if the directory of b has no such blob.

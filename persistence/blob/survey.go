@@ -3,23 +3,11 @@ package blob
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"slices"
 	"strings"
 
-	"gocloud.dev/gcerrors"
-
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
-)
-
-const (
-	// storageIDPath is the blob with the ID of a storage. The database does not know the ID, so a restore or a move of the
-	// files cannot make it wrong: a storage without one simply gets a new one.
-	storageIDPath = "storage-id"
-	maxStorageID  = 64 // bytes
-
 )
 
 // ErrNotShared is what a node answers, instead of storing or missing a file, while Store.SetUnshared is in effect.
@@ -60,19 +48,8 @@ func (b *Store) Survey(ctx context.Context, files []persistence.BlobRef, previou
 
 // storageID returns the ID of a storage, or "" if it has none.
 func (b *Store) storageID(ctx context.Context, storageType string) (string, error) {
-	r, err := b.buckets[storageType].NewRangeReader(ctx, storageIDPath, 0, -1, nil) // -1: to the end
-	if gcerrors.Code(err) == gcerrors.NotFound {
-		return "", nil
-	}
-	var id []byte
-	if err == nil {
-		defer r.Close()
-		id, err = io.ReadAll(io.LimitReader(r, maxStorageID))
-	}
-	if err != nil {
-		return "", persistence.OneLine(fmt.Errorf("read %s: %w", storageIDPath, err))
-	}
-	return strings.TrimSpace(string(id)), nil
+	id, err := b.readMarker(ctx, storageType, idMarker)
+	return strings.TrimSpace(id), err
 }
 
 // CreateStorageID gives the storage for new files an ID, unless it has one. Later IDs sort after earlier ones.
@@ -81,11 +58,7 @@ func (b *Store) CreateStorageID(ctx context.Context, db *persistence.DB) error {
 		if id, err := b.storageID(ctx, b.typeOfNewFiles); err != nil || id != "" {
 			return err
 		}
-		id := protocol.NewID[protocol.AnyID]().String() + "\n"
-		if err := b.buckets[b.typeOfNewFiles].WriteAll(ctx, storageIDPath, []byte(id), nil); err != nil {
-			return persistence.OneLine(fmt.Errorf("write %s: %w", storageIDPath, err))
-		}
-		return nil
+		return b.writeMarker(ctx, b.typeOfNewFiles, idMarker, protocol.NewID[protocol.AnyID]().String()+"\n")
 	})
 }
 

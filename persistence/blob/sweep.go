@@ -5,32 +5,29 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"sync"
-	"time"
-
-	cloudblob "gocloud.dev/blob"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const (
-	deletedFilesPerStep = 200
-
-	// minOrphanAge is the age at which bytes without a row are deleted. Uploads store their bytes before the row.
-	minOrphanAge = 24 * time.Hour
-)
+const deletedFilesPerStep = 200
 
 // Sweeper deletes the bytes of deleted files, and orphans: bytes that belong to no row of the table file. It works
 // in steps and remembers its position. Several nodes may do this at the same time, each with its own Sweeper.
+// It deletes nothing in a storage that DB does not own.
 type Sweeper struct {
 	DB    *persistence.DB
 	Blobs *Store
+	Log   *slog.Logger // nil: nothing is logged
+	// IsConfirmed means that the operator wants all orphans deleted, however many there are.
+	IsConfirmed bool
 
 	mu          sync.Mutex
 	lastDeleted protocol.FileID // last file of the previous step of SweepDeleted
 	firstErr    error           // first error of SweepDeleted in the current pass
-	nextFolder  int             // index in folders of the folder that SweepOrphans reads next
+	pass        orphanPass
 }
 
 // SweepDeleted deletes the bytes and thumbnails of the next files that are marked as deleted, and then their rows. It
@@ -44,14 +41,24 @@ func (s *Sweeper) SweepDeleted(ctx context.Context, _ protocol.Instant) (more bo
 		return false, err
 	}
 	var swept []protocol.FileID
+	var paths []string
+	isOwn := map[string]bool{} // by storage type
 	for _, f := range files {
 		s.lastDeleted = f.ID
+		if _, isChecked := isOwn[f.StorageType]; !isChecked {
+			isOwn[f.StorageType], err = s.Blobs.MayDelete(ctx, s.DB, f.StorageType)
+			s.firstErr = cmp.Or(s.firstErr, err)
+		}
+		if !isOwn[f.StorageType] {
+			continue // the row stays, so that the bytes go after a handover
+		}
 		if err := s.deleteBytes(ctx, f); err != nil {
 			s.firstErr = cmp.Or(s.firstErr, fmt.Errorf("delete bytes of file %s: %w", f.ID, err))
 		} else {
-			swept = append(swept, f.ID)
+			swept, paths = append(swept, f.ID), append(paths, f.Path)
 		}
 	}
+	s.logDeleted("removed deleted files from the storage", paths)
 	if err := s.DB.DeleteFileRows(ctx, swept); err != nil {
 		return false, err
 	}
@@ -78,40 +85,11 @@ func (s *Sweeper) deleteBytes(ctx context.Context, f persistence.DeletedFile) er
 	return err
 }
 
-// SweepOrphans deletes old orphans in the next folder of each storage. more reports whether there are other folders.
-func (s *Sweeper) SweepOrphans(ctx context.Context, now protocol.Instant) (more bool, err error) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	before := now.Time().Add(-minOrphanAge)
-	for _, storageType := range s.Blobs.StorageTypes() {
-		if err := s.sweepFolder(ctx, storageType, folders[s.nextFolder], before); err != nil {
-			return false, err
-		}
-	}
-	s.nextFolder = (s.nextFolder + 1) % len(folders)
-	return s.nextFolder != 0, nil
-}
+func (s *Sweeper) log() *slog.Logger { return cmp.Or(s.Log, slog.New(slog.DiscardHandler)) }
 
-func (s *Sweeper) sweepFolder(ctx context.Context, storageType, prefix string, before time.Time) error {
-	return s.Blobs.list(ctx, storageType, prefix, func(blobs []*cloudblob.ListObject) error {
-		var paths []string
-		for _, b := range blobs {
-			if ownPath.MatchString(b.Key) && b.ModTime.Before(before) {
-				paths = append(paths, b.Key)
-			}
-		}
-		if len(paths) == 0 {
-			return nil
-		}
-		orphans, err := s.DB.OrphanPaths(ctx, paths)
-		if err != nil {
-			return err
-		}
-		for _, path := range orphans {
-			if err := s.Blobs.Delete(ctx, storageType, path); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+// logDeleted names the paths, under which the operator finds the files in a backup.
+func (s *Sweeper) logDeleted(message string, paths []string) {
+	if len(paths) > 0 {
+		s.log().Info(message, "count", len(paths), "paths", paths)
+	}
 }

@@ -224,7 +224,13 @@ func TestStartErrors(t *testing.T) {
 	writeData(t, old, "PG_VERSION", "99\n")
 	other := pgtest.Dir(t)
 	writeData(t, other, "holiday.jpg", "")
+	damaged := pgtest.Dir(t)
+	stopEmbedded(t, startEmbedded(t, damaged))
+	if err := os.RemoveAll(filepath.Join(damaged, "pgdata", "pg_wal")); err != nil {
+		t.Fatal(err)
+	}
 	rows := []struct{ name, dir, want string }{
+		{"without its write-ahead log", damaged, `"pg_wal" does not exist`},
 		{"below a file", filepath.Join(file, "data"), "not a directory"},
 		{"other version", old, "made by Postgres 99"},
 		{"something else", other, "not empty and not a database cluster"},

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"strconv"
 	"syscall"
@@ -143,19 +144,26 @@ func (c *cluster) awaitReady(ctx context.Context, p *process) error {
 	}
 }
 
-// startError returns the line of the server's output that says why it did not start.
+// startError returns the line of the server's output that says why it did not start. Early in its start, the server
+// switches from its output to the log of the day.
 func (c *cluster) startError() string {
 	out, err := os.ReadFile(filepath.Join(c.dir, startLogFile))
 	if err != nil {
 		return err.Error()
 	}
-	for line := range bytes.Lines(out) {
-		if i := bytes.Index(line, []byte("FATAL:")); i >= 0 {
-			return string(bytes.TrimSpace(line[i:]))
+	if bytes.Contains(out, []byte("redirecting log output")) {
+		log, _ := os.ReadFile(filepath.Join(c.data, "log", "postgres-"+time.Now().UTC().Format("Mon")+".log"))
+		out = append(out, log[max(0, bytes.LastIndex(log, []byte("starting PostgreSQL"))):]...)
+	}
+	for _, line := range fatalLine.FindAll(out, -1) {
+		if !bytes.Contains(line, []byte("the database system is ")) { // that one only refuses a login of awaitReady
+			return string(line)
 		}
 	}
 	return lastLine(out)
 }
+
+var fatalLine = regexp.MustCompile(`(FATAL|PANIC):.*`)
 
 // stopOrphan stops an orphan: a server that still runs on the data directory although the process that started it was
 // killed. No other process needs that server, because this one holds the lock of the directory.

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -101,6 +102,38 @@ func TestUpgrade(t *testing.T) {
 	installNext(t, nil)
 	if log := startAndCheck(t, dir); !strings.Contains(log, "embedded database upgraded") {
 		t.Errorf("not upgraded: %s", log)
+	}
+}
+
+func TestUpgradeKeepsStorageClaim(t *testing.T) {
+	dir := pgtest.Dir(t)
+	claim := func() string {
+		e := startEmbedded(t, dir)
+		defer stopEmbedded(t, e)
+		db, err := persistence.Open(t.Context(), persistence.Config{URL: e.URL()})
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer db.Close()
+		if err := db.Migrate(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		c, err := db.RenewStorageClaim(t.Context(), "LOCAL")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return c.Database + " at " + c.Address
+	}
+	before := claim()
+	createOldData(t, dir)
+	path := os.Getenv("PATH")
+	installNext(t, nil)
+	if log := startAndCheck(t, dir); !strings.Contains(log, "embedded database upgraded") {
+		t.Fatalf("not upgraded: %s", log)
+	}
+	t.Setenv("PATH", path)
+	if after := claim(); after != before {
+		t.Errorf("the claim of %s has become one of %s", before, after)
 	}
 }
 

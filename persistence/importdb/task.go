@@ -227,6 +227,9 @@ func SweepTasks(ctx context.Context, db *persistence.DB, blobs *blob.Store, now 
 	if err != nil || len(ids) == 0 {
 		return false, persistence.TranslateError(err, "look for uploaded parts")
 	}
+	if isOwn, err := blobs.MayDelete(ctx, db, blobs.NewFileStorageType()); !isOwn {
+		return false, err
+	}
 	if more, err := blobs.DeleteSome(ctx, blob.ImportFolder(ids[0]), importPartsPerStep); more || err != nil {
 		return more, err
 	}

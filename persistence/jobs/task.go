@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"log/slog"
 	"sync"
 	"time"
 
@@ -99,8 +100,8 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 }
 
 // FileTasks returns the scheduled work on the bytes of files.
-func FileTasks(db *persistence.DB, blobs *blob.Store) []ScheduledTask {
-	s := &blob.Sweeper{DB: db, Blobs: blobs}
+func FileTasks(db *persistence.DB, blobs *blob.Store, log *slog.Logger) []ScheduledTask {
+	s := &blob.Sweeper{DB: db, Blobs: blobs, Log: log}
 	return []ScheduledTask{
 		{"file.sweep", "*/10 * * * *", s.SweepDeleted}, // files that are marked as deleted
 		{"file.orphans", "20 4 * * *", s.SweepOrphans}, // bytes that belong to no row

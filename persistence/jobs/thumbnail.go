@@ -17,6 +17,7 @@ import (
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -129,6 +130,8 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 		return err
 	case video.Thumbnail != "" && !job.Args.Replace: // already done
 		return nil
+	case !w.hasRoom(&video.File): // it does not count as an attempt, so thumbnailSweep finds the video again
+		return nil
 	}
 	if withinLimit, err := w.db.CountThumbnailTry(ctx, video.File.ID); err != nil || !withinLimit {
 		return err // nil if the video has had its five attempts: the job is then done
@@ -155,6 +158,14 @@ func (w *thumbnailWorker) Work(ctx context.Context, job *river.Job[thumbnailJob]
 	return w.storeAndAnnounce(ctx, &video, thumbnail)
 }
 
+// hasRoom reports whether the disk has space for the thumbnail, or for the copy of a video in a bucket.
+func (w *thumbnailWorker) hasRoom(video *protocol.File) bool {
+	if video.StorageType == protocol.StorageLocal {
+		return w.Blobs.CheckRoom(video.StorageType, 1<<20) == nil
+	}
+	return disk.CheckRoom(os.TempDir(), video.Size) == nil
+}
+
 // localPath returns the path of a local file with the video. It copies videos from buckets, because ffmpeg must seek.
 func (w *thumbnailWorker) localPath(ctx context.Context, video *protocol.FileGrant, dir string) (string, error) {
 	if path, ok := w.Blobs.LocalPath(video.File.StorageType, video.Path); ok {
@@ -170,7 +181,7 @@ func (w *thumbnailWorker) localPath(ctx context.Context, video *protocol.FileGra
 	if err != nil {
 		return "", fmt.Errorf("copy video: %w", err)
 	}
-	_, err = io.Copy(f, r)
+	_, err = io.Copy(disk.KeepReserve(dir, f), r)
 	return path, errors.Join(err, f.Close())
 }
 
@@ -239,21 +250,19 @@ func (w *thumbnailWorker) runFFmpeg(ctx context.Context, dir string, args []stri
 // storeAndAnnounce stores the thumbnail, and then calls OnReady for the messages that show the video.
 func (w *thumbnailWorker) storeAndAnnounce(ctx context.Context, video *protocol.FileGrant, thumbnail []byte) error {
 	storageType, path := video.File.StorageType, blob.ThumbnailPath(video.File.ID)
-	ctx, abort := context.WithCancel(ctx)
-	defer abort()
 	file, err := w.Blobs.Create(ctx, storageType, path)
 	if err != nil {
 		return err
 	}
-	if _, err := file.Write(thumbnail); err != nil {
-		abort() // so that Close stores nothing
-		return errors.Join(err, file.Close())
-	}
+	_, _ = file.Write(thumbnail) // Close returns its error
 	if err := file.Close(); err != nil {
 		return err
 	}
 	err = w.db.SetThumbnail(ctx, video.File.ID, path)
 	if errors.Is(err, protocol.ErrFileNotFound) { // the video was deleted in the meantime
+		if isOwn, err := w.Blobs.MayDelete(ctx, w.db, storageType); !isOwn {
+			return err
+		}
 		return w.Blobs.Delete(ctx, storageType, path)
 	}
 	if isReplacement := video.Thumbnail != ""; err != nil || w.OnReady == nil || isReplacement {

@@ -13,14 +13,11 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-const (
-	// reservedSpace is how many bytes must stay free after the copy, because the database may use the same disk.
-	reservedSpace = 256 << 20
-	maxFileName   = 200 // bytes; most file systems allow 255
-)
+const maxFileName = 200 // bytes; most file systems allow 255
 
 // folder returns the directory of the temporary copy of the export. Each import has its own, named by its id.
 func (t *task) folder() string { return filepath.Join(t.Dir, t.ID.String()) }
@@ -30,7 +27,7 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 	if err := os.MkdirAll(t.folder(), 0o700); err != nil {
 		return "", fmt.Errorf("make a directory for the export: %w", err)
 	}
-	if err := t.checkSpace(); err != nil {
+	if err := disk.CheckRoom(t.folder(), t.FileSize); err != nil {
 		return "", err
 	}
 	path = filepath.Join(t.folder(), localName(t.FileName))
@@ -42,7 +39,7 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 	onProgress := t.showPhase(phaseCopying)
 	started := time.Now()
 	for number := range t.Parts {
-		if err := t.copyPart(ctx, file, number); err != nil {
+		if err := t.copyPart(ctx, disk.KeepReserve(t.folder(), file), number); err != nil {
 			return "", err
 		}
 		shareDone := float64(number+1) / float64(t.Parts)
@@ -50,18 +47,6 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 		onProgress(importer.Progress{Share: shareDone, Remaining: remaining})
 	}
 	return path, nil
-}
-
-func (t *task) checkSpace() error {
-	if t.FreeSpace == nil {
-		return nil
-	}
-	needed := uint64(t.FileSize) + reservedSpace
-	if free, known := t.FreeSpace(t.folder()); known && free < needed {
-		return &failure{text: fmt.Sprintf("The server needs %d MB of free disk space for a copy of the export, and has "+
-			"%d MB. Free some, and start the import again.", needed>>20, free>>20)}
-	}
-	return nil
 }
 
 // copyPart copies an uploaded part from the file storage to dst. The first part has the number 0.

@@ -17,6 +17,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/sources"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/importdb"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
@@ -124,7 +125,10 @@ func (t *task) sourceOptions() sources.Options {
 func (t *task) importRecords(ctx context.Context, job importer.Job) (result protocol.ImportResult, err error) {
 	onProgress := t.showPhase(phaseImporting)
 	for {
-		result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress})
+		err = disk.Watch(ctx, t.DatabaseDir, func(ctx context.Context) (err error) {
+			result, err = importer.Copy(ctx, t.Target, job, importer.Options{OnProgress: onProgress})
+			return err
+		})
 		if !errors.Is(err, importdb.ErrRunning) { // Copy has waited for a few seconds, so the loop needs no pause
 			break
 		}
@@ -151,8 +155,8 @@ func (t *task) explain(err error) error {
 		return err
 	case errors.Is(err, protocol.ErrDiscordToken):
 		return &failure{"Discord no longer accepts the bot's token. Enter a new one to continue.", err}
-	case errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
-		return &failure{"The server has no disk space left. Free some, and start the import again: it continues.", err}
+	case errors.Is(err, protocol.ErrNoDiskSpace), errors.Is(err, syscall.ENOSPC), persistence.IsDiskFull(err):
+		return &failure{"The server doesn't have enough disk space. Free some, and start the import again: it continues.", err}
 	case errors.Is(err, context.Canceled),
 		persistence.IsUnreachable(err) && !isAboutFile, // IsUnreachable mistakes a file error for a network error
 		isBusyBucket(err):

@@ -26,7 +26,7 @@ const (
 // to read an export, so it is never repeated. An import reads an export that has passed, so it gets a second attempt.
 var maxAttempts = map[string]int{protocol.ImportChecking: 1, protocol.ImportRunning: 2}
 
-// Config configures the worker of a node. Only FreeSpace and Log may be nil.
+// Config configures the worker of a node. Only DatabaseDir and Log are optional.
 type Config struct {
 	Target        importer.Target
 	DiscordReader sources.DiscordReader
@@ -34,9 +34,9 @@ type Config struct {
 	Dir string
 	// Open is sources.Open, except in tests.
 	Open func(ctx context.Context, platform, path string, options sources.Options) (sources.Source, error)
-	// FreeSpace returns the free disk space of a directory.
-	FreeSpace func(dir string) (bytes uint64, known bool)
-	Log       *slog.Logger
+	// DatabaseDir is the directory of the embedded Postgres. An import stops before it fills that disk.
+	DatabaseDir string
+	Log         *slog.Logger
 }
 
 // Worker carries out imports on this node.

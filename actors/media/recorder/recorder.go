@@ -16,6 +16,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
@@ -216,6 +217,9 @@ func (r *Recorder) clientStartError(m *protocol.StartRecording, err error) error
 // startBackend starts to record, with LiveKit Egress or in this process, and sets the fields of rec.
 func (r *Recorder) startBackend(rec *recording, cfg *replay.Config, request *protocol.StartRecording) (err error) {
 	defer panics.Recover(&err) // others wait for rec.started
+	if disk.CheckRoom(r.root, 0) != nil {
+		return protocol.ErrNoDiskSpace
+	}
 	ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
 	defer cancel()
 	src := replay.Source{Room: request.Channel.String(), Identity: request.User.String(), Video: request.Video, Audio: request.Audio}

@@ -113,12 +113,23 @@ func (r *Recorder) sweep() error {
 	ended := slices.DeleteFunc(ids, func(id protocol.AnyID) bool { return slices.Contains(active, id) })
 	for _, id := range ended {
 		if r.cfg.Egress != nil && r.findRunning(id) == nil { // this node is not running it, so there is nothing to stop
-			r.deleteDirectory(id)
+			if r.mayDeleteShared(ctx, id) {
+				r.deleteDirectory(id)
+			}
 		} else if err := r.stop(&protocol.StopRecording{Recording: id}); err != nil { // stop also deletes the directory
 			return err
 		}
 	}
 	return nil
+}
+
+// mayDeleteShared spares what another database may be recording in the directory of LiveKit Egress.
+func (r *Recorder) mayDeleteShared(ctx context.Context, id protocol.AnyID) bool {
+	if info, err := os.Stat(r.directory(id)); err == nil && time.Since(info.ModTime()) > maxRecordingAge {
+		return true
+	}
+	isOwn, err := r.cfg.DB.HasReplay(ctx, id)
+	return err == nil && isOwn
 }
 
 // activeRecordings returns the ids whose recordings have not ended. With LiveKit Egress, it also makes this node stop

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
+	"github.com/rookery-chat/rookery/persistence/disk"
 )
 
 // ErrEmpty means that a Buffer has no segments yet.
@@ -190,7 +191,7 @@ func (b *Buffer) writeFile(name string, write func(io.Writer) (int64, error)) (s
 	if err != nil {
 		return 0, fmt.Errorf("write %s: %w", name, withoutPath(err))
 	}
-	size, err = write(file)
+	size, err = write(disk.KeepReserve(b.dir, file))
 	if err = errors.Join(err, file.Close()); err == nil {
 		err = os.Rename(temporary, filepath.Join(b.dir, name))
 	}
@@ -205,6 +206,9 @@ func (b *Buffer) writeFile(name string, write func(io.Writer) (int64, error)) (s
 func withoutPath(err error) error {
 	if path, ok := errors.AsType[*fs.PathError](err); ok {
 		return path.Err
+	}
+	if full, ok := errors.AsType[*disk.FullError](err); ok {
+		return full.Unwrap()
 	}
 	if link, ok := errors.AsType[*os.LinkError](err); ok {
 		return link.Err

@@ -118,7 +118,7 @@ func TestTextOfUsersStaysText(t *testing.T) {
 
 func TestEveryKindHasEveryLanguage(t *testing.T) {
 	kinds := []persistence.EmailKind{testKind}
-	for _, file := range []string{"email_queue.go", "email_notice.go", "email_summary.go"} {
+	for _, file := range []string{"email_queue.go", "email_notice.go", "email_summary.go", "email_owner.go"} {
 		source, err := os.ReadFile("../../../persistence/" + file)
 		if err != nil {
 			t.Fatal(err)

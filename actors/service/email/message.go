@@ -48,6 +48,8 @@ func (c *Config) contentOf(e *persistence.Email, token string) (content, error) 
 		path = "/reset?token=" + token
 	case persistence.EmailSummary:
 		path = "/inbox"
+	case persistence.EmailLowDisk:
+		path = "/instance/overview"
 	case testKind:
 		path = "/"
 	default:

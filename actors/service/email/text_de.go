@@ -28,6 +28,12 @@ var german = catalog{
 			button:  "Neues Passwort wählen",
 			advice:  "Der Link gilt einmal und für eine Stunde. Wenn du das nicht warst, ignoriere diese E-Mail. Dein Passwort bleibt dann gleich.",
 		},
+		persistence.EmailLowDisk: {
+			subject: "Der Speicherplatz wird knapp",
+			body:    "Auf {server} sind nur noch {detail} frei. Lösche Dateien oder schaffe mehr Platz, sonst lehnt der Server Uploads ab.",
+			button:  "Servereinstellungen öffnen",
+			advice:  "Du bekommst diese Warnung, weil der Server deinem Konto {user} gehört. Sie kommt höchstens einmal am Tag.",
+		},
 		testKind: {
 			subject: "Test-E-Mail",
 			body:    "Dein Server kann E-Mails senden.",

@@ -28,6 +28,12 @@ var english = catalog{
 			button:  "Choose a new password",
 			advice:  "The link works once, for one hour. If you didn't ask for it, ignore this email. Your password won't change.",
 		},
+		persistence.EmailLowDisk: {
+			subject: "Disk space is low",
+			body:    "{server} has only {detail} of disk space left. Delete files or add space, or the server will refuse uploads.",
+			button:  "Open server settings",
+			advice:  "You get this warning because your account {user} is an owner of the server. It comes at most once a day.",
+		},
 		testKind: {
 			subject: "Test email",
 			body:    "Your server can send email.",

@@ -71,8 +71,8 @@ func doctor(ctx context.Context, h *Host, command *cli.Command) error {
 	e.ok("settings", "they are valid; rookery config prints them") // otherwise this command would not have started
 	e.checkServer(ctx)
 	for _, check := range []func(context.Context){
-		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkDisks, e.checkOpenFiles, e.checkPorts, e.checkCluster, e.checkVoice,
-		e.checkEmail,
+		e.checkPostgres, e.checkFiles, e.checkStorage, e.checkStorageOwner, e.checkDisks, e.checkOpenFiles, e.checkPorts,
+		e.checkCluster, e.checkVoice, e.checkEmail,
 	} {
 		check(ctx)
 	}

@@ -8,10 +8,11 @@ import (
 	"path/filepath"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/rookery-chat/rookery/persistence/disk"
 )
 
 const (
-	minFreeBytes = 2 << 30 // enough for the write-ahead log of Postgres and a few uploads
 	minOpenFiles = 8192    // each client connection counts as an open file
 	maxExamined  = 100_000 // doctor checks the Unix user of at most this many files, so that it ends within seconds
 )
@@ -78,16 +79,16 @@ func (e *examination) findForeignFile(serverUID int) (foreign string, err error)
 func (e *examination) checkDisks(context.Context) {
 	const subject = "disk"
 	for _, dir := range []string{e.Data, e.Files} { // e.Files is a separate directory for uploads, or empty
-		var disk unix.Statfs_t
-		if dir == "" || unix.Statfs(dir, &disk) != nil {
-			continue // checkFiles reports a missing data directory
-		}
-		freeBytes := disk.Bavail * uint64(disk.Bsize)
-		if freeBytes < minFreeBytes {
-			e.problem(subject, "delete something or add space: Postgres stops when the disk is full",
-				"only %d MB are free in %s", freeBytes>>20, dir)
-		} else {
-			e.ok(subject, "%d GB are free in %s", freeBytes>>30, dir)
+		switch u := disk.Measure(dir); {
+		case u.Total == 0: // checkFiles reports a missing data directory
+		case u.IsLow():
+			report := e.note
+			if u.HasLessThan(2 * u.Reserve()) {
+				report = e.problem
+			}
+			report(subject, "delete files or add space", "only %d MB are free in %s, and uploads stop at %d MB", u.Free>>20, dir, u.Reserve()>>20)
+		default:
+			e.ok(subject, "%.1f GB are free in %s", float64(u.Free)/(1<<30), dir)
 		}
 	}
 }

@@ -1,6 +1,11 @@
 package admin
 
-import "context"
+import (
+	"context"
+	"encoding/json"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 // checkStorage reports what the running nodes have found out about their storage of uploaded files.
 func (e *examination) checkStorage(context.Context) {
@@ -15,5 +20,34 @@ func (e *examination) checkStorage(context.Context) {
 	}
 	if isHealthy {
 		e.ok(subject, "no node reports a problem with uploaded files")
+	}
+}
+
+// checkStorageOwner reports what keeps the running server from deleting files.
+func (e *examination) checkStorageOwner(ctx context.Context) {
+	const subject = "storage owner"
+	if e.server == nil {
+		e.ok(subject, "run doctor while the server is running to check that its database owns the file storage")
+		return
+	}
+	var health protocol.StorageHealth
+	if reply, err := e.server.send(ctx, "POST", storagePath, nil); err != nil || json.Unmarshal(reply, &health) != nil {
+		health.Ownership = protocol.OwnershipUnknown
+	}
+	switch health.Ownership {
+	case protocol.OwnershipOwn:
+		e.ok(subject, "the file storage belongs to this database")
+	case protocol.OwnershipForeign:
+		e.problem(subject, "check --data and --database-url; if this server replaces the other one, run rookery storage claim",
+			"the file storage belongs to another database, so this server deletes no files")
+	case protocol.OwnershipPending:
+		e.note(subject, "after a failover, this ends within 30 minutes",
+			"Postgres has a new address, so this server deletes no files while the old one may still use the storage")
+	default:
+		e.note(subject, "see the server's log", "the server can't tell which database owns the file storage")
+	}
+	if health.KeptOrphans > 0 {
+		e.problem("orphans", "if no newer or other database needs them, run rookery storage delete-orphans",
+			"the storage has %s that this database doesn't know, so the server deletes no orphans", pluralize(health.KeptOrphans, "file"))
 	}
 }

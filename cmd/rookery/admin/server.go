@@ -8,12 +8,15 @@ import (
 	"log/slog"
 	"net/http"
 	"time"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Paths that only the socket serves.
 const (
-	statePath  = "/admin/state"  // answers with a State
-	reloadPath = "/admin/reload" // calls Config.Reload
+	statePath   = "/admin/state"   // answers with a State
+	reloadPath  = "/admin/reload"  // calls Config.Reload
+	storagePath = "/admin/storage" // calls Config.Storage
 )
 
 // Config describes what Serve serves.
@@ -22,6 +25,8 @@ type Config struct {
 	State  func(context.Context) (State, error)
 	Reload func(context.Context) error // makes all nodes reload their in-memory state from the database
 	Log    *slog.Logger
+	// Storage is protocol.StorageCheck without a token, because a server with the wrong database often has no owner.
+	Storage func(context.Context) (protocol.StorageHealth, error)
 }
 
 // State is what a server reports to commands on its machine.
@@ -63,6 +68,14 @@ func Serve(ctx context.Context, dir string, cfg Config) (stop func(), err error)
 		if err := cfg.Reload(r.Context()); err != nil {
 			http.Error(w, err.Error(), http.StatusServiceUnavailable)
 		}
+	})
+	paths.HandleFunc("POST "+storagePath, func(w http.ResponseWriter, r *http.Request) {
+		health, err := cfg.Storage(r.Context())
+		if err != nil {
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+			return
+		}
+		_ = json.NewEncoder(w).Encode(health)
 	})
 	server := &http.Server{Handler: paths, ReadHeaderTimeout: 10 * time.Second}
 	go func() {

@@ -32,6 +32,8 @@ func (s *Stats) gauges() []figure {
 		{"database_connections_open", "Open connections of the pool.", float64(s.Database.Open)},
 		{"database_connections_used", "Connections of the pool that are in use.", float64(s.Database.Used)},
 		{"page_cache_bytes", "Memory of the cache of message pages.", float64(s.Pages.Bytes)},
+		{"disk_free_bytes", "Free space on the fullest disk with data of this node.", float64(s.Disk.Free)},
+		{"disk_reserve_bytes", "Free space below which files are refused.", float64(s.Disk.Reserve())},
 		{"voice_rooms", "Rooms with somebody in the call.", float64(s.Voice.Rooms)},
 		{"voice_users", "People in these calls.", float64(s.Voice.Users)},
 		{"recordings", "Screen shares that this node records.", float64(s.Voice.Recordings)},

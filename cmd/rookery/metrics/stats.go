@@ -13,6 +13,7 @@ import (
 	"github.com/rookery-chat/rookery/cluster"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
 )
 
@@ -42,6 +43,7 @@ type Stats struct {
 	Database Pool
 	Replicas persistence.ReplicaStats
 	Voice    Voice
+	Disk     disk.Usage // the fullest with data of this node
 }
 
 // Pool describes the connections to Postgres.

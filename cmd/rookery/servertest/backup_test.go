@@ -18,6 +18,7 @@ import (
 	"github.com/rookery-chat/rookery/cmd/load"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // runCommand runs a command of the program and returns its output. It must succeed.
@@ -120,7 +121,7 @@ func TestBackupOnNewMachine(t *testing.T) {
 	if err := os.WriteFile(archive, good, 0o600); err != nil {
 		t.Fatal(err)
 	}
-	expectCommandError(t, "this server has no users", with("backup", archive)...)
+	expectCommandError(t, "another server's archive", with("backup", archive)...)
 	await(t, "the server leads the job queue", func() (leads bool) {
 		return empty.Pool().QueryRow(within(t), `SELECT count(*) > 0 FROM river.river_leader`).Scan(&leads) == nil && leads
 	})
@@ -136,6 +137,7 @@ func TestBackupOnNewMachine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	expectOwnership(t, n, token, protocol.OwnershipOwn)
 	const channel, video = "01a2b1a1-c929-7000-80ca-f619770191e0", "1df510ae-ef50-42be-a7cc-7bb0b8ef7c58"
 	api := n.api().WithToken(token)
 	if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(channel, "after the restore"), nil); err != nil {
@@ -165,6 +167,22 @@ func TestBackupOnNewMachine(t *testing.T) {
 	if out := runCommand(t, with("backup", "verify", "--allow-missing", "15", archive)...); !strings.Contains(out, "but lacks files") {
 		t.Errorf("verify of an archive without files: %s", out)
 	}
+}
+
+func TestBackupKeepsArchiveOfAnotherServer(t *testing.T) {
+	t.Parallel()
+	n, archive := startNode(t, "--database-url", pgtest.URL(t)), filepath.Join(t.TempDir(), "archive")
+	runCommand(t, "backup", "--data", n.data, archive)
+	newAvatarTest(t, n)
+	runCommand(t, "backup", "--data", n.data, archive) // the first one has no users
+	if out, err := exec.Command("cp", releasedArchive, archive).CombinedOutput(); err != nil {
+		t.Fatalf("%v %s", err, out)
+	}
+	for range 2 {
+		expectCommandError(t, "is another server's archive", "backup", "--data", n.data, archive)
+	}
+	runCommand(t, "backup", "--data", n.data, "--replace", archive)
+	runCommand(t, "backup", "--data", n.data, archive)
 }
 
 // uploadAndDelete uploads and deletes files until stop is called.

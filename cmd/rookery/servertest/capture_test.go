@@ -116,10 +116,10 @@ func mediaSeconds(t *testing.T, path string) float64 {
 	return n
 }
 
-// clipsIn counts the files below a directory, without thumbnails and the ID of the storage.
+// clipsIn counts the files below a directory, without thumbnails.
 func clipsIn(dir string) int {
 	return len(slices.DeleteFunc(filesUnder(dir), func(path string) bool {
-		return strings.Contains(path, "thumbnails") || strings.HasSuffix(path, "/storage-id")
+		return strings.Contains(path, "thumbnails")
 	}))
 }
 

@@ -11,10 +11,12 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"syscall"
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestFullDisk fills the disk of the embedded Postgres. The health checks must report it, also while nobody sends
@@ -80,6 +82,56 @@ func TestFullDisk(t *testing.T) {
 	if err != nil || len(history) != stored+1 { // with the welcome of the setup
 		t.Errorf("history of %d messages, want %d: %v", len(history), stored+1, err)
 	}
+}
+
+// TestUploadsLeaveReserve uploads until the server refuses. Chat and deleting must go on, and everyone must learn why.
+func TestUploadsLeaveReserve(t *testing.T) {
+	t.Parallel()
+	const total, reserve = 240 << 20, 60 << 20
+	data := mountDisk(t, strconv.Itoa(total))
+	n := startNode(t, "--data", data)
+	n.data = data
+	owner := newAvatarTest(t, n).owner
+	api, u := n.api().WithToken(owner.Token), uploader{t, n, owner.Token}
+	fields := map[string]any{"resourceType": "MESSAGE_ATTACHMENT"}
+	large := u.mustUpload("a.bin", "application/octet-stream", make([]byte, 60<<20), fields)
+	for _, size := range []int64{30 << 20, 1 << 20} {
+		got := u.try("a.bin", "application/octet-stream", bytes.NewReader(make([]byte, size)), fields)
+		for got.status == http.StatusCreated {
+			got = u.try("a.bin", "application/octet-stream", bytes.NewReader(make([]byte, size)), fields)
+		}
+		if got.status != http.StatusServiceUnavailable || !strings.Contains(got.body, "DISK_FULL") || strings.Contains(got.body, data) {
+			t.Fatalf("an upload without space: %s", got)
+		}
+	}
+	var storage protocol.InstanceStorage
+	err := api.Call(within(t), "GET", "/api/storage/instance", nil, &storage)
+	if shown := storage.Server; err != nil || shown.DiskTotalBytes != total || shown.DiskFreeBytes < reserve/2 {
+		t.Errorf("the owner sees %+v, %v", shown, err)
+	}
+	if low := storageHealth(t, n, owner.Token).LowDisks; len(low) != 1 || low[0].ReserveBytes != reserve {
+		t.Errorf("the owner's warnings are %+v", low)
+	}
+	await(t, "the log warns", func() bool { return strings.Contains(n.tail(), "disk space is low") })
+	n.expectDoctorProblem(t, "uploads stop at 60 MB")
+	expectCommandError(t, "not enough disk space in "+data, "backup", "--data", data, "verify", releasedArchive)
+	for range 100 {
+		if err := api.Call(within(t), "POST", "/api/messages", load.MessageBody(owner.General, "hello"), nil); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := api.Call(within(t), "DELETE", "/api/file-upload/"+large.ID.String(), nil, nil); err != nil {
+		t.Fatal(err)
+	}
+	sweepDeletedFiles(t, databaseURL(t, n))
+	u.mustUpload("a.bin", "application/octet-stream", make([]byte, 1<<20), fields)
+	expectCleanLogs(t, n)
+
+	small := mountDisk(t, "100k")
+	expectCommandError(t, "not enough disk space in "+small, "backup", "--data", data, filepath.Join(small, "archive"))
+	stopNodes(t, n)
+	fillDisk(t, filepath.Join(data, "filler"))
+	expectCommandError(t, "MB are free in "+data, "serve", "--data", data, "--listen", freeAddr(t))
 }
 
 // expectRetryable reports whether a request failed. It fails the test if the error does not say that the client may retry.

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // TestFailover kills the primary of two Postgres servers while clients send messages through two nodes, and promotes its
@@ -27,5 +28,6 @@ func TestFailover(t *testing.T) {
 	w.awaitProgress(200)
 	w.stopClients()
 	w.verify(nodes[1], pair.URL())
+	expectOwnership(t, nodes[1], w.owner.Token, protocol.OwnershipPending) // until the old primary's claim expires
 	expectCleanLogs(t, nodes...)
 }

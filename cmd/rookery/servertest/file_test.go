@@ -110,10 +110,11 @@ func (n *node) storedFiles() []string {
 	return filesUnder(filepath.Join(n.data, uploadsDir))
 }
 
+// filesUnder omits the markers of a storage.
 func filesUnder(dir string) []string {
 	var paths []string
 	_ = filepath.WalkDir(dir, func(path string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "storage-") {
 			paths = append(paths, path)
 		}
 		return nil

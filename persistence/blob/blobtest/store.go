@@ -3,6 +3,7 @@ package blobtest
 import (
 	"io/fs"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/rookery-chat/rookery/persistence/blob"
@@ -50,11 +51,11 @@ func (s Store) Write(t *testing.T, path string, content []byte) {
 	}
 }
 
-// Files lists everything in Dir, including incomplete uploads.
+// Files lists everything in Dir except markers, including incomplete uploads.
 func (s Store) Files() []string {
 	var paths []string
 	_ = filepath.WalkDir(s.Dir, func(path string, d fs.DirEntry, err error) error {
-		if err == nil && !d.IsDir() {
+		if err == nil && !d.IsDir() && !strings.HasPrefix(d.Name(), "storage-") {
 			paths = append(paths, path)
 		}
 		return nil

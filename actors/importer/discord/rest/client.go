@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"net/http"
 	"regexp"
 	"strings"
@@ -111,7 +110,7 @@ func (c *Client) retry(ctx context.Context, attempt func() error) error {
 	for pause := firstPause; ; pause = min(2*pause, longestPause) {
 		err := attempt()
 		_, isRefused := errors.AsType[*Refusal](err)
-		if _, isAboutDisk := errors.AsType[*fs.PathError](err); err == nil || isRefused || isAboutDisk {
+		if err == nil || isRefused || isAboutDisk(err) {
 			return err
 		}
 		limited, _ := errors.AsType[rateLimit](err)

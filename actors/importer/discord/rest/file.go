@@ -16,6 +16,7 @@ import (
 	"strings"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -68,13 +69,18 @@ func (c *Client) Open(ctx context.Context, file string) (io.ReadCloser, error) {
 			err = fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
 		}
 	}
-	if _, isAboutDisk := errors.AsType[*fs.PathError](err); isAboutDisk {
+	if isAboutDisk(err) {
 		err = fmt.Errorf("%w: %w", importer.ErrUnreachable, err)
 	}
 	if err != nil {
 		return nil, errors.Join(err, temporary.Close())
 	}
 	return temporary, nil
+}
+
+func isAboutDisk(err error) bool {
+	_, isAboutFile := errors.AsType[*fs.PathError](err)
+	return isAboutFile || errors.Is(err, protocol.ErrNoDiskSpace)
 }
 
 func (c *Client) download(ctx context.Context, f File, to *os.File) error {
@@ -87,7 +93,11 @@ func (c *Client) download(ctx context.Context, f File, to *os.File) error {
 		if err := to.Truncate(0); err != nil {
 			return err
 		}
-		status, header, err := c.get(ctx, strings.TrimSuffix(host+f.Path+"?"+f.Query, "?"), "" /* token */, io.NewOffsetWriter(to, 0), protocol.MaxUpload+1)
+		content := disk.KeepReserve(os.TempDir(), io.NewOffsetWriter(to, 0))
+		status, header, err := c.get(ctx, strings.TrimSuffix(host+f.Path+"?"+f.Query, "?"), "" /* token */, content, protocol.MaxUpload+1)
+		if isAboutDisk(err) {
+			return err
+		}
 		if err = cmp.Or(err, errorOf(status, header, nil)); err != nil && (isProxied || status != 0 && status != http.StatusTooManyRequests) {
 			if badResponses++; badResponses == maxBadResponses || isProxied && badResponses > 1 && status != http.StatusTooManyRequests {
 				return &Refusal{Status: status}

@@ -7,8 +7,8 @@ import { useLoad, useRead } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { PageHead, Table } from "../settings/table";
 import * as table from "../settings/table.module.css";
-import { instance } from "../state/me";
-import { mayOnServer } from "../state/permission";
+import { instance, me } from "../state/me";
+import { isServerOwner, mayOnServer } from "../state/permission";
 import { go } from "../state/route";
 import { text } from "../text";
 import { bytes, number, percent } from "../text/format";
@@ -16,6 +16,7 @@ import { read } from "../wire/connection";
 import type { InstanceStorage } from "../wire/types";
 import * as css from "./overview.module.css";
 import { Shares } from "./shares";
+import { StorageWarnings } from "./storage-warnings";
 
 /** The page with the numbers of users, messages and files, and the load of the server. */
 export function Overview() {
@@ -32,6 +33,7 @@ export function Overview() {
           </Button>
         )}
       </PageHead>
+      {isServerOwner(me.value) && <StorageWarnings />}
       <LoadError of={figures} />
       {stats && storage && (
         <div class={css.cards}>

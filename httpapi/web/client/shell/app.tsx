@@ -4,6 +4,7 @@ import { Chat } from "../chat/chat";
 import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
+import { StorageBar } from "../instance/storage-bar";
 import { currentOffer, OfferBar } from "../notice/offer";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
@@ -17,9 +18,10 @@ import { LinkNewsBar } from "../settings/link-events";
 import { call, cameraOn } from "../state/call";
 import { openRequestCount } from "../state/friend-request";
 import { hasLinkNews, lastLinkEventAt } from "../state/link-event";
-import { needsFactor, phase } from "../state/me";
+import { me, needsFactor, phase } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { drawer, narrow } from "../state/panel";
+import { isServerOwner } from "../state/permission";
 import { isSettings, lastCommunity, route } from "../state/route";
 import { loadAuditTexts, text } from "../text";
 import * as css from "./app.module.css";
@@ -104,6 +106,7 @@ function LoggedIn() {
         <Boundary resetOn={currentRoute}>
           {hasLinkNews.value && <LinkNewsBar key={lastLinkEventAt.value} />}
           {needsFactor.value && <FactorBar />}
+          {isServerOwner(me.value) && <StorageBar />}
           {currentOffer.value && <OfferBar />}
           {call.value && <CallStrip />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}

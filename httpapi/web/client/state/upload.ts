@@ -199,7 +199,8 @@ async function uploadFile({ id, name, description, size, memo }: Upload, stop: A
 /** Repeats a failed upload later, unless the server has refused the file or it has failed too often. */
 function handleFailure(id: string, reason: Failure) {
   const count = (failures.get(id) ?? 0) + 1;
-  if (!reason.temporary) return change(id, { state: "refused", reason: { code: "server", failure: reason.facts } });
+  if (!reason.temporary || reason.errorCode === "DISK_FULL")
+    return change(id, { state: "refused", reason: { code: "server", failure: reason.facts } });
   // Without a connection, an upload may fail any number of times.
   if (connectionState.peek() === "online") failures.set(id, count);
   if (count >= maxAttempts) return change(id, { state: "refused", reason: { code: "broken" } });

@@ -407,6 +407,7 @@ export interface Operations {
   "sso.unlink": { in: UnlinkSSO; out: Success };
   "start.get": { in: GetStart; out: Start };
   "storage.get": { in: GetUserStorage; out: UserStorage };
+  "storage.health": { in: Record<string, never>; out: StorageHealth };
   "storage.instance": { in: Record<string, never>; out: InstanceStorage };
   "storage.list": { in: ListStorage; out: UserStorageList };
   "storage.mine": { in: Record<string, never>; out: UserStorage };
@@ -3325,6 +3326,13 @@ export interface Login {
   refreshToken?: string;
 }
 
+export interface LowDisk {
+  node: string;
+  path: string;
+  freeBytes: number;
+  reserveBytes: number;
+}
+
 export interface Machine {
   memoryTotalBytes: number;
   memoryUsedBytes: number;
@@ -5344,6 +5352,12 @@ export interface StorageDistribution {
   under75Percent: number;
   under90Percent: number;
   over90Percent: number;
+}
+
+export interface StorageHealth {
+  ownership: "OWN" | "PENDING" | "FOREIGN" | "UNKNOWN";
+  keptOrphans: number;
+  lowDisks: LowDisk[];
 }
 
 export interface Stranger {

@@ -123,6 +123,19 @@ export const instance: Texts["instance"] = {
   processor: "Prozessor",
   memory: "Arbeitsspeicher",
   disk: "Festplatte",
+  viewDetails: "Details ansehen",
+  lowDisk: "Der Speicherplatz des Servers wird knapp.",
+  lowDiskHint: (free, disk, reserve) =>
+    `${free} frei in ${disk}. Bei ${reserve} stoppen Uploads, damit der Chat weiterläuft. Lösche Dateien oder schaffe mehr Platz.`,
+  foreignStorage: "Der Dateispeicher gehört einer anderen Datenbank.",
+  foreignStorageHint:
+    "Dieser Server löscht dort keine Dateien. Für eine Testkopie ist das richtig. Wenn er den anderen Server ersetzt, führe aus:",
+  pendingStorage: "Die Datenbank hat eine neue Adresse.",
+  pendingStorageHint:
+    "Dieser Server löscht erst wieder Dateien, wenn die alte Adresse den Speicher 30 Minuten lang nicht benutzt hat.",
+  keptOrphans: (n) => `Die Datenbank kennt ${n === 1 ? "1 gespeicherte Datei" : `${n} gespeicherte Dateien`} nicht.`,
+  keptOrphansHint:
+    "Der Server behält solche Dateien, weil eine neuere oder andere Datenbank sie brauchen könnte. Wenn nicht, führe aus:",
   filesTitle: "Dateien",
   files: {
     USER_AVATAR: "Profilbilder",

@@ -121,6 +121,17 @@ export const instance = {
   processor: "CPU",
   memory: "Memory",
   disk: "Disk",
+  viewDetails: "View details",
+  lowDisk: "The server is running out of disk space.",
+  lowDiskHint: (free: string, disk: string, reserve: string) =>
+    `${free} free in ${disk}. Uploads stop at ${reserve}, so that chat keeps working. Delete files or add space.`,
+  foreignStorage: "The file storage belongs to another database.",
+  foreignStorageHint:
+    "This server deletes no files there. That's right for a test copy. If it replaces the other server, run:",
+  pendingStorage: "The database has a new address.",
+  pendingStorageHint: "This server deletes no files until the old address hasn't used the storage for 30 minutes.",
+  keptOrphans: (n: number) => `The database doesn't know ${n === 1 ? "1 stored file" : `${n} stored files`}.`,
+  keptOrphansHint: "The server keeps such files, because a newer or another database may need them. If none does, run:",
   filesTitle: "Files",
   files: {
     USER_AVATAR: "Avatars",

@@ -1,0 +1,55 @@
+package main
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// checkOwnership renews the database's claim to its file storage, and logs each change of the result.
+func (s *server) checkOwnership(ctx context.Context) protocol.Ownership {
+	ownership, err := s.blobs.Ownership(ctx, s.db)
+	if err != nil && ctx.Err() == nil {
+		s.log.Warn("the claim to the file storage could not be checked or renewed", "error", err)
+	}
+	if ownership == protocol.OwnershipUnknown {
+		return ownership
+	}
+	previous, _ := s.ownership.Swap(ownership).(protocol.Ownership)
+	log := s.log.With("storage", s.blobs.String())
+	switch ownership {
+	case cmp.Or(previous, protocol.OwnershipOwn):
+	case protocol.OwnershipForeign:
+		log.Warn("the file storage belongs to another database, so this server deletes no files: " +
+			"check --data and --database-url, or run rookery storage claim if this server replaces the other one")
+	case protocol.OwnershipPending:
+		log.Info("Postgres has a new address: this server deletes no files until the old one hasn't used the storage for 30 minutes")
+	default:
+		log.Info("the file storage belongs to this database now")
+	}
+	return ownership
+}
+
+// storageHealth is for the owners and for rookery doctor.
+func (s *server) storageHealth(ctx context.Context) (health protocol.StorageHealth, err error) {
+	ctx, cancel := context.WithTimeout(ctx, surveyTimeout)
+	defer cancel()
+	health.KeptOrphans, err = s.db.KeptOrphans(ctx, s.blobs.StorageTypes())
+	health.LowDisks = s.lowDisks(ctx)
+	health.Ownership = s.checkOwnership(ctx)
+	return health, err
+}
+
+func (s *server) lowDisks(ctx context.Context) []protocol.LowDisk {
+	ctx, cancel := context.WithTimeout(ctx, compareTimeout)
+	defer cancel()
+	disks := []protocol.LowDisk{}
+	for _, answer := range s.nodeDirectory.Loads(ctx) {
+		if load, ok := answer.Reply.(*protocol.NodeLoad); ok && load.LowDisk != nil {
+			load.LowDisk.Node = cmp.Or(answer.Node.Name, answer.Node.ID)
+			disks = append(disks, *load.LowDisk)
+		}
+	}
+	return disks
+}

@@ -1,0 +1,74 @@
+package backup
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+
+	"github.com/rookery-chat/rookery/persistence"
+)
+
+const userTable = "app_user"
+
+// IsOfAnotherServer reports whether a file is an archive with users, and db has none of its owners. Unlike an ID in the
+// manifest, that works with archives of every release. A restored or moved server counts as the same one.
+func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bool, error) {
+	file, err := os.Open(name) // not Open, which refuses the archives of newer releases
+	if errors.Is(err, fs.ErrNotExist) {
+		return false, nil
+	}
+	if err != nil {
+		return false, err
+	}
+	defer file.Close()
+	manifest, err := readManifest(file)
+	if err != nil || manifest.Users() == 0 {
+		return false, nil //nolint:nilerr // it is no archive, such as an empty file from mktemp
+	}
+	owners, err := (&Archive{Summary: Summary{Manifest: manifest}, file: file}).owners(ctx)
+	if err != nil {
+		return false, fmt.Errorf("read the users in %s: %w", name, err)
+	}
+	var isOther bool
+	err = db.Pool().QueryRow(ctx, `SELECT NOT EXISTS (SELECT FROM app_user WHERE id = ANY ($1::text[]::uuid[]))`, owners).Scan(&isOther)
+	return isOther, persistence.OneLine(err)
+}
+
+// owners returns the IDs of the server's owners. If it has none yet, as after an import, one of its users stands in.
+func (a *Archive) owners(ctx context.Context) (owners []string, err error) {
+	columns := a.Tables[slices.IndexFunc(a.Tables, func(t Table) bool { return t.Name == userTable })].Columns
+	id, role := slices.Index(columns, "id"), slices.Index(columns, "role")
+	errDone := errors.New("all users are read")
+	var lastUser string
+	err = a.read(ctx, stepCheck, func(e entry) error {
+		table, _ := e.table()
+		if table != userTable && lastUser != "" {
+			return errDone
+		}
+		rows := bufio.NewScanner(e.content)
+		rows.Buffer(nil, partSize)
+		for table == userTable && rows.Scan() {
+			values := strings.Split(rows.Text(), "\t")
+			if len(values) != len(columns) || id < 0 || role < 0 {
+				return errors.New("a row is damaged")
+			}
+			lastUser = values[id]
+			if values[role] == "OWNER" {
+				owners = append(owners, lastUser)
+			}
+		}
+		return rows.Err()
+	})
+	if err != nil && !errors.Is(err, errDone) {
+		return nil, err
+	}
+	if len(owners) == 0 {
+		return []string{lastUser}, nil
+	}
+	return owners, nil
+}

@@ -1,0 +1,35 @@
+package backup_test
+
+import (
+	"testing"
+
+	"github.com/rookery-chat/rookery/persistence/blob"
+	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
+	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// TestOwnerAfterRestore restores an archive twice into one storage, the first time after an interrupted attempt. The storage
+// has no claim yet when the copy starts, like that of an earlier release.
+func TestOwnerAfterRestore(t *testing.T) {
+	t.Parallel()
+	original, copied := newInstance(t, pgtest.Empty(t)), newInstance(t, pgtest.Empty(t))
+	copied.blobs = original.blobs
+	if _, err := original.blobs.BeginRestore(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	blobtest.Store{Store: original.blobs}.Write(t, blob.NewPath(), nil)
+	original.mustRestore("testdata/1ae122e4.tar.zst")
+	copied.mustRestore("testdata/1ae122e4.tar.zst")
+	expect := func(i *instance, want protocol.Ownership) {
+		t.Helper()
+		if err := i.db.Migrate(t.Context()); err != nil {
+			t.Fatal(err)
+		}
+		if got, err := i.blobs.Ownership(t.Context(), i.db); got != want || err != nil {
+			t.Errorf("ownership %s, %v, want %s", got, err, want)
+		}
+	}
+	expect(copied, protocol.OwnershipForeign)
+	expect(original, protocol.OwnershipOwn)
+}

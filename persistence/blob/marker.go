@@ -1,0 +1,57 @@
+package blob
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+
+	"gocloud.dev/gcerrors"
+
+	"github.com/rookery-chat/rookery/persistence"
+)
+
+// Markers are small blobs that describe their storage.
+const (
+	// idMarker lets nodes find out whether they share a storage. The database does not know the ID, so a restore or a move
+	// of the files cannot make it wrong: a storage without one simply gets a new one.
+	idMarker    = "storage-id"
+	ownerMarker = "storage-owner" // a persistence.StorageClaim
+	guestMarker = "storage-guest" // exists if another database than the owner has stored files
+
+	maxMarkerSize = 1024
+)
+
+// readMarker returns "" if the storage has no such marker.
+func (b *Store) readMarker(ctx context.Context, storageType, name string) (string, error) {
+	bucket := b.buckets[storageType]
+	if bucket == nil {
+		return "", fmt.Errorf("this server has no storage of type %s", storageType)
+	}
+	r, err := bucket.NewReader(ctx, name, nil)
+	if gcerrors.Code(err) == gcerrors.NotFound {
+		return "", nil
+	}
+	var content []byte
+	if err == nil {
+		defer r.Close()
+		content, err = io.ReadAll(io.LimitReader(r, maxMarkerSize))
+	}
+	if err != nil {
+		return "", persistence.OneLine(fmt.Errorf("read %s: %w", name, err))
+	}
+	return string(content), nil
+}
+
+// writeMarker may use the reserve of the disk.
+func (b *Store) writeMarker(ctx context.Context, storageType, name, content string) error {
+	w, err := b.newWriter(ctx, storageType, name)
+	if err == nil {
+		_, err = io.WriteString(w, content)
+		err = errors.Join(err, w.Close())
+	}
+	if err != nil {
+		return persistence.OneLine(fmt.Errorf("write %s: %w", name, err))
+	}
+	return nil
+}

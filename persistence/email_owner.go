@@ -1,0 +1,23 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// EmailLowDisk warns the server's owners, at most once a day. Its detail is the free space.
+const EmailLowDisk EmailKind = "LOW_DISK"
+
+var selectOwnerIDs = query(`SELECT id FROM app_user WHERE role = 'OWNER' AND NOT banned`)
+
+// EmailOwners is QueueSecurityNotice for each owner of the server.
+func (db *DB) EmailOwners(ctx context.Context, kind EmailKind, detail string) error {
+	owners, err := listRows(ctx, db, "list owners", pgx.RowTo[protocol.UserID], selectOwnerIDs)
+	for _, owner := range owners {
+		db.QueueSecurityNotice(ctx, owner, kind, detail)
+	}
+	return err
+}
