@@ -116,6 +116,7 @@ func receiveError(err error) error {
 type storageError struct{ err error }
 
 func (e *storageError) Error() string { return e.err.Error() }
+func (e *storageError) Unwrap() error { return e.err }
 
 // asStorageError wraps err in a storageError. It returns nil if err is nil.
 func asStorageError(err error) error {
@@ -182,10 +183,18 @@ func (u *upload) receiveContent(file io.Reader, declaredType string) error {
 	}
 	storage := storageWriter{Writer: u} // u is an io.Writer: its method Write, below, stores the bytes
 	buffered := bufio.NewWriterSize(storage, writeSize)
-	if _, err = buffered.ReadFrom(content); err == nil {
+	err = u.s.cfg.Blobs.CheckRoom(u.s.cfg.Blobs.NewFileStorageType(), u.formSize) // or it would crowd out files that fit
+	if err == nil {
+		_, err = buffered.ReadFrom(content)
+	}
+	if err == nil {
 		err = buffered.Flush()
 	}
 	switch {
+	case errors.Is(err, protocol.ErrNoDiskSpace):
+		u.discard()
+		spool.Close()
+		_, _ = io.Copy(io.Discard, &u.received) // browsers and proxies miss a reply that comes while they are sending
 	case errors.Is(err, video.ErrTooComplex):
 		return errComplexVideo
 	case errors.Is(err, filecheck.ErrSpoolFailed):

@@ -2,11 +2,13 @@ package filecheck
 
 import (
 	"bufio"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 
+	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/persistence/filecheck/video"
 )
 
@@ -55,7 +57,7 @@ func (s *Spool) Write(p []byte) (n int, err error) {
 
 // mask reads a whole video, and returns it without the metadata that video.Scan finds.
 func (s *Spool) mask(in io.Reader) (io.Reader, error) {
-	buffered := bufio.NewWriterSize(s, 64<<10)
+	buffered := bufio.NewWriterSize(disk.KeepReserve(cmp.Or(s.Dir, os.TempDir()), s), 64<<10)
 	size, err := buffered.ReadFrom(io.LimitReader(in, s.Limit+1))
 	if err != nil {
 		return nil, err
