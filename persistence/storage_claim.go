@@ -46,6 +46,7 @@ var (
 	forbidAdoption = query(`INSERT INTO instance_secret (name, value) VALUES (` + noAdoption + `, '') ON CONFLICT DO NOTHING`)
 	allowAdoption  = query(`DELETE FROM instance_secret WHERE name = ` + noAdoption)
 
+	selectHasFilesIn  = query(`SELECT EXISTS (SELECT FROM file WHERE storage_type = $1)`)
 	updateKeptOrphans = query(`UPDATE storage_claim SET kept_orphans = $2 WHERE storage_type = $1`)
 	selectKeptOrphans = query(`SELECT coalesce(sum(kept_orphans), 0) FROM storage_claim WHERE storage_type = ANY ($1)`)
 )
@@ -73,6 +74,11 @@ func SetMayAdopt(ctx context.Context, tx pgx.Tx, mayAdopt bool) error {
 	}
 	_, err := tx.Exec(ctx, statement)
 	return err
+}
+
+// HasFilesIn reports whether a file is in the storage of a type. It may read all files.
+func (db *DB) HasFilesIn(ctx context.Context, storageType string) (bool, error) {
+	return readValueOrZero[bool](ctx, db, "look for files", selectHasFilesIn, storageType)
 }
 
 // SetKeptOrphans records how many files without a row a sweep has left in a storage.

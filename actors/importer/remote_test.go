@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"log/slog"
 	"net/http"
 	"path/filepath"
 	"slices"
@@ -234,7 +235,7 @@ func TestAbandonedGuild(t *testing.T) {
 		t.Fatalf("without the intent: %v", err)
 	}
 	pgtest.Eventually(t, "an empty spool", func() bool {
-		_, err := importdb.SweepTasks(t.Context(), to.DB, to.Blobs, protocol.InstantOf(time.Now().AddDate(0, 1, 0)))
+		_, err := importdb.SweepTasks(t.Context(), to.DB, to.Blobs, slog.Default(), protocol.InstantOf(time.Now().AddDate(0, 1, 0)))
 		return err == nil && len(list(t, to.DB, `SELECT '' FROM import_message`)) == 0
 	})
 	s.Edit(func() { s.OnRequest, s.LacksContentIntent = nil, false })

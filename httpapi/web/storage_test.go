@@ -12,7 +12,7 @@ import (
 func TestStorageWarning(t *testing.T) {
 	t.Parallel()
 	files := t.TempDir()
-	if err := os.WriteFile(filepath.Join(files, "storage-owner"), []byte(`{"database":"another"}`), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(files, "storage-owner"), []byte("another database"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	bea := webtest.Start(t, "--files", files).NewVisitor(t, webtest.Desktop)

@@ -27,6 +27,9 @@ func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bo
 	}
 	defer file.Close()
 	manifest, err := readManifest(file)
+	if _, isUnreadable := errors.AsType[*fs.PathError](err); isUnreadable {
+		return false, err
+	}
 	if err != nil || manifest.Users() == 0 {
 		return false, nil //nolint:nilerr // it is no archive, such as an empty file from mktemp
 	}

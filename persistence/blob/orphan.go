@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	cloudblob "gocloud.dev/blob"
@@ -137,7 +138,8 @@ func (s *Sweeper) judgeOrphans(ctx context.Context, storageType string, found *f
 	}
 	kept := 0
 	if found.orphans > 0 && (guest != "" || keptBefore > 0 || found.areUnusuallyMany()) {
-		kept, found.deletable = found.orphans, nil
+		kept = found.orphans
+		found.deletable = slices.DeleteFunc(found.deletable, func(path string) bool { return !strings.HasSuffix(path, ".tmp") })
 		s.log().Warn("orphaned files are kept, because a newer or another database may need them: "+
 			"if none does, run rookery storage delete-orphans", "storage", storageType, "orphans", kept, "files", found.files)
 	}

@@ -23,17 +23,19 @@ const (
 	restoringClaim = "a restore is in progress\n" // the content of ownerMarker during a restore into an empty storage
 )
 
-// Ownership returns the worst ownership among the storages, and renews the database's claims.
-func (b *Store) Ownership(ctx context.Context, db *persistence.DB) (worst protocol.Ownership, err error) {
-	worst = protocol.OwnershipOwn
-	for _, storageType := range b.StorageTypes() {
-		ownership, failure := b.ownership(ctx, db, storageType)
-		if ownership != protocol.OwnershipOwn && worst != protocol.OwnershipForeign {
-			worst = ownership
-		}
-		err = errors.Join(err, failure)
+// Ownership says whether the database owns the storages of its files, and renews its claims.
+func (b *Store) Ownership(ctx context.Context, db *persistence.DB) (protocol.Ownership, error) {
+	ofNewFiles, err := b.ownership(ctx, db, b.typeOfNewFiles)
+	if err != nil || ofNewFiles != protocol.OwnershipOwn || b.typeOfNewFiles == protocol.StorageLocal {
+		return ofNewFiles, err
 	}
-	return worst, err
+	ofDirectory, err := b.ownership(ctx, db, protocol.StorageLocal)
+	if ofDirectory == protocol.OwnershipForeign {
+		if isUsed, err := db.HasFilesIn(ctx, protocol.StorageLocal); err == nil && !isUsed {
+			return ofNewFiles, nil
+		}
+	}
+	return ofDirectory, err
 }
 
 // MayDelete reports whether the database owns a storage. Ask before you delete a blob that you have not just created.
@@ -46,10 +48,8 @@ func (b *Store) MayDelete(ctx context.Context, db *persistence.DB, storageType s
 }
 
 func (b *Store) ownership(ctx context.Context, db *persistence.DB, storageType string) (protocol.Ownership, error) {
-	if storageType == protocol.StorageLocal && b.typeOfNewFiles != storageType { // beside a bucket, most directories are unused
-		if files, err := b.someFiles(ctx, storageType, 1); err == nil && len(files) == 0 {
-			return protocol.OwnershipOwn, nil
-		}
+	if storageType == protocol.StorageLocal && b.typeOfNewFiles != storageType && b.hasNoFiles(ctx, storageType) {
+		return protocol.OwnershipOwn, nil // an unused directory beside a bucket needs no claim
 	}
 	marker, err := b.readMarker(ctx, storageType, ownerMarker) // before the database, which a renewal writes first
 	if err != nil {
@@ -61,22 +61,45 @@ func (b *Store) ownership(ctx context.Context, db *persistence.DB, storageType s
 	}
 	var stored persistence.StorageClaim
 	ownership := protocol.OwnershipForeign
-	if marker == "" {
+	switch {
+	case marker == "":
 		ownership, err = b.judgeUnclaimed(ctx, db, storageType, own.MayAdopt)
-	} else if json.Unmarshal([]byte(marker), &stored) == nil {
+	case json.Unmarshal([]byte(marker), &stored) != nil:
+	case own.Database == "" && b.hasNoFiles(ctx, storageType): // the operator has started over before the first upload
+		ownership = protocol.OwnershipOwn
+	default:
 		ownership = compareClaims(stored, own)
+	}
+	isCurrent := stored.Database == own.Database && stored.StartedAt.Equal(own.StartedAt) && own.Now.Sub(stored.RenewedAt).Abs() < minRenewAge
+	if ownership == protocol.OwnershipOwn && !isCurrent {
+		err = b.renewClaim(ctx, db, storageType)
 	}
 	if storageType == b.typeOfNewFiles {
 		b.isGuest.Store(ownership == protocol.OwnershipForeign)
+		if ownership == protocol.OwnershipOwn {
+			b.hasNewFiles.Store(false)
+		}
 	}
-	if ownership == protocol.OwnershipOwn && own.Now.Sub(stored.RenewedAt).Abs() >= minRenewAge {
-		err = b.renewClaim(ctx, db, storageType)
+	return ownership, errors.Join(err, b.markGuest(ctx))
+}
+
+// markGuest keeps the owner from deleting the files that this database has stored as orphans.
+func (b *Store) markGuest(ctx context.Context) error {
+	if !b.isGuest.Load() || !b.hasNewFiles.Swap(false) {
+		return nil
 	}
-	return ownership, err
+	return b.writeMarker(ctx, b.typeOfNewFiles, guestMarker, "another database has stored files here\n")
+}
+
+func (b *Store) hasNoFiles(ctx context.Context, storageType string) bool {
+	files, err := b.someFiles(ctx, storageType, 1)
+	return err == nil && len(files) == 0
 }
 
 func compareClaims(stored persistence.StorageClaim, own persistence.OwnClaim) protocol.Ownership {
-	isSamePostgres := stored.Address == own.Address || stored.StartedAt.Equal(own.StartedAt)
+	// On a cloned machine, Postgres has the same address. It yields once the original has renewed the claim.
+	isClone := stored.StartedAt.Before(own.StartedAt) && stored.RenewedAt.After(own.StartedAt)
+	isSamePostgres := stored.StartedAt.Equal(own.StartedAt) || stored.Address == own.Address && !isClone
 	switch {
 	case own.Database == "" || stored.Database != own.Database:
 		return protocol.OwnershipForeign
@@ -99,10 +122,12 @@ func (b *Store) judgeUnclaimed(ctx context.Context, db *persistence.DB, storageT
 	switch {
 	case err != nil:
 		return protocol.OwnershipUnknown, err
-	case len(files) == 0, mayAdopt && len(orphans) < len(files):
+	case len(files) == 0, mayAdopt && 3*len(orphans) <= 2*len(files): // it knows at least a third of them
 		return protocol.OwnershipOwn, nil
+	case storageType != b.typeOfNewFiles:
+		return protocol.OwnershipForeign, nil
 	}
-	// Otherwise its own first upload would make the database look like the owner.
+	// Otherwise its own uploads would make the database look like the owner.
 	return protocol.OwnershipForeign, db.InTx(ctx, func(tx pgx.Tx) error { return persistence.SetMayAdopt(ctx, tx, false) })
 }
 
@@ -135,8 +160,13 @@ func (b *Store) Claim(ctx context.Context, db *persistence.DB) error {
 // restored database may adopt it after EndRestore.
 func (b *Store) BeginRestore(ctx context.Context) (isEmpty bool, err error) {
 	marker, err := b.readMarker(ctx, b.typeOfNewFiles, ownerMarker)
-	if err != nil || marker == restoringClaim {
-		return err == nil, err
+	if err != nil {
+		return false, err
+	}
+	if marker == restoringClaim { // a server may have been set up instead of repeating that restore
+		if guest, err := b.readMarker(ctx, b.typeOfNewFiles, guestMarker); guest == "" {
+			return err == nil, err
+		}
 	}
 	files, err := b.someFiles(ctx, b.typeOfNewFiles, 1)
 	if err != nil || len(files) > 0 {

@@ -2,11 +2,8 @@ package blob_test
 
 import (
 	"bytes"
-	"encoding/json"
 	"fmt"
 	"log/slog"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -95,6 +92,7 @@ func TestOnlyOwnerDeletes(t *testing.T) {
 		original, dump := newServer(t, s), newServer(t, s)
 		original.expectOwnership(protocol.OwnershipOwn)
 		shared, later := original.upload(1), original.upload(1)
+		original.expectOwnership(protocol.OwnershipOwn)
 		dump.expectOwnership(protocol.OwnershipForeign)
 
 		var id string
@@ -125,46 +123,22 @@ func TestStorageOfEarlierRelease(t *testing.T) {
 	upgraded, empty := newServer(t, s), newServer(t, s)
 	upgraded.upload(1)
 	empty.expectOwnership(protocol.OwnershipForeign)
-	empty.upload(5)
+	empty.upload(2)
 	empty.expectOwnership(protocol.OwnershipForeign)
 	upgraded.expectOwnership(protocol.OwnershipOwn)
 }
 
-// TestPhysicalCopy gives the storage the claim that another run of Postgres with the same files would have left.
-func TestPhysicalCopy(t *testing.T) {
+// TestStorageWithoutFiles starts a new database, which takes over. The old one uploads before it notices.
+func TestStorageWithoutFiles(t *testing.T) {
 	t.Parallel()
-	s := newServer(t, blobtest.New(t))
-	for name, c := range map[string]struct {
-		hasMoved              bool
-		inStorage, inDatabase time.Duration // minutes since the last renewal
-		want                  protocol.Ownership
-	}{
-		"restart":                        {false, 1, 1, protocol.OwnershipOwn},
-		"restart after a month":          {false, 43200, 43200, protocol.OwnershipOwn},
-		"older copy of the storage":      {false, 600, 1, protocol.OwnershipOwn},
-		"clock was ahead":                {false, -600, -600, protocol.OwnershipOwn},
-		"fresh copy or failover":         {true, 14, 14, protocol.OwnershipPending},
-		"failover, later":                {true, 31, 31, protocol.OwnershipOwn},
-		"failover that lost a renewal":   {true, 31, 45, protocol.OwnershipOwn},
-		"copy beside the original":       {true, 1, 31, protocol.OwnershipForeign},
-		"snapshot of a stopped original": {false, 600, 2000, protocol.OwnershipForeign},
-	} {
-		claim, err := s.db.RenewStorageClaim(t.Context(), protocol.StorageLocal)
-		s.must(err)
-		run(t, s.db, `UPDATE storage_claim SET renewed_at = renewed_at - $1::interval`, c.inDatabase*time.Minute)
-		claim.StartedAt, claim.RenewedAt = claim.StartedAt.Add(-time.Hour), claim.RenewedAt.Add(-c.inStorage*time.Minute)
-		if c.hasMoved {
-			claim.Address = "127.0.0.9:5432"
-		}
-		text, err := json.Marshal(claim)
-		s.must(err)
-		s.must(os.WriteFile(filepath.Join(s.store.Dir, "storage-owner"), text, 0o600))
-		for range 2 { // the first check may renew the claim
-			if got, err := s.store.Ownership(t.Context(), s.db); got != c.want || err != nil {
-				t.Errorf("%s: %s, %v, want %s", name, got, err, c.want)
-			}
-		}
-	}
+	s := blobtest.New(t)
+	old, next := newServer(t, s), newServer(t, blobtest.Open(t, blob.Config{Dir: s.Dir}, s.Dir))
+	old.expectOwnership(protocol.OwnershipOwn)
+	next.expectOwnership(protocol.OwnershipOwn)
+	files := old.upload(1)
+	old.expectOwnership(protocol.OwnershipForeign)
+	next.sweep(false)
+	old.expectStored(files, true)
 }
 
 func TestUnusuallyManyOrphans(t *testing.T) {

@@ -42,7 +42,8 @@ type Store struct {
 	buckets        map[string]*cloudblob.Bucket // by storage type; the directory is opened as a Bucket, too
 	dir            string                       // path of the directory
 	unshared       atomic.Bool                  // see SetUnshared
-	isGuest        atomic.Bool                  // the storage for new files is another database's, and needs a guestMarker
+	isGuest        atomic.Bool                  // the storage for new files is another database's
+	hasNewFiles    atomic.Bool                  // since the database was last known to own it, or has left a guestMarker
 }
 
 // storageTypes has the storage type for each scheme of a bucket URL.

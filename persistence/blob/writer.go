@@ -27,9 +27,9 @@ func (b *Store) Create(ctx context.Context, storageType, path string) (io.WriteC
 	if b.unshared.Load() {
 		return nil, ErrNotShared
 	}
-	if isFile(path) && b.isGuest.Swap(false) { // once after each check of the ownership
-		if err := b.writeMarker(ctx, storageType, guestMarker, "another database has stored files here\n"); err != nil {
-			b.isGuest.Store(true)
+	if isFile(path) {
+		b.hasNewFiles.Store(true)
+		if err := b.markGuest(ctx); err != nil {
 			return nil, err
 		}
 	}

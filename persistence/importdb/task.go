@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"log/slog"
 
 	"github.com/jackc/pgx/v5"
 
@@ -216,7 +217,7 @@ func DeleteTask(ctx context.Context, db *persistence.DB, id protocol.AnyID) erro
 
 // SweepTasks marks expired imports as DELETED. Then it deletes some uploaded parts of one DONE or DELETED import.
 // more is true if it has found such an import: call it again.
-func SweepTasks(ctx context.Context, db *persistence.DB, blobs *blob.Store, now protocol.Instant) (more bool, err error) {
+func SweepTasks(ctx context.Context, db *persistence.DB, blobs *blob.Store, log *slog.Logger, now protocol.Instant) (more bool, err error) {
 	if _, err := db.Pool().Exec(ctx, expireImports, now, unfinishedImportDays, importResultDays); err != nil {
 		return false, persistence.TranslateError(err, "expire imports")
 	}
@@ -233,6 +234,7 @@ func SweepTasks(ctx context.Context, db *persistence.DB, blobs *blob.Store, now 
 	if more, err := blobs.DeleteSome(ctx, blob.ImportFolder(ids[0]), importPartsPerStep); more || err != nil {
 		return more, err
 	}
+	log.Info("deleted the uploaded export of an import", "folder", blob.ImportFolder(ids[0]))
 	b := &pgx.Batch{}
 	b.Queue(resetStoredParts, ids[0])    // a DONE import keeps its row, but must not be selected again
 	b.Queue(deleteDeletedImport, ids[0]) // only a DELETED import loses its row

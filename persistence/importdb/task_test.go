@@ -2,6 +2,7 @@ package importdb_test
 
 import (
 	"errors"
+	"log/slog"
 	"path/filepath"
 	"testing"
 	"time"
@@ -158,7 +159,7 @@ func TestSweepImports(t *testing.T) {
 	run(t, x.db, `UPDATE import_task SET state = 'DONE' WHERE id = $1`, complete)
 	for more := true; more; {
 		var err error
-		if more, err = importdb.SweepTasks(t.Context(), x.db, s.Store, protocol.InstantOf(time.Now())); err != nil {
+		if more, err = importdb.SweepTasks(t.Context(), x.db, s.Store, slog.Default(), protocol.InstantOf(time.Now())); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -190,7 +191,7 @@ func TestSweepLargeImport(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, want := range []int{50, 0} {
-		more, err := importdb.SweepTasks(t.Context(), x.db, s.Store, protocol.InstantOf(time.Now()))
+		more, err := importdb.SweepTasks(t.Context(), x.db, s.Store, slog.Default(), protocol.InstantOf(time.Now()))
 		left, _ := filepath.Glob(filepath.Join(s.Dir, "imports", id.String(), "*"))
 		if !more || err != nil || len(left) != want {
 			t.Fatalf("more %v, %v, %d parts are left, want %d", more, err, len(left), want)

@@ -106,7 +106,7 @@ func FileTasks(db *persistence.DB, blobs *blob.Store, log *slog.Logger) []Schedu
 		{"file.sweep", "*/10 * * * *", s.SweepDeleted}, // files that are marked as deleted
 		{"file.orphans", "20 4 * * *", s.SweepOrphans}, // bytes that belong to no row
 		{"import.sweep", "*/10 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) { // the uploads of finished or expired imports
-			return importdb.SweepTasks(ctx, db, blobs, now)
+			return importdb.SweepTasks(ctx, db, blobs, log, now)
 		}},
 	}
 }

@@ -27,7 +27,7 @@ func (e *examination) checkStorage(context.Context) {
 func (e *examination) checkStorageOwner(ctx context.Context) {
 	const subject = "storage owner"
 	if e.server == nil {
-		e.ok(subject, "run doctor while the server is running to check that its database owns the file storage")
+		e.note(subject, "run doctor again while the server is running", "not checked")
 		return
 	}
 	var health protocol.StorageHealth
