@@ -30,8 +30,8 @@ func TestMigrateTwice(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	// 66 tables have the data of users, 47 are internal, and one has the versions of the migrations.
-	if want := 66 + 47 + 1; tables != want {
+	// 67 tables have the data of users, 48 are internal, and one has the versions of the migrations.
+	if want := 67 + 48 + 1; tables != want {
 		t.Errorf("%d tables, want %d", tables, want)
 	}
 }

@@ -12,7 +12,8 @@ import (
 var updateNickname = query(`
 	UPDATE membership SET nickname = nullif($3, ''), folded_nickname = nullif($4, '') WHERE community_id = $1 AND user_id = $2`)
 
-var deleteEndedName = query(`DELETE FROM ended_name WHERE community_id = $1 AND user_id = $2`)
+// markOwnNickname turns off the trigger name_changed for one transaction.
+var markOwnNickname = query(`SELECT set_config('rookery.own_nickname', 'on', true)`)
 
 // nicknameOf is an SQL expression for a user's nickname in a community, or null. Both arguments are SQL expressions.
 func nicknameOf(userID, communityID string) string {
@@ -20,14 +21,14 @@ func nicknameOf(userID, communityID string) string {
 }
 
 // SetNickname stores a member's nickname. An empty one removes it. On public pages, past messages get only a nickname
-// that is the member's own choice. After any other change, a trigger makes them anonymous.
+// that is the member's own choice. After any other change, a trigger makes them anonymous permanently.
 func (db *DB) SetNickname(
 	ctx context.Context, lease Lease, community protocol.CommunityID, user protocol.UserID, nickname string, isOwnChoice bool,
 ) error {
 	b := &pgx.Batch{}
-	b.Queue(updateNickname, community, user, nickname, fulltext.FoldName(nickname))
 	if isOwnChoice && nickname != "" {
-		b.Queue(deleteEndedName, community, user)
+		b.Queue(markOwnNickname)
 	}
+	b.Queue(updateNickname, community, user, nickname, fulltext.FoldName(nickname))
 	return db.fencedBatch(ctx, lease, "set nickname", b)
 }

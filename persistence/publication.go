@@ -65,7 +65,7 @@ var (
 
 	selectFormerPublication = query(`SELECT former_publication - 'inviteId' FROM channel WHERE id = $1`)
 	updatePublication       = query(`
-		UPDATE channel SET publication = $2, former_publication = coalesce(publication, former_publication),
+		UPDATE channel SET publication = $2, former_publication = coalesce($2, publication, former_publication),
 			earlier_until = CASE WHEN $3 THEN now() ELSE earlier_until END
 		WHERE id = $1`)
 	// deleteVisitorInvite deletes the invite of the channel $1, unless it is $2.

@@ -108,7 +108,8 @@ END $$;
 -- +goose StatementEnd
 CREATE TRIGGER name_left AFTER DELETE ON membership FOR EACH ROW EXECUTE FUNCTION record_ended_name();
 CREATE TRIGGER name_changed AFTER UPDATE OF nickname ON membership
-    FOR EACH ROW WHEN (OLD.nickname IS DISTINCT FROM NEW.nickname) EXECUTE FUNCTION record_ended_name();
+    FOR EACH ROW WHEN (OLD.nickname IS DISTINCT FROM NEW.nickname AND current_setting('rookery.own_nickname', true) IS DISTINCT FROM 'on')
+    EXECUTE FUNCTION record_ended_name();
 
 -- Those who have left, whose nickname a moderator has removed, and who wrote in a published channel before they rejoined.
 INSERT INTO ended_name (community_id, user_id, ended_at)

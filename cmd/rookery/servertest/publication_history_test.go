@@ -24,6 +24,9 @@ func checkPublicNames(f publicForum) {
 	}
 	f.write("me", `POST /api/threads/$question/replies `+
 		`{"parentMessageId":"$question","spans":[{"type":"USER_MENTION","userId":"$target","text":"@Tamsin"}]}`)
+	f.as("target", renameSelf+`{"nickname":"Gull"}`)
+	expect("Gull", "!Tamsin")
+	f.expect(questionPage, "@Gull")
 	for _, steps := range [][][2]string{
 		{{"target", `DELETE /api/membership/leave/$community {}`}, {"owner", rejoin}},
 		{{"me", `POST /api/moderation/kick/$community/$target {}`}, {"owner", rejoin}},
@@ -37,13 +40,15 @@ func checkPublicNames(f publicForum) {
 		{{"target", renameSelf + `{"nickname":null}`}},
 	} {
 		f.as("target", renameSelf+`{"nickname":"Gull"}`)
-		expect("Gull", "!Tamsin")
-		f.expect(questionPage, "@Gull")
+		f.reply("target", "under my nickname")
+		f.expect(questionPage, "Gull", "!Tamsin")
 		for _, step := range steps {
 			f.as(step[0], step[1])
 			expect("oily larch", "Anonymous", "!Gull", "!Tamsin", "!$target.name")
 		}
 	}
+	f.as("target", renameSelf+`{"nickname":"Tamsin"}`)
+	expect("!Tamsin")
 	f.reply("target", "under my own name")
 	f.expect(questionPage, "Tamsin", "Anonymous", "!@Tamsin", "!Original poster")
 }
