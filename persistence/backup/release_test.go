@@ -29,6 +29,7 @@ func (r releasedArchive) path() string { return filepath.Join("testdata", r.rele
 var releasedArchives = []releasedArchive{
 	{"1fa4d355", 51, 77, 15, "tab\t, line\n, \\N and Łódź 👋"},
 	{"1ae122e4", 87, 108, 10, "Grüße aus Łódź 👋 v1.2.3"},
+	{"d4d70ccd", 87, 124, 11, "Grüße aus Łódź 👋 v1.2.3"},
 }
 
 // TestReleasedArchive restores each archive into a database with the newest schema, as a newer package leaves it, and

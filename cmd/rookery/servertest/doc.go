@@ -26,15 +26,16 @@
 // testdata/release has a directory for each release, with its data, answers, commands, events and OpenAPI
 // description. TestUpgradeNodeByNode needs the server of the previous release, which "make test-tools" builds.
 //
-// After a release, add its new kinds of data to the scripts in testdata/release, and record it in a checkout of its commit.
-// TestRecordRelease logs the columns that are still empty.
+// After a release, add its new kinds of data to the scripts in testdata/release, and copy them and release_*_test.go
+// into a checkout of its commit. Record it there; TestRecordRelease logs the columns that are still empty.
 //
 //	ROOKERY_TEST_RECORD=DIRECTORY go test -v -run 'TestRecord(Release|Queries|WireTypes)$|TestEvents$|TestReleasedBot' \
 //		./cmd/rookery/servertest ./persistence ./protocol
 //
 // Move wire.txt to protocol/testdata, queries.json.gz to persistence/testdata/release, and backup.tar.zst to
-// persistence/backup/testdata. Add the release to the lists in release_test.go, here and in package backup. Raise both
-// revisions in protocol/upgrade.go, and the oldest compatible schema in a migration.
+// persistence/backup/testdata. Add the release to the lists in release_test.go, here and in package backup. Set
+// PREVIOUS_RELEASE in the Makefile. Raise both revisions in protocol/upgrade.go and the oldest compatible schema in a migration,
+// and delete what only nodes of the dropped revision needed: its gates and comments name it. Keep what reads its data.
 //
 // # Environment
 //

@@ -40,6 +40,7 @@ func (s *script) addCredentials(smtp *emailtest.Server) recordedCredentials {
 	s.vars["guarded"], s.vars["guarded.token"] = u.vars["me"], u.token
 	u.does("email.set", "email", address)
 	u.does("email.confirm", "token", smtp.Next(t, address).Token())
+	u.does("email.setSummary", "summary", true)
 	u.does("email.forgotPassword", "email", address)
 	resetToken := smtp.Next(t, address).Token()
 	for _, name := range []string{u.vars["me.name"], s.vars["founder.name"]} { // the first factor ends the sessions of u

@@ -5,9 +5,12 @@ import (
 	"bytes"
 	"cmp"
 	"compress/gzip"
+	"encoding/base64"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"image"
+	"image/png"
 	"net/http"
 	"os"
 	"os/exec"
@@ -22,7 +25,9 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/service/email/emailtest"
 	"github.com/rookery-chat/rookery/actors/service/gif/giftest"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -44,9 +49,12 @@ func TestRecordRelease(t *testing.T) {
 		scenes = append(scenes, stage.newScene(t, personaOf(letter)))
 	}
 	s := newScript(t, scenes[0])
-	s.vars["hookSecret"] = unique("secret")
+	s.vars["hookSecret"], s.vars["serverIcon"] = unique("secret"), encodedIcon(t)
 	s.run("bot.txt")
+	s.run("public.txt")
+	s.addBroadcast()
 	s.run("content.txt")
+	s.perform(scriptStep{user: "dice", verb: "GET", object: "/channels/1"}) // the refusal is stored
 	credentials := s.addCredentials(smtp)
 	credentials.postToWebhook(t, n)
 	writeJSON(t, filepath.Join(dir, credentialsFile), credentials)
@@ -70,7 +78,7 @@ func TestRecordRelease(t *testing.T) {
 
 	n = startNode(t, append(storage, "--public-url", recordedURL)...) // with the settings of checkReleasedData
 	stage.nodes[0] = n
-	writeJSON(t, filepath.Join(dir, "answers.json.gz"), append(recordMatrix(t, scenes), s.recordReads()...))
+	writeJSON(t, filepath.Join(dir, "answers.json.gz"), slices.Concat(recordMatrix(t, scenes), s.recordReads(), s.recordPublicPages()))
 	recordDescription(t, dir, n)
 	stop()
 	recordData(t, dir, url, files)
@@ -80,6 +88,28 @@ func TestRecordRelease(t *testing.T) {
 	// The files of scenes have no content.
 	runCommand(t, append([]string{"backup", "--allow-missing", "1000", filepath.Join(dir, "backup.tar.zst")}, storage...)...)
 	stage.logEmptyColumns(t)
+}
+
+func encodedIcon(t *testing.T) string {
+	var icon bytes.Buffer
+	if err := png.Encode(&icon, image.NewGray(image.Rect(0, 0, protocol.IconSize, protocol.IconSize))); err != nil {
+		t.Fatal(err)
+	}
+	return base64.StdEncoding.EncodeToString(icon.Bytes())
+}
+
+// addBroadcast mentions everyone in a large community. The crowd is deleted afterward, to keep the recording small.
+func (s *script) addBroadcast() {
+	s.stage.exec(s.t, `WITH u AS (
+			INSERT INTO app_user (id, username, password_hash)
+			SELECT gen_random_uuid(), 'crowd' || i, 'x' FROM generate_series(1, $2::int) AS i RETURNING id
+		) INSERT INTO membership (id, user_id, community_id) SELECT id, id, $1 FROM u`, s.id("yard"), persistence.NoticeBatch)
+	got := s.perform(scriptStep{user: "owner", verb: "message.send",
+		body: `{"channelId":"$bulletin","attachments":[],"spans":[{"type":"SPECIAL_MENTION","specialKind":"channel","text":"@channel"}]}`})
+	await(s.t, "the broadcast of "+got.String(), func() (isStored bool) {
+		return s.stage.db.QueryRow(within(s.t), `SELECT true FROM broadcast`).Scan(&isStored) == nil
+	})
+	s.stage.exec(s.t, `DELETE FROM app_user WHERE username LIKE 'crowd%'; DELETE FROM deleted_account`)
 }
 
 // addImports imports an export, and then an older message of its channel. It also uploads an export without importing it.

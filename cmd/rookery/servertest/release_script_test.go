@@ -27,7 +27,7 @@ import (
 //	USER call ROOM                           the user enters the call of a channel, or of "dm"
 //	USER hangUp                              and leaves it
 //	USER connect                             a bot connects to the gateway
-//	USER await EVENT [NAME=PATH …]           it skips to the next such dispatch
+//	USER await EVENT [NAME=PATH …]           it skips to the next such dispatch that has these values
 //
 // NAME=PATH stores a value of the answer as $NAME. A read is repeated until its answer has these values. If there is a
 // variable $USER.token, the user sends that token.
@@ -102,7 +102,8 @@ func (s *script) perform(step scriptStep) answer {
 		s.gateway = gatewaytest.Connect(s.t, n.url(), token, allButPresences)
 		return s.addDispatch(s.gateway.Ready)
 	case "await":
-		return s.addDispatch(s.gateway.Await(step.object))
+		list := s.gateway.Until(func(m gatewaytest.Message) bool { return m.Name == step.object && s.capture(step, string(m.Data)) })
+		return s.addDispatch(list[len(list)-1])
 	case "call":
 		room, path := s.vars[step.object], operationNamed("voice.token").Path
 		if step.object == "dm" {

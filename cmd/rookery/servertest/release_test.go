@@ -31,11 +31,12 @@ type release string
 const (
 	firstRelease    release = "2671042"
 	secondRelease   release = "1fa4d355"
-	previousRelease release = "1ae122e4" // from which clusters are upgraded node by node
+	thirdRelease    release = "1ae122e4"
+	previousRelease release = "d4d70ccd" // from which clusters are upgraded node by node
 )
 
 // releases lists all releases whose data and programs must keep working.
-var releases = []release{firstRelease, secondRelease, previousRelease}
+var releases = []release{firstRelease, secondRelease, thirdRelease, previousRelease}
 
 // path returns the path of a file that was recorded with the release.
 func (r release) path(name string) string {
@@ -66,7 +67,7 @@ func forEachRelease(t *testing.T, test func(*testing.T, release)) {
 
 // recordedAnswer is a read from the released server and its answer.
 type recordedAnswer struct {
-	As      string // username of the caller, or the token of a bot
+	As      string // username of the caller, or the token of a bot; empty: a visitor
 	Path    string // or the name of a dispatch
 	Request string `json:",omitempty"` // the body of a POST; empty: a GET
 	Status  int
@@ -129,6 +130,10 @@ func checkReleasedData(t *testing.T, r release) {
 			r.compareAnswer(t, was, readAsBot(t, n, was.As, was.Path))
 			continue
 		}
+		if was.As == "" {
+			r.compareAnswer(t, was, readAsVisitor(t, n, was.Path))
+			continue
+		}
 		if tokens[was.As] == "" {
 			token, err := n.api().Login(within(t), was.As)
 			if err != nil {
@@ -163,7 +168,7 @@ func (r release) compareAnswer(t *testing.T, was recordedAnswer, got answer) {
 	if lacksSplits := r == firstRelease || r == secondRelease; lacksSplits && is.Status == http.StatusOK && communityRolesPath.MatchString(was.Path) {
 		addNewerActions(before)
 	}
-	if r == previousRelease {
+	if r == thirdRelease {
 		dropNewerActions(now)
 	}
 	lost := lostValues(before, now, was.Path)
@@ -246,7 +251,7 @@ var correctedValues = map[release][]string{
 		`^/api/instance/settings\.vapidSubject is null`, // push services refused the default
 		`^/api/invite.*\.disabled is true`,              // the users who created them may not invite any more
 	},
-	previousRelease: {
+	thirdRelease: {
 		`^/api/v10/.*/invites is another list: \[\{`, // managers see the invites of all members
 		`\.last_message_id is .*, was null`,
 		// The top role can manage a private channel without being its member.
