@@ -86,7 +86,7 @@ func (r *request) overridesFor(c *managedChannel, wanted []discord.Overwrite) ([
 	for _, w := range wanted {
 		shown := c.overwrite(w.ID)
 		w.Deny &^= w.Allow
-		changed := (w.Allow ^ shown.Allow | w.Deny ^ shown.Deny) &^ discord.Administrator
+		changed := ((w.Allow ^ shown.Allow) | (w.Deny ^ shown.Deny)) &^ discord.Administrator
 		if changed == 0 {
 			continue
 		}

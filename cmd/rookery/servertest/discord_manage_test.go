@@ -250,6 +250,34 @@ func TestDiscordManagesChannels(t *testing.T) {
 	}...)
 }
 
+func TestDiscordOverwriteTransitions(t *testing.T) {
+	g := newManagedGuild(t)
+	type state struct{ allow, deny discord.Permissions }
+	const send, react = discord.SendMessages, discord.AddReactions
+	neutral, allowed, denied := state{}, state{send, react}, state{react, send}
+	shown := func(p discord.Permissions) discord.Permissions { return discord.PermissionsOf(p.Actions()) }
+	g.run(manageStep{"plain", "GET /guilds/$guild/roles", "", `200; @role=#(tags.bot_id=="$plain").id`})
+	for target, kind := range map[string]int{"$guild": discord.OverwriteRole, "$role": discord.OverwriteRole, "$plain": discord.OverwriteMember} {
+		// Each state follows each state once.
+		for _, s := range []state{neutral, allowed, allowed, denied, denied, allowed, neutral, denied, neutral} {
+			entry := `permission_overwrites.#(id=="` + target + `")`
+			stored, sent := fmt.Sprintf("200; %s.allow=%d; %[1]s.deny=%[3]d", entry, shown(s.allow), shown(s.deny)), "200"
+			switch s {
+			case neutral:
+				stored = "200; " + entry + ".id="
+			case denied:
+				sent = noPermission
+			}
+			body := fmt.Sprintf(`{"type":%d,"allow":%d,"deny":%d}`, kind, s.allow, s.deny)
+			g.run(
+				manageStep{"manager", "PUT /channels/$general/permissions/" + target, body, "204"},
+				manageStep{"manager", "GET /channels/$general", "", stored},
+				manageStep{"plain", "POST /channels/$general/messages", `{"content":"x"}`, sent},
+			)
+		}
+	}
+}
+
 func TestDiscordKeepsPrivateChannelsPrivate(t *testing.T) {
 	newManagedGuild(t).run([]manageStep{
 		{"founder", "POST /api/channel-membership", `{"channelId":"$our_hidden","userId":"$our_manager"}`, "201"},
