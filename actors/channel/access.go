@@ -86,13 +86,7 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		if t.Caller.Webhook != nil { // the community has no permissions for it, but has sent the roles that it may mention
 			return turn.Verdict{Allowed: s.ActionsOf(t.Caller).Has(op.Permission)}
 		}
-		if servesThreadsToo[op.Name] && a.Actions.Has(protocol.ActionReplyInThreads) {
-			return turn.Allow
-		}
-		err := rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, op.Permission))
-		if err == nil && changesOwnMessage(op) && rules.DeniesWriting(a.Denied) {
-			err = rules.CheckAccess(&a.Access, rules.NeededAction(t.Caller, protocol.ActionCreateMessage))
-		}
+		err := a.checkOperation(t.Caller, op)
 		return turn.Verdict{Allowed: err == nil, Err: err}
 	}
 	ask := s.newAccessAsk(user)
@@ -101,6 +95,17 @@ func (s *State) authorize(t turn.Turn, op *protocol.Operation) turn.Verdict {
 		Ask:         &ask,
 		StoreAnswer: func(t turn.Turn, answer turn.Answer) { s.storeAccess(t, user, answer.Reply) },
 	}
+}
+
+func (a *cachedAccess) checkOperation(c protocol.Caller, op *protocol.Operation) *protocol.Error {
+	if servesThreadsToo[op.Name] && a.Actions.Has(protocol.ActionReplyInThreads) {
+		return nil
+	}
+	err := rules.CheckAccess(&a.Access, rules.NeededAction(c, op.Permission))
+	if err == nil && changesOwnMessage(op) && rules.DeniesWriting(a.Denied) {
+		return rules.CheckAccess(&a.Access, rules.NeededAction(c, protocol.ActionCreateMessage))
+	}
+	return err
 }
 
 // servesThreadsToo has the operations for which replying in threads can stand in for sending. Their handlers check the place.
@@ -221,6 +226,18 @@ func (s *State) CheckStillAllowed(c protocol.Caller, needs protocol.Action) erro
 		return protocol.ErrUnavailable // the client repeats the request, and authorize asks the community
 	case !a.Actions.Has(needs):
 		return rules.CheckAccess(&a.Access, needs)
+	}
+	return nil
+}
+
+// CheckOperation implements conversation.Rules.
+func (s *State) CheckOperation(c protocol.Caller, op *protocol.Operation) error {
+	a := s.access.users[c.UserID]
+	if a == nil || c.Owner || c.Webhook != nil {
+		return s.CheckStillAllowed(c, op.Permission)
+	}
+	if refusal := a.checkOperation(c, op); refusal != nil {
+		return refusal
 	}
 	return nil
 }

@@ -169,6 +169,31 @@ func TestCheckStillAllowed(t *testing.T) {
 	}
 }
 
+func TestCheckOperation(t *testing.T) {
+	const read, send, reply = protocol.ActionReadMessage, protocol.ActionCreateMessage, protocol.ActionReplyInThreads
+	alice, set := protocol.UserID{2}, protocol.NewActionSet
+	for name, c := range map[string]struct {
+		has, denied        protocol.ActionSet
+		mayEdit, mayCreate bool
+	}{
+		"only sends":       {set(read, send), set(reply), true, true},
+		"only replies":     {set(read, reply), set(send), true, true},
+		"no role to write": {set(read), set(), true, false},
+		"read-only":        {set(read), set(send, reply), false, false},
+	} {
+		s := newStateWithoutDB(protocol.ChannelSettings{})
+		s.storeAccess(turn.Turn{}, alice, &protocol.Access{Actions: c.has, Denied: c.denied, HasReplies: true})
+		for op, want := range map[*protocol.Operation]bool{
+			&protocol.MessageEdit.Operation: c.mayEdit, &protocol.AttachmentAdd.Operation: c.mayEdit,
+			&protocol.ThreadUpdate.Operation: c.mayCreate, &protocol.FileForMessage.Operation: c.mayCreate,
+		} {
+			if err := s.CheckOperation(by(alice), op); (err == nil) != want {
+				t.Errorf("%s, %s: %v", name, op.Name, err)
+			}
+		}
+	}
+}
+
 func TestTimeoutAndSlowMode(t *testing.T) {
 	alice := protocol.UserID{2}
 	for name, c := range map[string]struct {

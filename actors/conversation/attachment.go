@@ -54,7 +54,7 @@ func (s *State) addAttachment(t turn.Turn, req protocol.AddAttachment) (turn.Out
 }
 
 func (s *State) attach(t turn.Turn, e *entry, req protocol.AddAttachment, files loadedFiles) (turn.Outcome, error) {
-	if err := s.checkOwnMessage(t, e); err != nil {
+	if err := s.checkOwnMessage(t, &protocol.AttachmentAdd.Operation, e); err != nil {
 		return turn.Outcome{}, err
 	}
 	changed := *e.msg
@@ -203,7 +203,8 @@ func (st *storage) messageAndFiles(
 // checkUploadForMessage checks, before a file is uploaded, that the caller may attach it to the message.
 func (s *State) checkUploadForMessage(t turn.Turn, req protocol.UploadForMessage) (turn.Outcome, error) {
 	return s.withMessage(t, req.MessageID, protocol.ActionReadMessage, func(t turn.Turn, e *entry) (turn.Outcome, error) {
-		return turn.Outcome{Reply: &protocol.None{}}, cmp.Or(s.checkOwnMessage(t, e), s.rules.CheckAttach(t.Caller))
+		err := s.checkOwnMessage(t, &protocol.FileForMessage.Operation, e)
+		return turn.Outcome{Reply: &protocol.None{}}, cmp.Or(err, s.rules.CheckAttach(t.Caller))
 	})
 }
 

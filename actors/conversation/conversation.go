@@ -15,6 +15,8 @@ type Rules interface {
 	RenewAccess(t turn.Turn) turn.Verdict
 	// CheckStillAllowed checks the permission again, for a request that had to wait for Postgres.
 	CheckStillAllowed(c protocol.Caller, needs protocol.Action) error
+	// CheckOperation is CheckStillAllowed for an operation that depends on more than one permission.
+	CheckOperation(c protocol.Caller, op *protocol.Operation) error
 	// CheckSend returns an error if a moderator has timed the caller out, if a block between users forbids the message,
 	// or if slow mode requires a longer pause. lastSent is the time of the caller's last message, or 0.
 	CheckSend(t turn.Turn, lastSent protocol.Instant) error

@@ -304,3 +304,47 @@ func TestPermissionRevokedDuringLoad(t *testing.T) {
 		}
 	}
 }
+
+func TestWritingDeniedDuringLoad(t *testing.T) {
+	t.Parallel()
+	env := newEnvironment(t)
+	conv := env.newChannel(t)
+	alice := env.users[0]
+	old := conv.send(alice, "old")
+	conv.sendUntilEvicted(alice)
+	for name, request := range map[string]turn.Continuation{
+		"edit": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.editMessage(t, protocol.EditMessage{ID: old.ID, Spans: new(text("x"))})
+		},
+		"attach": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.addAttachment(t, protocol.AddAttachment{ID: old.ID})
+		},
+		"upload": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.checkUploadForMessage(t, protocol.UploadForMessage{MessageID: old.ID})
+		},
+		"name a thread": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.updateThread(t, protocol.UpdateThread{ParentMessageID: old.ID, Name: new("x")})
+		},
+		"command": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.grantCommand(t, protocol.UseCommand{ParentMessageID: &old.ID})
+		},
+		"poll": func(t turn.Turn) (turn.Outcome, error) {
+			return conv.state.createPoll(t, protocol.CreatePoll{
+				ChannelID: &conv.channel, ParentMessageID: &old.ID, ID: newMessageID(),
+				Question: "Lunch?", Answers: []protocol.PollAnswer{{Text: "Pizza"}, {Text: "Soup"}},
+			})
+		},
+	} {
+		conv.restart()
+		conv.rules.readOnly, conv.rules.actions[alice] = false, protocol.EveryAction()
+		out, err := request(conv.turn(by(alice)))
+		if err != nil || out.Task == nil {
+			t.Fatalf("%s doesn't load: %v", name, err)
+		}
+		conv.rules.readOnly = true
+		conv.rules.allow(alice, protocol.ActionReadMessage, protocol.ActionCreatePoll)
+		if _, err := conv.perform(out, nil); !errors.Is(err, protocol.ErrForbidden) {
+			t.Errorf("%s: %v", name, err)
+		}
+	}
+}

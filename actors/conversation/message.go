@@ -45,7 +45,7 @@ func (s *State) editMessage(t turn.Turn, req protocol.EditMessage) (turn.Outcome
 
 // edit does the work of editMessage after the message and any new attachments are loaded.
 func (s *State) edit(t turn.Turn, e *entry, req protocol.EditMessage, files loadedFiles, emoji *emojiCheck) (turn.Outcome, error) {
-	err := s.checkOwnMessage(t, e)
+	err := s.checkOwnMessage(t, &protocol.MessageEdit.Operation, e)
 	if err == nil {
 		err = s.checkMaySendRich(t.Caller, req.Rich)
 	}
@@ -111,8 +111,8 @@ func editText(t turn.Turn, m *protocol.Message, spans []protocol.Span) (rows []p
 	return rows, rules.CheckNotEmpty(m.Spans, len(m.Attachments)+protocol.ValueOr(m.PendingAttachments, 0))
 }
 
-// checkOwnMessage returns an error unless the message exists and the caller wrote it.
-func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
+// checkOwnMessage returns an error unless the message exists, and the caller wrote it and may still use op on it.
+func (s *State) checkOwnMessage(t turn.Turn, op *protocol.Operation, e *entry) error {
 	switch {
 	case e == nil || isEmptied(e.msg):
 		return errNoMessage
@@ -122,6 +122,9 @@ func (s *State) checkOwnMessage(t turn.Turn, e *entry) error {
 		return errPollNotEditable
 	case e.msg.IsForward():
 		return errForwardNotEditable
+	}
+	if err := s.rules.CheckOperation(t.Caller, op); err != nil {
+		return err
 	}
 	if err := s.checkWritesIn(t, e.msg.ParentMessageID != nil); err != nil {
 		return err

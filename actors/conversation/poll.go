@@ -39,7 +39,7 @@ func (s *State) createPoll(t turn.Turn, req protocol.CreatePoll) (turn.Outcome, 
 	}
 	return s.sendDraft(t, &draft{
 		id: req.ID, nonce: req.Nonce, parent: protocol.ValueOr(req.ParentMessageID, protocol.MessageID{}),
-		extra: &protocol.MessageExtra{Poll: poll}, needs: protocol.PollCreate.Permission,
+		extra: &protocol.MessageExtra{Poll: poll}, needs: protocol.PollCreate.Permission, alsoNeeds: sending,
 	})
 }
 

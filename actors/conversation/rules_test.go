@@ -13,6 +13,7 @@ var errDeleted = protocol.NotFound(protocol.ReasonNotFound, "Nothing here")
 // testRules implements Rules with values that tests set.
 type testRules struct {
 	hasBots   bool
+	readOnly  bool
 	deleted   bool
 	actions   map[protocol.UserID]protocol.ActionSet
 	timeout   map[protocol.UserID]protocol.Instant   // when the moderation timeout of a user ends
@@ -48,6 +49,13 @@ func (r *testRules) CheckStillAllowed(c protocol.Caller, needs protocol.Action) 
 		return protocol.ErrForbidden
 	case !known:
 		return protocol.ErrUnavailable
+	}
+	return nil
+}
+
+func (r *testRules) CheckOperation(protocol.Caller, *protocol.Operation) error {
+	if r.readOnly {
+		return protocol.ErrForbidden
 	}
 	return nil
 }

@@ -43,6 +43,7 @@ type draft struct {
 	files          []protocol.FileID
 	pendingUploads int             // files that will be attached later
 	needs          protocol.Action // permission that the author must have
+	alsoNeeds      protocol.Action // a second one, or ActionNone
 	automatic      bool            // the server posts it for the author: it notifies nobody, and does not count as read by the author
 
 	// loadDraft completes these, and reply.
@@ -151,6 +152,9 @@ func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome,
 // checkDraft returns the spans of a draft that its author may send. Clients rely on the order of the checks: first the
 // content, then whether a moderator has forbidden the author to write (a timeout), then slow mode.
 func (s *State) checkDraft(t turn.Turn, d *draft, parent *entry) ([]protocol.Span, error) {
+	if err := s.checkStillAllowed(t.Caller, d.alsoNeeds); err != nil {
+		return nil, err
+	}
 	if !rules.Storable(d.nonce) {
 		return nil, errBadNonce
 	}

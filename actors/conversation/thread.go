@@ -42,7 +42,8 @@ func (s *State) checkReply(t turn.Turn, parent *entry) error {
 }
 
 // checkWritesIn refuses a caller who may write only outside of threads, or only in them, in the other place. The channel
-// lets both use the operations that serve either.
+// lets both use the operations that serve either. It also decides about a caller who may do neither, so after a load, call
+// Rules.CheckOperation first.
 func (s *State) checkWritesIn(t turn.Turn, isThread bool) error {
 	needed, other := protocol.ActionCreateMessage, protocol.ActionReplyInThreads
 	if isThread {

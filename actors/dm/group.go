@@ -81,6 +81,11 @@ func (s *State) CheckStillAllowed(c protocol.Caller, _ protocol.Action) error {
 	return nil
 }
 
+// CheckOperation implements conversation.Rules.
+func (s *State) CheckOperation(c protocol.Caller, op *protocol.Operation) error {
+	return s.CheckStillAllowed(c, op.Permission)
+}
+
 // CheckSend refuses a new message in the same case as CheckChange. It checks nothing else: groups have no slow mode.
 func (s *State) CheckSend(t turn.Turn, _ protocol.Instant) error { return s.CheckChange(t) }
 
