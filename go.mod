@@ -35,6 +35,7 @@ require (
 	github.com/orcaman/concurrent-map v1.0.0
 	github.com/pion/stun/v3 v3.1.6
 	github.com/pressly/goose/v3 v3.27.1
+	github.com/prometheus/procfs v0.21.1
 	github.com/redis/go-redis/v9 v9.21.0
 	github.com/riverqueue/river v0.51.2
 	github.com/riverqueue/river/riverdriver/riverpgxv5 v0.51.2
@@ -210,7 +211,6 @@ require (
 	github.com/prometheus/client_model v0.6.3 // indirect
 	github.com/prometheus/common v0.71.0 // indirect
 	github.com/prometheus/otlptranslator v0.0.2 // indirect
-	github.com/prometheus/procfs v0.21.1 // indirect
 	github.com/puzpuzpuz/xsync/v4 v4.5.0 // indirect
 	github.com/riverqueue/river/riverdriver v0.51.2 // indirect
 	github.com/riverqueue/river/rivershared v0.51.2 // indirect

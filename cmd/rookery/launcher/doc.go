@@ -5,11 +5,14 @@
 //
 // # Concurrency
 //
-// Run takes over the signals of the process. Each connection has its own goroutine.
+// Run takes over the signals of the process, and reaps all its children. Each connection has its own goroutine.
 //
 // # Reasons
 //
 //   - NO_PROXY can't say "all hosts but these", so a bridge in Go also sends its connections to other services to the
 //     proxy. They are tunneled unread, and only with a password that no other process has.
 //   - The certificate is no authority, so it can't vouch for another host. Its key never leaves memory.
+//   - All users can read the launcher's files, because a bot may change its user, and Python silently skips a module that
+//     it can't read. So the files hold no secret.
+//   - The bot stays in the launcher's process group, so that the terminal, job control and pipelines work as without it.
 package launcher

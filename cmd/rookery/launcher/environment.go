@@ -1,11 +1,13 @@
 package launcher
 
 import (
+	"bytes"
 	"cmp"
 	"embed"
 	"encoding/json"
 	"encoding/pem"
 	"fmt"
+	"net/url"
 	"os"
 	"path/filepath"
 	"slices"
@@ -15,16 +17,32 @@ import (
 //go:embed preload/node.cjs preload/sitecustomize.py
 var preload embed.FS
 
-// redirection is what the scripts in preload read.
+// redirection is what the scripts in preload read. Every user of the machine can read its exported fields.
 type redirection struct {
 	Hosts       []string `json:"hosts"`
 	RelayPort   int      `json:"relayPort"`
 	Proxy       string   `json:"proxy"`
 	Certificate string   `json:"certificate"` // PEM
+
+	proxyWithPassword string
 }
 
-func newRedirection(relayPort int, proxyURL string, certificate []byte) redirection {
-	return redirection{discordHosts, relayPort, proxyURL, string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}))}
+func newRedirection(relayPort int, proxy url.URL, certificate []byte) redirection {
+	return redirection{
+		Hosts: discordHosts, RelayPort: relayPort, Proxy: "http://" + proxy.Host, proxyWithPassword: proxy.String(),
+		Certificate: string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate})),
+	}
+}
+
+// publicBlocks returns the certificates and revocation lists of a PEM file, which may also hold a private key.
+func publicBlocks(file []byte) (public []byte) {
+	file = bytes.ReplaceAll(file, []byte("\uFEFF"), nil) // a byte order mark would hide the block after it
+	for block, rest := pem.Decode(file); block != nil; block, rest = pem.Decode(rest) {
+		if strings.HasSuffix(block.Type, "CERTIFICATE") || block.Type == "X509 CRL" {
+			public = append(public, pem.EncodeToMemory(block)...)
+		}
+	}
+	return public
 }
 
 // systemRoots returns the file with the system's root certificates, or "".
@@ -50,15 +68,16 @@ func (r redirection) environment(dir string) ([]string, error) {
 	script := strings.NewReplacer(`\`, `\\`, `"`, `\"`).Replace(filepath.Join(dir, "node.cjs"))
 	noProxy := withoutDiscord(cmp.Or(os.Getenv("NO_PROXY"), os.Getenv("no_proxy")))
 	variables := []string{
-		"HTTPS_PROXY=" + r.Proxy, "https_proxy=" + r.Proxy, "NO_PROXY=" + noProxy, "no_proxy=" + noProxy,
+		"HTTPS_PROXY=" + r.proxyWithPassword, "https_proxy=" + r.proxyWithPassword, "NO_PROXY=" + noProxy, "no_proxy=" + noProxy,
 		`NODE_OPTIONS=--require "` + script + `" ` + os.Getenv("NODE_OPTIONS"),
 		"PYTHONPATH=" + strings.TrimSuffix(dir+":"+os.Getenv("PYTHONPATH"), ":"),
 	}
 	settings, _ := json.Marshal(r) // has only strings and numbers
-	files := map[string][]byte{"redirection.json": settings}
+	// A file takes the place of Python's cache, in which a loose umask would let other users put code.
+	files := map[string][]byte{"redirection.json": settings, "__pycache__": nil}
 	for name, byDefault := range map[string]string{"SSL_CERT_FILE": systemRoots(), "REQUESTS_CA_BUNDLE": systemRoots(), "NODE_EXTRA_CA_CERTS": ""} {
 		roots, _ := os.ReadFile(cmp.Or(os.Getenv(name), byDefault)) // the bot could not read them either
-		files[name+".pem"] = append([]byte(r.Certificate), roots...)
+		files[name+".pem"] = append([]byte(r.Certificate), publicBlocks(roots)...)
 		variables = append(variables, name+"="+filepath.Join(dir, name+".pem"))
 	}
 	for name, content := range files {

@@ -39,9 +39,9 @@ func Run(ctx context.Context, cfg Config) error {
 	if err := checkServer(ctx, cfg.Server); err != nil {
 		return err
 	}
-	dir, err := os.MkdirTemp("", "rookery-bot-")
+	dir, err := newDirectory(cfg.Notices)
 	if err != nil {
-		return fmt.Errorf("create a directory for the launcher (TMPDIR says where): %w", err)
+		return err
 	}
 	defer func() { _ = os.RemoveAll(dir) }()
 	serving, stop := context.WithCancel(context.WithoutCancel(ctx)) // a bot needs the relay while it shuts down
@@ -55,8 +55,11 @@ func Run(ctx context.Context, cfg Config) error {
 	if err != nil {
 		return err
 	}
+	if err := share(dir); err != nil {
+		return fmt.Errorf("make the launcher's files readable: %w", err)
+	}
 	defer time.AfterFunc(cfg.WarnAfter, func() { warnUnlessConnected(cfg, relay) }).Stop()
-	return runProcess(serving, cfg.Command, variables)
+	return runProcess(ctx, cfg.Command, variables)
 }
 
 func warnUnlessConnected(cfg Config, r *relay) {
@@ -120,5 +123,5 @@ func listen(ctx context.Context, relay http.Handler, notices *log.Logger) (redir
 		return redirection{}, err
 	}
 	proxyURL := url.URL{Scheme: "http", User: credentials, Host: proxyAddress.String()}
-	return newRedirection(relayAddress.Port, proxyURL.String(), certificate.Certificate[0]), nil
+	return newRedirection(relayAddress.Port, proxyURL, certificate.Certificate[0]), nil
 }

@@ -38,7 +38,7 @@ func TestRelay(t *testing.T) {
 	roots := x509.NewCertPool()
 	roots.AppendCertsFromPEM([]byte(r.Certificate))
 	roots.AddCert(other.Certificate())
-	own, _ := url.Parse(r.Proxy)
+	own, _ := url.Parse(r.proxyWithPassword)
 	chained := httptest.NewServer(&proxy{credentials: url.User("outer"), upstream: http.ProxyURL(own)})
 	defer chained.Close()
 	for _, c := range []struct{ proxy, url, host, want string }{
@@ -46,9 +46,9 @@ func TestRelay(t *testing.T) {
 		{r.Proxy, "https://gateway.discord.gg/?v=9", "", "/gateway?v=9"},
 		{r.Proxy, "https://media.discordapp.net:443/emojis/1.png", "", "/api/cdn/emojis/1.png"},
 		{r.Proxy, "https://discord.com/", "localhost", "only Discord's hosts.\n"},
-		{r.Proxy, other.URL, "", "untouched"},
+		{r.proxyWithPassword, other.URL, "", "untouched"},
 		{"http://outer@" + chained.Listener.Addr().String(), other.URL, "", "untouched"},
-		{"http://" + own.Host, other.URL, "", "Proxy Authentication Required"},
+		{r.Proxy, other.URL, "", "Proxy Authentication Required"},
 	} {
 		through, _ := url.Parse(c.proxy)
 		req, _ := http.NewRequest(http.MethodGet, c.url, nil)
@@ -77,15 +77,26 @@ func TestCertificateIsOnlyForDiscord(t *testing.T) {
 
 func TestEnvironmentKeepsTheOperators(t *testing.T) {
 	roots := filepath.Join(t.TempDir(), "roots")
-	if err := os.WriteFile(roots, []byte("own roots"), 0o600); err != nil {
+	const content = "\uFEFF-----BEGIN CERTIFICATE-----\nOwnRoots\n-----END CERTIFICATE-----\n" +
+		"-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"
+	if err := os.WriteFile(roots, []byte(content), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	t.Setenv("SSL_CERT_FILE", roots)
 	t.Setenv("PYTHONPATH", "/own")
 	t.Setenv("NODE_OPTIONS", "--no-warnings")
 	t.Setenv("NO_PROXY", "*, .Discord.gg,db.internal,com,discord.com:443")
-	const script = `grep -q "own roots" "$SSL_CERT_FILE" && ! grep -rq PRIVATE "${PYTHONPATH%:*}" &&
+	const script = `grep -q OwnRoots "$SSL_CERT_FILE" && ! grep -rq PRIVATE "${PYTHONPATH%:*}" &&
 		test "${PYTHONPATH#*:} ${NODE_OPTIONS##* } $NO_PROXY" = "/own --no-warnings db.internal"`
+	if err := Run(t.Context(), Config{echoServer(t), []string{"sh", "-c", script}, log.Default(), time.Hour}); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestOtherUsersGetNoPasswordAndChangeNothing(t *testing.T) {
+	defer syscall.Umask(syscall.Umask(0))
+	const script = `dir=${PYTHONPATH%%/preload*} login=${HTTPS_PROXY%@*}
+		python3 -c "" && ! grep -r "${login##*:}" "$dir" && ! find "$dir" -perm -002 -o -perm -020 | grep .`
 	if err := Run(t.Context(), Config{echoServer(t), []string{"sh", "-c", script}, log.Default(), time.Hour}); err != nil {
 		t.Error(err)
 	}

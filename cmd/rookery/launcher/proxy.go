@@ -30,8 +30,9 @@ func basicAuthorization(user *url.Userinfo) string {
 }
 
 func (p *proxy) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	hasPassword := subtle.ConstantTimeCompare([]byte(r.Header.Get("Proxy-Authorization")), []byte(basicAuthorization(p.credentials))) == 1
 	switch _, isDiscord := pathOf(r.Host); {
-	case subtle.ConstantTimeCompare([]byte(r.Header.Get("Proxy-Authorization")), []byte(basicAuthorization(p.credentials))) != 1:
+	case !hasPassword && !isDiscord: // the relay's own port needs no password either
 		w.Header().Set("Proxy-Authenticate", `Basic realm="rookery"`)
 		w.WriteHeader(http.StatusProxyAuthRequired)
 	case r.Method == http.MethodConnect:

@@ -81,7 +81,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 	}
 	cmd := exec.Command(namespace.Wrap(t, command[0]), command[1:]...)
 	cmd.Env = []string{
-		"PATH=" + os.Getenv("PATH"), "TMPDIR=" + t.TempDir(), "BOT_TOKEN=" + token, "SETUP=" + setup,
+		"PATH=" + os.Getenv("PATH"), "TMPDIR=" + publicTempDir(t), "BOT_TOKEN=" + token, "SETUP=" + setup,
 		"PNG=" + base64.StdEncoding.EncodeToString(grayPNG(t)),
 		"NODE_PATH=" + examples + "/tickets/node_modules", "PYTHONDONTWRITEBYTECODE=1", "PYTHONUTF8=1",
 	}
