@@ -1,3 +1,4 @@
+import { withAccessToken } from "../wire/access";
 import { on, read } from "../wire/connection";
 import { failureFrom, offline } from "../wire/failure";
 import { maxSoundSeconds } from "../wire/limits";
@@ -24,7 +25,7 @@ export const decodeAudio = async (file: Blob | Response) =>
   new OfflineAudioContext(1, 1, 48_000).decodeAudioData(await file.arrayBuffer());
 
 export async function audioOf({ fileId }: Sound): Promise<AudioBuffer> {
-  const response = await fetch(`/api/file/${fileId}`).catch(() => Promise.reject(offline()));
+  const response = await withAccessToken(() => fetch(`/api/file/${fileId}`).catch(() => Promise.reject(offline())));
   if (!response.ok) throw await failureFrom(response);
   return decodeAudio(response);
 }

@@ -25,7 +25,13 @@ Object.assign(globalThis, {
   window: globalThis,
   addEventListener() {},
   matchMedia: () => ({ matches: false, addEventListener() {} }),
-  document: { hidden: false, hasFocus: () => true, addEventListener() {}, documentElement: { dataset: {} } },
+  document: {
+    hidden: false,
+    images: [],
+    hasFocus: () => true,
+    addEventListener() {},
+    documentElement: { dataset: {} },
+  },
   localStorage: {
     getItem: (key: string) => storage.get(key) ?? null,
     setItem: (key: string, value: string) => storage.set(key, value),

@@ -244,13 +244,52 @@ test("when the login has ended, all requests fail and the client stays away", as
   assert.deepEqual([world.state, world.clock.timers.size], ["ended", 0]);
 });
 
-test("a refused token is renewed at once, but only once in a row", async () => {
+test("a refused token is always renewed, and the client backs off while new ones are refused too", async () => {
   const world = await online();
+  let renewals = 0;
+  world.renew = async () => renewals++;
+  world.peer.end(4003);
+  await settle();
+  assert.deepEqual([renewals, world.peers.length], [1, 2]);
+  for (const delay of [1000, 4000, 5000]) {
+    world.peer.end(4003);
+    await settle();
+    assert.equal(world.awaitRetry(), delay);
+  }
+  assert.equal(renewals, 4);
+});
+
+test("a token that has expired while the connection was broken is renewed at once, each time", async () => {
+  const world = await online();
+  for (const _ of [1, 2]) {
+    world.token = "expired";
+    world.peer.end();
+    world.awaitRetry();
+    world.peer.end(4003);
+    await settle();
+    assert.equal((await world.peer.open()).token, "renewed");
+    world.peer.emit(ready);
+  }
+});
+
+test("the client keeps renewing after failures, and waits as long as the server asks", async () => {
+  const world = new World();
+  const { renew } = world;
+  world.socket.connect();
+  for (const [status, retryAfterMs, delay] of [
+    [0, 0, 500],
+    [503, 0, 2000],
+    [429, 60_000, 65_000],
+  ] as const) {
+    world.renew = () => Promise.reject(new Failure("refused", status, "", { retryAfterMs }));
+    world.peer.end(4003);
+    await settle();
+    assert.equal(world.awaitRetry(), delay);
+  }
+  world.renew = renew;
   world.peer.end(4003);
   await settle();
   assert.equal((await world.peer.open()).token, "renewed");
-  world.peer.end(4003);
-  assert.equal(world.state, "waiting");
 });
 
 test("a failed renewal ends the login only if the server has refused it", async () => {

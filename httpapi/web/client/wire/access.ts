@@ -1,48 +1,48 @@
+import { systemClock } from "./clock";
 import { failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
+import { AccessToken } from "./token";
 
 // The access token exists only in memory. The refresh token is a cookie that scripts can't read.
-let token = "";
-let renewal: Promise<string> | undefined;
+const token = new AccessToken(systemClock, (timeout) => pendingWork.track(fetchToken(timeout)));
 
-export const accessToken = () => token;
+export const { current: accessToken, set: setAccessToken, renew: renewAccessToken, ready: accessTokenReady } = token;
+export const clearAccessToken = () => token.set("");
 
-export function clearAccessToken() {
-  token = "";
-}
+const checkIntervalMs = 10_000;
 
-export function setAccessToken(newToken: string) {
-  token = newToken;
-}
+/** A failure needs no report: the token may still be valid, and it stays due. */
+const tryRenewing = () => token.renew().catch(() => undefined);
 
-/**
- * Gets a new access token for the refresh token. The server renews the cookies as well, which also allow the browser to
- * load pictures. Fails with status 401 when nobody is logged in.
- */
-export function renewAccessToken(): Promise<string> {
-  renewal ??= pendingWork.track(renew()).finally(() => {
-    renewal = undefined;
-  });
-  return renewal;
-}
-
-/** Resolves when no renewal of the token is in progress. */
-export const accessTokenReady = (): Promise<unknown> => renewal ?? Promise.resolve();
-
-/** The access token and the cookies for loading pictures expire after one hour. */
-const renewIntervalMs = 45 * 60_000;
-
-/** Renews the access token before it expires, while a user is logged in. */
+/** Renews the access token before it expires, or when the device wakes up, while a user is logged in. */
 export function keepAccessTokenFresh() {
-  setInterval(() => {
-    if (token) renewAccessToken().catch(() => undefined); // the next request renews it
-  }, renewIntervalMs);
+  const check = () => token.isDue() && tryRenewing();
+  systemClock.every(checkIntervalMs, check);
+  addEventListener("online", check);
+  document.addEventListener("visibilitychange", check);
 }
 
-async function renew(): Promise<string> {
-  const response = await fetch("/api/auth/refresh", { method: "POST" }).catch(() => undefined);
-  if (!response) throw offline();
-  if (!response.ok) throw await failureFrom(response);
-  token = ((await response.json()) as { accessToken: string }).accessToken;
-  return token;
+/** Sends a request, and again with a new token if the server refuses the current one. */
+export async function withAccessToken(send: () => Promise<Response>): Promise<Response> {
+  if (token.isDue()) await tryRenewing(); // a large upload that is refused can look like a broken connection
+  const sentToken = token.current();
+  const response = await send();
+  if (response.status !== 401 || token.isLoggedOut()) return response;
+  if (token.current() === sentToken) await token.renew();
+  return send();
+}
+
+/** The server also renews the cookie that lets the browser load images. */
+async function fetchToken(signal: AbortSignal): Promise<string> {
+  const response = await fetch("/api/auth/refresh", { method: "POST", signal }).catch(() => undefined);
+  if (response && !response.ok) throw await failureFrom(response);
+  const body = (await response?.json().catch(() => undefined)) as { accessToken?: string } | undefined;
+  if (!body?.accessToken) throw offline(); // no answer, or that of a captive portal
+  reloadFailedImages();
+  return body.accessToken;
+}
+
+function reloadFailedImages() {
+  for (const image of document.images)
+    if (image.complete && !image.naturalWidth && image.src.includes("/api/")) image.setAttribute("src", image.src);
 }

@@ -1,4 +1,4 @@
-import { accessToken, renewAccessToken } from "./access";
+import { accessToken, withAccessToken } from "./access";
 import { failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
 
@@ -7,12 +7,12 @@ import { pendingWork } from "./pending-work";
  */
 export const rest = <T>(method: string, path: string, body?: unknown) => pendingWork.track(send<T>(method, path, body));
 
+/** Here, status 401 is about a password or code, which must not count as two failed attempts. */
+const loginPath = /^\/api\/auth\/(login|second-factor|passkey|sso)/;
+
 async function send<T>(method: string, path: string, body: unknown): Promise<T> {
-  let response = await attempt(method, path, body);
-  if (response.status === 401 && accessToken() && !path.startsWith("/api/auth/")) {
-    await renewAccessToken();
-    response = await attempt(method, path, body);
-  }
+  const request = () => attempt(method, path, body);
+  const response = await (loginPath.test(path) ? request() : withAccessToken(request));
   if (!response.ok) throw await failureFrom(response);
   const text = await response.text();
   return (text ? JSON.parse(text) : undefined) as T;

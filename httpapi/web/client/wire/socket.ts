@@ -90,6 +90,8 @@ export class Socket {
   /** The largest frame that the server accepts. It announces its own limit in "ready". */
   #maxFrameBytes = 524_288;
   #failedAttempts = 0;
+  /** Whether the token was renewed since the client was last online. */
+  #hasNewToken = false;
   #lastFrameAt = 0;
 
   #queuedEvents: Frame[] = [];
@@ -273,6 +275,7 @@ export class Socket {
     this.#session = session;
     this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
     this.#failedAttempts = 0;
+    this.#hasNewToken = false;
     // Subscribers of the state send their own requests at once, and those must not be sent twice.
     const unanswered = this.#requests.frames();
     this.state.value = "online";
@@ -321,20 +324,29 @@ export class Socket {
     this.#requests.fail("commands");
     if (code === closeCode.loginEnded) return this.#endSession("ended");
     if (code === closeCode.sessionTaken) this.#session = "";
-    if (code === closeCode.badToken && this.#failedAttempts === 0) return this.#reconnectWithNewToken();
+    if (code === closeCode.badToken) return this.#reconnectWithNewToken();
     this.#reconnectLater(code === closeCode.goingAway ? delayOf(reason) : undefined);
   }
 
   #reconnectWithNewToken() {
-    this.#failedAttempts++; // if the server refuses the new token as well, the client waits before the next attempt
+    this.#failedAttempts++;
     this.state.value = "connecting";
     let isCanceled = false;
     this.#cancelReconnect = () => {
       isCanceled = true;
     };
     this.#env.token.renew().then(
-      () => isCanceled || this.connect(),
-      ({ status }: Failure) => isCanceled || (status === 401 ? this.#endSession("ended") : this.#reconnectLater()),
+      () => {
+        if (isCanceled) return;
+        if (this.#hasNewToken) return this.#reconnectLater(); // the server has refused a new token too
+        this.#hasNewToken = true;
+        this.connect();
+      },
+      ({ status, retryAfterMs }: Failure) => {
+        if (isCanceled) return;
+        if (status === 401) return this.#endSession("ended");
+        this.#reconnectLater((retryAfterMs || 0) + this.#nextDelay());
+      },
     );
   }
 

@@ -1,4 +1,4 @@
-import { accessToken, renewAccessToken } from "./access";
+import { accessToken, withAccessToken } from "./access";
 import { Failure, failureFrom, offline } from "./failure";
 import type { Memo, File as StoredFile } from "./types";
 
@@ -37,11 +37,7 @@ export async function transfer<T>(
   body: Blob | FormData,
   options: TransferOptions,
 ): Promise<T> {
-  let response = await attempt(method, path, body, options);
-  if (response.status === 401) {
-    await renewAccessToken();
-    response = await attempt(method, path, body, options);
-  }
+  const response = await withAccessToken(() => attempt(method, path, body, options));
   if (!response.ok) throw await failureFrom(response);
   return response.json();
 }
@@ -53,6 +49,8 @@ function attempt(
   { progress, signal }: TransferOptions,
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
+    const stop = () => reject(new Failure("aborted", 0, "The upload was stopped."));
+    if (signal?.aborted) return stop(); // while the token was renewed
     const request = new XMLHttpRequest();
     request.open(method, path);
     request.setRequestHeader("Authorization", `Bearer ${accessToken()}`);
@@ -63,7 +61,7 @@ function attempt(
       resolve(new Response(response, { status, statusText, headers: retryAfter ? { "Retry-After": retryAfter } : {} }));
     };
     request.onerror = () => reject(offline());
-    request.onabort = () => reject(new Failure("aborted", 0, "The upload was stopped."));
+    request.onabort = stop;
     signal?.addEventListener("abort", () => request.abort());
     request.send(body);
   });

@@ -1,0 +1,80 @@
+import type { Clock } from "./clock";
+import { Failure } from "./failure";
+
+/** The access token and the cookie for loading images expire after one hour. */
+const renewAfterMs = 45 * 60_000;
+/** Generous, because the answer has the next refresh token: giving up on one that is only slow can end the login. */
+const timeoutMs = 30_000;
+/** The longest pause after an error of the server, unless it asks for more. */
+const longestPauseMs = 10_000;
+
+/** The access token and its renewal. The public functions are bound to the instance. */
+export class AccessToken {
+  readonly #clock: Clock;
+  readonly #fetchToken: (timeout: AbortSignal) => Promise<string>;
+  #value = "";
+  #isLoggedOut = false;
+  /** A date and not a timer, because timers stand still while a device sleeps. */
+  #dueAt = Infinity;
+  #renewal?: Promise<void>;
+  #pause?: { until: number; failure: Failure; count: number };
+
+  /** `fetchToken` fails with a Failure. */
+  constructor(clock: Clock, fetchToken: (timeout: AbortSignal) => Promise<string>) {
+    this.#clock = clock;
+    this.#fetchToken = fetchToken;
+  }
+
+  current = () => this.#value;
+
+  /** A token is also missing while the first renewal hasn't succeeded. */
+  isLoggedOut = () => this.#isLoggedOut;
+
+  isDue = () => this.#clock.now() >= this.#dueAt;
+
+  /** An empty token says that no one is logged in. */
+  set = (value: string) => {
+    this.#value = value;
+    this.#isLoggedOut = !value;
+    this.#dueAt = value ? this.#clock.now() + renewAfterMs : Infinity;
+    this.#pause = undefined;
+  };
+
+  /** Resolves when no renewal is in progress. */
+  ready = () => this.#renewal ?? Promise.resolve();
+
+  /** Gets a new token. All callers share one request and one backoff. Fails with status 401 when no one is logged in. */
+  renew = () => {
+    this.#renewal ??= this.#renew().finally(() => {
+      this.#renewal = undefined;
+    });
+    return this.#renewal;
+  };
+
+  async #renew() {
+    if (this.#pause && this.#clock.now() < this.#pause.until) {
+      const { code, status, message, facts } = this.#pause.failure;
+      throw new Failure(code, status, message, { ...facts, retryAfterMs: this.#pause.until - this.#clock.now() });
+    }
+    const timeout = new AbortController();
+    const cancelTimeout = this.#clock.after(timeoutMs, () => timeout.abort());
+    try {
+      this.set(await this.#fetchToken(timeout.signal));
+    } catch (failure) {
+      this.#backOff(failure as Failure);
+      throw failure;
+    } finally {
+      cancelTimeout();
+    }
+  }
+
+  /** There is no pause without an answer, so that the client is back as soon as its network is. */
+  #backOff(failure: Failure) {
+    if (failure.status === 401) this.#dueAt = Infinity;
+    else if (failure.status !== 0) {
+      const count = this.#pause?.count ?? 0;
+      const pauseMs = failure.retryAfterMs || Math.min(longestPauseMs, 1000 * 2 ** count);
+      this.#pause = { until: this.#clock.now() + pauseMs, failure, count: count + 1 };
+    }
+  }
+}
