@@ -86,8 +86,8 @@ func TestFailedCallSaysWhy(t *testing.T) {
 	bea.See("Reconnecting…")
 	bea.Settle()
 	bea.Until(`expire(30_000)`)
-	bea.See("Your call isn't connected")
+	bea.See("Your call has connection problems")
 	firewall.Allow(t, "tcp 443", "udp 7882")
-	bea.SeeNot("Your call isn't connected")
+	bea.SeeNot("Your call has connection problems")
 	bea.See("No one else is here yet")
 }

@@ -257,7 +257,8 @@ func TestDiscordOverwriteTransitions(t *testing.T) {
 	neutral, allowed, denied := state{}, state{send, react}, state{react, send}
 	shown := func(p discord.Permissions) discord.Permissions { return discord.PermissionsOf(p.Actions()) }
 	g.run(manageStep{"plain", "GET /guilds/$guild/roles", "", `200; @role=#(tags.bot_id=="$plain").id`})
-	for target, kind := range map[string]int{"$guild": discord.OverwriteRole, "$role": discord.OverwriteRole, "$plain": discord.OverwriteMember} {
+	targets := map[string]int{"$guild": discord.OverwriteRole, "$role": discord.OverwriteRole, "$plain": discord.OverwriteMember}
+	for target, kind := range targets {
 		// Each state follows each state once.
 		for _, s := range []state{neutral, allowed, allowed, denied, denied, allowed, neutral, denied, neutral} {
 			entry := `permission_overwrites.#(id=="` + target + `")`

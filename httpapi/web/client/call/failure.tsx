@@ -5,7 +5,7 @@ import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { prompt } from "../parts/prompt";
 import { toastFailure } from "../parts/toast";
-import { type Call, call, cameraOn, joinFailure } from "../state/call";
+import { type Call, call, cameraOn, joinFailure, muted, ownCaller, silenced } from "../state/call";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { connectionState, notify } from "../wire/connection";
@@ -13,6 +13,7 @@ import type { Failure } from "../wire/failure";
 import { TestPanel } from "./connection-test";
 import { ConnectFailure } from "./diagnosis";
 import { join, leave } from "./join";
+import { MuteButton } from "./keys";
 
 joinFailure.subscribe((failure) => {
   if (!failure) return;
@@ -86,6 +87,17 @@ function showStalled(since: number) {
   prompt(({ onClose }) => <Stalled since={since} onClose={onClose} />).catch(toastFailure);
 }
 
+/** Media has its own connection, which can outlast that to the server. Only muting makes sure that no one hears the user. */
+function explainStall(isOnline: boolean) {
+  const { stalledMedia, stalledOffline, isMuted, mayBeHeard, mayBeSeen } = text.connectionTest;
+  const sentences: string[] = [isOnline ? stalledMedia : stalledOffline];
+  if (call.value?.state === "lost") {
+    sentences.push(muted.value || silenced.value ? isMuted : mayBeHeard);
+    if (cameraOn.value || ownCaller()?.sharing) sentences.push(mayBeSeen);
+  }
+  return sentences.join(" ");
+}
+
 /** The client keeps reconnecting behind this dialog, which closes when that succeeds. */
 function Stalled({ since, onClose }: { since: number; onClose: () => void }) {
   const isOver = waitingCall.value !== since;
@@ -96,10 +108,11 @@ function Stalled({ since, onClose }: { since: number; onClose: () => void }) {
   return (
     <FailureDialog
       title={text.connectionTest.stalled}
-      message={isOnline ? text.connectionTest.stalledMedia : text.connectionTest.stalledOffline}
+      message={explainStall(isOnline)}
       offersTest={isOnline}
       onClose={onClose}
     >
+      <MuteButton />
       <Button onClick={leave}>{text.connectionTest.leave}</Button>
       <Button kind="primary" onClick={() => call.value && retry(call.value)}>
         {text.common.retry}

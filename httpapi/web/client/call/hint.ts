@@ -2,7 +2,7 @@ import { type LocalParticipant, ParticipantEvent } from "livekit-client";
 import { deafened } from "../state/call";
 import type { Conversation } from "../state/conversation";
 import { throttled } from "../state/throttle";
-import { notify } from "../wire/connection";
+import { connectionState, notify } from "../wire/connection";
 
 const { TrackMuted, TrackUnmuted, LocalTrackPublished, LocalTrackUnpublished } = ParticipantEvent;
 const trackChanges = [TrackMuted, TrackUnmuted, LocalTrackPublished, LocalTrackUnpublished] as const;
@@ -16,11 +16,12 @@ export function hintChanges(me: LocalParticipant, { kind, id: channelId }: Conve
   let isActive = kind === "channel";
   const soon = (send: () => void) => throttled(() => isActive && send(), delayMs, intervalMs);
   const hintTracks = soon(() => notify("voice.refresh", { channelId }));
-  const unsubscribe = deafened.subscribe(soon(() => notify("voice.deafen", { channelId, isDeafened: deafened.value })));
+  const hintDeafened = soon(() => notify("voice.deafen", { channelId, isDeafened: deafened.value }));
+  const stops = [deafened.subscribe(hintDeafened), connectionState.subscribe(hintDeafened)]; // it is dropped while offline
   for (const change of trackChanges) me.on(change, hintTracks);
   return () => {
     isActive = false;
-    unsubscribe();
+    for (const stop of stops) stop();
     for (const change of trackChanges) me.off(change, hintTracks);
   };
 }

@@ -2,6 +2,7 @@ import { loadCode } from "../parts/code";
 import { toastFailure } from "../parts/toast";
 import { type Call, call, cameraOn, joinFailure } from "../state/call";
 import type { Conversation } from "../state/conversation";
+import { isLoggingOut, loginEnded } from "../state/me";
 import { go } from "../state/route";
 import { notify, onResync } from "../wire/connection";
 
@@ -26,7 +27,8 @@ export async function join(where: Conversation, { communityId, camera = false, s
   call.value = attempt;
   cameraOn.value = camera;
   try {
-    await (await importRoom()).joinRoom(where);
+    const { joinRoom } = await importRoom();
+    if (call.value?.where === where) await joinRoom(where);
   } catch (reason) {
     if (call.value?.where.id === where.id) call.value = undefined;
     joinFailure.value = { attempt, reason };
@@ -52,6 +54,10 @@ export async function leave() {
   call.value = undefined;
   await (await importRoom()).leaveRoom();
 }
+
+// The login page shows no call, and the server may be unable to end it.
+for (const ending of [isLoggingOut, loginEnded])
+  ending.subscribe((is) => is && call.value && leave().catch(toastFailure));
 
 // After a reload the client joins its call again. It does not if the page was closed and the browser restores it later.
 const storageKey = "call";

@@ -1,17 +1,12 @@
 import { computed } from "@preact/signals";
 import { LocalAudioTrack, type Room, Track } from "livekit-client";
 import { toast } from "../parts/toast";
-import { muted, silenced, toggleMuted } from "../state/call";
+import { muted, silenced } from "../state/call";
 import { explainDevice, recordings } from "../state/capture";
 import { text } from "../text";
 import { type Input, isTesting, openInput } from "./input";
 
 const isOn = computed(() => !muted.value && !silenced.value && !isTesting.value && recordings.value === 0);
-
-/** Every tab has a mute button, which must also work for the call in this one. */
-function followOtherTabs({ key }: StorageEvent) {
-  if (key === "muted" && localStorage.getItem(key) === (muted.value ? "no" : "yes")) toggleMuted();
-}
 
 /** Sends the user's voice to a call while they aren't muted. Returns a function that ends this. */
 export function publishMicrophone(room: Room): () => void {
@@ -37,9 +32,7 @@ export function publishMicrophone(room: Room): () => void {
   const turnOff = () => Promise.all([track?.mute(), input?.setRunning(false)]);
 
   const unsubscribe = isOn.subscribe((on) => void (on ? turnOn() : turnOff()).catch(fail));
-  addEventListener("storage", followOtherTabs);
   return () => {
-    removeEventListener("storage", followOtherTabs);
     hasEnded = true;
     unsubscribe();
     track?.stop();

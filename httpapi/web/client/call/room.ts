@@ -40,7 +40,7 @@ let stopApplying: (() => void) | undefined;
 
 /** Joins the call of a conversation, and leaves the current one. */
 export async function joinRoom(where: Conversation) {
-  await leaveRoom();
+  const left = leaveRoom(); // awaited only once there is a new room, which the user can leave meanwhile
   const { audiooutput, videoinput } = preference.value;
   const newRoom = new Room({
     adaptiveStream: true, // pauses videos that are not in view
@@ -53,6 +53,7 @@ export async function joinRoom(where: Conversation) {
   currentRoom = newRoom;
   watchRoom(newRoom, where);
   try {
+    await left;
     await connect(newRoom, where);
   } catch (reason) {
     if (currentRoom !== newRoom) return; // the user has left before it connected
@@ -71,6 +72,8 @@ export async function leaveRoom() {
   speaking.value = new Set();
   silenced.value = soundBlocked.value = false;
   if (last && document.pictureInPictureElement) void closePictureInPicture();
+  // The library would stop the camera and the screen only after it has written to a connection that may be stuck.
+  for (const { track } of last?.localParticipant.trackPublications.values() ?? []) track?.stop();
   await last?.disconnect();
 }
 
@@ -90,18 +93,14 @@ async function connect(room: Room, where: Conversation) {
     throw failure;
   });
   if (currentRoom !== room) return void room.disconnect();
-  setConnected();
+  setState(room, "connected");
   refreshMembers(where);
   stopApplying?.();
   stopApplying = applyChoices(room, where);
 }
 
-function setConnected() {
-  if (call.value) call.value = { ...call.value, state: "connected" };
-}
-
-function setLost() {
-  if (call.value) call.value = { ...call.value, state: "lost" };
+function setState(room: Room, state: "connected" | "lost") {
+  if (call.value && currentRoom === room) call.value = { ...call.value, state };
 }
 
 /** Makes the server ask the media server now who is in the call. It does so regularly, but less often. */
@@ -138,6 +137,7 @@ function applyChoices(room: Room, where: Conversation) {
       for (const participant of room.remoteParticipants.values()) setVolumeOf(participant, volumeFor(participant));
     }),
     effect(() => {
+      if (call.value?.state !== "connected") return; // a broken connection would lose the change
       const isDeafened = deafened.value;
       me.setMetadata(JSON.stringify({ isDeafened })).catch(() => undefined); // only for display
     }),
@@ -199,13 +199,13 @@ function watchRoom(room: Room, where: Conversation) {
     soundBlocked.value = !room.canPlaybackAudio;
   });
   room.on(RoomEvent.ParticipantPermissionsChanged, (_, participant) => {
-    if (participant === room.localParticipant) checkPermission(room.localParticipant);
+    if (participant === currentRoom?.localParticipant) checkPermission(room.localParticipant);
   });
-  room.on(RoomEvent.Connected, () => checkPermission(room.localParticipant));
-  room.on(RoomEvent.SignalReconnecting, setLost);
-  room.on(RoomEvent.Reconnecting, setLost);
+  room.on(RoomEvent.Connected, () => currentRoom === room && checkPermission(room.localParticipant));
+  room.on(RoomEvent.SignalReconnecting, () => setState(room, "lost"));
+  room.on(RoomEvent.Reconnecting, () => setState(room, "lost"));
   room.on(RoomEvent.Reconnected, () => {
-    setConnected();
+    setState(room, "connected");
     refreshMembers(where);
   });
   room.on(RoomEvent.Disconnected, (reason) => currentRoom === room && void rejoin(room, where, reason));
@@ -245,7 +245,7 @@ async function rejoin(room: Room, where: Conversation, reason: DisconnectReason 
     return toast(explanation());
   }
   if (isConnecting(room)) return; // the caller of `connect` handles the failure
-  setLost();
+  setState(room, "lost");
   stopApplying?.();
   stopApplying = undefined;
   while (currentRoom === room) {

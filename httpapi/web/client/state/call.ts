@@ -56,6 +56,11 @@ export function toggleMuted() {
   if (!muted.value) deafened.value = false;
 }
 
+// Every tab has a mute button, which must show and control the microphone of a call in any of them.
+addEventListener("storage", ({ key }) => {
+  if (key === "muted" && localStorage.getItem(key) === (muted.value ? "no" : "yes")) toggleMuted();
+});
+
 let mutedBeforeDeafening = false;
 
 /** Starts or ends deafening: the user hears nobody, and nobody hears him. */

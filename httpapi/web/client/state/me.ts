@@ -23,6 +23,9 @@ export const instance = signal<PublicSettings | undefined>(undefined);
 /** Whether the login has ended without the user logging out in this browser. */
 export const loginEnded = signal(false);
 
+/** Whether the user has logged out, and the page is about to load again. */
+export const isLoggingOut = signal(false);
+
 /** Whether the server suspends the user's privileges until they add a second factor. */
 export const needsFactor = signal(false);
 
@@ -93,6 +96,7 @@ export async function updateProfile(change: UpdateProfile) {
 }
 
 export async function logout() {
+  isLoggingOut.value = true;
   disconnect();
   remember(wasLoggedInKey, undefined);
   await rest("POST", "/api/auth/logout").catch(() => undefined); // the login may have ended already

@@ -24,11 +24,13 @@ export const connectionTest: Texts["connectionTest"] = {
     privateAddress: (host) =>
       `Ton und Bild erreichen ${host} nicht. Diese Adresse funktioniert nur im lokalen Netzwerk des Servers. Tritt von dort bei oder schick das Ergebnis des Verbindungstests an einen Server-Admin.`,
   },
-  stalled: "Dein Anruf ist nicht verbunden",
-  stalledMedia:
-    "Der Medienserver ist nicht erreichbar, darum hört dich niemand. Sobald er wieder da ist, wirst du automatisch verbunden.",
+  stalled: "Dein Anruf hat Verbindungsprobleme",
+  stalledMedia: "Der Medienserver ist nicht erreichbar. Sobald er wieder da ist, wirst du automatisch verbunden.",
   stalledOffline:
-    "Der Server ist nicht erreichbar, darum hört dich niemand. Prüfe deine Internetverbindung. Du wirst automatisch wieder verbunden.",
+    "Der Server ist nicht erreichbar. Prüfe deine Internetverbindung. Du wirst automatisch wieder verbunden.",
+  mayBeHeard: "Du bist nicht stummgeschaltet. Die anderen im Anruf hören dich vielleicht noch.",
+  isMuted: "Dein Mikrofon ist stummgeschaltet.",
+  mayBeSeen: "Deine Kamera oder dein Bildschirm wird vielleicht noch übertragen.",
   leave: "Anruf verlassen",
 
   test: "Verbindungstest",

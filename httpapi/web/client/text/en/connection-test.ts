@@ -21,11 +21,12 @@ export const connectionTest = {
     privateAddress: (host: string) =>
       `Audio and video can't get through to ${host}, an address that only works in the server's local network. Join from that network, or send your connection test result to a server admin.`,
   },
-  stalled: "Your call isn't connected",
-  stalledMedia:
-    "Can't reach the media server, so no one can hear you. You'll reconnect automatically if it comes back.",
-  stalledOffline:
-    "Can't reach the server, so no one can hear you. Check your internet connection. You'll reconnect automatically.",
+  stalled: "Your call has connection problems",
+  stalledMedia: "Can't reach the media server. You'll reconnect automatically if it comes back.",
+  stalledOffline: "Can't reach the server. Check your internet connection. You'll reconnect automatically.",
+  mayBeHeard: "You're not muted, so others in the call may still hear you.",
+  isMuted: "Your microphone is muted.",
+  mayBeSeen: "Your camera or screen share may still reach the call.",
   leave: "Leave call",
 
   test: "Connection test",
