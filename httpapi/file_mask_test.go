@@ -3,21 +3,29 @@ package httpapi
 import (
 	"crypto/sha256"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
 	videoStart        = "\x00\x00\x00\x10ftypqt  \x00\x00\x00\x00\x00\x00\x00\x16moov\x00\x00\x00\x0e"
-	videoWithPosition = videoStart + "udta+10+20"
+	videoWithPosition = videoStart + "loci+10+20"
 	cleanVideo        = videoStart + "free\x00\x00\x00\x00\x00\x00"
 )
+
+var complexVideo = "\x00\x00\x00\x00moov" + strings.Repeat("\x00\x00\x00\x08trak", 2000)
 
 func TestVideoLosesPosition(t *testing.T) {
 	t.Parallel()
@@ -43,7 +51,7 @@ func TestVideoLosesPosition(t *testing.T) {
 	}
 	for _, from := range []int{30, 0, 35} {
 		a = call(t, server.addr, "GET", "/api/file/"+f.ID.String(), "", withToken, fmt.Sprintf("Range: bytes=%d-", from))
-		if a.body != cleanVideo[from:] {
+		if a.body != videoWithPosition[from:] {
 			t.Errorf("from byte %d: %d %q", from, a.status, a.body)
 		}
 	}
@@ -64,11 +72,60 @@ func TestRefusedVideos(t *testing.T) {
 	}
 	for want, content := range map[string]string{
 		"quota":          videoWithPosition + strings.Repeat("x", 20000),
-		"too many parts": "\x00\x00\x00\x00moov" + strings.Repeat("\x00\x00\x00\x08trak", 2000),
+		"too many parts": complexVideo,
 	} {
 		a := server.upload(uploadForm("a.mov", "video/quicktime", []byte(content), protocol.FileAttachment))
 		if !strings.Contains(a.body, want) || server.files() != 0 {
 			t.Errorf("%s: %d %s, %d files", want, a.status, a.body, server.files())
 		}
 	}
+}
+
+func TestVisitorsGetNoComplexVideo(t *testing.T) {
+	t.Parallel()
+	masks, f := newVideoMasks(), &storedFile{size: int64(len(complexVideo)), errMissing: protocol.ErrFileNotFound}
+	for _, content := range []string{complexVideo, "not read again"} {
+		if _, err := masks.find(t.Context(), f, strings.NewReader(content)); !errors.Is(err, protocol.ErrFileNotFound) {
+			t.Errorf("got %v", err)
+		}
+	}
+}
+
+// slowVideo takes a second for each read.
+type slowVideo struct{ io.ReadSeeker }
+
+func (v slowVideo) Read(p []byte) (int, error) {
+	time.Sleep(time.Second)
+	return v.ReadSeeker.Read(p)
+}
+
+// For 1,000 simulated seconds, 20 visitors request videos that aren't cached.
+func TestVideoScansGetTheirShare(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		masks, end := newVideoMasks(), time.Now().Add(1000*time.Second)
+		var files, scans atomic.Int64
+		find := func(content string) error {
+			f := &storedFile{path: fmt.Sprintf("file-%d", files.Add(1)), size: int64(len(content))}
+			_, err := masks.find(t.Context(), f, slowVideo{strings.NewReader(content)})
+			return err
+		}
+		var visitors sync.WaitGroup
+		for range 20 {
+			visitors.Go(func() {
+				for time.Now().Before(end) {
+					if find(videoWithPosition) == nil {
+						scans.Add(1)
+					}
+					if err := find("This is not a video."); err != nil {
+						t.Errorf("another file: %v", err)
+					}
+				}
+			})
+		}
+		visitors.Wait()
+		if got := scans.Load(); got < 100 || got > 105 {
+			t.Errorf("got %d scans, want 100 plus the burst", got)
+		}
+	})
 }

@@ -52,7 +52,6 @@ type Server struct {
 	downloads *transferSlots
 
 	pictures *pictureScaler // makes smaller versions of stored pictures
-	masks    *videoMasks
 
 	public          *public.Site
 	publicDownloads *transferSlots // by network
@@ -101,7 +100,7 @@ func New(cfg Config) *Server {
 	s.publicDownloads = newTransferSlots(userDownloads, networkDownloads, errManyDownloads)
 	s.uploadTimePer128KiB = timePer128KiB
 	s.pictures, s.publicPictures = newPictureScaler(cfg.Blobs), newPictureScaler(cfg.Blobs)
-	s.masks, s.publicMasks = newVideoMasks(), newVideoMasks()
+	s.publicMasks = newVideoMasks()
 	s.public = public.New(public.Config{DB: cfg.DB, Key: cfg.Files, Origin: cfg.PublicURL, HasWebClient: cfg.Web != nil && cfg.Web.IsBuiltIn()})
 	s.addRoutes()
 	s.pending.requestTimeout = firstRequestTimeout // how long a shutdown waits for the first request of a new connection

@@ -10,11 +10,12 @@
 // # Concurrency
 //
 // A Mask never changes and can be shared. A reader is for one goroutine. Scan needs a few MB for a camera's file, but about
-// 100 MB at its limits, so callers must limit how many scans run at once.
+// 150 MB at its limits, so callers must limit how many scans run at once.
 //
 // # Decisions
 //
-//   - Every maker has its own place for the position. So in MP4 and AVI, only what players need stays.
-//   - That excludes subtitles, because drones and dash cams write their GPS log as subtitles.
+//   - Every maker has its own place for the position. So in MP4 and AVI, only what is known to be harmless stays.
+//   - Drones and dash cams write their GPS log as subtitles. So a text track in MP4 stays only if all of it is plain text without
+//     a position. Chapters and common tags are searched for positions too, and covers for EXIF and XMP.
 //   - Damage is no error, because players tolerate much of it. If frames can't be located, the data around them stays.
 package video

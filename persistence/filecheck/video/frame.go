@@ -14,7 +14,7 @@ func Filter(head []byte, in io.Reader) io.Reader {
 	}
 	for _, prefix := range []int{0, timestampSize} {
 		if isTransportStream(head, prefix) {
-			return &transportReader{in: bufio.NewReaderSize(in, bufferSize), prefix: prefix, streams: map[int64]*frameCleaner{}}
+			return &transportReader{in: bufio.NewReaderSize(in, bufferSize), prefix: prefix, streams: map[int64]*stream{}}
 		}
 	}
 	return in

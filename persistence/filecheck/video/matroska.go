@@ -3,6 +3,7 @@ package video
 import (
 	"encoding/binary"
 	"math/bits"
+	"regexp"
 )
 
 // IDs of the elements of Matroska and WebM (RFC 9559).
@@ -14,11 +15,16 @@ const (
 	idVoid        = 0xec
 )
 
+// fontType matches the element FileMimeType of a font, which subtitles may need.
+var fontType = regexp.MustCompile(`(?s)\x46\x60.{1,8}(font/|application/(x-truetype-font|x-font|font-|vnd\.ms-opentype))`)
+
 func isMatroska(head []byte) bool { return number(head, 0, 4) == idHeader }
 
-// scanMatroska empties tags and attachments. An element has an ID, a size and content. The ID and the size each begin with one
-// zero bit for each further byte.
+// scanMatroska removes tags, and attachments other than fonts. An element has an ID, a size and content. The ID and the size each
+// begin with one zero bit for each further byte.
 func scanMatroska(s *scanner) {
+	const attachmentHead = 512 // bytes that include the name and the type
+	var attachmentsEnd int64
 	for at := int64(0); at < s.size; {
 		header := s.header(at)
 		idLength := bits.LeadingZeros8(header[0]) + 1
@@ -28,12 +34,20 @@ func scanMatroska(s *scanner) {
 		}
 		unknownSize := uint64(1)<<(7*sizeLength) - 1
 		size := binary.BigEndian.Uint64(header[idLength:]) >> (64 - 8*sizeLength) & unknownSize
-		at += int64(idLength + sizeLength)
+		start := at
+		at = min(at+int64(idLength+sizeLength), s.size)
 		content := span{at, min(at+int64(size), s.size)}
 		switch id := number(header, 0, idLength); {
+		case start < attachmentsEnd:
+			if !fontType.Match(s.read(span{at, min(at+attachmentHead, content.to)})) {
+				s.overwrite(span{start, content.to}, voidHeader(content.to-start))
+			}
+		case id == idAttachments && size != unknownSize:
+			attachmentsEnd = content.to
+			continue
 		case id == idSegment, size == unknownSize: // live recordings don't know the size of their clusters
 			continue // with the elements inside
-		case id == idTags, id == idAttachments: // the element itself stays, because an index refers to it
+		case id == idTags: // the element itself stays, because an index refers to it
 			s.overwrite(content, voidHeader(content.size()))
 		}
 		at = content.to

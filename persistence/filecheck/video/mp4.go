@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"iter"
 	"slices"
+	"sort"
 )
 
 // keptBoxes lists the boxes that players need, by the box that contains them (ISO 14496-12 and QuickTime). The rotation is in
@@ -51,13 +52,15 @@ type box struct {
 type movie struct {
 	*scanner
 	sampleIndex
-	mediaData []span // the contents of mdat
-	otherData []span // the contents of unknown top-level boxes, and a trailer
+	mediaData  []span // the contents of mdat
+	otherBoxes []box  // unknown top-level boxes, and a trailer
+	framesEnd  int64  // the start of a moov that follows the last mdat, or else the end of the file
+	tagBytes   int64
 }
 
 // scanMP4 also handles HEIC and AVIF images, to which phones append a video. Package picture cleans the image itself.
 func scanMP4(s *scanner) {
-	m := &movie{scanner: s, sampleIndex: sampleIndex{tracks: map[int64]*track{}}}
+	m := &movie{scanner: s, framesEnd: s.size, sampleIndex: sampleIndex{tracks: map[int64]*track{}}}
 	var hasMovie, isImage bool
 	for b := range m.boxes("file", span{0, s.size}) {
 		if isImage && b.kind == "ftyp" {
@@ -65,32 +68,51 @@ func scanMP4(s *scanner) {
 			break
 		}
 		switch {
-		case len(m.mediaData)+len(m.otherData) > maxSpans:
+		case len(m.mediaData)+len(m.otherBoxes) > maxSpans:
 			m.err = ErrTooComplex
 		case b.kind == "moov", b.kind == "moof":
 			hasMovie = true
+			if b.kind == "moov" && len(m.mediaData) > 0 {
+				m.framesEnd = b.start
+			}
 			m.fragment = fragment{start: b.start, next: b.start}
 			m.scanChildren(b)
 		case b.kind == "mdat":
-			m.mediaData = append(m.mediaData, b.content)
-		case b.kind == "meta" && m.isImageIndex(b):
+			m.mediaData, m.framesEnd = append(m.mediaData, b.content), s.size
+		case b.kind == "meta" && m.metaHandler(b) == "pict":
 			isImage = true
 		case !slices.Contains(keptBoxes["file"], b.kind) && b.content.size() > 0:
-			if b.kind != "" && isPrintable(b.kind) { // otherwise it may be a frame after an mdat with a wrong size
-				m.markFree(b)
-			}
-			m.otherData = append(m.otherData, b.content)
+			m.otherBoxes = append(m.otherBoxes, b)
 		}
 	}
 	if !hasMovie && !isImage { // another format, or an unfinished recording that a tool may still repair
 		m.mask = nil
 		return
 	}
+	m.isIncomplete = m.isIncomplete || !isImage && len(m.samples) == 0
+	m.keepHarmlessTexts()
 	slices.SortFunc(m.samples, func(a, b span) int { return cmp.Compare(a.from, b.from) })
-	m.keepOnlySamples(m.otherData)
-	if !isImage && !m.isIncomplete && len(m.samples) > 0 {
+	m.removeOtherBoxes()
+	if !isImage && !m.isIncomplete {
 		m.keepOnlySamples(m.mediaData)
 	}
+}
+
+// removeOtherBoxes spares what may be frames. After an mdat with a wrong size, they look like boxes or a trailer.
+func (m *movie) removeOtherBoxes() {
+	var regions []span
+	for _, b := range m.otherBoxes {
+		if m.isIncomplete && b.start < m.framesEnd && !slices.Contains([]string{"uuid", "meta", "udta", "free", "skip"}, b.kind) {
+			continue
+		}
+		next := sort.Search(len(m.samples), func(i int) bool { return m.samples[i].from >= b.content.from })
+		isFrame := next > 0 && m.samples[next-1].to > b.start
+		if b.kind != "" && isPrintable(b.kind) && !isFrame {
+			m.markFree(b)
+		}
+		regions = append(regions, b.content)
+	}
+	m.keepOnlySamples(regions)
 }
 
 // boxes yields the boxes in a span. Only a box that is kept may be truncated.
@@ -127,11 +149,10 @@ func (m *movie) scanChildren(parent box) {
 		hasFragments = hasFragments || b.kind == "mvex"
 		switch {
 		case b.kind == "uuid" && string(m.header(b.content.from)) == sphericalUUID:
+		case b.kind == "udta":
+			m.scanTags(b)
 		case !slices.Contains(keptBoxes[parent.kind], b.kind):
-			if b.kind != "" {
-				m.markFree(b)
-			}
-			m.overwrite(b.content, "")
+			m.remove(b)
 		case b.kind == "trak":
 			if m.scanTrack(b) == "meta" {
 				metadataTracks = append(metadataTracks, b)
@@ -145,25 +166,31 @@ func (m *movie) scanChildren(parent box) {
 	// Zeros are a valid subtitle, but not valid metadata. So players must not see those tracks, unless fragments refer to them.
 	if !hasFragments {
 		for _, b := range metadataTracks {
-			m.markFree(b)
-			m.overwrite(b.content, "")
+			m.remove(b)
 		}
 	}
+}
+
+func (m *movie) remove(b box) {
+	if b.kind != "" {
+		m.markFree(b)
+	}
+	m.overwrite(b.content, "")
 }
 
 // markFree changes the type of a box to the one that players skip.
 func (m *movie) markFree(b box) { m.overwrite(span{b.start + 4, b.start + boxHeader}, "free") }
 
-func (m *movie) isImageIndex(meta box) bool {
+func (m *movie) metaHandler(meta box) string {
 	for b := range m.boxes("meta", span{meta.content.from + 4, meta.content.to}) { // after the version and flags
 		if b.kind == "hdlr" {
-			return handlerType(m.header(b.content.from)) == "pict"
+			return handlerType(m.header(b.content.from))
 		}
 	}
-	return false
+	return ""
 }
 
-// keepOnlySamples overwrites all but frames and sound. That includes what no track lists, such as the GPS log of many dash cams.
+// keepOnlySamples overwrites all but the kept samples. That includes what no track lists, such as the GPS log of many dash cams.
 func (m *movie) keepOnlySamples(regions []span) {
 	samples := m.samples
 	var keptUntil int64

@@ -25,11 +25,14 @@ type sampleIndex struct {
 	tables       map[string][]byte // of the current track, by the type of their box
 	tableBytes   int64
 	fragment     fragment
+	texts        []textChunk // samples that stay only if they are harmless
+	textBytes    int64
 }
 
 type track struct {
 	isRemoved  bool
-	sampleSize int64 // the default in fragments
+	text       *textTrack // nil for other kinds
+	sampleSize int64      // the default in fragments
 }
 
 // fragment is the state within a box moof.
@@ -69,6 +72,8 @@ func (m *movie) readIndexBox(b box) {
 		if m.tables[b.kind] == nil && !isDataHandler {
 			m.tables[b.kind] = table
 		}
+	case "cmov":
+		m.isIncomplete = true
 	case "trex":
 		trex := m.readTable(b)
 		m.trackByID(number(trex, 4, 4)).sampleSize = number(trex, 16, 4)
@@ -79,12 +84,15 @@ func (m *movie) readIndexBox(b box) {
 	}
 }
 
-func (m *movie) keep(offset, size int64) {
-	if len(m.samples) == maxSpans {
+func (m *movie) keep(t *track, offset, size int64) {
+	switch samples := (span{offset, offset + size}); {
+	case t.text != nil:
+		m.addText(textChunk{samples, t.text})
+	case len(m.samples) == maxSpans:
 		m.isIncomplete = true
-		return
+	default:
+		m.samples = append(m.samples, samples)
 	}
-	m.samples = append(m.samples, span{offset, offset + size})
 }
 
 // product multiplies two numbers of 32 bits. The result is at most the size of the file.
@@ -109,8 +117,12 @@ func (m *movie) scanTrack(trak box) (handler string) {
 		idOffset = 20
 	}
 	t := m.trackByID(number(tkhd, idOffset, 4))
-	t.isRemoved = !slices.Contains(keptHandlers, handler)
-	if !t.isRemoved && !m.keepChunks(handler == "soun") {
+	t.text = nil
+	if slices.Contains(textHandlers, handler) {
+		t.text = &textTrack{}
+	}
+	t.isRemoved = t.text == nil && !slices.Contains(keptHandlers, handler)
+	if !t.isRemoved && !m.keepChunks(t, handler == "soun") && t.text == nil {
 		m.isIncomplete = true
 	}
 	return handler
@@ -122,7 +134,7 @@ func (m *movie) scanTrack(trak box) (handler string) {
 //	stco, co64   count; the offset of each chunk
 //	stsc         count; for each run of similar chunks: first chunk, samples per chunk, description
 //	stsz         the size of all samples or 0, count; the size of each sample
-func (m *movie) keepChunks(isSound bool) bool {
+func (m *movie) keepChunks(t *track, isSound bool) bool {
 	offsets, width := m.tables["stco"], 4
 	if offsets == nil {
 		offsets, width = m.tables["co64"], 8
@@ -150,7 +162,7 @@ func (m *movie) keepChunks(isSound bool) bool {
 			size += number(sizes, 0, 4)
 			sizes = sizes[4:]
 		}
-		m.keep(number(offsets, 8+chunk*width, width), size)
+		m.keep(t, number(offsets, 8+chunk*width, width), size)
 	}
 	return unplaced <= 0
 }
@@ -214,8 +226,8 @@ func (m *movie) keepRun(trun []byte) {
 		}
 	}
 	if !f.isRemoved {
-		m.isIncomplete = m.isIncomplete || count > 0 && size == 0
-		m.keep(f.next, size)
+		m.isIncomplete = m.isIncomplete || count > 0 && size == 0 && f.text == nil
+		m.keep(&f.track, f.next, size)
 	}
 	f.next += size
 }

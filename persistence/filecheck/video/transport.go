@@ -51,18 +51,28 @@ func isPlayed(payload []byte) bool {
 		return number(payload, 1+int(number(payload, 0, 1)), 2)>>4 == programTable
 	}
 	kind := number(payload, 3, 1)
-	if kind == private || kind == extended { // sound such as AC-3, unless it is a drone's KLV or a GPS receiver's NMEA
-		start := text(payload, 9+int(number(payload, 8, 1)), 3)
-		return !slices.Contains([]string{"\x06\x0e\x2b", "$GP", "$GN", "$GS"}, start)
+	if kind == private || kind == extended { // sound such as AC-3
+		return !isLog(payload)
 	}
 	return kind >= firstAudio && kind <= lastVideo
+}
+
+// isLog reports whether a unit with a start code has a drone's KLV or a GPS receiver's NMEA.
+func isLog(payload []byte) bool {
+	return slices.Contains([]string{"\x06\x0e\x2b", "$GP", "$GN", "$GS"}, text(payload, 9+int(number(payload, 8, 1)), 3))
+}
+
+// stream is judged anew at each unit until an intact header shows what it is, so a damaged header costs only its own unit.
+type stream struct {
+	frameCleaner
+	isKept, isKnown bool
 }
 
 // transportReader empties the packets of all streams that aren't played, and the bytes outside of packets.
 type transportReader struct {
 	in          *bufio.Reader
-	prefix      int                     // bytes before each packet
-	streams     map[int64]*frameCleaner // by ID; nil for one that isn't played
+	prefix      int               // bytes before each packet
+	streams     map[int64]*stream // by ID
 	isOutOfSync bool
 	cleaned     []byte // what Read returns next; a part of the buffer of in
 }
@@ -92,16 +102,17 @@ func (r *transportReader) Read(p []byte) (int, error) {
 
 func (r *transportReader) clean(p packet) {
 	id, payload := p.id(), p.payload()
-	_, isKnown := r.streams[id]
-	if !isKnown && p.startsUnit() {
-		r.streams[id] = nil
-		if id < firstStreamID || isPlayed(payload) {
-			r.streams[id] = &frameCleaner{}
-		}
-	}
 	if r.streams[id] == nil {
+		r.streams[id] = &stream{}
+	}
+	s := r.streams[id]
+	if !s.isKnown && p.startsUnit() {
+		s.isKept = id < firstStreamID || isPlayed(payload)
+		s.isKnown = text(payload, 0, 3) == startCode && (s.isKept || isLog(payload))
+	}
+	if !s.isKept {
 		clear(payload)
 		return
 	}
-	r.streams[id].clean(payload)
+	s.clean(payload)
 }

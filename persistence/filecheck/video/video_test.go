@@ -90,7 +90,22 @@ func layouts() map[string]string {
 		chunkOf("LIST", "movi"+chunkOf("01tx", position+".")+chunkOf("00dc", frame)+"\x00damage.")+chunkOf("idx1", ""))
 	transport := strings.Repeat(packetOf("\x41\x00", startCode+"\xe0"), 20)
 	lastFrame := packetOf("\x01\x00", frame) + packetOf("\x01\x00", "")
+	compact := boxOf("moov", trackOf("vide", boxOf("stz2")))
+	tagged := func(tags ...string) string {
+		return fileType + boxOf("moov", boxOf("udta", boxOf("meta", zeros(4), boxOf("hdlr", zeros(8), "mdir"), boxOf("ilst", tags...))))
+	}
+	private := startCode + "\xbd" + zeros(5)
 	return map[string]string{
+		"title":                tagged(boxOf("\xa9xyz", position), boxOf("\xa9nam", frame), boxOf("\xa9cmt", position)),
+		"custom tags":          tagged(boxOf("----", position), boxOf("----", "iTunSMPB", frame)),
+		"covers":               tagged(boxOf("covr", "Exif\x00", position), boxOf("covr", "ns.adobe.com", position), boxOf("covr", frame)),
+		"chapters":             fileType + boxOf("moov", boxOf("udta", boxOf("chpl", position), boxOf("chpl", frame))),
+		"stz2, short mdat":     fileType + compact + boxOf("uuid", position) + boxOf("mdat") + frame,
+		"stz2, trailer":        fileType + boxOf("mdat", frame) + compact + position,
+		"cmov, short mdat":     fileType + boxOf("mdat") + boxOf(frame[:4], frame[4:]) + boxOf("moov", boxOf("cmov")) + position,
+		"frame like a box":     fileType + boxOf("mdat") + boxOf(frame[:4], frame[4:], position) + movieAt(first+4),
+		"damaged first unit":   transport + packetOf("\x43\x00", position) + packetOf("\x43\x00", startCode+"\xc0"+frame),
+		"log of mixed lines":   transport + packetOf("\x43\x00", private+"$GP") + packetOf("\x43\x00", private+position) + lastFrame,
 		"XMP":                  start + boxOf("uuid", zeros(16), position) + index,
 		"trailer":              start + index + position,
 		"no ftyp":              boxOf("mdat", frame, position) + movieAt(8),
@@ -123,6 +138,40 @@ func TestLayouts(t *testing.T) {
 		}
 		if clean(t, got) != got {
 			t.Errorf("%s: the clean file was changed", name)
+		}
+	}
+}
+
+func TestTextTracks(t *testing.T) {
+	line := func(s string) string { return words(len(s))[2:] + s }
+	for isKept, chunks := range map[bool][]string{
+		true: {
+			line("Grüße,\n世界") + boxOf("styl", words(1, 2)) + line("") + line("Chapter 2") + boxOf("encd", words(256)),
+			line("The GPS (broken) shows no latitude."), line("1.000 to 2.000, at 3.14159 or 20°"), line("\xfe\xff\x00H\x00i"),
+			boxOf("vttc", boxOf("payl", "Hello")), `<tt><p begin="00:00:01.000" end="00:00:02.000">Hello</p></tt>`,
+		},
+		false: {
+			line("F/2.8, GPS (20.5, 10.1, 19)"), line("[latitude: -10.1]"), line("$GNRMC,1"), "$GPGGA,1", line("10.1234, 20.5678"),
+			line("N10.12 E20.56"), line("10.12 N, 20.56 E"), line("10° 7' N"), line("\x01\x02"), line("\x9a\x9b"),
+			line("Hello") + boxOf("gps ", "data"), line("\xfe\xff\x00l\x00a\x00t\x00=\x001"), boxOf("vttc", boxOf("payl", position)),
+			strings.Repeat("x", maxTextBytes),
+		},
+	} {
+		for _, chunk := range chunks {
+			const first = 20
+			hello := line("Hello")
+			at, n := first+len(frame), len(hello)
+			got := clean(t, fileType+boxOf("mdat", frame, hello, hello, chunk)+boxOf("moov",
+				trackOf("vide", tablesOf([]int{first}, []int{len(frame)})),
+				trackOf("text", tablesOf([]int{at}, []int{n})),
+				trackOf("sbtl", tablesOf([]int{at + n, at + 2*n}, []int{n, len(chunk)}))))
+			want := hello + chunk
+			if !isKept {
+				want = zeros(len(want))
+			}
+			if !strings.HasPrefix(got[first:], frame+hello+want) {
+				t.Errorf("%.80q: got %.120q", chunk, got)
+			}
 		}
 	}
 }
@@ -163,7 +212,7 @@ func TestFramesSplitAnywhere(t *testing.T) {
 }
 
 func TestScanErrors(t *testing.T) {
-	for kind, count := range map[string]int{"udta": maxEdits, "trak": maxTracks} {
+	for kind, count := range map[string]int{"abcd": maxEdits, "trak": maxTracks} {
 		file := fileType + boxOf("moov", strings.Repeat(boxOf(kind), count+1))
 		if _, err := Scan(strings.NewReader(file), int64(len(file))); !errors.Is(err, ErrTooComplex) {
 			t.Errorf("too many of %s: %v", kind, err)
@@ -178,7 +227,7 @@ func TestScanErrors(t *testing.T) {
 // TestOnlySamplesStay interleaves tracks and unlisted data in any order, and reads the result at any offset.
 func TestOnlySamplesStay(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		kinds := []string{"vide", "soun", "meta", "text", "camm", "unlisted"}
+		kinds := []string{"vide", "soun", "meta", "data", "camm", "unlisted"}
 		start := len(fileType) + boxHeader
 		offsets, sizes := map[string][]int{"vide": {start}}, map[string][]int{"vide": {len(frame)}}
 		data, want, tracks := frame, frame, ""
@@ -216,5 +265,6 @@ func FuzzClean(f *testing.F) {
 	}
 	run := boxOf("traf", boxOf("tfhd", words(0x10, 1, 4)), boxOf("trun", words(0x201, 1, 68, 4)))
 	f.Add(fileType + boxOf("moof", run) + boxOf("mdat", frame))
+	f.Add(fileType + boxOf("mdat", "\x00\x02Hi", boxOf("styl")) + boxOf("moov", trackOf("text", tablesOf([]int{20}, []int{12}))))
 	f.Fuzz(func(t *testing.T, file string) { clean(t, file) })
 }
