@@ -8,6 +8,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v3"
 
@@ -82,7 +83,8 @@ func requireOwnArchive(ctx context.Context, db *persistence.DB, file string) err
 	case err != nil:
 		return fmt.Errorf("no backup was made, because %s may be another server's archive (%w): name another file, or add --replace", file, err)
 	case isOther:
-		return fmt.Errorf("no backup was made, because %s is another server's archive: restore it, name another file, or add --replace", file)
+		return fmt.Errorf("no backup was made, because %s is another server's archive, or newer than the one this server was "+
+			"restored from: restore it, name another file, or add --replace", file)
 	}
 	return nil
 }
@@ -118,7 +120,9 @@ func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*
 	if err != nil {
 		return nil, err
 	}
-	file, err := os.CreateTemp(filepath.Dir(name), "."+filepath.Base(name)+".*.incomplete") // with mode 0600
+	prefix := "." + filepath.Base(name) + "."
+	removeAbandoned(filepath.Dir(name), prefix)
+	file, err := os.CreateTemp(filepath.Dir(name), prefix+"*"+incompleteSuffix) // with mode 0600
 	if err != nil {
 		return nil, fmt.Errorf("create archive: %w", err)
 	}
@@ -138,6 +142,21 @@ func createFile(name string, create func(io.Writer) (*backup.Summary, error)) (*
 	}
 	_ = persistence.SyncPath(filepath.Dir(name)) // syncs the new name; fails where directories cannot be synced
 	return summary, nil
+}
+
+const incompleteSuffix = ".incomplete"
+
+// removeAbandoned deletes what killed backups to the same file have left.
+func removeAbandoned(dir, prefix string) {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if !strings.HasPrefix(entry.Name(), prefix) || !strings.HasSuffix(entry.Name(), incompleteSuffix) {
+			continue
+		}
+		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > time.Hour {
+			_ = os.Remove(filepath.Join(dir, entry.Name()))
+		}
+	}
 }
 
 // archivePath returns the path to which a finished archive is renamed. A rename would fail for a directory, and would

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/rookery-chat/rookery/persistence/backup"
 )
@@ -43,5 +44,23 @@ func TestBackupThroughLink(t *testing.T) {
 	})
 	if got, _ := os.ReadFile(target); err != nil || string(got) != "new" {
 		t.Errorf("the target of the link has %q, %v", got, err)
+	}
+}
+
+func TestBackupRemovesAbandonedFile(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct {
+		age   time.Duration
+		stays bool
+	}{".a.1.incomplete": {2 * time.Hour, false}, ".a.2.incomplete": {0, true}, ".b.1.incomplete": {2 * time.Hour, true}} {
+		dir := t.TempDir()
+		path := filepath.Join(dir, name)
+		if err := errors.Join(os.WriteFile(path, nil, 0o600), os.Chtimes(path, time.Time{}, time.Now().Add(-c.age))); err != nil {
+			t.Fatal(err)
+		}
+		_, _ = createFile(filepath.Join(dir, "a"), func(io.Writer) (*backup.Summary, error) { return &backup.Summary{}, nil })
+		if _, err := os.Stat(path); (err == nil) != c.stays {
+			t.Errorf("%s: %v", name, err)
+		}
 	}
 }

@@ -92,6 +92,9 @@ func (c *creator) addDatabase(ctx context.Context, tx pgx.Tx) error {
 	if err := describeTables(ctx, tx, &c.summary.Manifest); err != nil {
 		return err
 	}
+	if err := tx.QueryRow(ctx, selectRestoration).Scan(&c.summary.Restoration); err != nil {
+		return err
+	}
 	if err := c.listFiles(ctx, tx); err != nil {
 		return err
 	}

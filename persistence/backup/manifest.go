@@ -34,6 +34,8 @@ type Manifest struct {
 	Tables  []Table   `json:"tables"`
 	Files   int64     `json:"files"` // how many files the database names, even if the storage lacks some
 
+	Restoration Restoration `json:"restoration,omitzero"` // of the server that was backed up
+
 	// EncryptionKey is the content of the server's key file, without which the secrets in the rows can't be read.
 	EncryptionKey string `json:"encryptionKey,omitempty"`
 }

@@ -9,14 +9,29 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
 )
 
 const userTable = "app_user"
 
+// Restoration distinguishes a restored server from its original, which has the same users. It is zero for an original.
+type Restoration struct {
+	ID   string    `json:"id"`
+	From time.Time `json:"from"` // when the restored archive was created
+}
+
+// The Restoration is in instance_secret, which the schema of every release has.
+const (
+	selectRestoration = `SELECT coalesce((SELECT value FROM instance_secret WHERE name = 'restoration'), '{}')::json`
+	upsertRestoration = `INSERT INTO instance_secret (name, value) VALUES ('restoration', $1::json::text)
+		ON CONFLICT (name) DO UPDATE SET value = excluded.value`
+)
+
 // IsOfAnotherServer reports whether a file is an archive with users, and db has none of its owners. Unlike an ID in the
-// manifest, that works with archives of every release. A restored or moved server counts as the same one.
+// manifest, that works with archives of every release. A restored server shares only the history up to its archive
+// with the original.
 func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bool, error) {
 	file, err := os.Open(name) // not Open, which refuses the archives of newer releases
 	if errors.Is(err, fs.ErrNotExist) {
@@ -32,6 +47,13 @@ func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bo
 	}
 	if err != nil || manifest.Users() == 0 {
 		return false, nil //nolint:nilerr // it is no archive, such as an empty file from mktemp
+	}
+	var own Restoration
+	if err := db.Pool().QueryRow(ctx, selectRestoration).Scan(&own); err != nil {
+		return false, persistence.OneLine(err)
+	}
+	if manifest.Restoration.ID != own.ID && manifest.Created.After(own.From) {
+		return true, nil
 	}
 	owners, err := (&Archive{Summary: Summary{Manifest: manifest}, file: file}).owners(ctx)
 	if err != nil {

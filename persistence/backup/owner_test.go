@@ -3,6 +3,7 @@ package backup_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/persistence/backup"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -32,4 +33,26 @@ func TestOwnerAfterRestore(t *testing.T) {
 	}
 	expect(copied, protocol.OwnershipForeign)
 	expect(original, protocol.OwnershipOwn)
+}
+
+func TestArchiveOfRestoredCopy(t *testing.T) {
+	t.Parallel()
+	const common = "testdata/1ae122e4.tar.zst"
+	original, copied := newInstance(t, pgtest.Empty(t)), newInstance(t, pgtest.Empty(t))
+	original.mustRestore(common)
+	copied.mustRestore(common)
+	ofOriginal, _ := original.backUp(nil)
+	ofCopy, _ := copied.backUp(nil)
+	expect := func(name string, want bool) {
+		t.Helper()
+		if got, err := backup.IsOfAnotherServer(t.Context(), copied.db, name); got != want || err != nil {
+			t.Errorf("%s is another server's: %v, %v", name, got, err)
+		}
+	}
+	expect(common, false)
+	expect("testdata/1fa4d355.tar.zst", true)
+	// The clock of this machine may be behind the archive's date.
+	copied.exec(`UPDATE instance_secret SET value = value::jsonb - 'from' WHERE name = 'restoration'`)
+	expect(ofCopy, false)
+	expect(ofOriginal, true)
 }

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"crypto/rand"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -47,6 +48,9 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 			return err
 		}
 		if err := persistence.SetMayAdopt(ctx, tx, isEmpty); err != nil {
+			return err
+		}
+		if _, err := tx.Exec(ctx, upsertRestoration, Restoration{ID: rand.Text(), From: a.Created}); err != nil {
 			return err
 		}
 		// The old server may have had another kind of storage. NewFileStorageType is the kind in which this one stores files.
