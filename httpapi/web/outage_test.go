@@ -1,6 +1,9 @@
 package web_test
 
 import (
+	"bytes"
+	"image"
+	"image/png"
 	"net/http"
 	"path"
 	"strings"
@@ -49,8 +52,11 @@ func TestTabRenewsItsToken(t *testing.T) {
 	oskar.See("During the nap")
 
 	// The socket can also outlast the cookie for images.
-	pixel := webtest.Eval[[]byte](oskar, `document.createElement("canvas").toDataURL().split(",")[1]`)
-	id := bea.Upload("empty.png", "image/png", pixel)
+	var pixel bytes.Buffer
+	if err := png.Encode(&pixel, image.NewGray(image.Rect(0, 0, 1, 1))); err != nil {
+		t.Fatal(err)
+	}
+	id := bea.Upload("pixel.png", "image/png", pixel.Bytes())
 	webtest.Ask[any](bea, "POST", "/api/messages", map[string]any{
 		"channelId": path.Base(oskar.PathOf("announcements")), "attachments": []string{id},
 		"spans": []map[string]string{{"type": "PLAINTEXT", "text": "An image"}},
