@@ -152,7 +152,6 @@ func TestNotifyGrowth(t *testing.T) {
 	r.exec(`INSERT INTO role_assignment (id, user_id, community_id, role_id)
 		SELECT gen_random_uuid(), id, $1, $2 FROM app_user WHERE username LIKE 'u%' ON CONFLICT DO NOTHING`, protocol.CommunityID{1}, protocol.RoleID{1})
 	r.exec(`INSERT INTO push_subscription (id, user_id, endpoint, keys) SELECT gen_random_uuid(), id, id::text, '{}' FROM app_user`)
-	r.exec(`UPDATE membership SET notification_level = 'all' WHERE user_id = $1`, r.me) // so that it is no broadcast
 	r.exec(`ANALYZE`)
 	special := protocol.SpecialChannel
 	all := r.message(1, "@channel")
@@ -170,9 +169,12 @@ func TestNotifyGrowth(t *testing.T) {
 		read, before = append(read, n-before), n
 		return err
 	}
+	noneConnected := persistence.Attendance{
+		Connected: func(context.Context, *persistence.Notice) ([]protocol.UserID, error) { return nil, nil },
+	}
 	var order []string
 	for step := 0; ; step++ {
-		n, found, err := r.db.NotifyStep(t.Context(), farFuture, persistence.Attendance{}, push)
+		n, found, err := r.db.NotifyStep(t.Context(), farFuture, noneConnected, push)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -184,11 +186,11 @@ func TestNotifyGrowth(t *testing.T) {
 			r.mention(2)
 		}
 	}
-	// If both messages were queued in the same millisecond, the older one comes first.
-	if got, want := fmt.Sprint(order), "[1 1 2 1 1 1 1 1]"; got != want && got != "[1 1 1 2 1 1 1 1]" {
+	// If both messages were queued in the same millisecond, the older one comes first. The last step is the second pass.
+	if got, want := fmt.Sprint(order), "[1 1 2 1 1 1 1 1 1]"; got != want && got != "[1 1 1 2 1 1 1 1 1]" {
 		t.Errorf("notifications were made in the order %v of messages, want %s", got, want)
 	}
-	const maxRowsPerUser = 14    // about one row from each table that the statement reads
+	const maxRowsPerUser = 20    // a broadcast reads 19 at this size
 	for i, n := range read[1:] { // the first step also counts the rows that the test has written above
 		if n > maxRowsPerUser*persistence.NoticeBatch {
 			t.Errorf("step %d read %d rows", i+1, n)
