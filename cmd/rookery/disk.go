@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -60,8 +61,12 @@ func (s *server) lowDisk() *protocol.LowDisk {
 // watchDisk returns the periodic task that warns the operator and the owners of a disk that is filling up.
 func (s *server) watchDisk() func(context.Context) {
 	var warnedAt time.Time
+	sweeper := &blob.Sweeper{DB: s.db, Blobs: s.blobs, Log: s.log}
 	return func(ctx context.Context) {
 		u := s.measureDisk()
+		if u.IsScarce() && s.blobs.NewFileDir() != "" { // an owner who sees no effect would delete more than necessary
+			_, _ = sweeper.SweepDeleted(ctx, protocol.InstantOf(time.Now())) // the scheduled sweep reports errors
+		}
 		if !u.IsLow() || time.Since(warnedAt) < diskWarningInterval {
 			return
 		}

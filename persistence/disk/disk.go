@@ -50,7 +50,10 @@ func Fullest(dirs ...string) (fullest Usage) {
 func (u Usage) Reserve() uint64 { return min(maxReserve, u.Total/4) }
 
 // IsLow reports whether it is time to warn the owners.
-func (u Usage) IsLow() bool { return u.Free < max(2*u.Reserve(), min(u.Total/10, maxWarning)) }
+func (u Usage) IsLow() bool { return u.IsScarce() || u.Free < min(u.Total/10, maxWarning) }
+
+// IsScarce reports whether the largest files may no longer fit.
+func (u Usage) IsScarce() bool { return u.Free < 2*u.Reserve() }
 
 // HasLessThan reports whether less than size is known to be free.
 func (u Usage) HasLessThan(size uint64) bool { return u.Total > 0 && u.Free < size }

@@ -83,7 +83,7 @@ func (e *examination) checkDisks(context.Context) {
 		case u.Total == 0: // checkFiles reports a missing data directory
 		case u.IsLow():
 			report := e.note
-			if u.HasLessThan(2 * u.Reserve()) {
+			if u.IsScarce() {
 				report = e.problem
 			}
 			report(subject, "delete files or add space", "only %d MB are free in %s, and uploads stop at %d MB", u.Free>>20, dir, u.Reserve()>>20)

@@ -123,7 +123,7 @@ func TestUploadsLeaveReserve(t *testing.T) {
 	if err := api.Call(within(t), "DELETE", "/api/file-upload/"+large.ID.String(), nil, nil); err != nil {
 		t.Fatal(err)
 	}
-	sweepDeletedFiles(t, databaseURL(t, n))
+	await(t, "the space is freed", func() bool { return strings.Contains(n.tail(), "removed deleted files") })
 	u.mustUpload("a.bin", "application/octet-stream", make([]byte, 1<<20), fields)
 	expectCleanLogs(t, n)
 

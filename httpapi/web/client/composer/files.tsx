@@ -31,7 +31,8 @@ function Row({ file }: { file: Upload }) {
   const hasFailed = state === "refused" || state === "lost";
   const picture = type.startsWith("image/") && !hasFailed && !isSpoiler(name) ? previewUrl(id) : undefined;
   const sound = isMemo(file) && state !== "lost" ? previewUrl(id) : undefined;
-  const canRetry = hasFailed && (file.reason?.code === "broken" || file.reason?.code === "quota");
+  const needsSpace = file.reason?.code === "quota" || file.reason?.failure?.errorCode === "DISK_FULL";
+  const canRetry = hasFailed && (file.reason?.code === "broken" || needsSpace);
   if (sound && !hasFailed)
     return (
       <li class={css.memo}>

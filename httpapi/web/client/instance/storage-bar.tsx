@@ -7,30 +7,40 @@ import { useRead } from "../parts/use-load";
 import * as css from "../settings/bar.module.css";
 import { go } from "../state/route";
 import { text } from "../text";
-import type { StorageHealth } from "../wire/types";
+import type { LowDisk, StorageHealth } from "../wire/types";
 
-const checkInterval = 600_000;
+const checkInterval = 60_000;
 
-/** The warning that the owner has closed. It returns with the next page load. */
-const dismissed = signal("");
+/** The warnings that the owner has closed. They return with the next page load. */
+const dismissed = signal<readonly string[]>([]);
 
-function mostUrgentWarning({ lowDisks, ownership, keptOrphans }: StorageHealth) {
-  if (lowDisks.length > 0) return text.instance.lowDisk;
-  if (ownership === "FOREIGN") return text.instance.foreignStorage;
-  return keptOrphans > 0 ? text.instance.keptOrphans(keptOrphans) : "";
+/** Loads what a server owner must know about the disks and the file storage, and keeps it current. */
+export function useStorageHealth() {
+  const health = useRead("statistics", "storage.health", {});
+  useEffect(() => {
+    const timer = setInterval(() => document.hidden || health.retry(), checkInterval);
+    return () => clearInterval(timer);
+  }, [health]);
+  return health.value;
 }
+
+/** Uploads stop before the reserve is reached, so a disk is full with a little more. */
+export const diskWarning = ({ freeBytes, reserveBytes }: LowDisk) =>
+  freeBytes < 1.05 * reserveBytes ? text.instance.fullDisk : text.instance.lowDisk;
+
+const warningsOf = ({ lowDisks, ownership, keptOrphans }: StorageHealth) => [
+  ...lowDisks.map(diskWarning),
+  ownership === "FOREIGN" && text.instance.foreignStorage,
+  keptOrphans > 0 && text.instance.keptOrphans(keptOrphans),
+];
 
 /** Leads a server owner to the warnings in the overview, which they may not open for months. */
 export function StorageBar() {
-  const health = useRead("statistics", "storage.health", {});
-  useEffect(() => {
-    const timer = setInterval(() => health.retry(), checkInterval);
-    return () => clearInterval(timer);
-  }, [health]);
-  const warning = health.value && mostUrgentWarning(health.value);
-  if (!warning || warning === dismissed.value) return null;
+  const health = useStorageHealth();
+  const warning = health && warningsOf(health).find((found) => found && !dismissed.value.includes(found));
+  if (!warning) return null;
   const dismiss = () => {
-    dismissed.value = warning;
+    dismissed.value = [...dismissed.value, warning];
   };
   return (
     <div class={css.bar}>

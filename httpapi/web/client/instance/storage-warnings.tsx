@@ -1,20 +1,20 @@
 import type { ComponentChildren } from "preact";
 import { HelpLink } from "../parts/help-link";
-import { useRead } from "../parts/use-load";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import * as css from "./overview.module.css";
+import { diskWarning, useStorageHealth } from "./storage-bar";
 
-/** What a server owner must know about the disks and the file storage. */
+/** Explains each warning about the disks and the file storage, with its remedy. */
 export function StorageWarnings() {
-  const health = useRead("statistics", "storage.health", {}).value;
+  const health = useStorageHealth();
   if (!health) return null;
   const words = text.instance;
   return (
     <>
-      {health.lowDisks.map(({ node, path, freeBytes, reserveBytes }) => (
-        <Warning key={node + path} title={words.lowDisk} help="disk-space">
-          {words.lowDiskHint(bytes(freeBytes), `${node}:${path}`, bytes(reserveBytes))}
+      {health.lowDisks.map((disk) => (
+        <Warning key={disk.node + disk.path} title={diskWarning(disk)} help="disk-space">
+          {words.lowDiskHint(bytes(disk.freeBytes), `${disk.node}:${disk.path}`, bytes(disk.reserveBytes))}
         </Warning>
       ))}
       {health.ownership === "FOREIGN" && (

@@ -125,6 +125,7 @@ export const instance: Texts["instance"] = {
   disk: "Festplatte",
   viewDetails: "Details ansehen",
   lowDisk: "Der Speicherplatz des Servers wird knapp.",
+  fullDisk: "Die Festplatte des Servers ist voll, deshalb werden Uploads abgelehnt.",
   lowDiskHint: (free, disk, reserve) =>
     `${free} frei in ${disk}. Bei ${reserve} stoppen Uploads, damit der Chat weiterläuft. Lösche Dateien oder schaffe mehr Platz.`,
   foreignStorage: "Der Dateispeicher gehört einer anderen Datenbank.",

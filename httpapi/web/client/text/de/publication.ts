@@ -35,7 +35,7 @@ export const publication: Texts["publication"] = {
   offlineNote: (channels) => `Die öffentlichen Seiten von ${channels} gehen offline.`,
   serverOfflineNote: "Die öffentlichen Seiten aller Communitys gehen offline, bis du dies wieder einschaltest.",
   communityOfflineNote: "Falls sie öffentliche Seiten hat, gehen diese offline.",
-  excludeNote: "Diese Nachrichten und die Beiträge, die mit ihnen beginnen, gehen offline.",
+  excludeNote: "Nachrichten, die diese Option einschließt, und die mit ihnen begonnenen Beiträge gehen offline.",
   offlineButton: "Seiten offline nehmen",
   publicAs: "In Kanälen, die im Web stehen",
   publicAsHint:

@@ -123,6 +123,7 @@ export const instance = {
   disk: "Disk",
   viewDetails: "View details",
   lowDisk: "The server is running out of disk space.",
+  fullDisk: "The server's disk is full, so uploads are refused.",
   lowDiskHint: (free: string, disk: string, reserve: string) =>
     `${free} free in ${disk}. Uploads stop at ${reserve}, so that chat keeps working. Delete files or add space.`,
   foreignStorage: "The file storage belongs to another database.",

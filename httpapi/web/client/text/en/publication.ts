@@ -32,7 +32,7 @@ export const publication = {
   offlineNote: (channels: string) => `The public pages of ${channels} will go offline.`,
   serverOfflineNote: "The public pages of all communities will go offline until you turn this on again.",
   communityOfflineNote: "Any public pages it has will go offline.",
-  excludeNote: "These messages and the posts they started will go offline.",
+  excludeNote: "The messages that this option adds, and the posts they started, will go offline.",
   offlineButton: "Take pages offline",
   publicAs: "In channels published on the web",
   publicAsHint: "Also applies to messages you've already sent. Members still see your name and messages.",
