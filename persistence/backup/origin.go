@@ -46,7 +46,7 @@ func IsOfAnotherServer(ctx context.Context, db *persistence.DB, name string) (bo
 		return false, err
 	}
 	if err != nil || manifest.Users() == 0 {
-		return false, nil //nolint:nilerr // it is no archive, such as an empty file from mktemp
+		return false, nil // it is no archive, such as an empty file from mktemp
 	}
 	var own Restoration
 	if err := db.Pool().QueryRow(ctx, selectRestoration).Scan(&own); err != nil {

@@ -12,10 +12,9 @@ import (
 func TestPhysicalCopy(t *testing.T) {
 	const own, pending, foreign = protocol.OwnershipOwn, protocol.OwnershipPending, protocol.OwnershipForeign
 	now := time.Now()
-	claim := func(address string, startedAgo, renewedAgo time.Duration) persistence.StorageClaim {
-		return persistence.StorageClaim{
-			Database: "d", Address: address, StartedAt: now.Add(-startedAgo * time.Minute), RenewedAt: now.Add(-renewedAgo * time.Minute),
-		}
+	ago := func(minutes int) time.Time { return now.Add(-time.Duration(minutes) * time.Minute) }
+	claim := func(address string, started, renewed int) persistence.StorageClaim {
+		return persistence.StorageClaim{Database: "d", Address: address, StartedAt: ago(started), RenewedAt: ago(renewed)}
 	}
 	for name, c := range map[string]struct {
 		inStorage, inDatabase persistence.StorageClaim

@@ -6,6 +6,7 @@ import { SwitchRow } from "../parts/switch";
 import { toast, toastFailure } from "../parts/toast";
 import { useDraft } from "../settings/draft";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
+import { afterWarning, warningForClosing } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { channelOf } from "../state/channel";
 import { hasNamesake } from "../state/channel-name";
@@ -19,7 +20,6 @@ import { AudienceChoice } from "./audience";
 import { CategoryField, SlowMode, TopicField, UserLimit } from "./channel-fields";
 import { ChannelPeople } from "./channel-people";
 import { move } from "./move";
-import { afterWarning, warningForClosing } from "./offline-warning";
 import { DialogWithPermissions } from "./permission-tabs";
 
 /** The dialog with the settings of a channel and, if it is private, its members. */

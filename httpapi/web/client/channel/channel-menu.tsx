@@ -3,12 +3,12 @@ import { openConfirm } from "../parts/confirm";
 import { MenuItem } from "../parts/menu";
 import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
+import { warningForClosing } from "../settings/offline-warning";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import type { Channel } from "../wire/types";
 import { MoveItems } from "./move-items";
-import { warningForClosing } from "./offline-warning";
 
 export const openChannelSettings = (channel: Channel, firstTab?: string) =>
   openDialogOnDemand(async () => (await import("./channel-edit")).EditChannel, { channel, firstTab });

@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import { warningForClosing } from "../channel/offline-warning";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { TextArea, TextField } from "../parts/field";
@@ -8,6 +7,7 @@ import { Period } from "../parts/period";
 import { type Picture, PictureField, uploadPicture, usePreview } from "../parts/picture";
 import { Tile } from "../parts/tile";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
+import { warningForClosing } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";

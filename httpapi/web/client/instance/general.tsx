@@ -1,4 +1,3 @@
-import { afterWarning } from "../channel/offline-warning";
 import { TextArea, TextField } from "../parts/field";
 import { Form } from "../parts/form";
 import { LoadError } from "../parts/load-error";
@@ -9,6 +8,7 @@ import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { useRead } from "../parts/use-load";
 import { useDraft } from "../settings/draft";
+import { afterWarning } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { PageHead } from "../settings/table";
 import { instance } from "../state/me";

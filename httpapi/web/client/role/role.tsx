@@ -1,5 +1,4 @@
 import { useState } from "preact/hooks";
-import { afterWarning, warningForRole } from "../channel/offline-warning";
 import { Button } from "../parts/button";
 import { openConfirm } from "../parts/confirm";
 import { CopyId } from "../parts/copy-id";
@@ -7,6 +6,7 @@ import { TextField } from "../parts/field";
 import { HelpLink } from "../parts/help-link";
 import * as page from "../parts/page.module.css";
 import { Rows } from "../parts/rows";
+import { afterWarning, warningForRole } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
 import { mayGrant, mayInCommunity } from "../state/permission";
 import { isAboveRole, mayManageRole } from "../state/rank";

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isOpenToMembers } from "../channel/offline-rule";
 import { emptyOverride, type OverrideState, withState } from "../channel/override-draft";
+import { isOpenToMembers } from "../settings/offline-rule";
 
 test("which permissions keep public pages online", () => {
   const rows: [Parameters<typeof emptyOverride>, OverrideState, ifMembersRead: boolean, otherwise: boolean][] = [

@@ -1,12 +1,11 @@
-import type { Role } from "../wire/types";
-import type { Override } from "./override-draft";
+import type { Override, Role } from "../wire/types";
 
 /** Whether a published channel's pages are online with these permissions. The server's rule is `open_to_members`. */
 export function isOpenToMembers(overrides: readonly Override[], member: Pick<Role, "id" | "actions">): boolean {
   const ofGroups = overrides.filter(({ userId }) => !userId);
-  if (ofGroups.some(({ deny }) => deny.includes("READ_CHANNEL"))) return false;
+  if (ofGroups.some(({ deny }) => deny?.includes("READ_CHANNEL"))) return false;
   return (
     (member.actions.includes("READ_CHANNEL") && member.actions.includes("READ_MESSAGE")) ||
-    ofGroups.some(({ roleId, allow }) => (!roleId || roleId === member.id) && allow.includes("READ_CHANNEL"))
+    ofGroups.some(({ roleId, allow }) => (!roleId || roleId === member.id) && allow?.includes("READ_CHANNEL"))
   );
 }

@@ -5,9 +5,8 @@ import { isMemberRole, rolesIn } from "../state/role";
 import { text } from "../text";
 import { list } from "../text/format";
 import { read } from "../wire/connection";
-import type { Category, Channel, Role } from "../wire/types";
+import type { Category, Channel, Override, Role } from "../wire/types";
 import { isOpenToMembers } from "./offline-rule";
-import type { Override } from "./override-draft";
 
 // Which changes take public pages offline. A warning is a sentence, or empty if the change takes none.
 
@@ -43,7 +42,7 @@ const usualMemberRole: Pick<Role, "id" | "actions"> = { id: "", actions: ["READ_
 export async function warningForSync(channel: Channel, categoryId: string | null | undefined): Promise<string> {
   if (!categoryId || !isPublished(channel)) return "";
   const { overwrites } = await read("override.getOfCategory", { communityId: channel.communityId, id: categoryId });
-  return warningForOverrides(channel, overwrites as Override[]);
+  return warningForOverrides(channel, overwrites);
 }
 
 /** For saving a role, which has its new permissions. */
@@ -52,6 +51,6 @@ export async function warningForRole(communityId: string, role: Role): Promise<s
   const maySeeOverrides = mayInCommunity("MANAGE_CHANNEL_PERMISSIONS", communityId);
   const all = maySeeOverrides ? await read("override.list", { communityId }) : [];
   const staysOpen = ({ id }: Channel) =>
-    all.some(({ channelId, overwrites }) => channelId === id && isOpenToMembers(overwrites as Override[], role));
+    all.some(({ channelId, overwrites }) => channelId === id && isOpenToMembers(overwrites, role));
   return warningForClosing((await publishedIn(communityId)).filter((channel) => !staysOpen(channel)));
 }
