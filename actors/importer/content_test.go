@@ -52,7 +52,7 @@ func TestStoreContent(t *testing.T) {
 	}{
 		"photo with metadata":      {strings.NewReader(withComment), attachment, "image/jpeg", jpegImage},
 		"avatar with metadata":     {strings.NewReader(withComment), avatar, "image/jpeg", jpegImage},
-		"video with a position":    {strings.NewReader(movie + "udta+10"), attachment, "video/mp4", movie + "free\x00\x00\x00"},
+		"video with a position":    {strings.NewReader(movie + "udta+10"), attachment, "video/mp4", movie + "udta\x00\x00\x00"},
 		"motion photo":             {strings.NewReader(jpegImage + movie + "udta+10"), attachment, "image/jpeg", jpegImage},
 		"image without a height":   {strings.NewReader(withoutHeight), attachment, protocol.TypeUnknown, withoutHeight},
 		"avatar without a height":  {strings.NewReader(withoutHeight), avatar, "", ""},

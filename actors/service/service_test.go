@@ -48,6 +48,7 @@ func newServiceWith(t *testing.T, actors dispatch.Asker) *Service {
 	return New(dispatch.New(dispatch.Config{Cluster: actors, DB: db}), Config{
 		Cluster: actors, DB: db, Passwords: dispatchtest.Hasher{}, Voice: voiceStub{},
 		Machine:       func() (m protocol.Machine) { return m },
+		StorageHealth: func(context.Context) (h protocol.StorageHealth, _ error) { return h, nil },
 		Console:       func(context.Context) (c protocol.Console) { return c },
 		DiscordReader: sources.DiscordReader{}, // without a URL, it reaches nothing
 		CheckSemaphore: func(context.Context, string) (string, error) {

@@ -39,8 +39,10 @@ func TestArchiveOfRestoredCopy(t *testing.T) {
 	t.Parallel()
 	const common = "testdata/1ae122e4.tar.zst"
 	original, copied := newInstance(t, pgtest.Empty(t)), newInstance(t, pgtest.Empty(t))
-	original.mustRestore(common)
-	copied.mustRestore(common)
+	for _, i := range []*instance{original, copied} {
+		i.mustRestore(common)
+		i.exec(`DELETE FROM report_file; UPDATE file SET deleted_at = now()`) // the archive lacks most of their bytes
+	}
 	ofOriginal, _ := original.backUp(nil)
 	ofCopy, _ := copied.backUp(nil)
 	expect := func(name string, want bool) {

@@ -50,7 +50,7 @@ func checkPublicNames(f publicForum) {
 	f.as("target", renameSelf+`{"nickname":"Tamsin"}`)
 	expect("!Tamsin")
 	f.reply("target", "under my own name")
-	f.expect(questionPage, "Tamsin", "Anonymous", "!@Tamsin", "!Original poster")
+	f.expect(questionPage, "Tamsin</b>", "!@Tamsin", `Anonymous</b> <span class="tag">Original poster`, "!Tamsin</b> <span")
 }
 
 func denyView(target string) string {
