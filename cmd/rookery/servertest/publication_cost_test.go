@@ -30,8 +30,10 @@ func TestPublicPageCost(t *testing.T) {
 	check(err)
 	t.Cleanup(func() { check(postgres.Stop(context.Background())) })
 	n := startNode(t, "--database-url", postgres.URL(), "--public-url", publicOrigin)
+	check(n.stop())
+	check(postgres.PauseJobs(t.Context())) // a running node wouldn't notice, and would index the posts for search
+	n.start()
 	stage := newStage(t, postgres.URL(), n)
-	check(postgres.PauseJobs(t.Context()))
 	var forums []publicForum
 	for _, posts := range []int{100, pgtest.Size(20_000, 100_000)} {
 		f := publicForum{stage.newCommunity(t, anonymous), t}
