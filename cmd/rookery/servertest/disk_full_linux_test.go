@@ -134,6 +134,22 @@ func TestUploadsLeaveReserve(t *testing.T) {
 	expectCommandError(t, "MB are free in "+data, "serve", "--data", data, "--listen", freeAddr(t))
 }
 
+func TestOwnerGetsEmailAboutLowDisk(t *testing.T) {
+	t.Parallel()
+	files := mountDisk(t, "40m")
+	s := newEmailStage(t, "--files", filepath.Join(files, "files"))
+	owner, member := s.newUser(t, "keeper"), s.newUser(t, "member")
+	for _, u := range []*emailUser{owner, member} {
+		u.confirm("", u.confirmationToken(u.address))
+	}
+	owner.expectRows(1, `UPDATE app_user SET role = 'OWNER' WHERE id = $1`)
+	fillDisk(t, filepath.Join(files, "filler"))
+	if text := owner.receive(owner.address, "Disk space is low").Text; !strings.Contains(text, " MB of disk space left") {
+		t.Errorf("the email doesn't name the free space: %s", text)
+	}
+	member.expectRows(0, `SELECT FROM outgoing_email WHERE user_id = $1 AND kind = 'LOW_DISK'`)
+}
+
 // expectRetryable reports whether a request failed. It fails the test if the error does not say that the client may retry.
 func expectRetryable(t *testing.T, err error) (failed bool) {
 	t.Helper()

@@ -24,6 +24,19 @@ type emailStage struct {
 	database string
 }
 
+func newEmailStage(t *testing.T, flags ...string) *emailStage {
+	t.Helper()
+	s := &emailStage{smtp: emailtest.Start(t, "starttls"), database: pgtest.URL(t)}
+	flags = append(s.smtp.Flags(), flags...)
+	s.node = startNode(t, append(flags, "--database-url", s.database, "--public-url", emailPublicURL, "--web", "off",
+		"--setup-access", "anyone", variablePrefix+"SSL_CERT_FILE="+s.smtp.CertFile)...)
+	var err error
+	if s.owner, err = s.api().Setup(within(t)); err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
 // emailUser is a user of an emailStage who has just entered their password again.
 type emailUser struct {
 	t                 *testing.T
@@ -112,13 +125,7 @@ func (u *emailUser) expectRows(want int64, sql string, args ...any) {
 
 func TestEmail(t *testing.T) {
 	t.Parallel()
-	s := &emailStage{smtp: emailtest.Start(t, "starttls"), database: pgtest.URL(t)}
-	s.node = startNode(t, append(s.smtp.Flags(), "--database-url", s.database, "--public-url", emailPublicURL, "--web", "off",
-		"--setup-access", "anyone", variablePrefix+"SSL_CERT_FILE="+s.smtp.CertFile)...)
-	var err error
-	if s.owner, err = s.api().Setup(within(t)); err != nil {
-		t.Fatal(err)
-	}
+	s := newEmailStage(t)
 	t.Cleanup(func() { expectCleanLogs(t, s.node) })
 	t.Run("SSO required", func(t *testing.T) { testEmailResetWithSSORequired(s.newUser(t, "local")) })
 	for name, test := range map[string]func(*emailUser){
