@@ -116,14 +116,7 @@ func FitThreadName(text string) string { return fitText(names.Clean(text), proto
 // fitText returns a text that Postgres can store, with at most limit characters. A shortened text ends with "…".
 func fitText(text string, limit int) string {
 	text = strings.ReplaceAll(strings.ToValidUTF8(text, "\ufffd"), "\x00", "") // Postgres refuses invalid UTF-8 and NUL
-	text = strings.TrimSpace(text)
-	if utf8.RuneCountInString(text) <= limit {
-		return text
-	}
-	if limit <= 0 {
-		return ""
-	}
-	return string([]rune(text)[:limit-1]) + "…"
+	return protocol.Shorten(strings.TrimSpace(text), limit)
 }
 
 // AddFallback appends the fallback to spans: a span that describes extra in words, for clients that do not know

@@ -83,14 +83,14 @@ func (r *dryRun) check(m *protocol.Message, sample persistence.Sample) {
 	}
 	checked.screen.RegisteredAt = sample.RegisteredAt
 	if hits := checked.screen.Check(&content, m.SentAt); hits != nil {
-		checked.isCaught, checked.hit.Matched = true, automod.Shorten(hits[0].Matched, maxDryRunText)
+		checked.isCaught, checked.hit.Matched = true, protocol.Shorten(hits[0].Matched, maxDryRunText)
 	}
 	if m.AuthorID != nil && checked.screen.CountsRepeats(m.SentAt) {
 		checked.seen = protocol.MessageSeen{Author: *m.AuthorID, Channel: *m.ChannelID}
 		checked.seen.Fingerprint, _ = automod.Fingerprint(&content)
 	}
 	if checked.isCaught || checked.seen.Fingerprint != 0 {
-		checked.hit.Text = automod.Shorten(content.Text(), maxDryRunText)
+		checked.hit.Text = protocol.Shorten(content.Text(), maxDryRunText)
 	}
 	r.checked = append(r.checked, checked)
 }

@@ -90,7 +90,7 @@ func TestPlainTextHidesAsMuch(t *testing.T) {
 func BenchmarkPage(b *testing.B) {
 	for _, piece := range append([]string{prose}, costlyPieces...) {
 		for name, length := range map[string]int{"long": 2000, "longest": protocol.MaxMessageText} {
-			b.Run(name+"/"+shorten(piece, 10), func(b *testing.B) {
+			b.Run(name+"/"+protocol.Shorten(piece, 10), func(b *testing.B) {
 				messages := repeated(piece, length)
 				for b.Loop() {
 					renderPost(b, messages)

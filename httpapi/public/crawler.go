@@ -100,7 +100,7 @@ func (p *page) structuredData(replies int) map[string]any {
 		data := map[string]any{
 			"@type": kind, "url": p.site.Origin + postPath(m.ID), "datePublished": timestamp(m.SentAt), "dateModified": timestamp(m.EditedAt),
 			"author": map[string]string{"@type": "Person", "name": m.Author},
-			"text":   shorten(markdown.Line(m.Body), maxStructuredText), "image": p.imageOf(m),
+			"text":   protocol.Shorten(markdown.Line(m.Body), maxStructuredText), "image": p.imageOf(m),
 		}
 		maps.DeleteFunc(data, func(_ string, value any) bool { return value == "" })
 		if data["text"] == nil && data["image"] == nil { // search engines require one of them

@@ -8,7 +8,6 @@ import (
 	"reflect"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
@@ -89,7 +88,7 @@ func (p *page) describePost(m *message) {
 	if !thread.Automatic && (p.Channel.IsForum || !whole.HasForeignThreadName()) { // anyone can name an announcement's thread
 		m.Title = thread.Name
 	}
-	m.Title = cmp.Or(m.Title, shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
+	m.Title = cmp.Or(m.Title, protocol.Shorten(firstLine(m.Body), protocol.MaxThreadName), p.Words.Untitled)
 	if len(m.Body) > 1 && m.Body[0].Type == markdown.Heading && reflect.DeepEqual(m.Body[0].Children, textIn(markdown.Heading, m.Title).Children) {
 		m.Body = m.Body[1:]
 	}
@@ -118,7 +117,7 @@ func filesOf(m *persistence.PublicMessage) []file {
 }
 
 // Summary is the beginning of the text, without spoilers.
-func (m *message) Summary() string { return shorten(markdown.Line(m.Body), maxSummary) }
+func (m *message) Summary() string { return protocol.Shorten(markdown.Line(m.Body), maxSummary) }
 
 // Excerpt is the Summary for a list, which doesn't repeat a title that was taken from the text.
 func (m *message) Excerpt() string {
@@ -161,11 +160,4 @@ func (m *message) Initial() string { return strings.ToUpper(fmt.Sprintf("%.1s", 
 func (m *message) Hue() string {
 	hues := []string{"rose", "rust", "ochre", "moss", "fern", "lagoon", "dusk", "heather"}
 	return hues[crc32.ChecksumIEEE([]byte(m.Author))%uint32(len(hues))]
-}
-
-func shorten(text string, characters int) string {
-	if utf8.RuneCountInString(text) <= characters {
-		return text
-	}
-	return fmt.Sprintf("%.*s…", characters-1, text)
 }

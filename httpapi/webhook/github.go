@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 	"github.com/rookery-chat/rookery/protocol/markdown"
 )
@@ -165,7 +166,8 @@ func (e *gitHubEvent) describePush() discord.Embed {
 	var lines []string
 	for _, c := range e.Commits[:min(len(e.Commits), maxCommits)] {
 		subject, _, _ := strings.Cut(c.Message, "\n")
-		lines = append(lines, fmt.Sprintf("[`%s`](%s) %s", shortHash(c.ID), c.URL, markdown.Escape(shorten(subject, maxCommitLine)+" – "+c.Author.Name)))
+		text := protocol.Shorten(strings.TrimSpace(subject), maxCommitLine) + " – " + c.Author.Name
+		lines = append(lines, fmt.Sprintf("[`%s`](%s) %s", shortHash(c.ID), c.URL, markdown.Escape(text)))
 	}
 	if more := len(e.Commits) - maxCommits; more > 0 {
 		lines = append(lines, fmt.Sprintf("and %d more", more))
@@ -224,15 +226,8 @@ func describeCheck(name string, check gitHubItem, url string) discord.Embed {
 func (i gitHubItem) label() string { return fmt.Sprintf("#%d %s", i.Number, i.Title) }
 
 func (i gitHubItem) shown(title string) discord.Embed {
-	return discord.Embed{Title: title, URL: i.URL, Description: shorten(strings.ReplaceAll(i.Body, "\r\n", "\n"), maxGitHubText)}
+	body := strings.TrimSpace(strings.ReplaceAll(i.Body, "\r\n", "\n"))
+	return discord.Embed{Title: title, URL: i.URL, Description: protocol.Shorten(body, maxGitHubText)}
 }
 
 func shortHash(id string) string { return fmt.Sprintf("%.7s", id) }
-
-func shorten(text string, limit int) string {
-	text = strings.TrimSpace(text)
-	if short := fmt.Sprintf("%.*s", limit, text); short != text {
-		return short + "…"
-	}
-	return text
-}

@@ -16,6 +16,8 @@ import (
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Archive is an open export.
@@ -49,7 +51,7 @@ type File struct {
 
 // Skipped is a file that cannot be read.
 type Skipped struct {
-	Name   string // shortened to maxShown bytes
+	Name   string // shortened to maxShown characters
 	Reason string // completes the sentence "It was left out because ..."
 }
 
@@ -58,7 +60,7 @@ const NotRegular = "it is a link or no ordinary file"
 
 const (
 	maxName  = 1000      // bytes of a path; longer ones exist only to do harm
-	maxShown = 200       // bytes of a path in Skipped
+	maxShown = 200       // characters of a path in Skipped
 	maxFiles = 5_000_000 // of an export: each needs about 200 bytes of memory
 )
 
@@ -134,7 +136,7 @@ func (a *Archive) Close() error { return a.close() }
 func (a *Archive) Open(name string) (io.ReadCloser, error) {
 	f, found := a.Find(name)
 	if !found {
-		return nil, &fs.PathError{Op: "open", Path: shorten(name), Err: fs.ErrNotExist}
+		return nil, &fs.PathError{Op: "open", Path: protocol.Shorten(name, maxShown), Err: fs.ErrNotExist}
 	}
 	return a.open(f)
 }
@@ -191,15 +193,8 @@ func (a *Archive) add(f File) {
 
 // skip reports a file that cannot be read.
 func (a *Archive) skip(name, reason string) {
-	a.Skipped = append(a.Skipped, Skipped{shorten(name), reason})
-}
-
-// shorten cuts a name after maxShown bytes. It returns a copy, so that the memory of the whole name can be freed.
-func shorten(name string) string {
-	if len(name) > maxShown {
-		name = strings.ToValidUTF8(name[:maxShown], "") + "..."
-	}
-	return strings.Clone(name)
+	shown := strings.Clone(protocol.Shorten(name, maxShown)) // a copy, so that what the name is a part of can be freed
+	a.Skipped = append(a.Skipped, Skipped{shown, reason})
 }
 
 // cleanName returns a path in the form of File.Name, or the reason for which it is refused.

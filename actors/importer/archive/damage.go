@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"io"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // Damage returns an error if the zip file is truncated, or if a file that was read from it so far is corrupt.
@@ -14,7 +16,7 @@ func (a *Archive) Damage() error {
 		return ErrIncomplete
 	}
 	if name := a.corruptFile.Load(); name != nil {
-		return fmt.Errorf("the zip file is damaged in %q: download or copy it again", shorten(*name))
+		return fmt.Errorf("the zip file is damaged in %q: download or copy it again", protocol.Shorten(*name, maxShown))
 	}
 	return nil
 }

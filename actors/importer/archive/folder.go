@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 // IsJSON reports whether a path names an ordinary file that begins like JSON or JSON Lines, whatever its extension.
@@ -105,7 +107,7 @@ func (b *Beside) Open(name string) (io.ReadCloser, error) {
 	if root := b.folders[folder]; root != nil && refusal == "" && inside != "" {
 		return openRegular(root, inside)
 	}
-	return nil, &fs.PathError{Op: "open", Path: shorten(name), Err: fs.ErrNotExist}
+	return nil, &fs.PathError{Op: "open", Path: protocol.Shorten(name, maxShown), Err: fs.ErrNotExist}
 }
 
 // Close closes the folders.

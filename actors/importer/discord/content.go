@@ -82,7 +82,7 @@ func (c *content) addFile(id, name, reference string) {
 		c.reader.out.LeaveOut(c.reader.locationOf(c.id), importer.KindFile, "its path leads out of the folder")
 		return
 	}
-	f := importer.File{Name: cmp.Or(shorten(name, maxText), "file"), Path: filePath}
+	f := importer.File{Name: cmp.Or(protocol.Truncate(name, maxText), "file"), Path: filePath}
 	// The core identifies a file by its key, so a second file with the same key would replace the first. Such a file
 	// gets no key. The core then identifies it by its position in the message.
 	hasSameKey := func(other importer.File) bool { return other.Key == importer.Key(id) }
@@ -98,7 +98,7 @@ func (c *content) addPicture(kind importer.PictureOf, index int, name, reference
 	// If the picture is missing, clients show its link, or the name of the sticker.
 	filePath, _ := c.reader.findMedia(folderOf(c.reader.file), reference)
 	if filePath != "" {
-		file := importer.File{Name: shorten(name, maxText) + path.Ext(filePath), Path: filePath}
+		file := importer.File{Name: protocol.Truncate(name, maxText) + path.Ext(filePath), Path: filePath}
 		c.pictures = append(c.pictures, importer.Picture{File: file, Of: kind, Index: index})
 	}
 }

@@ -3,6 +3,7 @@ package discord
 import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/markup"
+	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/slack"
 )
 
@@ -23,7 +24,7 @@ func (r *placeReader) addEmoji(location string, e emoji) (importer.Key, error) {
 	if key == "" {
 		return "", nil
 	}
-	record := importer.Emoji{Key: key, Community: importer.Key(r.place.guild.ID), Name: shorten(e.Name, maxText)}
+	record := importer.Emoji{Key: key, Community: importer.Key(r.place.guild.ID), Name: protocol.Truncate(e.Name, maxText)}
 	if image := r.picture(folderOf(r.file), e.ImageURL); image != nil {
 		record.Image = *image
 	}

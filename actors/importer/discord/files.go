@@ -13,12 +13,13 @@ import (
 	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/actors/importer/archive"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
 	maxFiles        = 200_000 // exports; high, because every thread has its own export
 	maxMediaFolders = 20      // folders to search for a downloaded file that is not where its export says
-	maxText         = 4000    // bytes of a name or topic
+	maxText         = 4000    // characters of a name or topic
 )
 
 // file is an export.
@@ -162,7 +163,7 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 	}
 	for _, text := range []*string{&f.guild.Name, &f.guild.IconURL, &f.channel.Name, &f.channel.Topic, &f.channel.Category,
 		&f.channel.Type} {
-		*text = strings.Clone(shorten(*text, maxText)) // a copy, so that the rest of the text does not stay in memory
+		*text = strings.Clone(protocol.Truncate(*text, maxText)) // a copy, so that the rest of the text does not stay in memory
 	}
 	if !isID(f.guild.ID) {
 		f.guild.ID = "" // exports of direct messages have the guild id "0", which isID refuses
@@ -171,14 +172,6 @@ func (e *Export) readHeader(entry archive.File) (*file, error) {
 		f.channel.CategoryID = ""
 	}
 	return f, nil
-}
-
-// shorten returns at most limit bytes of a text, without a part of a character at the end.
-func shorten(text string, limit int) string {
-	if len(text) <= limit {
-		return text
-	}
-	return strings.ToValidUTF8(text[:limit], "")
 }
 
 // explainNoExports says what to do with a folder without exports. others has the numbers of files by extension.

@@ -41,7 +41,7 @@ func (r *placeReader) newText(users []mentioned) *text {
 
 // addMarkdown appends the content of a message.
 func (t *text) addMarkdown(content string) {
-	t.AddMarkdown(shorten(content, markup.MaxText), "<@#:", func(content string, at int) (importer.Span, int) {
+	t.AddMarkdown(content[:min(len(content), markup.MaxText)], "<@#:", func(content string, at int) (importer.Span, int) {
 		if content[at] == '<' {
 			return t.convertTag(content[at:])
 		}

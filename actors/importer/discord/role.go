@@ -10,11 +10,12 @@ import (
 	"unicode/utf8"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/protocol"
 )
 
 const (
-	maxRoles         = 500 // of a user or a guild; Discord allows 250
-	maxRoleTextBytes = 400 // of a name or color
+	maxRoles    = 500 // of a user or a guild; Discord allows 250
+	maxRoleText = 400 // characters of a name or color
 )
 
 // knownRole is a role as the newest export describes it.
@@ -48,7 +49,8 @@ func (r *placeReader) addRoles(location string, u *user) (keys []importer.Key, e
 			r.roles[found.ID], r.guildRoles[guild] = known, append(r.guildRoles[guild], known)
 		}
 		if isNew || r.file.exportedAt.After(known.exportedAt) {
-			found.Name, found.Color = strings.Clone(shorten(found.Name, maxRoleTextBytes)), strings.Clone(shorten(found.Color, maxRoleTextBytes))
+			found.Name = strings.Clone(protocol.Truncate(found.Name, maxRoleText))
+			found.Color = strings.Clone(protocol.Truncate(found.Color, maxRoleText))
 			*known = knownRole{found, guild, r.file.exportedAt, location}
 		}
 		if isNew {

@@ -131,7 +131,7 @@ func (k *entryKind) check(field string, entries []string) error {
 	}
 	for _, entry := range entries {
 		refuse := func(rule string, limit int, problem string) error {
-			shown := Shorten(entry, k.maxLength)
+			shown := protocol.Shorten(entry, k.maxLength)
 			return invalid(field, rule, limit, fmt.Sprintf("%s can't have %q: %s", field, shown, problem)).With(protocol.ErrorDetails{Entry: shown})
 		}
 		if utf8.RuneCountInString(entry) > k.maxLength {
@@ -145,16 +145,6 @@ func (k *entryKind) check(field string, entries []string) error {
 		}
 	}
 	return nil
-}
-
-// Shorten cuts a text after a number of code points, and marks the cut.
-func Shorten(text string, length int) string {
-	for at := range text {
-		if length--; length < 0 {
-			return text[:at] + "…"
-		}
-	}
-	return text
 }
 
 func invalid(field, rule string, limit int, text string) *protocol.Error {

@@ -51,7 +51,7 @@ func payloadOf(delivery *persistence.Delivery) payload {
 	var body string
 	title := "New notification"
 	if delivery.ChannelName != nil {
-		title = "#" + shorten(*delivery.ChannelName, maxName)
+		title = "#" + protocol.Shorten(*delivery.ChannelName, maxName)
 	}
 	switch phrase, hasPhrase := phraseByType[delivery.Type]; {
 	case delivery.Type == protocol.NoticeDirectMessage:
@@ -86,7 +86,7 @@ func urgencyOf(delivery *persistence.Delivery, spans []protocol.Span) webpush.Ur
 }
 
 func nameOf(username string, displayName *string) string {
-	return shorten(cmp.Or(protocol.ValueOr(displayName, ""), username, "Someone"), maxName)
+	return protocol.Shorten(cmp.Or(protocol.ValueOr(displayName, ""), username, "Someone"), maxName)
 }
 
 // phraseByType says what the author did, for messages without text: "Ada mentioned you".
@@ -97,12 +97,9 @@ var phraseByType = map[string]string{
 
 // textOf returns the text of a message in one line, without marks and spoilers, cut after maxText characters.
 func textOf(spans []protocol.Span) string {
-	return shorten(markdown.Line(protocol.ParseSpans(spans)), maxText)
-}
-
-func shorten(text string, limit int) string {
-	if characters := []rune(text); len(characters) > limit {
-		return string(characters[:limit]) + "..."
+	text := markdown.Line(protocol.ParseSpans(spans))
+	if start := protocol.Truncate(text, maxText); start != text {
+		return start + "..." // as Semaphore Chat does
 	}
 	return text
 }

@@ -76,7 +76,7 @@ func reportPayload(change protocol.ReportsChanged, communityName string) payload
 		data["communityId"] = change.CommunityID.String()
 	}
 	p := payload{
-		Title: shorten(cmp.Or(communityName, "Server reports"), maxName), Body: bodyByReportKind[change.Opened],
+		Title: protocol.Shorten(cmp.Or(communityName, "Server reports"), maxName), Body: bodyByReportKind[change.Opened],
 		Tag: "report-" + change.Opened + "-" + data["communityId"], Data: data,
 	}
 	if change.Opened == protocol.ReportOfRaid {
