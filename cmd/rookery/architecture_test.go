@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const module = "github.com/rookery-chat/rookery/"
@@ -88,6 +90,7 @@ func TestImportsPointDown(t *testing.T) {
 // TestSlimBuild: with the build tag noembedsfu the server compiles without LiveKit.
 func TestSlimBuild(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, args := range [][]string{
 		{"list", "-tags", "noembedsfu", "-deps", "."},
 		{"build", "-tags", "noembedsfu", "../../actors/media/sfu"},
@@ -119,6 +122,9 @@ func TestTimeZonesAreBuiltIn(t *testing.T) {
 }
 
 func mayImport(from, to string) bool {
+	if to == "deploy/dev/testenv" { // for the packages that help tests
+		return strings.HasSuffix(from, "test") || from == "persistence/netns"
+	}
 	var may []string
 	longest := -1
 	for _, l := range layers {
