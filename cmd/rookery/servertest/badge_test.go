@@ -277,12 +277,18 @@ func (s *badgeSimulation) verifyDevices() {
 // just connected. ROOKERY_TEST_SEED repeats a failure.
 func TestBadges(t *testing.T) {
 	t.Parallel()
-	rounds, bursts := 1, 2
-	if pgtest.IsSoak() {
-		rounds, bursts = 60, 3
-	}
 	seed := testSeed(t)
-	random := rand.New(rand.NewPCG(seed, 2)) //nolint:gosec // a test
+	// A round mostly waits for read positions to be stored, so several clusters take little longer than one.
+	for i := range uint64(pgtest.Size(1, 4)) {
+		t.Run(fmt.Sprint("cluster ", i), func(t *testing.T) {
+			t.Parallel()
+			simulateBadges(t, rand.New(rand.NewPCG(seed, 2+i))) //nolint:gosec // a test
+		})
+	}
+}
+
+func simulateBadges(t *testing.T, random *rand.Rand) {
+	rounds, bursts := pgtest.Size(1, 15), pgtest.Size(2, 3)
 	url := pgtest.URL(t)
 	stage := newStage(t, url, startCluster(t, url, 2)...)
 	for i := range rounds {

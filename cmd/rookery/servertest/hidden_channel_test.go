@@ -18,13 +18,14 @@ func TestHiddenChannelLeaksNowhere(t *testing.T) {
 	if pgtest.IsSoak() {
 		cases, steps = 6, 30
 	}
-	browser, certificate := startPushBrowser(t)
-	database := pgtest.URL(t)
-	stage := newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin,
-		"--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)...)
 	seed := testSeed(t)
 	for n := range cases {
 		t.Run(fmt.Sprint("case ", n), func(t *testing.T) {
+			t.Parallel()
+			browser, certificate := startPushBrowser(t)
+			database := pgtest.URL(t)
+			stage := newStage(t, database, startCluster(t, database, 2, "--public-url", publicOrigin,
+				"--push-private", variablePrefix+"SSL_CERT_FILE="+certificate)...)
 			c := newWatchedCommunity(t, stage, browser)
 			for !t.Failed() && c.step < steps {
 				c.step++
@@ -36,9 +37,9 @@ func TestHiddenChannelLeaksNowhere(t *testing.T) {
 			if !t.Failed() && (c.gains == 0 || c.losses == 0) && !pgtest.IsSoak() {
 				t.Errorf("members gained a channel %d times and lost one %d times, want both", c.gains, c.losses)
 			}
+			expectCleanLogs(t, stage.nodes...)
 		})
 	}
-	expectCleanLogs(t, stage.nodes...)
 }
 
 // checkChange makes a change, and compares what each member then learns with the rule.
