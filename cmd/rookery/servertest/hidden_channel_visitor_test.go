@@ -25,13 +25,15 @@ func (c *watchedCommunity) expose(ch *watchedChannel) {
 	c.stage.exec(c.t, `UPDATE message SET spans = $2, extra = $3, reply_to_id = $4 WHERE id = $1`, sent.ID, spans, preview, ch.message)
 }
 
-// checkVisitor checks that visitors read a channel exactly if it is hidden from no one, and a new member can read it.
+// checkVisitor checks that visitors read a channel exactly if no role hides it, and a new member can read it.
+// Hiding it from single members leaves it public.
 func (c *watchedCommunity) checkVisitor() {
 	visitor := &watchedMember{id: newID().String(), name: "a visitor", roles: map[*watchedRole]bool{c.roles[0]: true}}
 	for _, ch := range c.textChannels() {
 		channel := rules.Channel{Private: ch.isPrivate, Overrides: rules.NewOverrides(ch.overrides)}
 		actions := rules.ChannelActions(visitor.standing(), channel)
-		reads := !channel.Overrides.Hide() && actions.Has(protocol.ActionReadChannel) && actions.Has(protocol.ActionReadMessage)
+		isHiddenFromRole := channel.Overrides.Hide() && !channel.Overrides.HideOnlyFromMembers()
+		reads := !isHiddenFromRole && actions.Has(protocol.ActionReadChannel) && actions.Has(protocol.ActionReadMessage)
 		for _, n := range c.stage.nodes {
 			check := func(want bool, traces map[string]string) {
 				for path, trace := range traces {
@@ -48,7 +50,7 @@ func (c *watchedCommunity) checkVisitor() {
 				c.expect(visitor, ch, news, strings.Contains(pages, news), false)
 			}
 		}
-		if channel.Private || channel.Overrides.Hide() {
+		if !reads {
 			ch.restrictedNews = append(ch.restrictedNews, c.news(ch)) // which this step is about to write
 		}
 	}

@@ -119,6 +119,7 @@ func (h *history) expectReturn(excluded host) {
 	elapsed("all nodes are ready")
 	h.awaitService(h.hosts)
 	elapsed("all nodes serve every channel")
+	await(t, "the node logs its return, which it does last", func() bool { return len(n.logLines(logsReturn)) > 0 })
 	if stats, logged := n.mustStats().Cluster, n.logLines(logsReturn); stats.Out != "" || stats.Rejoins != 1 || len(logged) != 1 {
 		t.Errorf("after its return, the node has %+v and logged %q, want one rejoin", stats, logged)
 	}
