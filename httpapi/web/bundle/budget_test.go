@@ -8,12 +8,14 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web"
 )
 
-// The budget of a usable chat: its scripts, texts and styles together.
+// The budget of a usable chat: its scripts and styles together. The texts of a language count only as a request, so that no
+// wording or translation bends to it.
 const (
-	maxSize     = 200 << 10 // in bytes, as the server sends them to a browser
+	maxSize     = 185 << 10 // in bytes, as the server sends them to a browser
 	maxRequests = 10
 )
 
@@ -22,6 +24,7 @@ var eagerAsset = regexp.MustCompile(`(?:src=|href=|from|import)"/(assets/[^"]+\.
 
 func TestChatLoadsWithinBudget(t *testing.T) {
 	t.Parallel()
+	testenv.File(t, "httpapi/web/client/node_modules")
 	files, err := builtClient()
 	if err != nil {
 		t.Fatal(err)
@@ -37,18 +40,18 @@ func TestChatLoadsWithinBudget(t *testing.T) {
 		sizes := map[string]int{}
 		addEagerAssets(t, sizes, files, "index.html")
 		texts := findFile(t, files, "assets/"+language.Name()+"-*.js")
-		sizes[texts] = sentSize(t, texts)
 		addEagerAssets(t, sizes, files, texts)
+		requests := len(sizes) + 1
 		sums := map[string]int{}
 		for name, size := range sizes {
 			sums[path.Ext(name)] += size
 		}
 		scripts, styles := sums[".js"], sums[".css"]
-		t.Logf("%s: %d bytes of scripts and %d of styles in %d requests", language.Name(), scripts, styles, len(sizes))
+		t.Logf("%s: %d bytes of scripts and %d of styles in %d requests", language.Name(), scripts, styles, requests)
 		if styles == 0 {
 			t.Errorf("%s: found no styles in the page", language.Name())
 		}
-		if scripts+styles > maxSize || len(sizes) > maxRequests {
+		if scripts+styles > maxSize || requests > maxRequests {
 			t.Errorf("%s: want at most %d bytes in %d requests: %v", language.Name(), maxSize, maxRequests, sizes)
 		}
 	}

@@ -13,8 +13,8 @@
 //     A page that was loaded before an update might import a script that no longer exists. The page then reloads.
 //   - The texts of a language are one file, which client/boot.ts loads before the other scripts run. So no module needs
 //     a top-level await, which Safari gets wrong and the build refuses.
-//   - Only screens and heavy libraries load on demand. A usable chat may take 200 KB for its scripts, texts and styles
-//     together, in 10 requests. A test holds this budget for each language.
+//   - Only screens and heavy libraries load on demand. A usable chat may take 10 requests, and 185 KB for its scripts and
+//     styles without the texts. A test holds this budget.
 //   - dist/ has scripts and styles only in the Brotli format. gzip would miss the budget, and Brotli's best level is too slow
 //     to run in the server. To read the files, write them to another folder with -out.
 //   - All styles are one file, so their order does not depend on what the user has opened. client/styles.ts puts those
