@@ -22,6 +22,7 @@ func TestTarball(t *testing.T) {
 	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
 	run(t, "cmp", noticesFile, filepath.Join(folder, "notices.txt"))
 	link := regexp.MustCompile(`\]\(([^):#]+)[)#]`) // without a colon, so not a URL
+	sourceFile := regexp.MustCompile(`\.(go|sql)$|^deploy/dev/`)
 	for page := range strings.FieldsSeq(run(t, "git", "-C", "../..", "ls-files", "README.md", "deploy/docs/*.md")) {
 		text, err := os.ReadFile(filepath.Join(folder, page))
 		if err != nil {
@@ -29,7 +30,7 @@ func TestTarball(t *testing.T) {
 		}
 		for _, match := range link.FindAllStringSubmatch(string(text), -1) {
 			target := filepath.Join(filepath.Dir(page), match[1])
-			if source, err := os.Stat(filepath.Join("../..", target)); err == nil && (source.IsDir() || filepath.Ext(target) == ".go") {
+			if source, err := os.Stat(filepath.Join("../..", target)); err == nil && (source.IsDir() || sourceFile.MatchString(target)) {
 				continue // the tarball has no sources
 			}
 			if _, err := os.Stat(filepath.Join(folder, target)); err != nil {
