@@ -13,7 +13,6 @@ import (
 
 // A node can stop and start again within reconnectDelay. The failed attempt in between must not end the new connection.
 func TestFailedAttemptSparesLaterConnection(t *testing.T) {
-	SkipWithRaceDetector(t)
 	const address = "127.0.0.1:1"
 	for _, isReplaced := range []bool{false, true} {
 		var ends connectionEnds

@@ -1,7 +1,6 @@
 package cluster
 
 import (
-	"testing"
 	"time"
 )
 
@@ -33,14 +32,6 @@ func (n *Node) HasLost(id string) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return !d.lost[id].IsZero()
-}
-
-// SkipWithRaceDetector skips a test with several nodes in one process, because each start of remoting replaces the global
-// logger of gRPC, which is a data race.
-func SkipWithRaceDetector(t testing.TB) {
-	if raceEnabled {
-		t.Skip("several nodes in one process")
-	}
 }
 
 // DeriveTLS is a function of tls.go.

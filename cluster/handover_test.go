@@ -41,7 +41,6 @@ func (a *deferringActor) Receive(ctx actor.Context) {
 // When an actor moves, its open requests are answered by the actor itself or by its next activation. It
 // does not matter whether the asking node is the first node.
 func TestOpenRequestsOfMovingActor(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	received := make(chan string, 4)
 	var firstNode atomic.Pointer[string]
 	start := func(join ...string) *cluster.Node {

@@ -56,9 +56,6 @@ func startNode(t testing.TB, cfg Config) *Node {
 // startCluster starts nodes without seeds, which find each other in the referee's table.
 func startCluster(t *testing.T, count int, kinds ...Kind) (nodes []*Node) {
 	t.Helper()
-	if count > 1 {
-		SkipWithRaceDetector(t)
-	}
 	for range count {
 		nodes = append(nodes, startNode(t, Config{Listen: "127.0.0.1:0", Kinds: kinds}))
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/asynkron/protoactor-go/actor"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
@@ -62,7 +63,6 @@ func spawnEcho(n *cluster.Node) error {
 
 // A node that reaches no other node logs that, and joins as soon as the address in Config.Join answers.
 func TestSeedStartsLater(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	seed, err := freeport.Addr()
 	if err != nil {
 		t.Fatal(err)
@@ -85,10 +85,9 @@ func TestSeedStartsLater(t *testing.T) {
 
 // Nodes reach each other over IPv6, also when a new node uses the ports of a stopped one.
 func TestIPv6(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	probe, err := net.Listen("tcp", "[::1]:0")
 	if err != nil {
-		t.Skip("this machine has no IPv6")
+		testenv.Missing(t, "IPv6")
 	}
 	port := probe.Addr().(*net.TCPAddr).Port
 	_ = probe.Close()
@@ -110,7 +109,6 @@ func TestIPv6(t *testing.T) {
 // Other nodes can reach a node at an address and ports that differ from those on which it listens, as with
 // published ports of a container.
 func TestAdvertisedPorts(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	inside, err := freeport.Addr()
 	if err != nil {
 		t.Fatal(err)
@@ -153,7 +151,7 @@ func publishPorts(t *testing.T, address string) string {
 	for {
 		l, err := net.Listen("tcp", "127.0.0.2:0")
 		if err != nil {
-			t.Skipf("this machine has one loopback address: %v", err)
+			testenv.Missing(t, "a second loopback address: "+err.Error())
 		}
 		outside := l.Addr().String()
 		second, err := net.Listen("tcp", nextPort(t, outside))

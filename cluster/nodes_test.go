@@ -78,9 +78,6 @@ func (c *storedCounter) Receive(ctx actor.Context) {
 // members for each other.
 func startMember(t testing.TB, db *database, others ...*cluster.Node) *cluster.Node {
 	t.Helper()
-	if len(others) > 0 {
-		cluster.SkipWithRaceDetector(t)
-	}
 	var join []string
 	for _, o := range others {
 		join = append(join, o.GossipAddr())

@@ -31,7 +31,6 @@ func init() {
 
 // A panic while a request or its reply is encoded or decoded fails only that request.
 func TestPanicInCodec(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	bad := []any{panicsInEncoder{}, panicsInDecoder{}}
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Prepare: spawnEcho})
 	b := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Prepare: spawnEcho, Join: []string{a.GossipAddr()}})
@@ -78,7 +77,6 @@ func TestPanicInAnswerCallback(t *testing.T) {
 
 // The callbacks after one that panics still run.
 func TestPanicInViewAndLossCallbacks(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	var log warnings
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Log: log.logger()})
 	called := make(chan string, 64)
@@ -106,7 +104,6 @@ func TestPanicInViewAndLossCallbacks(t *testing.T) {
 
 // protoactor-go panics on malformed messages, and in the methods that it has not implemented.
 func TestPanicInRemoting(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
 	client := dialRemoting(t, n, credentials.NewTLS(derivedTLS(t, clusterSecret)))
 	if _, err := client.ListProcesses(t.Context(), &remote.ListProcessesRequest{}); status.Code(err) != codes.Unimplemented {

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cluster"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -148,9 +149,7 @@ func isMember(n *cluster.Node, id string) bool {
 // One node asks actors on three others, of which one is killed, one paused and one terminated. Every ask
 // must be answered, and after each change every actor must run exactly once.
 func TestProcesses(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes half a minute")
-	}
+	testenv.Slow(t)
 	url := pgtest.FewConnections(pgtest.URL(t))
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: url, IsClustered: true})
 	if err != nil {

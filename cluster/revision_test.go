@@ -53,7 +53,6 @@ func (*gossipOnlyNode) LocalState(bool) []byte          { return nil }
 
 // A running node doesn't admit one that is too old, and no node starts beside it, even if it could join the others.
 func TestTooOldNodeIsRefused(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	var log warnings
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Log: log.logger()})
 	old := startGossipOnlyNode(t, "old", protocol.OldestRevision-1, n.GossipAddr())
@@ -70,7 +69,6 @@ func TestTooOldNodeIsRefused(t *testing.T) {
 }
 
 func TestLowestRevision(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret})
 	referee := refereeOf(t)
 	for revision, want := range map[protocol.Revision]protocol.Revision{
@@ -96,7 +94,6 @@ func TestLowestRevision(t *testing.T) {
 
 // Nodes of the previous release read these keys.
 func TestGossipMeta(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	n := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Name: "holm"})
 	awaitMembers(t, n)
 	self, _ := n.View().Member(n.ID())

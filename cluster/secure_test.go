@@ -65,7 +65,6 @@ func (a *authority) config(t *testing.T) *tls.Config {
 
 // A node without the right secret and certificate does not become a member and gets no answers.
 func TestSecretAndCertificates(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	ca := newAuthority(t)
 	secret := []byte("0123456789abcdef0123456789abcdef")
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: secret, TLS: ca.config(t), Prepare: spawnEcho})

@@ -36,7 +36,6 @@ func startListeners(t *testing.T, count int) []*Node {
 
 // Asks without waiting arrive in order and expire, both for an actor of the same node and for one of another node.
 func TestAskAsync(t *testing.T) {
-	SkipWithRaceDetector(t)
 	for _, n := range startListeners(t, 2) {
 		id := "of " + n.ID()
 		for _, wantLocal := range []bool{true, false} {

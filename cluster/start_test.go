@@ -37,7 +37,6 @@ func TestInvalidConfig(t *testing.T) {
 
 // A node starts although one seed is the node itself and the others do not answer.
 func TestSeedsWithoutOthers(t *testing.T) {
-	cluster.SkipWithRaceDetector(t) // the node of TestProcesses may still be closing its connections
 	self, err := freeport.Addr()
 	if err != nil {
 		t.Fatal(err)
@@ -54,7 +53,6 @@ func TestSeedsWithoutOthers(t *testing.T) {
 
 // Start returns the error of a port that is in use, and that of Prepare.
 func TestStartErrors(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0"})
 	_, err := cluster.Start(t.Context(), cluster.Config{Log: testLog(), Listen: a.GossipAddr(), Referee: refereeOf(t)})
 	if !errors.Is(err, syscall.EADDRINUSE) || !strings.Contains(err.Error(), "gossip") {

@@ -11,7 +11,6 @@ import (
 
 // Sender and receiver both count an event and its bytes. The copy for the sender's own node is no traffic.
 func TestTraffic(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	db := newDatabase()
 	a := startMember(t, db)
 	b := startMember(t, db, a)

@@ -17,7 +17,6 @@ func currentTerm(n *Node) *term {
 
 // A node that is put out stops serving, and returns under a new id.
 func TestPutOutAndReturn(t *testing.T) {
-	SkipWithRaceDetector(t)
 	a := startCluster(t, 1)[0]
 	b := startNode(t, Config{Listen: "127.0.0.1:0"})
 	<-currentTerm(b).joined

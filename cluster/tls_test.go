@@ -87,7 +87,6 @@ func expectNoPlaintext(t *testing.T, n *cluster.Node) {
 
 // Without certificates of the operator, remoting accepts only those who know the secret.
 func TestDerivedTLS(t *testing.T) {
-	cluster.SkipWithRaceDetector(t)
 	a := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Prepare: spawnEcho})
 	b := startNode(t, cluster.Config{Listen: "127.0.0.1:0", Secret: clusterSecret, Prepare: spawnEcho, Join: []string{a.GossipAddr()}})
 	checkAsks(t, a, b)

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestAlertsGroupByJob: a rule that aggregates without the job would mix the figures of different servers.
@@ -28,9 +30,7 @@ func TestAlertsGroupByJob(t *testing.T) {
 
 func TestAlertsWithPromtool(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("promtool"); err != nil {
-		t.Skip("promtool, which comes with Prometheus, is not installed")
-	}
+	testenv.Program(t, "promtool")
 	if out, err := exec.Command("promtool", "test", "rules", "testdata/alerts.yml").CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -28,6 +28,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/dispatch"
 	"github.com/rookery-chat/rookery/actors/service"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -307,6 +308,7 @@ func TestQuotaOfParallelUploads(t *testing.T) {
 // what it has received.
 func TestStalledUpload(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	server := newFileServer(t)
 	server.http.uploadTimePer128KiB = time.Second
 	whole := uploadForm("a.png", "image/png", makePNG(t), "USER_AVATAR")

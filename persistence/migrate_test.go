@@ -11,6 +11,7 @@ import (
 	"github.com/jackc/pgx/v5/stdlib"
 	"github.com/pressly/goose/v3"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -54,6 +55,7 @@ func TestMigrateConcurrently(t *testing.T) {
 // A migration that waits for a long transaction, such as a backup, does not stop the queries of other nodes.
 func TestMigrateDuringBackup(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	db := pgtest.Empty(t)
 	if err := db.MigrateTo(t.Context(), 60); err != nil {
 		t.Fatal(err)

@@ -3,6 +3,7 @@ package persistence_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -30,6 +31,7 @@ func (n planNode) rowsRead() (rows float64) {
 // posts that a filter finds are the oldest, so a search from the newest would have to pass all others.
 func TestLargeForumOpensLikeSmallOne(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	m := newMessages(t)
 	small, large := m.channel, protocol.ChannelID{2}
 	rare, common := protocol.AnyID{1}, protocol.AnyID{2}

@@ -16,6 +16,7 @@ import (
 	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -166,6 +167,7 @@ func (n *replicaNode) interruptRead(timeout time.Duration, interrupt func()) (re
 // Whatever happens to a real standby, searches and exports have the data of the primary. The steps share the two servers.
 func TestReplica(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	pair := pgtest.NewAsynchronousPair(t)
 	primary, standby := pair.PrimaryURL(), pair.StandbyURL()
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: primary})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/fulltext"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -108,6 +109,7 @@ func TestSearchFindsFileNames(t *testing.T) {
 // No segment has more text than the limit allows, not even when segments are merged or messages become longer.
 func TestSearchInLongMessages(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := newSearchModel(t)
 	long := strings.Repeat("a lot of text ", protocol.MaxMessageText/14)
 	checkSegments := func(when string, atLeast int64) {

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -12,6 +13,7 @@ import (
 // the client shows. For the others, FirstScreen returns only the numbers of unread messages.
 func TestFirstScreenIsBounded(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	db := pgtest.New(t)
 	me, other := addUser(t, db, "ada"), addUser(t, db, "ben")
 	run(t, db, `INSERT INTO community (id, name) SELECT gen_random_uuid(), 'c' || n FROM generate_series(100, 199) AS n`)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -113,6 +114,7 @@ func TestSearchUsers(t *testing.T) {
 // A search for a rare name uses the index of names, and does not read all users.
 func TestPeopleSearchReadsFewRows(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	db := pgtest.New(t)
 	nest := protocol.CommunityID(uid(90))
 	run(t, db, `INSERT INTO community (id, name) VALUES ($1, 'nest')`, nest)

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -49,9 +50,7 @@ func TestMemory(t *testing.T) {
 // TestLargeCommunity loads a large community from a real database, in `make soak` one of the largest supported size. It
 // measures its memory, and logs how long the most expensive requests take.
 func TestLargeCommunity(t *testing.T) {
-	if testing.Short() {
-		t.Skip("loads many members")
-	}
+	testenv.Slow(t)
 	members, channels, limit := pgtest.Size(20_000, 100_000), 500, uint64(pgtest.Size(25, 60))<<20
 	w, _ := newWorldWithCommunity(t)
 	id := w.s.id

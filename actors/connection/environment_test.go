@@ -98,9 +98,6 @@ func newEnvironment(t testing.TB, options ...func(*settings)) *environment {
 	for _, option := range options {
 		option(&cfg)
 	}
-	if raceEnabled && cfg.nodes > 1 {
-		t.Skip("several nodes in one process, see raceEnabled")
-	}
 	env := &environment{
 		t: t, changed: make(chan struct{}), topicsVersion: 1, takeRequests: cfg.takeRequests,
 		topics: map[protocol.UserID][]protocol.Topic{}, conns: map[protocol.ConnID]protocol.Connect{},

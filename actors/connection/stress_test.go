@@ -106,12 +106,8 @@ func readEvents(c *client, u protocol.UserID, last int64) error {
 
 // A client misses no event after its greeting, while an owner publishes all the time.
 func TestNoEventMissedAfterGreeting(t *testing.T) {
-	nodes := 2
-	if raceEnabled {
-		nodes = 1
-	}
 	env := newEnvironment(t, func(s *settings) {
-		s.nodes, s.limits = nodes, connection.Limits{Off: true, ResumeWindow: -1}
+		s.nodes, s.limits = 2, connection.Limits{Off: true, ResumeWindow: -1}
 		s.relay.MaxHeldBack = 1 << 20 // a slow login may miss many events before it has joined
 	})
 	ch := newChannel()
@@ -135,7 +131,7 @@ func TestNoEventMissedAfterGreeting(t *testing.T) {
 		}
 	})
 	for round := range 50 {
-		node := env.nodes[round%nodes]
+		node := env.nodes[round%len(env.nodes)]
 		u := newUser()
 		env.join(u, ch)
 		c, _ := hello(t, node, u)

@@ -7,6 +7,7 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -14,6 +15,7 @@ import (
 // no others. A member that leaves the window counts as offline. When the community is small again,
 // the client gets the state once more before events take over.
 func TestWindowOfAQuietCommunity(t *testing.T) {
+	testenv.Slow(t)
 	env := newEnvironment(t)
 	u, a, b, other := newUser(), newUser(), newUser(), newUser()
 	community := protocol.CommunityID(newChannel())

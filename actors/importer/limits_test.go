@@ -15,6 +15,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer/discord"
 	"github.com/rookery-chat/rookery/actors/importer/mattermost"
 	"github.com/rookery-chat/rookery/actors/importer/slack"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/loosejson"
 )
 
@@ -22,6 +23,7 @@ import (
 // The race detector needs more than that by itself.
 func TestExportsUnderMemoryLimit(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	const isChild, limit = "ROOKERY_TEST_MEMORY_LIMIT", 512 << 20
 	if os.Getenv(isChild) == "" {
 		child := exec.CommandContext(t.Context(), os.Args[0], "-test.v", "-test.run=^"+t.Name()+"$")

@@ -14,6 +14,7 @@ import (
 	"github.com/rookery-chat/rookery/actors/importer"
 	fake "github.com/rookery-chat/rookery/actors/importer/discord/discordtest"
 	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -119,6 +120,7 @@ func randomGuild(r *rand.Rand, base int, isPlain bool) *fake.Guild {
 // TestNobodyGainsPermissions imports a random guild, changes all of its permissions, and imports it again.
 func TestNobodyGainsPermissions(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	to, base := newTarget(t), 0
 	rapid.Check(t, func(rt *rapid.T) {
 		base += 1000

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // writeMethods runs a test with io_uring, where the system allows it, and without.
@@ -16,7 +18,7 @@ func writeMethods(t *testing.T, cfg Config, test func(t *testing.T, p *Poller)) 
 	t.Run("io_uring", func(t *testing.T) {
 		p := newPoller(t, cfg)
 		if p.rings == nil {
-			t.Skip("this system has no io_uring")
+			testenv.Missing(t, "io_uring")
 		}
 		test(t, p)
 	})

@@ -9,9 +9,12 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestCall(t *testing.T) {
+	testenv.Slow(t)
 	s := &setup{
 		binary: os.Getenv("ROOKERY_TEST_BINARY"), results: &resultTable{},
 		call: callOptions{listeners: []int{2}, duration: time.Second},

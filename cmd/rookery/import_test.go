@@ -5,14 +5,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestImportAsRoot: root must not add files to the directory of a server that runs as another user.
 func TestImportAsRoot(t *testing.T) {
 	t.Parallel()
-	if os.Geteuid() != 0 {
-		t.Skip("only root can make files of another user")
-	}
+	testenv.Root(t) // to give files to another user
 	const nobody = 65534
 	cfg := &config{data: filepath.Join(t.TempDir(), "data"), filesDir: t.TempDir()}
 	if err := os.Chown(cfg.filesDir, nobody, nobody); err != nil {

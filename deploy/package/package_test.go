@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -23,11 +24,12 @@ const (
 // Nothing changes on the machine itself.
 func TestPackage(t *testing.T) {
 	t.Parallel()
-	if runtime.GOOS != "linux" || os.Geteuid() != 0 || exec.Command("unshare", "--mount", "true").Run() != nil {
-		t.Skip("only root of a Linux machine can boot a container")
+	testenv.Program(t, "systemd-nspawn")
+	if exec.Command("unshare", "--mount", "true").Run() != nil {
+		testenv.Missing(t, "the right to boot a container, which root has")
 	}
 	if exec.Command("dpkg", "--status", "postgresql").Run() != nil {
-		t.Skip("the container has no network, so the Debian package postgresql must be installed here")
+		testenv.Missing(t, "the Debian package postgresql, because the container has no network")
 	}
 	folder := t.TempDir()
 	binary := serverBinary(t, folder)

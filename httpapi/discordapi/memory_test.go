@@ -5,11 +5,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/boundedjson/boundedjsontest"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
 func TestFilledListsTakeLittleMemory(t *testing.T) {
+	testenv.Slow(t)
 	type message struct {
 		discord.WebhookMessageRequest
 		Components []discord.Component `json:"components"` // are decoded in a second step

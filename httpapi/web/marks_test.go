@@ -12,6 +12,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -48,7 +49,8 @@ func TestMarksEqualFreshLoad(t *testing.T) {
 	if len(built.Errors) > 0 {
 		t.Fatalf("bundle the model: %v", built.Errors)
 	}
-	if out, err := exec.CommandContext(ctx, "node", "--experimental-websocket", script, string(scene)).CombinedOutput(); err != nil {
+	node := testenv.Program(t, "node")
+	if out, err := exec.CommandContext(ctx, node, "--experimental-websocket", script, string(scene)).CombinedOutput(); err != nil {
 		t.Fatalf("%v\n%s", err, out)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
@@ -31,7 +32,7 @@ func generateSpeech(t *testing.T) string {
 		"flite=voice=rms:text='I will take the left side and cover you from the tower',apad=pad_dur=1[b];[a][b]concat=v=0:a=1"
 	wav, err := exec.CommandContext(t.Context(), "ffmpeg", "-filter_complex", voices, "-f", "wav", "-").Output()
 	if err != nil {
-		t.Fatalf("run make test-tools; ffmpeg must have the filter flite: %v", err)
+		testenv.Missing(t, "an ffmpeg with the filter flite: "+err.Error())
 	}
 	return base64.StdEncoding.EncodeToString(wav)
 }

@@ -5,19 +5,20 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 )
 
-// socketIO is the path of the stock Socket.IO client, which make test-tools installs.
-const socketIO = "../../cmd/rookery/servertest/testdata/client/node_modules/socket.io-client/dist/socket.io.min.js"
+// socketIO is the path of the stock Socket.IO client.
+const socketIO = "cmd/rookery/servertest/testdata/client/node_modules/socket.io-client/dist/socket.io.min.js"
 
 // TestOtherClient serves another client than the built-in one. A user logs in there, sends a message and
 // plays a sound, and is still logged in after opening a path within that client.
 func TestOtherClient(t *testing.T) {
 	t.Parallel()
-	script, err := os.ReadFile(socketIO)
+	script, err := os.ReadFile(testenv.File(t, socketIO))
 	if err != nil {
-		t.Fatalf("run make test-tools: %v", err)
+		t.Fatal(err)
 	}
 	dir := t.TempDir()
 	if err := os.CopyFS(dir, os.DirFS("testdata/otherclient")); err != nil {

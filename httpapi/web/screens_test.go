@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -222,9 +223,9 @@ func addContent(owner *webtest.Person, code string) {
 func checkAccessibility(t *testing.T, p *webtest.Person, s screen) {
 	t.Helper()
 	if !webtest.Eval[bool](p, `"axe" in globalThis`) {
-		script, err := os.ReadFile("client/node_modules/axe-core/axe.min.js")
+		script, err := os.ReadFile(testenv.File(t, "httpapi/web/client/node_modules/axe-core/axe.min.js"))
 		if err != nil {
-			t.Fatalf("run make test-tools: %v", err)
+			t.Fatal(err)
 		}
 		webtest.Eval[bool](p, string(script)+"; true")
 	}

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/blob/blobtest"
@@ -143,6 +144,7 @@ func TestStorageWithoutFiles(t *testing.T) {
 
 func TestUnusuallyManyOrphans(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for _, c := range []struct{ files, orphans, kept int }{{0, 2, 0}, {5, 3, 3}, {30, 3, 0}, {250, 21, 21}} {
 		t.Run(fmt.Sprint(c), func(t *testing.T) {
 			s := newServer(t, blobtest.New(t))

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -92,14 +93,11 @@ func (b *Bouncer) URL() string { return b.url.String() }
 // Start starts the PgBouncer and waits until it listens. A test calls it after Kill; the port stays the same.
 func (b *Bouncer) Start() {
 	b.t.Helper()
-	program, err := exec.LookPath("pgbouncer")
-	if err != nil {
-		program = "/usr/sbin/pgbouncer" // on Debian, only root has this directory in the PATH
-	}
+	program := testenv.Program(b.t, "pgbouncer", "/usr/sbin/pgbouncer") // on Debian, only root has that directory in the PATH
 	b.cmd = exec.CommandContext(context.Background(), program, "--quiet", b.config)
 	if err := b.cmd.Start(); err != nil {
 		b.cmd = nil
-		b.t.Fatalf("pgbouncer can't be started (make test-tools installs it): %v", err)
+		b.t.Fatalf("start pgbouncer: %v", err)
 	}
 	if err := freeport.AwaitListener(b.addr); err != nil {
 		b.t.Fatalf("pgbouncer does not listen: %v", err)

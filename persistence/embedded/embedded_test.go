@@ -17,6 +17,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -95,9 +96,10 @@ func TestKeepsDataAndPort(t *testing.T) {
 // Only root can pass through the parent of the directory, as below /root. The account of the server still creates, upgrades
 // and opens the data there.
 func TestBelowClosedDirectory(t *testing.T) {
-	if runtime.GOOS != "linux" || os.Geteuid() != 0 {
-		t.Skip("only on Linux, and only for root, Postgres runs as another user who can still use the directory")
+	if runtime.GOOS != "linux" {
+		t.Skip("only on Linux, Postgres runs as another user who can still use the directory")
 	}
+	testenv.Root(t)
 	parent := pgtest.Dir(t)
 	if err := os.Chmod(parent, 0o700); err != nil {
 		t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/embedded"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -177,7 +178,7 @@ func TestDoesNotUseDevShm(t *testing.T) {
 	e := startEmbedded(t, pgtest.Dir(t))
 	maps, err := os.ReadFile(fmt.Sprintf("/proc/%d/maps", e.PID()))
 	if err != nil {
-		t.Skip("this system has no /proc, which lists the files that a process uses")
+		testenv.Missing(t, "/proc, which lists the files that a process uses")
 	}
 	if strings.Contains(string(maps), "/dev/shm/PostgreSQL") {
 		t.Errorf("the server depends on /dev/shm:\n%s", maps)

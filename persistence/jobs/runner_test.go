@@ -15,6 +15,7 @@ import (
 
 	"github.com/riverqueue/river"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -114,6 +115,7 @@ func TestQueuesOfEarlierReleases(t *testing.T) {
 // and one of them fails at first.
 func TestTaskRunsOnce(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	db := newDB(t)
 	var steps atomic.Int64
 	done := make(chan struct{}, 10)
@@ -232,9 +234,7 @@ func TestNode(t *testing.T) {
 
 // When a node crashes during a task, another node runs the task.
 func TestCrashReleasesJob(t *testing.T) {
-	if testing.Short() {
-		t.Skip("takes long, because river notices the crash of a leader late")
-	}
+	testenv.Slow(t) // river notices the crash of a leader late
 	t.Parallel()
 	url := pgtest.URL(t)
 	db, err := persistence.Open(t.Context(), persistence.Config{URL: url, MaxConns: 8})

@@ -8,16 +8,15 @@ import (
 	"path/filepath"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
 func TestThumbnailColors(t *testing.T) {
 	t.Parallel()
+	testenv.Program(t, "ffmpeg")
 	w := &thumbnailWorker{Thumbnails: Thumbnails{FFmpeg: FindFFmpeg()}}
-	if w.FFmpeg == "" {
-		t.Skip("no ffmpeg: `make test-tools` installs it")
-	}
 	want := color.RGBA{200, 50, 50, 255}
 	for name, c := range map[string]struct{ matrix, primaries, transfer, pixels string }{
 		"HD":         {"bt709", "bt709", "iec61966-2-1", "yuv420p"},
@@ -50,10 +49,7 @@ func TestThumbnailColors(t *testing.T) {
 
 func TestOutdatedThumbnailIsReplaced(t *testing.T) {
 	t.Parallel()
-	ffmpeg := FindFFmpeg()
-	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make test-tools` installs it")
-	}
+	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)
 	videos := newVideoStore(t, db)
 	id := videos.upload(t, makeVideo(t, ffmpeg, "0.4"))

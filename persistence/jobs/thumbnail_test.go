@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -20,10 +21,7 @@ import (
 // Videos of three seconds and of less than one get thumbnails. A file that is no video gets none.
 func TestThumbnail(t *testing.T) {
 	t.Parallel()
-	ffmpeg := FindFFmpeg()
-	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make test-tools` installs it")
-	}
+	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)
 	videos := newVideoStore(t, db)
 	blobs := videos.blobs
@@ -76,10 +74,7 @@ func TestThumbnail(t *testing.T) {
 // makes the thumbnails.
 func TestThumbnailSweep(t *testing.T) {
 	t.Parallel()
-	ffmpeg := FindFFmpeg()
-	if ffmpeg == "" {
-		t.Skip("no ffmpeg: `make test-tools` installs it")
-	}
+	ffmpeg := testenv.Program(t, "ffmpeg")
 	db := newDB(t)
 	videos := newVideoStore(t, db)
 	upload, noVideo := videos.upload(t, makeVideo(t, ffmpeg, "1")), videos.upload(t, []byte("no video"))

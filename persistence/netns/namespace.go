@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // Namespace is a network namespace, named by the ID of a process in it.
@@ -15,8 +17,9 @@ type Namespace string
 // New creates a namespace that has only a loopback interface. It ends with the test, even if the test crashes.
 func New(t testing.TB) Namespace {
 	t.Helper()
+	testenv.Program(t, "ip")
 	if exec.CommandContext(t.Context(), "unshare", "--net", "true").Run() != nil {
-		t.Skip("only root of a Linux machine can create network namespaces")
+		testenv.Missing(t, "the right to create network namespaces, which root has on Linux")
 	}
 	holder := exec.CommandContext(t.Context(), "unshare", "--net", "sh", "-c", "echo ready; read line")
 	if _, err := holder.StdinPipe(); err != nil {
@@ -52,6 +55,7 @@ func Connect(t testing.TB, name string, a Namespace, addressA string, b Namespac
 // Run runs a command in the namespace, with this standard input.
 func (n Namespace) Run(t testing.TB, input string, command ...string) {
 	t.Helper()
+	testenv.Program(t, command[0])
 	cmd := exec.CommandContext(t.Context(), "nsenter", append([]string{"--net", "--target", string(n)}, command...)...)
 	cmd.Stdin = strings.NewReader(input + "\n")
 	if output, err := cmd.CombinedOutput(); err != nil {

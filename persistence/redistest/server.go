@@ -9,6 +9,7 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
@@ -56,10 +57,10 @@ func (s *Server) Start() {
 		s.t.Fatal(err)
 	}
 	args := append([]string{"--port", port, "--bind", "127.0.0.1", "--save", "" /* never */, "--appendonly", "no"}, s.args...)
-	s.cmd = exec.CommandContext(context.Background(), "redis-server", args...)
+	s.cmd = exec.CommandContext(context.Background(), testenv.Program(s.t, "redis-server"), args...)
 	if err := s.cmd.Start(); err != nil {
 		s.cmd = nil
-		s.t.Fatalf("redis-server can't be started (make test-tools installs it): %v", err)
+		s.t.Fatalf("start redis-server: %v", err)
 	}
 	c := s.Client()
 	deadline := time.Now().Add(timeout)

@@ -3,6 +3,7 @@ package writebehind_test
 import (
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/persistence/writebehind"
@@ -12,6 +13,7 @@ import (
 // TestFullDisk: while Postgres does not run because its disk is full, writes that can be undone fail, and others wait.
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	w := newWriter(t, db, writebehind.Config{Lanes: 1, DiskFull: func() bool { return true }})

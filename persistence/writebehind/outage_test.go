@@ -8,6 +8,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -78,6 +79,7 @@ func (l *load) check(t *testing.T, db *persistence.DB) {
 // The writer keeps rows while the server is stopped, and stores them afterwards.
 func TestOutage(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	w := newWriter(t, db, writebehind.Config{})
@@ -95,6 +97,7 @@ func TestOutage(t *testing.T) {
 // The server process is killed three times under load.
 func TestServerCrashes(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	srv := pgtest.NewServer(t)
 	db := openEntryDB(t, srv.URL())
 	l := newLoad(t, db, newWriter(t, db, writebehind.Config{}))

@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/boundedjson/boundedjsontest"
 )
 
 func TestFilledListsTakeLittleMemory(t *testing.T) {
+	testenv.Slow(t)
 	lists := 0
 	for _, op := range protocol.Operations() {
 		d := NewDecoder(op)

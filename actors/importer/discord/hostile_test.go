@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestPathsStayInFolder: references and links to files outside of the folder, and to hidden files, are refused.
@@ -35,7 +36,7 @@ func TestPathsStayInFolder(t *testing.T) {
 	})
 	for link, to := range map[string]string{"link.txt": outside + "/secret-0A2D0.txt", "linked": outside, "linked.json": outside + "/other/channel.json"} {
 		if err := os.Symlink(to, filepath.Join(folder, link)); err != nil {
-			t.Skip("this system has no symbolic links:", err)
+			testenv.Missing(t, "symbolic links: "+err.Error())
 		}
 	}
 	r := read(t, folder, Options{})

@@ -14,6 +14,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/importer"
 	"github.com/rookery-chat/rookery/actors/importer/archive/archivetest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestDamage: what is wrong is reported with its place, and the messages around it are imported.
@@ -103,6 +104,7 @@ func (p *peak) Add(_ string, r importer.Record) error {
 
 // TestMemory: it does not depend on the number of messages. Other tests must not run at the same time, so this one is not parallel.
 func TestMemory(t *testing.T) { //nolint:paralleltest // see above
+	testenv.Slow(t)
 	const messages, limit = 250_000, 16 << 20
 	path := filepath.Join(t.TempDir(), "x.zip")
 	file, err := os.Create(path)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestTimesCountFromThePlaylist: the times of a range count from the start of the playlist that the
@@ -93,7 +94,7 @@ func TestAudioTrackIsAnnounced(t *testing.T) {
 func TestFullDisk(t *testing.T) {
 	t.Parallel()
 	if _, err := os.Stat("/dev/full"); err != nil {
-		t.Skip("there is no /dev/full")
+		testenv.Missing(t, "/dev/full")
 	}
 	s := newFakeSender()
 	s.send(25*3+1, keyFrameEvery(25))

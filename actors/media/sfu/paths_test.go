@@ -3,6 +3,8 @@ package sfu
 import (
 	"net"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestPathsThatAreOff(t *testing.T) {
@@ -24,7 +26,7 @@ func TestPathsThatAreOff(t *testing.T) {
 func TestDefaultTCPPortIsTaken(t *testing.T) {
 	l, err := net.ListenTCP("tcp", &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: DefaultTCPPort})
 	if err != nil {
-		t.Skip("the test can't hold the port:", err)
+		testenv.Missing(t, "the default port: "+err.Error())
 	}
 	defer l.Close()
 	cfg := Config{TCPPort: AutomaticPort, MediaAddress: net.IPv4(203, 0, 113, 5)}

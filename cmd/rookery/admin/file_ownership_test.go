@@ -4,14 +4,14 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestServerUser: the owner of the data directory is the user of the server, unless root only provides the volume.
 func TestServerUser(t *testing.T) {
 	t.Parallel()
-	if os.Geteuid() != 0 {
-		t.Skip("only root can give files to other users")
-	}
+	testenv.Root(t) // to give files to another user
 	const root, server = 0, 10001
 	for name, row := range map[string]struct{ dir, secrets, want int }{
 		"own directory":     {server, server, server},

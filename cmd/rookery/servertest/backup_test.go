@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/bouncertest"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
@@ -262,9 +263,7 @@ func expectFiles(t *testing.T, n *node) {
 // TestWrongOwner: a server that cannot use restored data says which command repairs them.
 func TestWrongOwner(t *testing.T) {
 	t.Parallel()
-	if os.Geteuid() != 0 {
-		t.Skip("only root can make files of another user")
-	}
+	testenv.Root(t) // to give files to another user
 	const nobody = 65534
 	data := filepath.Join(t.TempDir(), "data")
 	for _, parent := range []string{filepath.Dir(data), filepath.Dir(filepath.Dir(data))} { // the server runs as another user

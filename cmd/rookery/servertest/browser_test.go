@@ -17,8 +17,19 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
+
+// startChromium returns the context of a browser that ends with the test.
+func startChromium(t *testing.T, options ...chromedp.ExecAllocatorOption) context.Context {
+	t.Helper()
+	testenv.File(t, clientModules)
+	options = append(options, chromedp.ExecPath(testenv.Chromium(t)), chromedp.NoSandbox, chromedp.WSURLReadTimeout(testTimeout))
+	browser, stop := chromedp.NewExecAllocator(context.Background(), slices.Concat(chromedp.DefaultExecAllocatorOptions[:], options)...)
+	t.Cleanup(stop)
+	return browser
+}
 
 // page is a tab of a real browser that shows the chat of testdata/client/chat.html.
 type page struct {
@@ -83,9 +94,7 @@ func TestBrowser(t *testing.T) {
 		t.Fatal(err)
 	}
 	uploadProxy := startHeldProxy(t, n.addr)
-	options := append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]), chromedp.NoSandbox, chromedp.WSURLReadTimeout(testTimeout))
-	browser, closeBrowser := chromedp.NewExecAllocator(context.Background(), options...)
-	defer closeBrowser()
+	browser := startChromium(t)
 	tab := func(token string) *page {
 		t.Helper()
 		ctx, cancel := chromedp.NewContext(browser)

@@ -1,7 +1,6 @@
 package servertest
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"log"
@@ -53,11 +52,8 @@ func startStockProxy(t *testing.T, target *atomic.Pointer[node]) string {
 // openCallPage opens a new browser that joins a call and shares a test picture.
 func (s *callScene) openCallPage(url, token, channel string, options ...chromedp.ExecAllocatorOption) *page {
 	s.t.Helper()
-	options = append(append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]), chromedp.NoSandbox, chromedp.WSURLReadTimeout(testTimeout),
-		chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true)), options...)
-	browser, closed := chromedp.NewExecAllocator(context.Background(), options...)
-	s.t.Cleanup(closed)
-	ctx, cancel := chromedp.NewContext(browser)
+	options = append(options, chromedp.Flag("use-fake-device-for-media-stream", true), chromedp.Flag("use-fake-ui-for-media-stream", true))
+	ctx, cancel := chromedp.NewContext(startChromium(s.t, options...))
 	s.t.Cleanup(cancel)
 	p := &page{s.t, ctx}
 	p.run(chromedp.Navigate(url + "/call.html#token=" + token + "&channel=" + channel))

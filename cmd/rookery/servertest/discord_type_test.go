@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
@@ -123,10 +124,9 @@ func expectType(t *testing.T, typeName, text string) {
 }
 
 func (s *typeSamples) check(t *testing.T) {
-	types, err := filepath.Abs(examples + "/tickets/node_modules/discord-api-types/v10.js")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testenv.Program(t, "node")
+	compiler := testenv.File(t, "httpapi/web/client/node_modules/.bin/tsc")
+	types := testenv.File(t, "deploy/examples/tickets/node_modules/discord-api-types/v10.js")
 	program := bytes.NewBufferString(fmt.Sprintf(typePrelude, types))
 	for i, shape := range slices.Sorted(maps.Keys(s.byShape)) {
 		// In two steps, because a literal with a declared type may have no further fields.
@@ -135,10 +135,6 @@ func (s *typeSamples) check(t *testing.T) {
 	}
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "samples.ts"), program.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	compiler, err := filepath.Abs(repositoryRoot + "/httpapi/web/client/node_modules/.bin/tsc")
-	if err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.Command(compiler, "--noEmit", "--strict", "--skipLibCheck", "--singleThreaded", "--lib", "es2022", "--module", "nodenext", "samples.ts")

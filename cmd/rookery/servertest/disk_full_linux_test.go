@@ -16,6 +16,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -163,12 +164,12 @@ func expectRetryable(t *testing.T, err error) (failed bool) {
 	return true
 }
 
-// mountDisk mounts a small file system in memory, and skips the test where the user may not mount.
+// mountDisk mounts a small file system in memory.
 func mountDisk(t *testing.T, size string) string {
 	t.Helper()
 	dir := t.TempDir()
 	if err := syscall.Mount("tmpfs", dir, "tmpfs", 0, "mode=0711,size="+size); err != nil {
-		t.Skipf("this test needs the right to mount a file system, as root has it: %v", err)
+		testenv.Missing(t, "the right to mount a file system, which root has: "+err.Error())
 	}
 	t.Cleanup(func() {
 		if err := syscall.Unmount(dir, syscall.MNT_DETACH); err != nil {

@@ -18,8 +18,9 @@
 // # Time
 //
 // CPU time limits these tests, and a node with its database costs about a second of it. So use sharedStage where
-// you can, and use runJob instead of waiting for a scheduled job. Run the package by itself, with -parallel 6 on two
-// cores: requests and drains have deadlines, which an overloaded machine misses.
+// you can, and use runJob instead of waiting for a scheduled job. Run the package by itself, with -parallel 5 on two
+// cores: requests and drains have deadlines, which an overloaded machine misses. That is why -short leaves it out.
+// deploy/dev/parts.txt says which of these tests "make test" runs.
 //
 // # Releases
 //

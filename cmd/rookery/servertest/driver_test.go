@@ -12,7 +12,12 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
+
+// clientModules has the stock client libraries.
+const clientModules = "cmd/rookery/servertest/testdata/client/node_modules"
 
 // driver runs clients of the stock socket.io-client package in a Node.js process. Each has a name.
 type driver struct {
@@ -57,12 +62,8 @@ func startDriver(t *testing.T) *driver {
 // at the latest at the end of the test.
 func startScript(t *testing.T, name string) (in io.WriteCloser, out io.Reader) {
 	t.Helper()
-	dir := filepath.Join("testdata", "client")
-	if _, err := os.Stat(filepath.Join(dir, "node_modules")); err != nil {
-		t.Fatalf("socket.io-client is not installed: run make test-tools")
-	}
-	cmd := exec.Command("node", name)
-	cmd.Dir = dir
+	cmd := exec.Command(testenv.Program(t, "node"), name)
+	cmd.Dir = filepath.Dir(testenv.File(t, clientModules))
 	cmd.SysProcAttr = endWithTests(syscall.SIGKILL)
 	cmd.Stderr = os.Stderr
 	in, err := cmd.StdinPipe()

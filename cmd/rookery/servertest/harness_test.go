@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"io"
 	"net/http"
@@ -94,6 +95,11 @@ func testSeed(t *testing.T) uint64 {
 func TestMain(m *testing.M) {
 	if participant := os.Getenv(participantEnv); participant != "" {
 		runParticipant(participant)
+	}
+	flag.Parse()
+	if testing.Short() {
+		fmt.Println("-short leaves out the tests with whole servers: run make test")
+		return
 	}
 	dir, err := os.MkdirTemp("", "rookery-test")
 	if err != nil {

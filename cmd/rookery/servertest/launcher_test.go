@@ -51,6 +51,8 @@ func publicTempDir(t *testing.T) string {
 // a server that answers every request with "redirected".
 func launcherShell(t *testing.T, script string, variables ...string) *exec.Cmd {
 	t.Helper()
+	requireLibrary(t, "node")
+	requireLibrary(t, debianPython)
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
 		fmt.Fprint(w, "redirected")

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/netns"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
@@ -70,10 +71,27 @@ func setupLines(t *testing.T, library string, n *node) string {
 	return ""
 }
 
+// requireLibrary ends the test unless the interpreter and its Discord library are installed, or the bot is built.
+func requireLibrary(t *testing.T, program string) {
+	t.Helper()
+	switch program {
+	case "node":
+		testenv.Program(t, program)
+		testenv.File(t, "deploy/examples/tickets/node_modules")
+	case debianPython:
+		if exec.Command(program, "-c", "import importlib.util as u, sys; sys.exit(not u.find_spec('discord'))").Run() != nil {
+			testenv.Missing(t, "discord.py for "+program)
+		}
+	default:
+		testenv.File(t, strings.TrimPrefix(program, repositoryRoot+"/"))
+	}
+}
+
 // startLibraryBot runs a bot with the setup lines of its library, or without any through the launcher. The defaults of
 // libraries lead to Discord, so it runs in a network namespace that has only loopback, with the server on it.
 func startLibraryBot(t *testing.T, server, token, setup string, command ...string) *libraryBot {
 	t.Helper()
+	requireLibrary(t, command[0])
 	namespace, address := netns.New(t), strings.TrimPrefix(server, "http://")
 	namespace.Serve(t, address, address)
 	if setup == "" {
@@ -98,7 +116,7 @@ func startLibraryBot(t *testing.T, server, token, setup string, command ...strin
 		t.Fatal(err)
 	}
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("%v: run make test-tools", err)
+		t.Fatal(err)
 	}
 	go func() {
 		defer close(bot.lines)

@@ -3,30 +3,22 @@ package servertest
 import (
 	"cmp"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/rookery-chat/rookery/actors/gateway/gatewaytest"
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 	"github.com/rookery-chat/rookery/protocol/discord"
 )
 
-// previousProgram returns the path of the server of the previous release.
+// previousProgram returns the path of the server of the previous release. Building it takes a clone with its history.
 func previousProgram(t *testing.T) string {
 	t.Helper()
-	program, err := filepath.Abs(filepath.Join("..", "..", "..", "bin", "rookery-"+string(previousRelease)))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if _, err := os.Stat(program); err != nil {
-		t.Skipf("the previous release is not built: run make test-tools in a clone with its history (%v)", err)
-	}
-	return program
+	return testenv.File(t, "bin/rookery-"+string(previousRelease))
 }
 
 // TestUpgradeNodeByNode starts a node of this version beside one of the previous release, on its database. Clients of both

@@ -1,12 +1,10 @@
 package servertest
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"net/url"
-	"slices"
 	"testing"
 
 	"github.com/chromedp/chromedp"
@@ -29,10 +27,7 @@ func TestReplayInBrowser(t *testing.T) {
 	if n := playReplay(t, n, s.token); n < 2 {
 		t.Errorf("the preview has %d segments, want at least 2", n)
 	}
-	options := append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]), chromedp.NoSandbox, chromedp.WSURLReadTimeout(testTimeout))
-	browser, closeBrowser := chromedp.NewExecAllocator(context.Background(), options...)
-	defer closeBrowser()
-	ctx, cancel := chromedp.NewContext(browser)
+	ctx, cancel := chromedp.NewContext(startChromium(t))
 	defer cancel()
 	p := &page{t, ctx}
 	p.run(chromedp.Navigate(files.URL + "/replay.html#" + url.Values{"api": {n.url()}, "token": {s.token}}.Encode()))

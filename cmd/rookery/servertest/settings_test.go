@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/rookery-chat/rookery/cmd/load"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
 
@@ -56,7 +57,7 @@ func TestCommandsFollowTheServer(t *testing.T) {
 	}
 
 	if _, err := os.Stat("/etc/rookery/rookery.toml"); err == nil {
-		t.Skip("the package is installed on this machine, so commands without --data would change its server")
+		testenv.Missing(t, "a machine without Rookery's package, whose server the commands without --data would change")
 	}
 	for _, args := range [][]string{
 		{"backup", "--database-url", database, archive}, {"backup", archive}, {"user", "list"}, {"invite"},

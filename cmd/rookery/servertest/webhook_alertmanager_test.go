@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
@@ -39,11 +40,12 @@ func TestAlertmanager(t *testing.T) {
 		text, _ := os.ReadFile(logFile.Name())
 		return string(text)
 	}
-	cmd := exec.Command("prometheus-alertmanager", "--config.file", config, "--storage.path", dir, "--log.level", "debug",
+	program := testenv.Program(t, "prometheus-alertmanager", "alertmanager")
+	cmd := exec.Command(program, "--config.file", config, "--storage.path", dir, "--log.level", "debug",
 		"--web.listen-address", addr, "--web.external-url", "http://"+addr, "--cluster.listen-address=" /* no cluster */)
 	cmd.Env, cmd.Stderr = []string{} /* no proxy */, logFile
 	if err := cmd.Start(); err != nil {
-		t.Fatalf("Alertmanager can't be started (make test-tools installs it): %v", err)
+		t.Fatalf("start Alertmanager: %v", err)
 	}
 	t.Cleanup(func() {
 		_ = cmd.Process.Kill()

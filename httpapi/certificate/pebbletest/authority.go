@@ -21,6 +21,7 @@ import (
 
 	"github.com/miekg/dns"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -43,7 +44,7 @@ type Authority struct {
 // Start starts an authority whose certificates have the given validity. If pebble is not built, it skips the test.
 func Start(t *testing.T, validity time.Duration) *Authority {
 	t.Helper()
-	program := findProgram(t)
+	program := testenv.File(t, "bin/pebble")
 	cert, key := newAPICertificate(t)
 	api, management := freeAddr(t), freeAddr(t)
 	a := &Authority{
@@ -106,29 +107,6 @@ func newAPICertificate(t *testing.T) (cert, key []byte) {
 	}
 	return pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: pair.Certificate[0]}),
 		pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})
-}
-
-// findProgram returns the path of pebble, which is in bin at the root of the module.
-func findProgram(t *testing.T) string {
-	t.Helper()
-	dir, err := os.Getwd()
-	if err != nil {
-		t.Fatal(err)
-	}
-	for {
-		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
-			break
-		}
-		if dir == filepath.Dir(dir) {
-			t.Fatal("the test does not run in the module")
-		}
-		dir = filepath.Dir(dir)
-	}
-	program := filepath.Join(dir, "bin", "pebble")
-	if _, err := os.Stat(program); err != nil {
-		t.Skip("no certificate authority: `make test-tools` builds one")
-	}
-	return program
 }
 
 // startDNS starts a DNS server that knows only Domain, and returns its address.

@@ -6,11 +6,13 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi/license"
 )
 
 func TestNoticesAreCurrent(t *testing.T) {
 	t.Parallel()
+	testenv.File(t, "httpapi/web/client/node_modules")
 	const root = "../../.."
 	_, _ = os.Stat(root + "/go.mod") // so that go test does not reuse the result for other modules
 	want, err := generate(root)

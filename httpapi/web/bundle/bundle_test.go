@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 var builtClient = sync.OnceValues(func() (map[string][]byte, error) { return build("../client") })
@@ -28,6 +30,7 @@ func TestGeneratedSourcesMatchTheProtocol(t *testing.T) {
 // TestBuiltFilesMatchTheirSources checks that the committed files are those that `make web` writes.
 func TestBuiltFilesMatchTheirSources(t *testing.T) {
 	t.Parallel()
+	testenv.File(t, "httpapi/web/client/node_modules")
 	want, err := builtClient()
 	if err != nil {
 		t.Fatal(err)

@@ -7,25 +7,39 @@ import (
 	"os/exec"
 	"slices"
 	"sync"
+	"testing"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
-// Each of these functions starts a browser at its first call, and all tests share that browser. headlessShell uses half
-// the CPU time of the full Chromium, but tests of voice calls need fullBrowser.
-var (
-	headlessShell = sync.OnceValue(func() context.Context {
-		if path, err := exec.LookPath("chromium-headless-shell"); err == nil {
-			return startBrowser(chromedp.ExecPath(path))
-		}
-		return fullBrowser() // the headless shell is not installed
-	})
-	fullBrowser = sync.OnceValue(func() context.Context { return startBrowser() })
-)
+// sharedBrowsers has a function for each program, which starts it at the first call. All tests share that browser.
+var sharedBrowsers sync.Map
 
-func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
+func sharedBrowser(program string) context.Context {
+	browser, _ := sharedBrowsers.LoadOrStore(program, sync.OnceValue(func() context.Context { return startBrowser(program) }))
+	return browser.(func() context.Context)()
+}
+
+// headlessShell uses half the CPU time of fullBrowser, but can't make calls.
+func headlessShell(t testing.TB) context.Context {
+	t.Helper()
+	program := testenv.Chromium(t)
+	if shell, err := exec.LookPath("chromium-headless-shell"); err == nil {
+		program = shell
+	}
+	return sharedBrowser(program)
+}
+
+func fullBrowser(t testing.TB) context.Context {
+	t.Helper()
+	return sharedBrowser(testenv.Chromium(t))
+}
+
+func startBrowser(program string, additional ...chromedp.ExecAllocatorOption) context.Context {
 	options := slices.Concat(chromedp.DefaultExecAllocatorOptions[:], []chromedp.ExecAllocatorOption{
-		chromedp.WSURLReadTimeout(waitTimeout),
+		chromedp.ExecPath(program), chromedp.WSURLReadTimeout(waitTimeout),
 		chromedp.Flag("use-fake-ui-for-media-stream", true), chromedp.Flag("use-fake-device-for-media-stream", true),
 		chromedp.Flag("lang", "en-GB"),
 		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" 127.0.0.1"), chromedp.Flag("no-proxy-server", true),
@@ -45,7 +59,7 @@ func startBrowser(additional ...chromedp.ExecAllocatorOption) context.Context {
 	allocator, _ := chromedp.NewExecAllocator(context.Background(), options...)
 	ctx, _ := chromedp.NewContext(allocator)
 	if err := chromedp.Do(ctx); err != nil { // without steps, Do only starts the browser
-		panic(fmt.Sprint("start Chromium, which make test-tools installs: ", err))
+		panic(fmt.Sprint("start Chromium: ", err))
 	}
 	return ctx
 }

@@ -16,6 +16,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 //go:embed firefox.js
@@ -24,10 +26,7 @@ var firefoxPreferences string
 // startFirefox starts Firefox with a new profile, and returns the URL of its WebDriver BiDi server.
 func startFirefox(t testing.TB) string {
 	t.Helper()
-	program, err := exec.LookPath("firefox-esr")
-	if err != nil {
-		t.Fatalf("run make test-tools: %v", err)
-	}
+	program := testenv.Program(t, "firefox-esr", "firefox")
 	home := t.TempDir()
 	if err := os.WriteFile(filepath.Join(home, "user.js"), []byte(firefoxPreferences+refusingProxy(t)), 0o600); err != nil {
 		t.Fatal(err)

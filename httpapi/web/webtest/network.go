@@ -13,6 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/netns"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 )
@@ -48,10 +49,10 @@ func StartBehindFirewall(t testing.TB, args ...string) (*Server, *Firewall) {
 	s.URL, s.binary = "https://"+insecureHost, inside.Wrap(t, s.binary)
 	s.Launch(t)
 
-	browser := startBrowser(chromedp.ExecPath(outside.Wrap(t, "chromium")), chromedp.Flag("ignore-certificate-errors", true),
+	browser := startBrowser(outside.Wrap(t, testenv.Chromium(t)), chromedp.Flag("ignore-certificate-errors", true),
 		chromedp.Flag("host-resolver-rules", "MAP "+insecureHost+" "+PublicAddress))
 	t.Cleanup(func() { _ = chromedp.Cancel(browser) })
-	s.browser = func() context.Context { return browser }
+	s.browser = func(testing.TB) context.Context { return browser }
 	return s, firewall
 }
 

@@ -64,7 +64,7 @@ var (
 func (s *Server) NewVisitor(t testing.TB, w Window) *Person {
 	t.Helper()
 	ownCookiesAndStorage := chromedp.WithNewBrowserContext()
-	return s.newTab(s.browser(), t, w, ownCookiesAndStorage)
+	return s.newTab(s.browser(t), t, w, ownCookiesAndStorage)
 }
 
 // SecondTab opens another tab in the browser of the same person.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/jackc/pgx/v5"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
@@ -30,7 +31,7 @@ type Server struct {
 	database string // URL of its Postgres database
 	binary   string
 	args     []string
-	browser  func() context.Context // returns the shared browser in which each Person gets a window
+	browser  func(testing.TB) context.Context // returns the shared browser in which each Person gets a window
 	log      serverLog
 
 	process     *os.Process   // nil while the server is down
@@ -120,6 +121,7 @@ func start(t testing.TB, database string, args []string) *Server {
 
 func newServer(t testing.TB, database string, args []string) *Server {
 	t.Helper()
+	testenv.Slow(t)
 	path, err := binary()
 	if err != nil {
 		t.Fatal(err)

@@ -9,10 +9,10 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"runtime"
 	"syscall"
 	"testing"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/persistence/freeport"
 )
 
@@ -29,9 +29,6 @@ type WebKitPerson struct {
 // error, even one that an error boundary catches.
 func (s *Server) NewWebKitVisitor(t testing.TB) *WebKitPerson {
 	t.Helper()
-	if runtime.GOOS != "linux" {
-		t.Skip("WebKitGTK's driver runs only on Linux")
-	}
 	url := s.slowLink(t, errorsScript+findScript+askScript)
 	session := newSession(t, startWebKitDriver(t))
 	t.Cleanup(func() {
@@ -79,9 +76,7 @@ func startWebKitDriver(t testing.TB) string {
 // with the test, even if the test crashes: a shell ends their process group when its input closes.
 func startProgram(t testing.TB, env []string, command ...string) io.Reader {
 	t.Helper()
-	if _, err := exec.LookPath(command[0]); err != nil {
-		t.Fatalf("run make test-tools: %v", err)
-	}
+	testenv.Program(t, command[0])
 	const supervise = `"$@" & exec >&-; read line; kill 0`
 	cmd := exec.CommandContext(context.Background(), "sh", append([]string{"-c", supervise, "sh"}, command...)...)
 	cmd.Env = append([]string{"HOME=" + t.TempDir(), "PATH=" + os.Getenv("PATH"), "LANG=C.UTF-8"}, env...)

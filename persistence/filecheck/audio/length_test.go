@@ -10,13 +10,13 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func TestSeconds(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	testenv.Program(t, "ffmpeg")
 	encodings := map[string]string{
 		"mono.wav": "-ar 8000", "24bit.wav": "-ar 8000 -ac 2 -c:a pcm_s24le",
 		"constant.mp3": "-metadata title=Horn", "variable.mp3": "-q:a 7 -id3v2_version 0", "mpeg2.mp3": "-ar 22050", "mpeg25.mp3": "-ar 11025",

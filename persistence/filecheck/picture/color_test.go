@@ -12,6 +12,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func encodeAs(t testing.TB, format string, m image.Image) []byte {
@@ -42,9 +44,7 @@ func makeProfile(space string, size int) []byte {
 // TestScaleKeepsColors converts a picture with ffmpeg to each format, and compares the colors of its preview.
 func TestScaleKeepsColors(t *testing.T) {
 	t.Parallel()
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("no ffmpeg: `make test-tools` installs it")
-	}
+	testenv.Program(t, "ffmpeg")
 	stripes := []color.NRGBA{{0, 0, 0, 255}, {255, 255, 255, 255}, {200, 50, 50, 255}, {20, 90, 220, 255}, {128, 128, 128, 255}}
 	for name, c := range map[string]struct {
 		options       []string

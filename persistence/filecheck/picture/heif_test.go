@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // box returns a box with the given parts as content.
@@ -145,9 +147,10 @@ func TestStripHEIFWithoutLengths(t *testing.T) {
 // TestStripRealAVIF checks that an AVIF without metadata, made by ffmpeg, is not changed, and reads
 // its size.
 func TestStripRealAVIF(t *testing.T) {
+	testenv.Program(t, "ffmpeg")
 	path := filepath.Join(t.TempDir(), "a.avif")
 	if out, err := exec.Command("ffmpeg", "-v", "error", "-f", "lavfi", "-i", "color=size=64x48:rate=1", "-frames:v", "1", "-c:v", "libaom-av1", "-still-picture", "1", path).CombinedOutput(); err != nil {
-		t.Skipf("no ffmpeg that makes AVIF: %s", out)
+		testenv.Missing(t, "an ffmpeg that makes AVIF: "+string(out))
 	}
 	content, err := os.ReadFile(path)
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/protocol/panics"
 )
 
@@ -75,6 +76,7 @@ func TestWhichFilesFitInMemory(t *testing.T) {
 
 // TestScaleLargePhoto counts the allocations of the process, so it can't run in parallel.
 func TestScaleLargePhoto(t *testing.T) {
+	testenv.Slow(t)
 	file := encodeAs(t, "jpeg", image.NewYCbCr(image.Rect(0, 0, 8160, 6144), image.YCbCrSubsampleRatio420))
 	var before, after runtime.MemStats
 	runtime.ReadMemStats(&before)

@@ -7,13 +7,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // TestRecordings checks that files made by ffmpeg lose the position, and keep their content, rotation and colors.
 func TestRecordings(t *testing.T) {
-	if _, err := exec.LookPath("ffmpeg"); err != nil {
-		t.Skip("ffmpeg is not installed")
-	}
+	testenv.Program(t, "ffmpeg")
 	dir := t.TempDir()
 	run := func(t *testing.T, program, args string) string {
 		t.Helper()

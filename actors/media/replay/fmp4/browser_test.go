@@ -12,6 +12,7 @@ import (
 
 	"github.com/rookery-chat/rookery/actors/media/replay/fmp4"
 	"github.com/rookery-chat/rookery/actors/media/replay/mediatest"
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // player is a page that plays a clip twice and remembers the widths of its frames.
@@ -42,7 +43,8 @@ func TestClipInBrowser(t *testing.T) {
 		_, _ = w.Write([]byte(player))
 	}))
 	defer files.Close()
-	options := append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]), chromedp.NoSandbox, chromedp.WSURLReadTimeout(time.Minute))
+	options := append(slices.Clip(chromedp.DefaultExecAllocatorOptions[:]),
+		chromedp.ExecPath(testenv.Chromium(t)), chromedp.NoSandbox, chromedp.WSURLReadTimeout(time.Minute))
 	browser, closed := chromedp.NewExecAllocator(context.Background(), options...)
 	defer closed()
 	tab, cancel := chromedp.NewContext(browser)

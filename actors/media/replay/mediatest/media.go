@@ -8,19 +8,18 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // FrameRate is the number of frames per second of Video.
 const FrameRate = 25
 
-// RequireFFmpeg skips a test if ffmpeg is not installed.
+// RequireFFmpeg ends a test if ffmpeg is not installed.
 func RequireFFmpeg(t testing.TB) {
 	t.Helper()
-	for _, name := range []string{"ffmpeg", "ffprobe"} {
-		if _, err := exec.LookPath(name); err != nil {
-			t.Skipf("%s is not installed", name)
-		}
-	}
+	testenv.Program(t, "ffmpeg")
+	testenv.Program(t, "ffprobe")
 }
 
 // Video makes a raw H.264 file (Annex B format) and returns its path. All frames differ. There is a key frame each second.

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 // The clients that the provider knows.
@@ -26,7 +28,8 @@ type Provider struct{ Issuer string }
 // Start starts a provider, which ends with the test.
 func Start(t testing.TB) *Provider {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), "node", script(t))
+	modules := testenv.File(t, "actors/service/sso/ssotest/testdata/provider/node_modules")
+	cmd := exec.CommandContext(t.Context(), testenv.Program(t, "node"), filepath.Join(modules, "..", "provider.js"))
 	cmd.Stderr = os.Stderr
 	output, err := cmd.StdoutPipe()
 	if err == nil {
@@ -41,21 +44,8 @@ func Start(t testing.TB) *Provider {
 			return &Provider{Issuer: strings.TrimSpace(issuer)}
 		}
 	}
-	t.Fatal("the identity provider didn't start (make test-tools installs it)")
+	t.Fatal("the identity provider didn't start")
 	return nil
-}
-
-func script(t testing.TB) string {
-	t.Helper()
-	dir, _ := os.Getwd()
-	for ; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
-		path := filepath.Join(dir, "actors/service/sso/ssotest/testdata/provider/provider.js")
-		if _, err := os.Stat(path); err == nil {
-			return path
-		}
-	}
-	t.Fatal("the test must run inside the repository")
-	return ""
 }
 
 // Settings returns a body for the operation sso.saveProvider.
