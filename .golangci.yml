@@ -32,6 +32,9 @@ linters:
   settings:
     exhaustive:
       default-signifies-exhaustive: true
+    lll: # make check runs it apart, for new lines only
+      line-length: 140
+      tab-width: 4
     govet:
       enable-all: true
       disable:

@@ -1,36 +1,36 @@
 #!/bin/bash
-# Installs the programs that a job needs and this machine lacks, in one step.
-# Without apt-get, or without the right to run it, it only lists them.
-#   deploy/dev/install.sh server|web|check|test|packaging|race
-set -euo pipefail
-job=$1
+# Installs the programs that the jobs need and this machine lacks, in one step, and lists those that it can't install.
+#   deploy/dev/install.sh JOB...
+set -uo pipefail
 
 # Each row has the jobs; a program in the PATH, or patterns of files that do as well; and the Debian packages.
-programs='
-server check test packaging race | initdb /usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb | postgresql
-web check test | npm                     | nodejs npm
-race           | gcc                     | gcc libc6-dev
-test race      | redis-server            | redis-server
-test           | pgbouncer /usr/sbin/pgbouncer | pgbouncer
-test           | prometheus-alertmanager | prometheus-alertmanager
-check test     | /usr/lib/python3/dist-packages/discord | python3-discord
-test           | promtool                | prometheus
-test           | ffmpeg                  | ffmpeg
-test           | chromium                | chromium
-test           | firefox-esr             | firefox-esr
-check          | mypy                    | mypy
-check          | pyflakes3               | pyflakes3
+# A job can't start without these.
+required='
+run     | initdb /usr/lib/postgresql/*/bin/initdb /opt/homebrew/opt/postgresql*/bin/initdb /usr/local/opt/postgresql*/bin/initdb | postgresql
+web check server network bots media browser | npm | nodejs npm
+race    | gcc       | gcc libc6-dev
+check   | /usr/lib/python3/dist-packages/discord | python3-discord
+check   | mypy      | mypy
+check   | pyflakes3 | pyflakes3
 '
-# Elsewhere, the tests that need these skip.
-debian_programs='
-test           | WebKitWebDriver         | webkit2gtk-driver
-test           | Xvfb                    | xvfb
-test           | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
-test           | nft /usr/sbin/nft       | nftables
-test           | ip /usr/sbin/ip         | iproute2
-packaging      | systemd-nspawn          | systemd-container
+# A test that needs one of these skips without it: see testenv.
+optional='
+server media race    | redis-server                          | redis-server
+server race          | pgbouncer /usr/sbin/pgbouncer         | pgbouncer
+server               | prometheus-alertmanager alertmanager  | prometheus-alertmanager
+server               | promtool                              | prometheus
+bots                 | /usr/lib/python3/dist-packages/discord | python3-discord
+media browser race   | ffmpeg                                | ffmpeg
+media browser        | chromium google-chrome chromium-browser /Applications/Google?Chrome.app | chromium
+browser              | firefox-esr firefox                   | firefox-esr
+browser              | WebKitWebDriver                       | webkit2gtk-driver
+browser              | Xvfb                                  | xvfb
+browser              | /usr/share/fonts/truetype/noto/NotoColorEmoji.ttf | fonts-noto-color-emoji
+network browser      | nft /usr/sbin/nft                     | nftables
+network bots browser | ip /usr/sbin/ip                       | iproute2
+packaging            | systemd-nspawn                        | systemd-container
 '
-[ ! -e /etc/debian_version ] || programs+=$debian_programs
+wanted=$*
 
 is_installed() {
 	for candidate; do
@@ -39,18 +39,33 @@ is_installed() {
 	return 1
 }
 
-missing=
-while IFS='|' read -r jobs candidates packages; do
-	# shellcheck disable=SC2086 # the patterns must expand
-	if [[ " $jobs " == *" $job "* ]] && ! is_installed $candidates; then missing+=$packages; fi
-done <<<"$programs"
-[ -n "$missing" ] || exit 0
+# missing prints the packages of a table that the jobs lack.
+missing() {
+	while IFS='|' read -r jobs candidates packages; do
+		for job in $wanted; do
+			# shellcheck disable=SC2086 # the patterns must expand
+			if [[ " $jobs " == *" $job "* ]] && ! is_installed $candidates; then printf %s "$packages" && break; fi
+		done
+	done <<<"$1"
+}
 
+is_available() { apt-cache show "$1" 2>/dev/null | grep '^Filename:' >/dev/null; }
+
+packages=$(missing "$required$optional")
+[ -n "$packages" ] || exit 0
 sudo=$([ "$(id -u)" = 0 ] || echo sudo)
-if ! command -v apt-get >/dev/null || ! command -v "${sudo:-true}" >/dev/null; then
-	echo "Please install these Debian packages, or their equivalents:$missing" >&2
-	exit 1
+if command -v apt-get >/dev/null && command -v "${sudo:-true}" >/dev/null; then
+	is_available bash || $sudo apt-get update -qq # a new machine has no lists of packages
+	# Ubuntu lacks some of them, and apt-get would then install none.
+	available=$(for package in $packages; do if is_available "$package"; then printf ' %s' "$package"; fi; done)
+	if [ -n "$available" ]; then
+		echo "Installing with ${sudo:+sudo }apt-get, without starting or enabling a service:$available"
+		# shellcheck disable=SC2086 # a list
+		$sudo "$(dirname "$0")/apt-install.sh" $available
+	fi
 fi
-echo "Installing with ${sudo:+sudo }apt-get, without starting or enabling a service:$missing"
-# shellcheck disable=SC2086 # a list
-exec $sudo "$(dirname "$0")/apt-install.sh" $missing
+
+packages=$(missing "$optional")
+[ -z "$packages" ] || echo "Some tests need these Debian packages, or their equivalents:$packages" >&2
+packages=$(missing "$required")
+[ -z "$packages" ] || { echo "Please install these Debian packages, or their equivalents:$packages" >&2; exit 1; }

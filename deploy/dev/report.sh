@@ -1,10 +1,10 @@
 #!/bin/bash
-# Runs a command that prints the output of go test -json, and shows its progress. It ends with every skip and failure,
-# a count, the slowest tests and the messages of the failed ones. If CI is set, a skip that skips.txt doesn't list is a failure.
-#   deploy/dev/report.sh COMMAND...
+# Runs a command that prints the output of go test -json, saves that in a file, and shows its progress. It ends with every skip
+# and failure, a count, the slowest tests and the messages of the failed ones.
+#   deploy/dev/report.sh FILE COMMAND...
 set -uo pipefail
-cd "$(dirname "$0")/../.."
-results=bin/test-results.json
+results=$1
+shift
 export GOTESTSUM_JSONFILE=$results
 
 # Passed subtests and tests of under a second would bury the rest.
@@ -13,18 +13,11 @@ bin/gotestsum --format testname --raw-command -- "$@" | grep --line-buffered -av
 status=${PIPESTATUS[0]}
 
 echo "The slowest tests:"
-bin/gotestsum tool slowest --num 15 | sed 's|^github.com/rookery-chat/rookery/|  |'
+bin/gotestsum tool slowest --num 10 | sed 's|^github.com/rookery-chat/rookery/|  |'
 
 # In the summary above, the logs of servers bury what a test itself has reported.
-sed -nE 's|.*"Action":"fail",("Package":"[^"]+","Test":"[^"]+").*|\1|p' $results | head -n 5 | while read -r failed; do
+sed -nE 's|.*"Action":"fail",("Package":"[^"]+","Test":"[^"]+").*|\1|p' "$results" | head -n 5 | while read -r failed; do
 	echo "The last messages of ${failed##*:}:"
-	grep -aF "$failed," $results | sed -nE 's|.*"Output":" +([a-z0-9_]+\.go:[0-9]+: .*)\\n".*|  \1|p' | tail -n 15 | cut -c -400
+	grep -aF "$failed," "$results" | sed -nE 's|.*"Output":" +([a-z0-9_]+\.go:[0-9]+: .*)\\n".*|  \1|p' | tail -n 15 | cut -c -400
 done
-
-unlisted=$(sed -nE 's|.*"Action":"skip","Package":"(github.com/rookery-chat/rookery/)?([^"]+)","Test":"([^"]+)".*|\2.\3|p' $results |
-	grep -vxFf deploy/dev/skips.txt)
-if [ -n "$unlisted" ] && [ -n "${CI:-}" ]; then
-	printf 'These tests skipped, but deploy/dev/skips.txt does not list them:\n%s\n' "$unlisted" >&2
-	exit 1
-fi
 exit "$status"

@@ -1,52 +1,62 @@
 #!/bin/bash
-# Runs the tests in rounds, with one Postgres. make test builds what they need.
-#   deploy/dev/test.sh GO-TEST-FLAG...
+# Runs the named parts of a table, or all, and ends with their results and times. make calls it.
+#   deploy/dev/test.sh parts|soak [PART...]
+# shellcheck disable=SC2046,SC2086 # lists
 set -uo pipefail
-cd "$(dirname "$0")/../.."
+cd "$(dirname "$0")/../.." || exit
+table=deploy/dev/$1.txt
+results=bin/results/$1
+command=$([ "$1" = soak ] && echo soak || echo test-all)
+shift
+all=$(awk -F: '/^[a-z]/ && !seen[$1]++ {printf "%s ", $1}' "$table")
+for part; do
+	[[ " $all" == *" $part "* ]] || { echo "There is no part $part. Choose from: $all" >&2; exit 2; }
+done
 
-if [ -z "${ROOKERY_TEST_POSTGRES_URL:-}" ]; then
-	# Each test database is a copy of hundreds of files. On a disk, the CPUs wait for those writes.
-	if [ "$(df -Pk /dev/shm 2>/dev/null | awk 'NR == 2 {print int($4 / 2^20)}')" -ge 4 ] 2>/dev/null && ! grep -qE ' /dev/shm .*noexec' /proc/mounts; then
-		TMPDIR=$(mktemp -d /dev/shm/rookery.XXX) && chmod 1777 "$TMPDIR" || exit
-		export TMPDIR
-		trap 'rm -rf "$TMPDIR"' EXIT
+mkdir -p "$results"
+files=$(go list -f '{{range .TestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}' ./...) || exit
+awk -f deploy/dev/plan.awk "$table" $(sed "s|$(go list -m)/||g" <<<"$files") >"$results/plan.txt" || exit
+
+run() (
+	rm -f "$results/$1.json"
+	targets='' flags=''
+	for word in $(sed -n "s/^$1://p" "$table"); do
+		case $word in
+		-*) flags+=" $word" ;;
+		*=*) export "${word?}" ;;
+		*) targets+=" $word" ;;
+		esac
+	done
+	make --no-print-directory runner build $targets || exit
+	export TEST_PLAN=$PWD/$results/$1.txt
+	sed -n "s/^$1 //p" "$results/plan.txt" >"$TEST_PLAN"
+	race=$(grep -ow -- -race <<<"$flags")
+	if [ -n "$race" ]; then
+		export CGO_ENABLED=1 GORACE="suppressions='$PWD/deploy/dev/races.txt'"
+		unset ROOKERY_TEST_BINARY # so the tests build a server with the race detector
 	fi
-	bin/withpostgres deploy/dev/test.sh "$@"
-	exit
+	echo "Compiling the tests" # now, because a compiler beside them would make them time out
+	go list $race -deps -test -export $(awk '!seen[$1]++ {print "./" $1}' "$TEST_PLAN") >/dev/null || exit
+	deploy/dev/report.sh "$results/$1.json" deploy/dev/rounds.sh $flags
+)
+
+trap 'exit 130' INT # or the next part would begin
+status=0 summary='' left_out=''
+for part in $all; do
+	if [ $# -gt 0 ] && [[ " $* " != *" $part "* ]]; then
+		left_out+=" $part ($(grep -c "^$part " "$results/plan.txt")),"
+		continue
+	fi
+	echo "=== Part $part"
+	began=$SECONDS result=passed
+	run $part || { result=FAILED status=1; }
+	skips=$(grep -sc '"Action":"skip".*"Test":' "$results/$part.json")
+	[ "${skips:-0}" = 0 ] || result+=", $skips skipped"
+	summary+=$(printf '%-12s %3d:%02d  %s' $part $(((SECONDS - began) / 60)) $(((SECONDS - began) % 60)) "$result")$'\n'
+done
+printf '\n%s' "$summary"
+if [ -n "$left_out" ]; then
+	echo "Left out, with their numbers of Go tests:${left_out%,}."
+	echo "Run one with \"make $command PART=name\", or all with \"make $command\".$([ $command = soak ] || echo ' "make soak" has the long tests.')"
 fi
-
-export GOGC=400
-# Go's scheduler polls every 20 µs in each of a dozen servers, and timers are costly in a virtual machine. Children inherit this.
-[ ! -w /proc/$$/timerslack_ns ] || echo 1000000 >/proc/$$/timerslack_ns
-servers=./cmd/rookery/servertest
-browsers=./httpapi/web
-# These wait for timeouts, so they start first.
-waiting='./httpapi ./persistence ./cluster ./persistence/embedded ./persistence/jobs ./persistence/backup'
-# These have no deadlines, so they get the CPU time that the rounds leave.
-patient='./protocol/... ./actors/rules/... ./actors/dispatch/validate ./actors/media/replay/fmp4 ./httpapi/web/bundle'
-# shellcheck disable=SC2086 # lists
-others=$(go list ./... | grep -vxF "$(go list $servers $browsers $waiting $patient ./deploy/package)")
-
-trap 'exit 130' INT # or the next round would begin
-logs=$(mktemp -d) || exit
-trap 'rm -rf "$logs"' EXIT
-# shellcheck disable=SC2086
-nice go test "$@" $patient >"$logs/patient" &
-patient_tests=$!
-nice make test-client >"$logs/client" 2>&1 &
-client_tests=$!
-
-status=0
-round() { go test "${flags[@]}" "$@" || status=1; }
-# Go links a test again unless it finds the binary here, and linking takes a minute in all. Names must be unique, and
-# protocol repeats some.
-flags=("$@" -o bin/tests/)
-# shellcheck disable=SC2086
-round -p $(($(getconf _NPROCESSORS_ONLN) + 3)) -parallel 4 $waiting $others
-# Servers and browsers have deadlines, so they don't share the machine.
-round -parallel 5 $servers
-round -parallel 5 $browsers
-wait $patient_tests || status=1
-cat "$logs/patient"
-wait $client_tests || { cat "$logs/client" >&2; status=1; }
 exit $status
