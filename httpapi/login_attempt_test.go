@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 	"github.com/rookery-chat/rookery/httpapi"
 	"github.com/rookery-chat/rookery/httpapi/ratelimit"
 )
@@ -14,6 +15,7 @@ import (
 // TestLoginAttempts exceeds the limits for login attempts at one account: from one network, and
 // from all new networks together. The owner must still be able to log in from a known network.
 func TestLoginAttempts(t *testing.T) {
+	testenv.Slow(t)
 	proxy, err := httpapi.ParseTrustProxy("1")
 	if err != nil {
 		t.Fatal(err)
