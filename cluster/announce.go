@@ -93,7 +93,7 @@ func (n *Node) announce(ctx context.Context, a *announcer) {
 		return
 	}
 	markOverdue := func() { n.interest.update(func() { a.isOverdue = a.isOverdue || a.confirmedNumber < next.Number }) }
-	defer time.AfterFunc(n.confirmTimeout, markOverdue).Stop()
+	defer time.AfterFunc(n.confirmTimeout.get(), markOverdue).Stop()
 	body, _ := encoder.Marshal(next) // cannot fail: it has only strings, numbers and bytes
 	for ctx.Err() == nil {
 		try, cancel := context.WithTimeout(ctx, announceTryTimeout)

@@ -22,7 +22,7 @@ var (
 
 // SetResendDelay sets how long an ask waits for the answer of another node before it is sent again. Call it
 // before the first ask.
-func (n *Node) SetResendDelay(d time.Duration) { n.resendDelay = d }
+func (n *Node) SetResendDelay(d time.Duration) { n.resendDelay.set(d) }
 
 // HasLost reports whether gossip has lost a node, which may still be a member.
 func (n *Node) HasLost(id string) bool {

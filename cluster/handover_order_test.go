@@ -32,7 +32,7 @@ func init() { registerType("word", reflect.TypeFor[text]()) }
 func TestMessagesOfPreviousNodeArriveFirst(t *testing.T) {
 	nodes := startCluster(t, 3)
 	previousNode, newNode, receiver := nodes[0], nodes[1], nodes[2]
-	previousNode.compareTimeout = time.Minute
+	previousNode.compareTimeout.set(time.Minute)
 	received := make(chan string, 3)
 	if _, err := receiver.Spawn("receiver", actor.PropsFromFunc(func(ctx actor.Context) {
 		if m, ok := ctx.Message().(text); ok {

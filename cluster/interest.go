@@ -105,7 +105,7 @@ func (n *Node) OnLateInterest(f func([]Key)) {
 // ExtendInterest makes the nodes that are interested in the key from interested in the key to as well. It returns when all
 // nodes know that, or when one of them hangs. The interest lasts for keyLinger, within which the nodes must add the key.
 func (n *Node) ExtendInterest(ctx context.Context, from, to Key) {
-	ctx, cancel := context.WithTimeout(ctx, 2*n.confirmTimeout)
+	ctx, cancel := context.WithTimeout(ctx, 2*n.confirmTimeout.get())
 	defer cancel()
 	var all sync.WaitGroup
 	for _, m := range n.InterestedNodes([]Key{from}) {

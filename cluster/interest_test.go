@@ -12,7 +12,7 @@ func startInterestedPair(t *testing.T) (sender, receiver *Node, texts chan strin
 	t.Helper()
 	sender, receiver, texts, _ = startSenderAndReceiver(t)
 	awaitLeftOut(t, sender, receiver, Key{})
-	receiver.confirmTimeout = time.Hour
+	receiver.confirmTimeout.set(time.Hour)
 	return sender, receiver, texts
 }
 
@@ -146,7 +146,7 @@ func TestHungNodeIsNotWaitedFor(t *testing.T) {
 		}
 	})
 
-	receiver.confirmTimeout = time.Millisecond
+	receiver.confirmTimeout.set(time.Millisecond)
 	release := holdAnnouncements(sender)
 	receiver.AddInterest(during)
 	<-awaitConfirmed(receiver, during)
@@ -167,7 +167,7 @@ func TestHungNodeIsNotWaitedFor(t *testing.T) {
 
 func TestExtendInterest(t *testing.T) {
 	sender, receiver, _ := startInterestedPair(t)
-	sender.confirmTimeout = time.Hour
+	sender.confirmTimeout.set(time.Hour)
 	online, offline, joined, notJoined := Key{1}, Key{2}, Key{3}, Key{4}
 	receiver.AddInterest(online)
 	<-awaitConfirmed(receiver, online)

@@ -56,7 +56,7 @@ func (n *Node) compareNewCounts() {
 // compareCounts sends to each selected member how many messages this node has sent to that member. It returns when each
 // of them has received all these messages or knows that some are missing, or after compareTimeout.
 func (n *Node) compareCounts(selected func(*Member) bool) {
-	ctx, cancel := context.WithTimeout(n.ctx, n.compareTimeout)
+	ctx, cancel := context.WithTimeout(n.ctx, n.compareTimeout.get())
 	defer cancel()
 	var all sync.WaitGroup
 	for m := range n.topology.Load().view.others() {

@@ -39,11 +39,11 @@ func allMembers(*Member) bool { return true }
 // again after the next loss.
 func TestRefusedMessagesAreReported(t *testing.T) {
 	sender, receiver, _, losses := startSenderAndReceiver(t)
-	sender.compareTimeout = time.Minute
+	sender.compareTimeout.set(time.Minute)
 	for range 2 {
 		blocker := make(connectionBlocker) // fills the queue
 		sender.system.Root.Send(sender.topology.Load().view.find(receiver.ID()).endpoint, blocker)
-		sender.peerQueues.maxMessages = 8
+		sender.peerQueues.maxMessages.Store(8)
 		before := sender.Stats().Dropped
 		for sender.Stats().Dropped < before+10 {
 			sender.SendToNode(receiver.ID(), "receiver", text{})
@@ -62,7 +62,7 @@ func TestRefusedMessagesAreReported(t *testing.T) {
 // Messages that were written to a connection can get lost when it breaks. The receiving node is notified of them too.
 func TestMessagesOfBrokenConnectionAreReported(t *testing.T) {
 	sender, receiver, texts, losses := startSenderAndReceiver(t)
-	sender.compareTimeout = time.Minute
+	sender.compareTimeout.set(time.Minute)
 	address := receiver.topology.Load().self().Address()
 	m := sender.topology.Load().view.find(receiver.ID())
 	log := receiver.log.Handler()
@@ -180,7 +180,7 @@ func TestAskAfterLostTry(t *testing.T) {
 // If the reply to an ask gets lost, the actor receives the ask again.
 func TestLostReply(t *testing.T) {
 	a, b := startPair(t)
-	a.resendDelay = time.Millisecond
+	a.resendDelay.set(time.Millisecond)
 	first := true
 	if _, err := b.Spawn("forgetful", actor.PropsFromFunc(func(ctx actor.Context) {
 		if _, ok := ctx.Message().(text); !ok {

@@ -46,9 +46,10 @@ type Node struct {
 	interest       ownInterest
 	peerInterestMu sync.RWMutex // guards Member.interest of all members
 
-	resendDelay    time.Duration // until an unanswered ask is sent again; only tests change it
-	compareTimeout time.Duration // for other nodes to confirm that all messages have arrived; only tests change it
-	confirmTimeout time.Duration // for other nodes to confirm new keys; only tests change it
+	// Only tests change these, while the node runs.
+	resendDelay    atomicDuration // until an unanswered ask is sent again
+	compareTimeout atomicDuration // for other nodes to confirm that all messages have arrived
+	confirmTimeout atomicDuration // for other nodes to confirm new keys
 
 	stopOnPanic    actor.SupervisorStrategy // for virtual actors
 	restartOnPanic actor.SupervisorStrategy // for named actors
@@ -61,6 +62,11 @@ type Node struct {
 	drainOnce, stopOnce sync.Once
 	drainErr            error // result of Drain
 }
+
+type atomicDuration struct{ nanoseconds atomic.Int64 }
+
+func (d *atomicDuration) get() time.Duration      { return time.Duration(d.nanoseconds.Load()) }
+func (d *atomicDuration) set(value time.Duration) { d.nanoseconds.Store(int64(value)) }
 
 // Start starts a node. If a member at an address of cfg.Join answers, the node has joined its cluster when Start
 // returns. ctx limits only the start.
@@ -85,9 +91,11 @@ func newNode(cfg Config) *Node {
 	n := &Node{
 		cfg: cfg, log: cfg.Log, kinds: map[string]*hostedKind{},
 		system: newActorSystem(cfg.Log), pendingAsks: newPendingAsks(),
-		resendDelay: defaultResendDelay, compareTimeout: defaultDeliveryCheckTimeout, confirmTimeout: defaultConfirmTimeout,
 		interest: ownInterest{keys: map[Key]keyState{}, unusedAt: map[Key]time.Time{}, announcers: map[string]*announcer{}},
 	}
+	n.resendDelay.set(defaultResendDelay)
+	n.compareTimeout.set(defaultDeliveryCheckTimeout)
+	n.confirmTimeout.set(defaultConfirmTimeout)
 	n.lease.end.Store(endless)
 	n.counters.mailboxWait = histogram.NewTimes()
 	n.ctx, n.cancel = context.WithCancel(context.Background())
@@ -99,7 +107,8 @@ func newNode(cfg Config) *Node {
 	n.activations = newActivations(n)
 	n.askFilter = &askFilter{answeredAt: map[askID]time.Time{}}
 	n.namedActors.actors = map[string]*hostedActor{}
-	n.peerQueues = &peerQueues{maxMessages: maxQueuedMessages, maxBytes: maxQueuedBytes, dropped: &n.counters.dropped}
+	n.peerQueues = &peerQueues{maxBytes: maxQueuedBytes, dropped: &n.counters.dropped}
+	n.peerQueues.maxMessages.Store(maxQueuedMessages)
 	mustJoin := cfg.Listen != "" // a node with a Listen address runs no actors until it has joined
 	self := Member{ID: n.system.ID, Name: cfg.Name, Draining: mustJoin, kinds: n.kindNames}
 	n.topology.Store(&topology{view: newView(self.ID, []Member{self})})

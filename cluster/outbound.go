@@ -122,9 +122,10 @@ func (s serializedEnvelope) Deserialize() (remote.RootSerializable, error) { ret
 
 // peerQueues limits the messages that wait in remoting's queue to each other node, because remoting does not.
 type peerQueues struct {
-	maxMessages, maxBytes int64         // for each node
-	dropped               *atomic.Int64 // counts refused messages
-	byAddress             sync.Map      // address -> *peerQueue
+	maxMessages atomic.Int64  // for each node; only tests change it
+	maxBytes    int64         // for each node
+	dropped     *atomic.Int64 // counts refused messages
+	byAddress   sync.Map      // address -> *peerQueue
 }
 
 // peerQueue counts the messages in remoting's queue to one other node.
@@ -148,7 +149,7 @@ func (p *peerQueues) forget(address string) { p.byAddress.Delete(address) }
 // reserve counts a message that is about to be queued. It returns false if the queue is full. An empty queue accepts a
 // message of any size. Urgent messages have higher limits, so that a node can answer although its queue is full of asks.
 func (q *peerQueue) reserve(size int64, urgent bool) bool {
-	maxMessages, maxBytes := q.queues.maxMessages, q.queues.maxBytes
+	maxMessages, maxBytes := q.queues.maxMessages.Load(), q.queues.maxBytes
 	if urgent {
 		maxMessages, maxBytes = 4*maxMessages, 2*maxBytes
 	}

@@ -11,7 +11,8 @@ import (
 )
 
 func TestPeerQueueLimits(t *testing.T) {
-	queues := &peerQueues{maxMessages: 3, maxBytes: 100, dropped: new(atomic.Int64)}
+	queues := &peerQueues{maxBytes: 100, dropped: new(atomic.Int64)}
+	queues.maxMessages.Store(3)
 	q := queues.queue("a")
 	if !q.reserve(500, false) {
 		t.Fatal("an empty queue must accept a message larger than its limit")
@@ -43,7 +44,7 @@ func TestPeerQueueLimits(t *testing.T) {
 // A full queue refuses messages, and a message that is too large is refused always.
 func TestEnqueueRefuses(t *testing.T) {
 	n := startCluster(t, 1)[0]
-	n.peerQueues.maxMessages = 10
+	n.peerQueues.maxMessages.Store(10)
 	const peer = "127.0.0.1:1" // no node listens there
 	q := n.peerQueues.queue(peer)
 	for range 10 {

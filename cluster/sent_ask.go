@@ -96,7 +96,7 @@ func (a *sentAsk) sendToOtherNode(m *Member) {
 		return
 	}
 	a.markSentOrEnded()
-	a.resendAfter(n.resendDelay, request, send)
+	a.resendAfter(n.resendDelay.get(), request, send)
 }
 
 func (a *sentAsk) resendAfter(delay time.Duration, request uint32, send func() error) {
@@ -108,7 +108,7 @@ func (a *sentAsk) resendAfter(delay time.Duration, request uint32, send func() e
 		}
 		n.counters.retries.Add(1)
 		_ = send() // if the queue is full, the next repetition may succeed
-		a.resendAfter(min(2*delay, 8*n.resendDelay), request, send)
+		a.resendAfter(min(2*delay, 8*n.resendDelay.get()), request, send)
 	})
 }
 

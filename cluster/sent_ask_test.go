@@ -67,7 +67,7 @@ func TestAskAsync(t *testing.T) {
 // A node forgets an ask that another node never answers.
 func TestExpiredAskIsForgotten(t *testing.T) {
 	a, b := startPair(t)
-	a.resendDelay = time.Millisecond
+	a.resendDelay.set(time.Millisecond)
 	ctx, cancel := context.WithCancel(t.Context())
 	if _, err := b.Spawn("silent", actor.PropsFromFunc(func(c actor.Context) {
 		if _, ok := c.Message().(text); ok {
