@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 func echoServer(t *testing.T) *url.URL {
@@ -94,6 +96,7 @@ func TestEnvironmentKeepsTheOperators(t *testing.T) {
 }
 
 func TestOtherUsersGetNoPasswordAndChangeNothing(t *testing.T) {
+	testenv.Program(t, "python3")
 	defer syscall.Umask(syscall.Umask(0))
 	const script = `dir=${PYTHONPATH%%/preload*} login=${HTTPS_PROXY%@*}
 		python3 -c "" && ! grep -r "${login##*:}" "$dir" && ! find "$dir" -perm -002 -o -perm -020 | grep .`
