@@ -66,6 +66,6 @@ if command -v apt-get >/dev/null && command -v "${sudo:-true}" >/dev/null; then
 fi
 
 packages=$(missing "$optional")
-[ -z "$packages" ] || echo "Some tests need these Debian packages, or their equivalents:$packages" >&2
+[ -z "$packages" ] || echo "Some tests will skip without these Debian packages, or their equivalents:$packages" >&2
 packages=$(missing "$required")
 [ -z "$packages" ] || { echo "Please install these Debian packages, or their equivalents:$packages" >&2; exit 1; }
