@@ -7,6 +7,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/rookery-chat/rookery/deploy/dev/testenv"
 )
 
 const noticesFile = "../../httpapi/license/notices.txt"
@@ -17,6 +19,7 @@ func TestTarball(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("pack.sh needs the GNU tools")
 	}
+	testenv.Program(t, "realpath")
 	folder := t.TempDir()
 	run(t, "./pack.sh", "/bin/true", "v1.0.0", "darwin/arm64", folder) // this platform has no package, which takes long
 	run(t, "tar", "xzf", filepath.Join(folder, "rookery-v1.0.0-darwin-arm64.tar.gz"), "-C", folder, "--strip-components=1")
