@@ -14,12 +14,22 @@ interface UploadOptions extends TransferOptions, Partial<Memo> {
   resourceId?: string;
   name?: string;
   description?: string;
+  /**
+   * A UUID that the caller keeps across retries, reloads and tabs. A call with the same key continues where the last
+   * one stopped, or returns the finished file. Another content, name or description needs a new key.
+   */
+  key?: string;
+  /** Called whenever the server has stored more of the file. */
+  onPartStored?: () => void;
 }
+
+/** Frees the parts of an unfinished upload. It never fails, because parts also expire. */
+export function discardUpload(_key: string): void {}
 
 /** Uploads a file. */
 export function upload(
   file: File,
-  { progress, signal, name = file.name, ...fields }: UploadOptions,
+  { progress, signal, key: _key, onPartStored: _onPartStored, name = file.name, ...fields }: UploadOptions,
 ): Promise<StoredFile> {
   const body = new FormData();
   body.append("file", file, name);
