@@ -1,7 +1,7 @@
 import { deleteStoredFiles } from "./file-store";
 
 /** Matches the localStorage entries with what a user has written, and with the conversations that they have opened. */
-const personalKey = /^(outbox$|uploads$|recent$|draft:|unread:)/;
+const personalKey = /^(outbox$|uploads$|recent$|outbox:|upload:|draft:|unread:)/;
 
 /** Deletes the user's drafts, unsent messages and files from this browser. The page must load again afterwards. */
 export async function deleteStoredData() {
