@@ -206,6 +206,7 @@ var deleteMessages = newStatement(Statement{
 		SELECT id FROM deleted UNION SELECT id FROM found WHERE many_replies AND NOT many_notifications))`) + `, reviewed AS (
 		INSERT INTO notification_review (message_id) SELECT id FROM found WHERE many_notifications
 	), unindexed AS (` + recordDeletedForSearch + `
+	), nonces AS (` + recordDeletedNonces + `
 	)
 	DELETE FROM message WHERE id IN (SELECT id FROM deleted)`,
 	Args: func(rows []Row) []any {

@@ -2,8 +2,6 @@ package persistence
 
 import (
 	"context"
-	"errors"
-	"time"
 
 	"github.com/jackc/pgx/v5"
 
@@ -22,13 +20,8 @@ import (
 // ends sessions locks that row too (lockAccount). So the two never overlap.
 
 const (
-	// reuseGrace is how long a consumed refresh token may be used again, because several tabs of a browser share the
-	// same token. A later use means that somebody has stolen it.
-	reuseGrace = 10 * time.Second
-	// deviceReuseGrace is reuseGrace for a client with a device ID, which repeats a refresh after 10 seconds without an answer.
-	deviceReuseGrace = 30 * time.Second
-	maxReplaced      = 1000 // replaced sessions that are remembered for one user
-	maxSessions      = 250  // sessions of one user, not counting replaced ones
+	maxReplaced = 1000 // replaced sessions that are remembered for one user
+	maxSessions = 250  // sessions of one user, not counting replaced ones
 )
 
 var (
@@ -83,26 +76,9 @@ var (
 	takeOtherReplaced = query(`DELETE FROM replaced_session WHERE user_id = $1 AND session_id IS DISTINCT FROM $2 RETURNING session_id`)
 
 	insertRefreshToken = query(`
-		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address, device_id)
-		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10)`)
-
-	// rotateRefreshToken consumes the refresh token $1 of the user $2 at the time $4, and inserts the next token, $5. It does
-	// nothing if $1 was already consumed. The stored hash must be one of $3: imported tokens have another kind of hash.
-	rotateRefreshToken = query(`
-		WITH account AS (SELECT id FROM app_user WHERE id = $2 AND NOT banned FOR SHARE),
-		used AS (
-			UPDATE refresh_token t SET consumed_at = $4, replaced_by = $5 FROM account
-			WHERE t.id = $1 AND t.user_id = account.id AND t.token_hash = ANY ($3::bytea[]) AND t.consumed_at IS NULL AND t.expires_at > $4
-			RETURNING t.user_id, t.family_id)
-		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at, device_name, user_agent, ip_address, device_id)
-		SELECT $5, user_id, family_id, $6, $4, $4, $7, $8, $9, $10, $11 FROM used
-		RETURNING family_id`)
-
-	// lockUsedRefreshToken locks a consumed token, so that only one of several requests reports it as stolen.
-	lockUsedRefreshToken = query(`
-		SELECT family_id, consumed_at, device_id FROM refresh_token
-		WHERE id = $1 AND user_id = $2 AND token_hash = ANY ($3::bytea[]) AND consumed_at IS NOT NULL AND expires_at > $4
-		FOR UPDATE`)
+		INSERT INTO refresh_token (id, user_id, family_id, token_hash, created_at, last_used_at, expires_at,
+			device_name, user_agent, ip_address, device_id, request_hash)
+		VALUES ($1, $2, $3, $4, $5, $5, $6, $7, $8, $9, $10, $11)`)
 
 	deleteRefreshTokens = query(`DELETE FROM refresh_token WHERE user_id = $1 AND family_id = ANY ($2::uuid[])`)
 
@@ -139,10 +115,16 @@ var (
 
 	// Consumed refresh tokens are kept to recognise theft, and replaced sessions because they may have open sockets.
 	// Consumed tokens contain IP addresses, so they are kept for 7 days but no longer than the logs (ipCutoff).
-	sweepRefreshTokens = query(`DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`))
-	sweepReplaced      = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
-	sweepRevoked       = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
-	sweepResets        = query(`DELETE FROM password_reset WHERE expires_at < $1`)
+	// Without the UPDATE, the tokens of lost answers would make an answered request look unanswered again.
+	sweepRefreshTokens = query(`
+		WITH swept AS (
+			DELETE FROM refresh_token WHERE expires_at < $1 OR consumed_at < ` + ipCutoff(`7 days`) + `
+			RETURNING family_id, request_hash)
+		UPDATE refresh_token t SET request_hash = NULL FROM swept
+		WHERE t.family_id = swept.family_id AND t.request_hash = swept.request_hash AND t.consumed_at IS NULL AND t.expires_at >= $1`)
+	sweepReplaced = query(`DELETE FROM replaced_session WHERE replaced_at < $1::timestamptz - interval '30 days'`)
+	sweepRevoked  = query(`DELETE FROM revoked_token WHERE expires_at < $1`)
+	sweepResets   = query(`DELETE FROM password_reset WHERE expires_at < $1`)
 )
 
 // RefreshToken is a new refresh token.
@@ -157,11 +139,21 @@ type RefreshToken struct {
 	UserAgent  string         // the header User-Agent
 	IPAddress  string         // empty: unknown
 
+	RequestHash []byte // only for RotateSession: identifies a request that may be repeated at any time; nil: it may not
+
 	// Only for OpenSession:
 	Session         protocol.SessionID // the new session
 	ReplacedSession protocol.SessionID // the session that the browser had before; zero: none
 	Network         string             // the client's IPv4 address or IPv6 prefix, to remember it (known_network.go)
 	IsMultiFactor   bool               // the login has proved a second factor
+}
+
+// values returns the arguments of insertRefreshToken.
+func (t *RefreshToken) values() []any {
+	return []any{
+		t.ID, t.User, t.Session, t.TokenHash[:], t.At, t.Expires,
+		t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress), t.DeviceID, t.RequestHash,
+	}
 }
 
 // OpenSession stores a new session after a login whose password was checked against hash. The earlier session of t.DeviceID, or
@@ -190,69 +182,12 @@ func (db *DB) OpenSession(ctx context.Context, t RefreshToken, hash string) (ok 
 		b.Queue(replaceSession, t.User, t.ReplacedSession, t.Session, t.At, maxSessions-1) // leaves room for the new session
 		b.Queue(inheritSubscriptions, t.User, t.ReplacedSession, t.Session)
 		b.Queue(trimReplaced, t.User, maxReplaced)
-		b.Queue(insertRefreshToken, t.ID, t.User, t.Session, t.TokenHash[:], t.At, t.Expires,
-			t.DeviceName, t.UserAgent, nullIfEmpty(t.IPAddress), t.DeviceID)
+		b.Queue(insertRefreshToken, t.values()...)
 		b.Queue(storeNetwork, t.User, t.Network, t.At)
 		b.Queue(trimNetworks, t.User, maxNetworks)
 		return tx.SendBatch(ctx, b).Close()
 	})
 	return ok, TranslateError(err, "open session")
-}
-
-// Rotation is the result of RotateSession.
-type Rotation struct {
-	Session protocol.SessionID
-	Valid   bool // the new token was stored
-	Stolen  bool // the old token was used again after reuseGrace, so the session was ended
-}
-
-// RotateSession replaces a refresh token by next. old is the ID of the old token, and oldHash its SHA-256. If further
-// requests use the old token within reuseGrace, each gets a new token of the session. Later requests end the session.
-func (db *DB) RotateSession(ctx context.Context, old protocol.AnyID, oldHash [32]byte, next RefreshToken) (Rotation, error) {
-	var r Rotation
-	err := db.pool.QueryRow(ctx, rotateRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At, next.ID,
-		next.TokenHash[:], next.Expires, next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress), next.DeviceID).Scan(&r.Session)
-	switch {
-	case err == nil:
-		r.Valid = true
-		return r, nil
-	case !errors.Is(err, pgx.ErrNoRows):
-		return r, TranslateError(err, "rotate session")
-	}
-	err = db.InTx(ctx, func(tx pgx.Tx) (err error) {
-		r, err = rotateUsedToken(ctx, tx, old, oldHash, next)
-		return err
-	})
-	return r, TranslateError(err, "rotate used token")
-}
-
-// rotateUsedToken is the second step of RotateSession, for a refresh token that rotateRefreshToken has not found. If it
-// was consumed within reuseGrace, the session gets another token. If it was consumed earlier, the session is ended. If
-// there is no such token, or the user is banned, nothing changes and the Rotation is not Valid.
-func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash [32]byte, next RefreshToken) (Rotation, error) {
-	var r Rotation
-	// Lock the account before the token, because transactions that end sessions lock them in this order.
-	if err := tx.QueryRow(ctx, lockIfNotBanned, next.User).Scan(nil); err != nil {
-		return r, replaceNoRows(err, nil) // no row: the user is banned or deleted
-	}
-	var consumed protocol.Instant
-	var device protocol.AnyID
-	err := tx.QueryRow(ctx, lockUsedRefreshToken, old, next.User, tokenHashes(old, oldHash), next.At).Scan(&r.Session, &consumed, &device)
-	if err != nil {
-		return r, replaceNoRows(err, nil) // no row: the token is unknown or has expired
-	}
-	grace := reuseGrace
-	if !device.IsZero() && device == next.DeviceID {
-		grace = deviceReuseGrace
-	}
-	if next.At.Time().Sub(consumed.Time()) <= grace {
-		r.Valid = true
-		_, err = tx.Exec(ctx, insertRefreshToken, next.ID, next.User, r.Session, next.TokenHash[:], next.At, next.Expires,
-			next.DeviceName, next.UserAgent, nullIfEmpty(next.IPAddress), next.DeviceID)
-		return r, err
-	}
-	r.Stolen = true
-	return r, revokeSessions(ctx, tx, next.User, []protocol.SessionID{r.Session}, next.At) // the account is locked above
 }
 
 // LoginSession is a valid login session.
@@ -279,14 +214,14 @@ func (db *DB) SessionByToken(ctx context.Context, user protocol.UserID, token pr
 		token, user, tokenHashes(token, hash))
 }
 
-// SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks, link events and
-// tickets for calls. Consumed refresh tokens, known networks and link events have IP addresses, so they are kept at most
+// SweepSessions deletes expired refresh tokens, revocations, replaced sessions, reset links, known networks, link events,
+// nonces and tickets for calls. Consumed refresh tokens, known networks and link events have IP addresses, so they are kept at most
 // as long as logs.
 func (db *DB) SweepSessions(ctx context.Context, now protocol.Instant) error {
 	b := &pgx.Batch{}
 	for _, sweep := range []string{
 		sweepRefreshTokens, sweepRevoked, sweepReplaced, sweepResets, sweepVoiceTickets, sweepNetworks, sweepLinkEvents,
-		sweepChallenges, sweepReauthentications,
+		sweepChallenges, sweepReauthentications, sweepDeletedNonces,
 	} {
 		b.Queue(sweep, now)
 	}

@@ -19,7 +19,7 @@ const (
 	CodeBadRequest     Code = "bad_request"  // any other mistake in the request
 	CodeNotFound       Code = "not_found"
 	CodeConflict       Code = "conflict"  // the name is taken, or the current state does not allow the change
-	CodeGone           Code = "gone"      // the message that an earlier request with the same clientNonce sent was deleted
+	CodeGone           Code = "gone"      // the message that an earlier request with the same nonce sent was deleted
 	CodeTooLarge       Code = "too_large" // the body or the websocket frame exceeds its limit
 	CodeRateLimited    Code = "rate_limited"
 	CodeSlowMode       Code = "slow_mode"       // the user must wait for Error.RetryAfter before writing here again

@@ -14,6 +14,7 @@ type ForwardMessage struct {
 	DirectMessageGroupID *GroupID   `json:"directMessageGroupId" rule:"optional,uuid"`
 	MessageID            MessageID  `json:"messageId" rule:"uuid"`
 	Nonce                string     `json:"nonce" rule:"optional,atMost=64,string"` // see SendMessage
+	Delayed              bool       `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
 
 	ID       MessageID `json:"-" cbor:"id"`       // chosen by the edge, the same for every retry
 	Original *Message  `json:"-" cbor:"original"` // the edge has read it as the caller

@@ -87,6 +87,9 @@ type SendMessage struct {
 	PendingAttachments *int `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
 	// Nonce is chosen by the client. A retry with the same nonce stores nothing and returns the first message.
 	Nonce string `json:"nonce" rule:"optional,atMost=64,string"`
+	// Delayed marks a retry, or a message that has waited in the client. Its nonce is recognized at any age, which costs a
+	// query. It doesn't mark the conversation as read, because the author may not have seen what has arrived since.
+	Delayed bool `json:"delayed,omitempty" rule:"optional,bool"`
 
 	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"`   // makes it an inline reply to this message of the conversation
 	SilentReply bool       `json:"silentReply" rule:"optional,bool"` // the inline reply does not notify the original's author

@@ -62,6 +62,7 @@ type (
 		Multiple             bool         `json:"multiple" rule:"optional,bool"`
 		DurationHours        *int         `json:"durationHours" rule:"optional,min=1,atMost=768,int"` // by default 24
 		Nonce                string       `json:"nonce" rule:"optional,atMost=64,string"`             // see SendMessage
+		Delayed              bool         `json:"delayed,omitempty" rule:"optional,bool"`             // see SendMessage
 
 		ID MessageID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
 	}

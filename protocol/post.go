@@ -27,6 +27,7 @@ type CreatePost struct {
 	Spans       []SpanInput `json:"spans" rule:"arrayMin=1|At least one span is required,array,spans"`
 	Attachments []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
 	Nonce       string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a retry starts no second post
+	Delayed     bool        `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
 
 	Rich *RichContent `json:"rich,omitempty" rule:"optional"` // only for bots and webhooks
 

@@ -29,6 +29,9 @@ type Tokens struct {
 // Refresh is the request to renew the tokens of a login, or to log out. Browsers send the token as a cookie instead.
 type Refresh struct {
 	RefreshToken string `json:"refreshToken"`
+	// RetryKey is a random UUID that the client stores until it has an answer. A refresh that repeats it doesn't count as
+	// reuse of the token.
+	RetryKey string `json:"retryKey,omitempty" rule:"optional,uuid"`
 }
 
 // Text is an answer that contains only a text.

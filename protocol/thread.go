@@ -10,6 +10,7 @@ type SendThreadReply struct {
 	Attachments        []FileID    `json:"attachments" rule:"optional,arrayMax=10,array,eachUUID"`
 	PendingAttachments *int        `json:"pendingAttachments" rule:"optional,min=0,atMost=100,int"`
 	Nonce              string      `json:"nonce" rule:"optional,atMost=64,string"` // chosen by the client, so that a repeated request sends no second reply
+	Delayed            bool        `json:"delayed,omitempty" rule:"optional,bool"` // see SendMessage
 
 	ReplyToID   *MessageID `json:"replyToId" rule:"optional,uuid"` // see SendMessage
 	SilentReply bool       `json:"silentReply" rule:"optional,bool"`

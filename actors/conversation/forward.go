@@ -21,7 +21,8 @@ func (s *State) forwardMessage(t turn.Turn, req protocol.ForwardMessage) (turn.O
 		return turn.Outcome{}, err
 	}
 	forward := &draft{
-		id: req.ID, nonce: req.Nonce, spans: spans, extra: extra, forwardOf: req.Original.ID, needs: protocol.MessageForward.Permission,
+		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed,
+		spans: spans, extra: extra, forwardOf: req.Original.ID, needs: protocol.MessageForward.Permission,
 	}
 	for _, a := range req.Original.Attachments {
 		forward.files = append(forward.files, a.ID)

@@ -38,8 +38,9 @@ func (s *State) createPoll(t turn.Turn, req protocol.CreatePoll) (turn.Outcome, 
 		return turn.Outcome{}, err
 	}
 	return s.sendDraft(t, &draft{
-		id: req.ID, nonce: req.Nonce, parent: protocol.ValueOr(req.ParentMessageID, protocol.MessageID{}),
-		extra: &protocol.MessageExtra{Poll: poll}, needs: protocol.PollCreate.Permission, alsoNeeds: sending,
+		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed,
+		parent: protocol.ValueOr(req.ParentMessageID, protocol.MessageID{}),
+		extra:  &protocol.MessageExtra{Poll: poll}, needs: protocol.PollCreate.Permission, alsoNeeds: sending,
 	})
 }
 

@@ -1,9 +1,15 @@
 package conversation
 
-import "github.com/rookery-chat/rookery/protocol"
+import (
+	"context"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/protocol"
+)
 
 // If the reply to a send is lost, the send is retried. A node repeats the message's id. A client repeats its nonce, a text
 // that it has chosen for this message. recentSends finds the original message, so that it does not appear twice.
+// Only if the client says that a send is delayed, Postgres is asked too.
 
 const (
 	sendsKeptFor = protocol.Instant(10 * 60 * 1000) // how long a send is remembered, in ms
@@ -58,4 +64,17 @@ func (s *recentSends) find(author protocol.UserID, id protocol.MessageID, nonce 
 		original, ok = s.byKey[sendKey{author: author, nonce: nonce}]
 	}
 	return original, ok
+}
+
+func (d *draft) mayBeOldRetry() bool { return d.isDelayed && d.nonce != "" && rules.Storable(d.nonce) }
+
+func (st *storage) loadEarlierSend(ctx context.Context, author protocol.UserID, d *draft) (err error) {
+	if !d.mayBeOldRetry() {
+		return nil
+	}
+	if err := st.flush(ctx); err != nil {
+		return err
+	}
+	d.earlier, err = st.db.SentWithNonce(ctx, st.place, author, d.nonce)
+	return err
 }

@@ -34,6 +34,7 @@ func newRowID() protocol.AnyID         { return protocol.NewID[protocol.AnyID]()
 type draft struct {
 	id             protocol.MessageID // chosen by the caller's node, which repeats the request with the same id
 	nonce          string             // chosen by the client, may be empty
+	isDelayed      bool               // see protocol.SendMessage.Delayed
 	parent         protocol.MessageID // zero unless it is a thread reply
 	reply          inlineReply
 	forwardOf      protocol.MessageID // zero unless it is a forward
@@ -50,6 +51,7 @@ type draft struct {
 	loadedFiles loadedFiles
 	emoji       emojiCheck
 	repeats     repeatCheck
+	earlier     persistence.EarlierSend
 }
 
 // sendMessage sends a message that is not a thread reply.
@@ -58,7 +60,8 @@ func (s *State) sendMessage(t turn.Turn, req protocol.SendMessage) (turn.Outcome
 		return turn.Outcome{}, errNotOnePlace
 	}
 	return s.sendDraft(t, &draft{
-		id: req.ID, nonce: req.Nonce, spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
+		id: req.ID, nonce: req.Nonce, isDelayed: req.Delayed,
+		spans: req.Spans, files: req.Attachments, pendingUploads: protocol.ValueOr(req.PendingAttachments, 0),
 		reply: newInlineReply(req.ReplyToID, req.SilentReply), rich: req.Rich,
 		needs: protocol.MessageSend.Permission, // MessageSend is the operation of this request
 	})
@@ -89,11 +92,14 @@ func (s *State) sendDraft(t turn.Turn, d *draft) (turn.Outcome, error) {
 }
 
 func (s *State) mustLoad(d *draft) bool {
-	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.repeats.mustAsk()
+	return len(d.files) > 0 || s.mustLoadOriginal(d.reply) || d.emoji.mustAsk() || d.repeats.mustAsk() || d.mayBeOldRetry()
 }
 
 // loadDraft gets from Postgres and the community what mustLoad misses. Each step does nothing if the draft doesn't need it.
 func (st *storage) loadDraft(ctx context.Context, author protocol.UserID, d *draft) (err error) {
+	if err := st.loadEarlierSend(ctx, author, d); err != nil {
+		return err
+	}
 	if d.loadedFiles, err = st.files(ctx, d.files, author); err != nil {
 		return err
 	}
@@ -121,6 +127,12 @@ func (s *State) loadParentAndAccept(t turn.Turn, d *draft) (turn.Outcome, error)
 
 // acceptDraft checks a draft and adds it as a message. parent is nil if there is none.
 func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome, error) {
+	switch {
+	case d.earlier.WasDeleted:
+		return turn.Outcome{}, protocol.ErrSentAndDeleted
+	case !d.earlier.Message.IsZero():
+		return s.replyToRepeat(d.earlier.Message), nil
+	}
 	if sentID, isRepeat := s.recentSends.find(authorOf(t.Caller), d.id, d.nonce, t.Now); isRepeat {
 		return s.replyToRepeat(sentID), nil
 	}
@@ -144,7 +156,7 @@ func (s *State) acceptDraft(t turn.Turn, d *draft, parent *entry) (turn.Outcome,
 		out.Rows = append(out.Rows, &persistence.ForwardRow{Message: m.ID, Source: d.forwardOf})
 	}
 	if !d.automatic {
-		s.followUp(t, m, &content, &out)
+		s.followUp(t, d, m, &content, &out)
 	}
 	return out, nil
 }
@@ -210,14 +222,15 @@ func (s *State) newMessage(t turn.Turn, d *draft, spans []protocol.Span) (*proto
 }
 
 // followUp adds to out what a new message causes, unless it is automatic.
-func (s *State) followUp(t turn.Turn, m *protocol.Message, content *automod.Content, out *turn.Outcome) {
+func (s *State) followUp(t turn.Turn, d *draft, m *protocol.Message, content *automod.Content, out *turn.Outcome) {
 	out.Rows = append(out.Rows, s.postAuthorRows(m)...)
 	if row := s.noticeFilter.row(m); row != nil {
 		s.notified.add(m)
 		out.Rows = append(out.Rows, row)
 		out.OnStored = s.storage.wakeNotice // wakes package notice, which creates the notifications
 	}
-	if m.ParentMessageID == nil && m.AuthorID != nil { // the author has read everything up to m; the author of a reply may have read only the thread
+	// The author has read everything up to m. The author of a reply may have read only the thread.
+	if m.ParentMessageID == nil && m.AuthorID != nil && !d.isDelayed {
 		s.addReceipt(*m.AuthorID, m, out)
 	}
 	s.requestPreviews(t, m, out)

@@ -94,7 +94,7 @@ func (c *call) nameChannels(ctx context.Context, spans []protocol.SpanInput) (er
 	return nil
 }
 
-// rememberNonce records where the call has sent its message. A conversation knows only its own nonces, and an index of all
+// rememberNonce records where the call has sent its message. A conversation knows only its own nonces, and asking Postgres
 // would slow down every send. So only this node notices if the nonce is used in another place.
 func (c *call) rememberNonce() {
 	if c.clientNonce != "" {

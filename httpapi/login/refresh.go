@@ -42,6 +42,9 @@ func (s *Service) exchangeRefreshToken(ctx context.Context, r *Request, token st
 	if err != nil {
 		return nil, err
 	}
+	if newRow.RequestHash, err = r.retryHash(token); err != nil {
+		return nil, err
+	}
 	rotation, err := s.cfg.DB.RotateSession(ctx, tokenID, sha256.Sum256([]byte(token)), newRow)
 	switch {
 	case err != nil:
@@ -55,6 +58,23 @@ func (s *Service) exchangeRefreshToken(ctx context.Context, r *Request, token st
 		return nil, errBadRefresh
 	}
 	return s.tokenReply(r, user, account.Username, account.Role, rotation.Session, newToken)
+}
+
+var errBadRetryKey = protocol.Invalid([]protocol.FieldError{{Field: "retryKey", Rule: "isUuid", Message: "retryKey must be a UUID"}})
+
+// retryHash identifies the request to exchange a token, and its retries. It's nil if the client has sent no retry key.
+func (r *Request) retryHash(token string) ([]byte, error) {
+	field := r.Input.BodyFields()["retryKey"]
+	if field == nil {
+		return nil, nil
+	}
+	text, _ := field.(string)
+	key, err := protocol.ParseID[protocol.AnyID](text)
+	if err != nil {
+		return nil, errBadRetryKey
+	}
+	hash := sha256.Sum256([]byte(key.String() + token))
+	return hash[:], nil
 }
 
 // refreshTokens returns the refresh tokens in the cookies of a request or, if there are none, the one in its body.

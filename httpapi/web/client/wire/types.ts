@@ -1715,6 +1715,7 @@ export interface CreatePoll {
   multiple?: boolean;
   durationHours?: number | null;
   nonce?: string;
+  delayed?: boolean;
 }
 
 export interface CreatePost {
@@ -1724,6 +1725,7 @@ export interface CreatePost {
   spans: SpanInput[];
   attachments?: string[];
   nonce?: string;
+  delayed?: boolean;
   rich?: RichContent | null;
 }
 
@@ -2260,6 +2262,7 @@ export interface ForwardMessage {
   directMessageGroupId?: string | null;
   messageId: string;
   nonce?: string;
+  delayed?: boolean;
 }
 
 export interface Forwarded {
@@ -4370,6 +4373,7 @@ export interface RedeemDesktopCode {
 
 export interface Refresh {
   refreshToken?: string;
+  retryKey?: string;
 }
 
 export interface RefreshGroupVoice {
@@ -4938,6 +4942,7 @@ export interface SendMessage {
   attachments: string[];
   pendingAttachments?: number | null;
   nonce?: string;
+  delayed?: boolean;
   replyToId?: string | null;
   silentReply?: boolean;
   clientNonce?: string;
@@ -4960,6 +4965,7 @@ export interface SendThreadReply {
   attachments?: string[];
   pendingAttachments?: number | null;
   nonce?: string;
+  delayed?: boolean;
   replyToId?: string | null;
   silentReply?: boolean;
   clientNonce?: string;
