@@ -26,7 +26,15 @@ func buildTests(client string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	files := map[string][]byte{}
+	// A model runs this script once for each simulated tab, which a module can't do.
+	page, err := runEsbuild(api.BuildOptions{
+		AbsWorkingDir: client, EntryPoints: []string{"tests/model/page.ts"}, Bundle: true,
+		Format: api.FormatIIFE, GlobalName: "page", Target: api.ES2022,
+	})
+	if err != nil {
+		return nil, err
+	}
+	files := map[string][]byte{"page.js": page.OutputFiles[0].Contents}
 	for _, f := range result.OutputFiles {
 		if filepath.Ext(f.Path) == ".mjs" { // esbuild also outputs the styles, which Node does not need
 			files[filepath.Base(f.Path)] = f.Contents

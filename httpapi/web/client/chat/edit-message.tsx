@@ -5,9 +5,9 @@ import { asMarkdown } from "../grammar/as-markdown";
 import { Button } from "../parts/button";
 import { toastFailure } from "../parts/toast";
 import { conversationOf } from "../state/conversation";
-import { plainText } from "../state/draft";
+import { draftOf, keepDraft, plainText } from "../state/draft";
 import { type DraftSpan, draftFrom } from "../state/draft-span";
-import { stopEdit, takesFocus, unsavedEdits } from "../state/editing";
+import { editDraftId, stopEdit, takesFocus } from "../state/editing";
 import { ownSpans } from "../state/extra";
 import { mentionText } from "../state/mention";
 import { resolveMentions } from "../state/mention-lookup";
@@ -30,10 +30,13 @@ export function EditMessage({ message }: { message: Message }) {
       .then((spans) => command("message.edit", { id: message.id, spans, attachments }))
       .then(stopEdit, toastFailure);
   };
-  const [draft, setDraft] = useState(() => unsavedEdits.get(message.id) ?? own);
+  const [draft, setDraft] = useState<DraftSpan[]>(() => {
+    const unsaved = draftOf(editDraftId(message.id));
+    return unsaved.length > 0 ? unsaved : own;
+  });
   const [focus] = useState(takesFocus);
   const keep = (spans: DraftSpan[]) => {
-    unsavedEdits.set(message.id, spans);
+    keepDraft(editDraftId(message.id), spans);
     setDraft(spans);
   };
   const oversize = explainOversize(draft);

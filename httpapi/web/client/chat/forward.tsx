@@ -1,4 +1,4 @@
-import { useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { destinationsFor, isNewContact } from "../find/candidate";
 import { HitRow } from "../find/hit-row";
 import { excerpt } from "../markdown/excerpt";
@@ -11,8 +11,8 @@ import { useFoundPeople } from "../people/found";
 import { conversationFields } from "../state/conversation";
 import { ensureConversation } from "../state/group";
 import { onKeys } from "../state/key";
+import { sendOnce } from "../state/send-once";
 import { shownNameOf } from "../state/spoiler";
-import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
@@ -26,8 +26,6 @@ export function Forward({ message, onClose }: { message: Message; onClose: () =>
   const [chosenKey, setChosenKey] = useState<string>();
   const [isSending, setSending] = useState(false);
   const [failure, setFailure] = useState<Failure>();
-  /** One for each destination, so that trying again after a lost answer doesn't forward twice. */
-  const nonces = useRef<Record<string, string>>({});
   const id = useId();
   const { found = [] } = useFoundPeople(typed.startsWith("#") ? "" : typed.replace(/^@/, ""));
   const destinations = destinationsFor(typed, found);
@@ -44,9 +42,8 @@ export function Forward({ message, onClose }: { message: Message; onClose: () =>
     try {
       const key = isNewContact(chosen) ? (await ensureConversation([chosen.key])).id : chosen.key;
       setChosenKey(key);
-      nonces.current[key] ??= newUuid();
       const where = conversationFields({ kind: isChannel ? "channel" : "group", id: key });
-      await command("message.forward", { ...where, messageId: message.id, nonce: nonces.current[key] });
+      await sendOnce(`forward:${key}`, { ...where, messageId: message.id }, (all) => command("message.forward", all));
       onClose();
       toast(text.reply.forwardedTo(isChannel ? `#${name}` : name));
     } catch (reason) {

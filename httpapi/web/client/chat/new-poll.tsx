@@ -12,6 +12,7 @@ import { Rows } from "../parts/rows";
 import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { type Conversation, conversationFields } from "../state/conversation";
+import { sendOnce } from "../state/send-once";
 import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { locale } from "../text/format";
@@ -45,20 +46,19 @@ interface Props {
 
 /** The dialog that creates a poll. */
 export function NewPoll({ where, parentId, onClose }: Props) {
-  const [nonce] = useState(newUuid);
   const [slots, setSlots] = useState(() => Array.from({ length: minAnswers }, newSlot));
   const [hours, setHours] = useState("24");
   const [multiple, setMultiple] = useState(false);
   const submit = async (values: Values) => {
-    await command("poll.create", {
+    const poll = {
       ...conversationFields(where),
       parentMessageId: parentId,
       question: values.question ?? "",
       answers: slots.map(({ name, emoji }) => ({ text: values[name]?.trim() ?? "", emoji })).filter((a) => a.text),
       multiple,
       durationHours: Number(hours),
-      nonce,
-    });
+    };
+    await sendOnce(`poll:${where.id}`, poll, (all) => command("poll.create", all));
     onClose();
   };
   return (

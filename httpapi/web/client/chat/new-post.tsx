@@ -16,11 +16,12 @@ import { isCustomReaction } from "../state/emoji";
 import { onKeys } from "../state/key";
 import { resolveMentions } from "../state/mention-lookup";
 import { lacks, may } from "../state/permission";
-import { addFiles, forgetFile, uploadsOf } from "../state/upload";
-import { newUuid } from "../state/uuid";
+import { sendOnce } from "../state/send-once";
+import { addFiles, forgetFile, retryFiles, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { command } from "../wire/connection";
+import type { Failure } from "../wire/failure";
 import { maxAttachments, maxThreadName } from "../wire/limits";
 import type { Channel, Forum } from "../wire/types";
 import * as css from "./new-post.module.css";
@@ -53,7 +54,6 @@ export function NewPost({ channel, forum, onEnd }: Props) {
   const fileInput = useRef<HTMLInputElement>(null);
   const [name, setName] = useState(() => plainText(draftOf(titleDraft)));
   const [chosenTags, setTags] = useState(() => plainText(draftOf(tagsDraft)).split(" "));
-  const [nonce] = useState(newUuid);
   const [busy, setBusy] = useState(false);
   const [error, setError] = useState("");
   useEffect(() => form.current?.querySelector("input")?.focus(), []);
@@ -70,13 +70,15 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     setBusy(true);
     try {
       const spans = await resolveMentions(where, draft.length > 0 ? draft : [{ type: "PLAINTEXT", text: "" }]);
-      const { id } = await command("post.create", { channelId: channel.id, name, tagIds, spans, attachments, nonce });
+      const post = { channelId: channel.id, name, tagIds, spans, attachments };
+      const { id } = await sendOnce(`post:${channel.id}`, post, (all) => command("post.create", all));
       for (const file of files) forgetFile(file.id);
       keepDraft(where, []);
       keepDraft(titleDraft, []);
       keepDraft(tagsDraft, []);
       onEnd(id);
     } catch (failure) {
+      if ((failure as Failure).errorCode === "ATTACHMENT_NOT_FOUND") retryFiles(files.map(({ id }) => id)); // they have expired
       setError(explain(failure));
       setBusy(false);
     }

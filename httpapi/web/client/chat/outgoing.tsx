@@ -10,6 +10,7 @@ import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
 import { isSpoiler } from "../state/spoiler";
+import { canSend } from "../state/storage-owner";
 import { previewUrl, removeFile, type Upload, uploadsOf } from "../state/upload";
 import { text } from "../text";
 import { explainFacts } from "../text/failure";
@@ -46,7 +47,12 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
         ) : (
           files.length > 0 && <UploadProgress message={message} files={files} />
         )}
-        {state === "waiting" && message.after && <SlowMode nonce={nonce} until={message.after} />}
+        {state === "waiting" && !failedFile && (message.isDelayed || !canSend.value) && (
+          <p class={css.note}>
+            {message.after && <SlowMode until={message.after} />}
+            <EditOrDiscard nonce={nonce} />
+          </p>
+        )}
         {(reason || failedFile) && (
           <p class={own.refused} role="alert">
             <Icon of={CircleAlert} />
@@ -62,18 +68,24 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
                 {text.message.sendAnyway}
               </Button>
             )}
-            <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
-              {text.message.edit}
-            </Button>
-            <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
-              {text.message.discard}
-            </Button>
+            <EditOrDiscard nonce={nonce} />
           </p>
         )}
       </div>
     </li>
   );
 }
+
+const EditOrDiscard = ({ nonce }: { nonce: string }) => (
+  <>
+    <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
+      {text.message.edit}
+    </Button>
+    <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
+      {text.message.discard}
+    </Button>
+  </>
+);
 
 /** The picture of the user, who is the author. */
 const Author = () => (
@@ -99,23 +111,13 @@ const Head = ({ message: { at, state } }: { message: Outgoing }) => (
 );
 
 /** Counts down until slow mode lets a message through. */
-function SlowMode({ nonce, until }: { nonce: string; until: number }) {
+function SlowMode({ until }: { until: number }) {
   const [, rerender] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => rerender((n) => n + 1), 1000);
     return () => clearInterval(timer);
   }, []);
-  return (
-    <p class={css.note}>
-      {text.message.slowMode(Math.max(0, Math.ceil((until - Date.now()) / 1000)))}
-      <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
-        {text.message.edit}
-      </Button>
-      <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
-        {text.message.discard}
-      </Button>
-    </p>
-  );
+  return <>{text.message.slowMode(Math.max(0, Math.ceil((until - Date.now()) / 1000)))}</>;
 }
 
 /** The progress of the files of a message, all together. */
@@ -127,7 +129,7 @@ function UploadProgress({ message, files }: { message: Outgoing; files: readonly
   const preview = files
     .map(({ id, name, type }) => (type.startsWith("image/") && !isSpoiler(name) ? previewUrl(id) : undefined))
     .find(Boolean);
-  const isWaiting = files.some(({ state }) => state === "waiting");
+  const isWaiting = !canSend.value || files.some(({ state }) => state === "waiting");
   return (
     <div class={own.sending}>
       {preview && <img src={preview} alt="" />}

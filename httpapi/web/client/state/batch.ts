@@ -1,4 +1,4 @@
-import type { Clock } from "../wire/clock";
+import { type Clock, elapsed } from "../wire/clock";
 import { pendingWork } from "../wire/pending-work";
 
 /** The shortest time between two requests, in ms. */
@@ -12,12 +12,13 @@ const gatherTime = 10;
  */
 export function inBatches<T>(clock: Clock, perRequest: number, fetch: (ids: string[]) => Promise<Map<string, T>>) {
   let open: { ids: Set<string>; answer: Promise<Map<string, T>> } | undefined;
-  let nextRequestAt = 0;
+  /** The next request may leave this long after a time. */
+  let pause = { since: 0, ms: 0 };
   return async (id: string): Promise<T | null> => {
     if (!open || open.ids.size >= perRequest) {
       const ids = new Set<string>();
-      const delay = Math.max(gatherTime, nextRequestAt - clock.now());
-      nextRequestAt = clock.now() + delay + requestInterval;
+      const delay = Math.max(gatherTime, pause.ms - elapsed(pause.since, clock));
+      pause = { since: clock.now(), ms: delay + requestInterval };
       const answer = pendingWork.track(new Promise<void>((due) => clock.after(delay, due))).then(() => {
         if (open?.ids === ids) open = undefined;
         return fetch([...ids]);

@@ -1,5 +1,6 @@
 import type { Span, SpanInput } from "../wire/types";
 import type { Conversation } from "./conversation";
+import { recall, remember } from "./memory";
 
 // Drafts with their mentions are stored in localStorage, so that they survive a reload.
 /** A draft belongs to a conversation, or to a thread, which is named by the id of its first message. */
@@ -7,7 +8,7 @@ const storageKey = (where: Conversation | string) => `draft:${typeof where === "
 
 export function draftOf(where: Conversation | string): SpanInput[] {
   try {
-    const spans: unknown = JSON.parse(localStorage.getItem(storageKey(where)) ?? "[]");
+    const spans: unknown = JSON.parse(recall(storageKey(where)) ?? "[]");
     return Array.isArray(spans) ? spans : [];
   } catch {
     return []; // another version of the client has written it
@@ -15,8 +16,7 @@ export function draftOf(where: Conversation | string): SpanInput[] {
 }
 
 export function keepDraft(where: Conversation | string, spans: SpanInput[]) {
-  if (spans.some(({ text }) => text)) localStorage.setItem(storageKey(where), JSON.stringify(spans));
-  else localStorage.removeItem(storageKey(where));
+  remember(storageKey(where), spans.some(({ text }) => text) ? JSON.stringify(spans) : undefined);
 }
 
 /**

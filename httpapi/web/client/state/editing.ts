@@ -1,15 +1,18 @@
 import { signal } from "@preact/signals";
 import type { Conversation } from "./conversation";
-import type { DraftSpan } from "./draft-span";
+import { keepDraft } from "./draft";
 import { me } from "./me";
+import { recall, remember } from "./memory";
 import { thread } from "./thread";
 import { loadedRows } from "./timeline";
 
-/** The id of the message that the user is editing in the message list. */
-export const editing = signal<string | undefined>(undefined);
+const storageKey = "draft:editing";
 
-/** The text of the edits that are neither saved nor canceled, by message id. It outlasts a look at another channel. */
-export const unsavedEdits = new Map<string, DraftSpan[]>();
+/** The id of the message that the user is editing in the message list. */
+export const editing = signal(recall(storageKey));
+
+/** An edit is a draft until it's saved or canceled. */
+export const editDraftId = (messageId: string) => `edit:${messageId}`;
 
 let isJustStarted = false;
 
@@ -23,10 +26,12 @@ export function takesFocus(): boolean {
 export function startEdit(messageId: string) {
   isJustStarted = true;
   editing.value = messageId;
+  remember(storageKey, messageId);
 }
 
 export function stopEdit() {
-  unsavedEdits.delete(editing.peek() ?? "");
+  keepDraft(editDraftId(editing.peek() ?? ""), []);
+  remember(storageKey, undefined);
   editing.value = undefined;
 }
 

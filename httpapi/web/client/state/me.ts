@@ -34,8 +34,13 @@ export const needsFactor = signal(false);
  */
 export const wasLoggedInKey = "was-in";
 
+/** Exists while the server hasn't confirmed a logout. Until then, the cookie would log the user in again. */
+const pendingLogoutKey = "logging-out";
+const logoutWaitMs = 3000;
+
 /** Finds out whether a user is logged in. If so, it connects, else it shows the pages for logging in. */
 export async function start() {
+  if (recall(pendingLogoutKey) && !(await endSession())) return retry();
   const renewal = renewAccessToken();
   // To save time, the client already requests what it will most likely need.
   const wasLoggedIn = recall(wasLoggedInKey) !== undefined;
@@ -86,6 +91,7 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
 
 /** Opens the client after a login. `prepare` runs as the user, before the client loads any data. */
 export async function enter(tokens: Tokens, prepare?: () => Promise<unknown>) {
+  remember(pendingLogoutKey, undefined);
   setAccessToken(tokens.accessToken);
   await prepare?.();
   showClient();
@@ -99,9 +105,17 @@ export async function logout() {
   isLoggingOut.value = true;
   disconnect();
   remember(wasLoggedInKey, undefined);
-  await rest("POST", "/api/auth/logout").catch(() => undefined); // the login may have ended already
-  await deleteStoredData();
+  remember(pendingLogoutKey, "yes");
+  await Promise.all([endSession(), deleteStoredData()]);
   location.assign("/"); // loading the page again drops all data of this user
+}
+
+/** Returns whether the server has confirmed it in time. */
+async function endSession(): Promise<boolean> {
+  const confirm = () => remember(pendingLogoutKey, undefined);
+  const request = rest("POST", "/api/auth/logout").then(confirm, ({ status }: Failure) => status === 401 && confirm());
+  await Promise.race([request, new Promise((resolve) => setTimeout(resolve, logoutWaitMs))]);
+  return !recall(pendingLogoutKey);
 }
 
 onInitialData((data) => {

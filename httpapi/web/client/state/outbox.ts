@@ -1,20 +1,24 @@
-import { signal } from "@preact/signals";
-import { command, on, onResync } from "../wire/connection";
-import type { Failure, FailureFacts } from "../wire/failure";
-import type { Message } from "../wire/types";
+import { computed, signal } from "@preact/signals";
+import { elapsed } from "../wire/clock";
+import { command, on, onResync, read } from "../wire/connection";
+import { type Failure, type FailureFacts, offline } from "../wire/failure";
+import type { Message, SendMessage } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { plainText, returnDraft } from "./draft";
-import type { DraftSpan } from "./draft-span";
+import { type DraftSpan, plainSpan } from "./draft-span";
 import { me } from "./me";
+import { hasUnstored } from "./memory";
 import { resolveMentions } from "./mention-lookup";
 import { type ReplyTarget, replyTargetOf, setReplyTarget } from "./reply";
-import { canSend, onFinishedElsewhere } from "./storage-owner";
-import { forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
+import { SharedList } from "./shared-list";
+import { canSend, canSendNow } from "./storage-owner";
+import { currentUploadsOf as filesOf, forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
 import { newUuid } from "./uuid";
 
 /**
  * A message that the user has sent and the server has not confirmed. "waiting": it needs a connection, or its files are
- * not uploaded yet; "refused": the server does not accept it.
+ * not uploaded yet; "refused": the server does not accept it; "withdrawn": the user has discarded it, but the server may
+ * have a copy.
  */
 export interface Outgoing {
   /** An id by which the server recognises a message that is sent twice. */
@@ -27,7 +31,13 @@ export interface Outgoing {
   spans: DraftSpan[];
   /** When the user has sent it. */
   at: string;
-  state: "waiting" | "sending" | "refused";
+  state: "waiting" | "sending" | "refused" | "withdrawn";
+  /** It was written without a connection, or this isn't its first request. */
+  isDelayed?: boolean;
+  /** A request with it had no answer, or has none yet. */
+  mayBeStored?: boolean;
+  /** Its files had expired on the server, and were uploaded again. */
+  hasNewFiles?: boolean;
   /** Slow mode delays the message until this time, in ms since 1970. */
   after?: number;
   /** The event with the message has arrived before the reply to the request. */
@@ -35,109 +45,151 @@ export interface Outgoing {
   reason?: FailureFacts;
 }
 
-// The messages are stored in localStorage, so that they survive a reload. They can be sent again, because they have a
-// nonce.
-const storageKey = "outbox";
+// Any tab may send any message, and more than once: the server knows it by its nonce.
+const list = new SharedList<Outgoing>("outbox");
+list.migrate("outbox", (message) => [message.nonce, { ...message, isDelayed: true, mayBeStored: true }]);
 
 /** If slow mode delays a message for longer, in ms, the message counts as refused and the user decides what to do. */
 const longestSlowMode = 120_000;
-const saved = JSON.parse(localStorage.getItem(storageKey) ?? "[]") as Outgoing[];
+/** After waiting this long, in ms, a message no longer shows that its author has read the conversation. */
+const longestPromptSend = 3000;
+/** How often a tab looks for messages that a closed or frozen tab has left, in ms. */
+const takeoverInterval = 10_000;
 
-export const outbox = signal<readonly Outgoing[]>(
-  saved.map((m) => (m.state === "sending" ? { ...m, state: "waiting" } : m)),
+/** Not stored, because that write would race with the tab that removes the message. */
+const arrivedNonces = signal<readonly string[]>([]);
+/** The conversations for which this tab has a request in progress, or a timer for the next one. */
+const busy = new Set<string>();
+const timers = new Map<string, number>();
+
+export const outbox = computed<readonly Outgoing[]>(() =>
+  list.items.value
+    .filter(({ state }) => state !== "withdrawn")
+    .map((message) => ({
+      ...message,
+      state: message.state === "sending" && !canSend.value ? "waiting" : message.state,
+      arrived: message.state !== "refused" && arrivedNonces.value.includes(message.nonce),
+    })),
 );
-outbox.subscribe((messages) => localStorage.setItem(storageKey, JSON.stringify(messages)));
 
 /** Sends a message with the files and the reply target of its draft, as soon as there is a connection. */
 export function sendMessage(where: Conversation, spans: DraftSpan[], parent?: string) {
   const nonce = newUuid();
   const draftId = parent ?? where.id;
   const reply = replyTargetOf(draftId);
+  const at = new Date().toISOString();
   setReplyTarget(draftId, undefined);
   moveFiles(draftId, nonce);
-  outbox.value = [
-    ...outbox.value,
-    { nonce, where, parent, reply, spans, at: new Date().toISOString(), state: "waiting" },
-  ];
-  void sendNext(where);
+  list.add(nonce, { nonce, where, parent, reply, spans, at, state: "waiting", isDelayed: !canSendNow() });
+  void sendNext(where.id);
 }
 
 /** Sends a refused message again. */
 export function sendAgain(nonce: string) {
-  const before = outbox.peek().find((message) => message.nonce === nonce);
-  // The server deletes files that do not belong to a message within a day.
-  if (before?.reason?.code === "bad_request") retryFiles(filesOf(nonce).map(({ id }) => id));
-  const message = update(nonce, { state: "waiting", reason: undefined });
-  if (message) void sendNext(message.where);
+  list.update(nonce, { state: "waiting", reason: undefined, hasNewFiles: false });
+  sendAll();
 }
-
-/** The files of an outgoing message. */
-const filesOf = (nonce: string) => uploads.peek().filter(({ place }) => place === nonce);
 
 /** Deletes a message that was not sent, with its files. */
 export function deleteOutgoing(nonce: string) {
-  for (const { id } of filesOf(nonce)) removeFile(id);
-  remove(nonce);
+  if (!list.get(nonce)?.mayBeStored) list.remove(nonce);
+  else list.update(nonce, { state: "withdrawn", spans: [], after: undefined });
+  for (const { id } of filesOf(nonce)) removeFile(id); // only now, or the message would go out without them
+  sendAll();
 }
 
 /** Puts a message that was not sent back into the text box in which it was written. */
 export function editAgain(nonce: string) {
-  const message = outbox.peek().find((outgoing) => outgoing.nonce === nonce);
+  const message = list.get(nonce);
   if (!message) return;
   const place = message.parent ?? message.where.id;
+  if (message.mayBeStored) uploadAgain(nonce); // the server deletes the files with its copy
   moveFiles(nonce, place);
   returnDraft(place, message.spans);
   if (message.reply && message.reason?.errorCode !== "QUOTE_NOT_FOUND") setReplyTarget(place, message.reply);
-  remove(nonce);
+  deleteOutgoing(nonce);
 }
 
-function remove(nonce: string) {
-  outbox.value = outbox.value.filter((message) => message.nonce !== nonce);
-}
-
-function update(nonce: string, change: Partial<Outgoing>): Outgoing | undefined {
-  outbox.value = outbox.value.map((message) => (message.nonce === nonce ? { ...message, ...change } : message));
-  return outbox.value.find((message) => message.nonce === nonce);
-}
+const uploadAgain = (nonce: string) => retryFiles(filesOf(nonce).map(({ id }) => id));
 
 /**
- * Sends the waiting messages of a conversation one after the other, so that they keep their order. It skips messages
- * whose files are not uploaded yet.
+ * Sends the messages of a conversation one after the other, so that they keep their order. It skips messages whose files
+ * are not uploaded yet.
  */
-async function sendNext(where: Conversation): Promise<void> {
-  const waiting = outbox.peek().filter((message) => message.where.id === where.id && message.state !== "refused");
-  const next = waiting.find(({ nonce }) => filesOf(nonce).every(({ file }) => file));
-  if (!next || waiting.some(({ state }) => state === "sending") || !canSend.peek()) return;
-  const delay = (next.after ?? 0) - Date.now();
-  if (delay > 0) {
-    setTimeout(() => void sendNext(where), delay + 50); // a little later, because the clock of the server may differ
-    return;
-  }
-  update(next.nonce, { state: "sending", after: undefined });
+async function sendNext(conversationId: string): Promise<void> {
+  if (busy.has(conversationId) || !canSendNow()) return;
+  const next = list
+    .read()
+    .find((m) => m.where.id === conversationId && m.state !== "refused" && filesOf(m.nonce).every(({ file }) => file));
+  if (!next) return;
+  const delay = (next.after ?? 0) - Date.now(); // too long if the clock was set back
+  if (delay > 0 && delay <= longestSlowMode) return sendLater(conversationId, delay + 50);
+  busy.add(conversationId);
+  const failure = await (next.state === "withdrawn" ? withdraw(next) : send(next)).catch((error: Failure) => error);
+  busy.delete(conversationId);
+  if (failure) return sendLater(conversationId, Math.max(1000, failure.retryAfterMs));
+  return sendNext(conversationId);
+}
+
+function sendLater(conversationId: string, ms: number) {
+  clearTimeout(timers.get(conversationId));
+  timers.set(conversationId, setTimeout(sendNext, ms, conversationId));
+}
+
+function request({ where, parent, nonce }: Outgoing, content: Content) {
+  return parent
+    ? command("thread.reply", { parentMessageId: parent, nonce, ...content })
+    : command("message.send", { ...conversationFields(where), nonce, ...content });
+}
+
+type Content = Pick<SendMessage, "spans" | "attachments" | "delayed" | "replyToId" | "silentReply">;
+
+/** Makes one attempt. It throws only failures that may pass. */
+async function send(message: Outgoing) {
+  const { nonce, reply } = message;
+  // The user may discard it at any time, also in another tab.
+  const isWanted = () => (list.get(nonce)?.state ?? "withdrawn") !== "withdrawn";
+  list.update(nonce, { state: "sending", after: undefined, isDelayed: true, mayBeStored: true });
   try {
-    const { nonce } = next;
     const attachments = filesOf(nonce).flatMap(({ file }) => file ?? []);
-    const spans = await resolveMentions(where, next.spans);
-    const content = { spans, attachments, nonce, replyToId: next.reply?.id, silentReply: next.reply?.silent };
-    if (next.parent) await command("thread.reply", { parentMessageId: next.parent, ...content });
-    else await command("message.send", { ...conversationFields(where), ...content });
-    for (const { id } of filesOf(nonce)) forgetFile(id);
-    remove(nonce);
+    const spans = await resolveMentions(message.where, message.spans);
+    if (!isWanted()) return;
+    if (!canSendNow()) throw offline();
+    const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend;
+    await request(message, { spans, attachments, delayed, replyToId: reply?.id, silentReply: reply?.silent });
   } catch (error) {
-    const reason = error as Failure;
-    if (reason.code === "slow_mode" && reason.retryAfterMs <= longestSlowMode) {
-      update(next.nonce, { state: "waiting", after: Date.now() + reason.retryAfterMs });
-      return sendNext(where); // waits for the end of the delay
-    }
-    if (!reason.temporary) {
-      update(next.nonce, { state: "refused", reason: reason.facts });
-    } else {
-      update(next.nonce, { state: "waiting" });
-      setTimeout(() => void sendNext(where), Math.max(1000, reason.retryAfterMs));
-      return;
-    }
+    const failure = error as Failure;
+    if (failure.code !== "gone" && isWanted()) return handleFailure(message, failure); // gone: sent, and deleted since
   }
-  return sendNext(where);
+  if (!isWanted()) return;
+  list.remove(nonce);
+  for (const { id } of filesOf(nonce)) forgetFile(id);
+}
+
+function handleFailure({ nonce, mayBeStored, hasNewFiles }: Outgoing, failure: Failure) {
+  if (failure.code === "slow_mode" && failure.retryAfterMs <= longestSlowMode) {
+    list.update(nonce, { state: "waiting", mayBeStored, after: Date.now() + failure.retryAfterMs });
+  } else if (failure.errorCode === "ATTACHMENT_NOT_FOUND" && !hasNewFiles) {
+    uploadAgain(nonce); // the server deletes files that no message has taken within a day
+    list.update(nonce, { state: "waiting", mayBeStored, hasNewFiles: true });
+  } else if (mayPass(failure)) {
+    list.update(nonce, { state: "waiting" });
+    throw failure;
+  } else list.update(nonce, { state: "refused", mayBeStored, reason: failure.facts });
+}
+
+const mayPass = (failure: Failure) => failure.temporary || failure.status === 401;
+
+/** Deletes the server's copy, if it has one. A retry without content returns that copy, and is refused otherwise. */
+async function withdraw(message: Outgoing) {
+  try {
+    const { id } = await request(message, { spans: [plainSpan("")], attachments: [], delayed: true });
+    const { replyCount } = await read("message.get", { id });
+    if (!replyCount) await command("message.delete", { id }); // that would delete the replies of others
+  } catch (failure) {
+    if (mayPass(failure as Failure)) throw failure;
+  }
+  list.remove(message.nonce);
 }
 
 /** Hides the outgoing message whose event has arrived before its reply. Otherwise the list would show it twice. */
@@ -145,30 +197,21 @@ function handleMessage({ message }: { message: Message }) {
   if (message.authorId !== me.peek()?.id) return;
   const { id } = conversationOf(message);
   const text = plainText(message.spans);
-  const own = outbox.peek().find((m) => m.where.id === id && m.state === "sending" && plainText(m.spans) === text);
-  if (own) update(own.nonce, { arrived: true });
+  const all = outbox.peek();
+  const own = all.find((m) => m.where.id === id && m.mayBeStored && !m.arrived && plainText(m.spans) === text);
+  if (own) arrivedNonces.value = all.filter((m) => m.arrived || m === own).map(({ nonce }) => nonce);
 }
 on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
 
-onFinishedElsewhere(
-  storageKey,
-  saved.map(({ nonce }) => nonce),
-  (finished) => {
-    const left = outbox.peek().filter(({ nonce, state }) => state === "sending" || !finished.has(nonce));
-    if (left.length < outbox.peek().length) outbox.value = left;
-  },
-);
-
 function sendAll() {
-  for (const where of new Map(outbox.peek().map((message) => [message.where.id, message.where])).values())
-    void sendNext(where);
+  for (const id of new Set(list.read().map(({ where }) => where.id))) void sendNext(id);
 }
 
 /** Slow mode may have ended. If it hasn't, the server says again how long the messages must wait. */
 function releaseDelayed(channelId?: string) {
-  const delayed = outbox.peek().filter(({ after, where }) => after && (!channelId || where.id === channelId));
-  for (const { nonce } of delayed) update(nonce, { after: undefined });
+  const delayed = list.read().filter(({ after, where }) => after && (!channelId || where.id === channelId));
+  for (const { nonce } of delayed) list.update(nonce, { after: undefined });
   if (delayed.length > 0) sendAll();
 }
 on("channelUpdated", ({ channel }) => releaseDelayed(channel.id));
@@ -176,9 +219,8 @@ on("roleUpdated", () => releaseDelayed());
 on("roleAssigned", ({ userId }) => userId === me.peek()?.id && releaseDelayed());
 onResync(() => releaseDelayed());
 
-canSend.subscribe((isPossible) => {
-  if (isPossible) sendAll();
-});
+canSend.subscribe(sendAll);
+setInterval(sendAll, takeoverInterval);
 
 // When a file is uploaded or removed, its message may be ready.
 let unfinishedFiles = 0;
@@ -186,4 +228,8 @@ uploads.subscribe((all) => {
   const before = unfinishedFiles;
   unfinishedFiles = all.filter(({ file }) => !file).length;
   if (unfinishedFiles < before) sendAll();
+});
+
+addEventListener("beforeunload", (event) => {
+  if (hasUnstored("outbox:")) event.preventDefault();
 });

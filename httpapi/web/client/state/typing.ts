@@ -1,4 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
+import { elapsed } from "../wire/clock";
 import { notify, on } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
@@ -69,7 +70,7 @@ let lastSent = 0;
 
 /** Informs the others that the user is typing, at most every 5 seconds. Call it after every key. */
 export function showTyping(where: Conversation) {
-  if (Date.now() - lastSent < 5000) return;
+  if (elapsed(lastSent) < 5000) return;
   lastSent = Date.now();
   notify("typing.start", conversationFields(where));
 }

@@ -1,12 +1,13 @@
-import { signal } from "@preact/signals";
-import { command, connectionState, read } from "../wire/connection";
+import { elapsed } from "../wire/clock";
+import { command, read } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
 import { maxAttachments } from "../wire/limits";
 import type { Memo } from "../wire/types";
-import { upload } from "../wire/upload";
+import { discardUpload, upload } from "../wire/upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
-import { canSend, onFinishedElsewhere } from "./storage-owner";
+import { SharedList } from "./shared-list";
+import { canSend, canSendNow } from "./storage-owner";
 import { newUuid } from "./uuid";
 
 /**
@@ -27,8 +28,12 @@ export interface Upload {
   state: "next" | "sending" | "waiting" | "done" | "refused" | "lost";
   /** How many bytes are uploaded. */
   sent: number;
-  /** When the upload began, in ms since 1970. */
+  /** When the upload would have begun at its current speed, in ms since 1970. */
   since: number;
+  /** Lets any tab continue the upload where it has stopped. Missing until the first attempt. */
+  key?: string;
+  /** The tab that uploads it, and when that tab last worked on it, in ms since 1970. */
+  lease?: { tab: string; at: number };
   /** Its id on the server, once it is uploaded. */
   file?: string;
   reason?: Refusal;
@@ -43,12 +48,19 @@ export interface Refusal {
 }
 
 const maxParallel = 2;
-const maxAttempts = 4;
+/** How often an upload may fail in a row, without progress, although the chat stays connected. */
+const maxAttempts = 6;
+/** Another tab takes over an upload after this time without progress, in ms. */
+const leaseMs = 40_000;
+const progressInterval = 200;
+
+const thisTab = newUuid();
+const newLease = () => ({ tab: thisTab, at: Date.now() });
 
 // Files survive a reload: localStorage has the list, and the browser's database their contents.
-const storageKey = "uploads";
-const saved = JSON.parse(localStorage.getItem(storageKey) ?? "[]") as Upload[];
-export const uploads = signal<readonly Upload[]>(saved);
+const list = new SharedList<Upload>("upload");
+list.migrate("uploads", (entry) => [entry.id, entry]);
+export const uploads = list.items;
 
 // By the ids of the uploads: the contents, the URLs under which the page shows them, what stops an upload, and how
 // often it has failed.
@@ -57,12 +69,10 @@ const previewUrls = new Map<string, string>();
 const running = new Map<string, AbortController>();
 const failures = new Map<string, number>();
 
-/** Stores the list of uploads in localStorage. */
-function save() {
-  localStorage.setItem(storageKey, JSON.stringify(uploads.peek()));
-}
-
 export const uploadsOf = (place: string) => uploads.value.filter((entry) => entry.place === place);
+
+/** The same without a subscription, and with the changes of other tabs that this one hasn't shown yet. */
+export const currentUploadsOf = (place: string) => list.read().filter((entry) => entry.place === place);
 
 /** The content of a file, if it is in memory. */
 export const fileOf = (id: string) => files.get(id);
@@ -76,7 +86,7 @@ export function previewUrl(id: string): string | undefined {
 
 /** Begins to upload files for a draft. Returns how many files were left out because the message has too many. */
 export function addFiles(place: string, chosen: File[], memo?: Memo): number {
-  const freePlaces = maxAttachments - uploads.peek().filter((entry) => entry.place === place).length;
+  const freePlaces = maxAttachments - currentUploadsOf(place).length;
   const added = chosen.slice(0, Math.max(0, freePlaces)).map((file): Upload => {
     const id = newUuid();
     files.set(id, file);
@@ -87,15 +97,14 @@ export function addFiles(place: string, chosen: File[], memo?: Memo): number {
     const reason: Refusal | undefined = refused ? { code: "size", limit } : undefined;
     return { id, place, name, type, size, memo, state: refused ? "refused" : "next", sent: 0, since: 0, reason };
   });
-  uploads.value = [...uploads.value, ...added];
-  save();
+  for (const entry of added) list.add(entry.id, { ...entry, lease: newLease() });
   startUploads();
   return chosen.length - added.length;
 }
 
 const mebibyte = 1024 * 1024;
 
-/** The largest size of a file in bytes. The server checks it as well, but only after it has received the file. */
+/** The largest size of a file in bytes. The server checks it as well. */
 function limitOf(type: string): number {
   const limits: Record<string, number> = { video: 500, image: 25, audio: 50 };
   const limit = (limits[type.split("/")[0] ?? ""] ?? 100) * mebibyte;
@@ -104,8 +113,7 @@ function limitOf(type: string): number {
 
 /** Moves files from a draft to the message that is sent, or back. */
 export function moveFiles(from: string, to: string) {
-  uploads.value = uploads.value.map((entry) => (entry.place === from ? { ...entry, place: to } : entry));
-  save();
+  for (const { id } of currentUploadsOf(from)) list.update(id, { place: to });
 }
 
 /** Removes a file, also from the server. */
@@ -116,127 +124,157 @@ export function removeFile(id: string) {
 
 /** Uploads a file again with another name or alt text. A stored file never changes, so AutoMod can rely on it. */
 export function describeFile(id: string, name: string, description: string) {
-  const old = uploads.peek().find((entry) => entry.id === id);
+  const old = list.get(id);
   if (!old || (old.name === name && (old.description ?? "") === description)) return;
   undoUpload(id);
-  change(id, { name, description });
+  list.update(id, { name, description, key: undefined });
   retryFiles([id]);
 }
 
 function undoUpload(id: string) {
   running.get(id)?.abort();
-  const file = uploads.peek().find((entry) => entry.id === id)?.file;
+  const { file, key } = list.get(id) ?? {};
+  if (key && !file) void discardUpload(key);
   if (file) command("file.delete", { id: file }).catch(() => undefined); // the server deletes unused files after a day
 }
 
 /** Removes a file from this browser, after its message was sent. */
 export function forgetFile(id: string) {
-  uploads.value = uploads.value.filter((entry) => entry.id !== id);
-  save();
+  list.remove(id);
   deleteStoredFile(id).catch(() => undefined); // it was not stored
-  files.delete(id);
-  failures.delete(id);
-  const picture = previewUrls.get(id);
-  previewUrls.delete(id);
-  if (picture) setTimeout(() => URL.revokeObjectURL(picture), 10_000); // the page shows it until the message arrives
 }
 
-/** Uploads files again, also those that were uploaded before. */
+/** Continues failed uploads, and repeats finished ones. */
 export function retryFiles(ids: string[]) {
   for (const id of ids) {
     failures.delete(id);
-    change(id, { state: "next", reason: undefined, file: undefined, sent: 0 });
+    if (list.get(id)?.file) list.update(id, { file: undefined, key: undefined, sent: 0 });
+    list.update(id, { state: "next", reason: undefined, lease: newLease() });
   }
-  save();
   startUploads();
 }
 
-function change(id: string, next: Partial<Upload>) {
-  uploads.value = uploads.value.map((entry) => (entry.id === id ? { ...entry, ...next } : entry));
+/** Whether this tab should upload a file now. */
+function isDue({ id, state, lease }: Upload): boolean {
+  if (running.has(id) || state === "done" || state === "refused") return false;
+  if (state === "lost") return files.has(id); // another tab didn't find it
+  if (lease?.tab === thisTab) return state !== "waiting";
+  return Math.abs(Date.now() - (lease?.at ?? 0)) > leaseMs; // the clocks of tabs can differ a little
 }
 
 /** Starts the next uploads, as many as may run at the same time. */
 function startUploads() {
-  while (canSend.peek() && running.size < maxParallel) {
-    const next = uploads.peek().find(({ id, state }) => state === "next" && !running.has(id));
+  while (canSendNow() && running.size < maxParallel) {
+    const next = list.read().find(isDue);
     if (!next) return;
+    list.update(next.id, { state: "sending", since: Date.now(), lease: newLease() });
     const stop = new AbortController();
     running.set(next.id, stop);
     void uploadFile(next, stop.signal).finally(() => {
       running.delete(next.id);
-      save();
       startUploads();
     });
   }
 }
 
-/** Uploads a file, if it fits into the user's storage quota. */
-async function uploadFile({ id, name, description, size, memo }: Upload, stop: AbortSignal) {
+async function contentOf(id: string): Promise<File | undefined> {
   const file = files.get(id) ?? (await storedFile(id).catch(() => undefined));
-  if (!file) return change(id, { state: "lost" });
-  files.set(id, file);
+  if (file && list.get(id)) files.set(id, file);
+  return file;
+}
+
+/** Uploads a file, if it fits into the user's storage quota. */
+async function uploadFile({ id, name, description, size, memo, key }: Upload, stop: AbortSignal) {
+  const change = (next: Partial<Upload>) => stop.aborted || list.update(id, { ...next, lease: newLease() });
+  const file = await contentOf(id);
+  if (!file) return change({ state: "lost" });
   try {
-    const { quotaBytes, usedBytes } = await read("storage.mine", {});
-    if (stop.aborted) return;
-    const left = Math.max(0, quotaBytes - usedBytes);
-    if (size > left) return change(id, { state: "refused", reason: { code: "quota", limit: left } });
-    change(id, { state: "sending", sent: 0, since: Date.now() });
-    const progress = (sent: number) => change(id, { sent });
+    if (!key) {
+      const { quotaBytes, usedBytes } = await read("storage.mine", {});
+      const left = Math.max(0, quotaBytes - usedBytes);
+      if (size > left) return change({ state: "refused", reason: { code: "quota", limit: left } });
+      key = newUuid();
+      change({ key, sent: 0 });
+    }
     const stored = await upload(file, {
       resourceType: "MESSAGE_ATTACHMENT",
       name,
       description,
       ...memo,
-      progress,
+      key,
+      progress: measureProgress(change),
+      onPartStored: () => failures.delete(id),
       signal: stop,
     });
-    if (!stop.aborted) change(id, { state: "done", file: stored.id, sent: size });
+    return change({ state: "done", file: stored.id, sent: size });
   } catch (reason) {
-    if (!stop.aborted) handleFailure(id, reason as Failure);
+    return stop.aborted || change(afterFailure(id, reason as Failure));
   }
 }
 
+/** The speed doesn't count the bytes of earlier attempts. */
+function measureProgress(report: (progress: Pick<Upload, "sent" | "since">) => void) {
+  let first: { sent: number; at: number } | undefined;
+  let reportedAt = 0;
+  return (sent: number) => {
+    const now = Date.now();
+    if (!first?.sent) first = { sent, at: now };
+    if (elapsed(reportedAt) < progressInterval) return;
+    reportedAt = now;
+    report({ sent, since: sent > first.sent ? now - ((now - first.at) * sent) / (sent - first.sent) : now });
+  };
+}
+
 /** Repeats a failed upload later, unless the server has refused the file or it has failed too often. */
-function handleFailure(id: string, reason: Failure) {
+function afterFailure(id: string, reason: Failure): Partial<Upload> {
   const count = (failures.get(id) ?? 0) + 1;
-  if (!reason.temporary || reason.errorCode === "DISK_FULL")
-    return change(id, { state: "refused", reason: { code: "server", failure: reason.facts } });
-  // Without a connection, an upload may fail any number of times.
-  if (connectionState.peek() === "online") failures.set(id, count);
-  if (count >= maxAttempts) return change(id, { state: "refused", reason: { code: "broken" } });
-  change(id, { state: "waiting" });
-  setTimeout(resume, Math.max(reason.retryAfterMs, 1000 * 2 ** count), id);
+  const mayPass = reason.temporary || reason.status === 401;
+  if (!mayPass || reason.errorCode === "DISK_FULL")
+    return { state: "refused", reason: { code: "server", failure: reason.facts } };
+  if (count >= maxAttempts) return { state: "refused", reason: { code: "broken" } };
+  failures.set(id, count);
+  setTimeout(resume, Math.max(reason.retryAfterMs, 500 * 2 ** count), id);
+  return { state: "waiting" };
 }
 
-/** Lets a file that was waiting upload again. */
-function resume(id: string) {
-  if (connectionState.peek() !== "online") return; // all uploads resume when the client is online
-  uploads.value = uploads.value.map((entry) =>
-    entry.id === id && entry.state === "waiting" ? { ...entry, state: "next" } : entry,
-  );
+const ownUploads = () => list.read().filter(({ lease }) => lease?.tab === thisTab);
+
+/** Lets this tab's waiting uploads continue, or only one of them. */
+function resume(only?: string) {
+  if (!canSendNow()) return;
+  for (const { id, state } of ownUploads())
+    if (state === "waiting" && id === (only ?? id)) list.update(id, { state: "next" });
   startUploads();
 }
 
-canSend.subscribe((can) => {
-  if (!can) return;
-  for (const { id, state } of uploads.peek())
-    if (state === "waiting" || (state === "sending" && !running.has(id))) change(id, { state: "next" });
-  startUploads();
+canSend.subscribe(() => {
+  failures.clear();
+  resume();
+});
+setInterval(startUploads, leaseMs / 4);
+addEventListener("pagehide", () => {
+  for (const { id } of ownUploads()) list.update(id, { lease: undefined });
 });
 
-onFinishedElsewhere(
-  storageKey,
-  saved.map(({ id }) => id),
-  (finished) => {
-    uploads.value = uploads.peek().filter(({ id }) => running.has(id) || !finished.has(id));
-  },
-);
+/** The files whose content this tab has looked for. */
+const known = new Set<string>();
 
-// After a reload, the contents come from the browser's database, so that the page can show pictures.
-for (const { id } of saved)
-  storedFile(id)
-    .then((file) => {
-      if (file) files.set(id, file);
-      uploads.value = [...uploads.value]; // renders the list again
-    })
-    .catch(() => undefined); // they can still be sent, but the page does not show them
+// Any tab may have added, removed or taken over a file.
+uploads.subscribe((all) => {
+  for (const id of known) if (!all.some((entry) => entry.id === id)) release(id);
+  for (const { id, lease } of all) {
+    if (lease?.tab !== thisTab) running.get(id)?.abort();
+    if (known.has(id)) continue;
+    known.add(id);
+    void contentOf(id).then(() => {
+      uploads.value = [...uploads.peek()]; // shows its preview
+    });
+  }
+});
+
+function release(id: string) {
+  running.get(id)?.abort();
+  const picture = previewUrls.get(id);
+  for (const byId of [known, files, failures, previewUrls]) byId.delete(id);
+  if (picture) setTimeout(() => URL.revokeObjectURL(picture), 10_000); // the page shows it until the message arrives
+}

@@ -1,6 +1,7 @@
 // Replaces the parts of a browser that the client's modules use when they are loaded.
 
 import { loadTexts } from "../text";
+import { fakeStorage } from "./fake-storage";
 
 export const storage = new Map<string, string>();
 
@@ -32,11 +33,7 @@ Object.assign(globalThis, {
     addEventListener() {},
     documentElement: { dataset: {} },
   },
-  localStorage: {
-    getItem: (key: string) => storage.get(key) ?? null,
-    setItem: (key: string, value: string) => storage.set(key, value),
-    removeItem: (key: string) => storage.delete(key),
-  },
+  localStorage: fakeStorage(storage),
   sessionStorage: { getItem: () => null, setItem() {}, removeItem() {} },
   // Otherwise the timers of the connection would keep the test process running.
   setInterval: (run: () => void, ms: number) => (setTimeout(run, ms) as unknown as { unref(): void }).unref(),

@@ -128,7 +128,7 @@ test("names are looked up before a message is sent, also among many similar ones
     };
   });
   sendMessage(quay, [plainSpan("@Ben @Jo Marie @jo, @crew @Harbor pilots in #Quay")]);
-  socket.receive({ ev: "ready", d: { session: "s" } });
+  socket.receive({ ev: "ready", d: { session: "s", user: { id: "bea" } } });
   const { spans } = await request;
   assert.equal(
     show(spans as SpanInput[]),

@@ -16,3 +16,12 @@ declare module "node:assert/strict" {
   };
   export default assert;
 }
+declare module "node:fs" {
+  export function readFileSync(path: URL, encoding: "utf8"): string;
+}
+declare module "node:vm" {
+  export class Script {
+    constructor(code: string);
+    runInNewContext(globals: object): unknown;
+  }
+}

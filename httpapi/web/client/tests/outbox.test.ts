@@ -13,17 +13,18 @@ test("a message that one user has left unsent is not sent by the next user of th
     JSON.stringify([{ nonce: "n", where: { kind: "channel", id: "quay" }, spans, state: "waiting" }]),
   );
   const { outbox } = await import("../state/outbox");
+  assert.equal(outbox.value[0]?.mayBeStored, true, "the format of earlier releases is read");
   const reloaded = new Promise((reload) => Object.assign(location, { reload }));
 
   setAccessToken("token");
   connect();
   const socket = FakeSocket.last;
   await socket.open();
-  socket.receive({ ev: "ready", d: { session: "s" } });
+  socket.receive({ ev: "ready", d: { session: "s", user: { id: "cat" } } });
   socket.receive({ id: socket.requests("start.get")[0]?.id, ok: { user: { id: "cat" }, communities: [] } });
   await reloaded;
 
-  assert.equal(outbox.value[0]?.state, "waiting");
+  assert.equal(storage.has("outbox:n"), false);
   assert.deepEqual(socket.requests("message.send"), []);
   assert.equal(storage.get("keeper"), "cat");
 });

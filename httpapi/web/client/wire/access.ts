@@ -1,10 +1,13 @@
 import { systemClock } from "./clock";
 import { failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
+import { withRetryKey } from "./retry-key";
 import { AccessToken } from "./token";
 
 // The access token exists only in memory. The refresh token is a cookie that scripts can't read.
-const token = new AccessToken(systemClock, (timeout) => pendingWork.track(fetchToken(timeout)));
+const token = new AccessToken(systemClock, (timeout) =>
+  pendingWork.track(withRetryKey((key) => fetchToken(key, timeout))),
+);
 
 export const { current: accessToken, set: setAccessToken, renew: renewAccessToken, ready: accessTokenReady } = token;
 export const clearAccessToken = () => token.set("");
@@ -33,9 +36,17 @@ export async function withAccessToken(send: () => Promise<Response>): Promise<Re
 }
 
 /** The server also renews the cookie that lets the browser load images. */
-async function fetchToken(signal: AbortSignal): Promise<string> {
-  const response = await fetch("/api/auth/refresh", { method: "POST", signal }).catch(() => undefined);
-  if (response && !response.ok) throw await failureFrom(response);
+async function fetchToken(retryKey: string, signal: AbortSignal): Promise<string> {
+  const response = await fetch("/api/auth/refresh", {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify({ retryKey }),
+    signal,
+  }).catch(() => undefined);
+  if (response && !response.ok) {
+    const failure = await failureFrom(response);
+    throw failure.status === 401 && !failure.errorCode ? offline() : failure; // only the server can end a login, no proxy
+  }
   const body = (await response?.json().catch(() => undefined)) as { accessToken?: string } | undefined;
   if (!body?.accessToken) throw offline(); // no answer, or that of a captive portal
   reloadFailedImages();

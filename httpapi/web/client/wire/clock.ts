@@ -20,3 +20,9 @@ export const systemClock: Clock = {
     return () => clearInterval(timer);
   },
 };
+
+/** The ms since a time. If the clock was set back, nobody knows, and whatever waits should stop waiting. */
+export function elapsed(since: number, clock = systemClock): number {
+  const ms = clock.now() - since;
+  return ms < 0 ? Infinity : ms;
+}

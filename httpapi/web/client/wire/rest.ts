@@ -1,5 +1,5 @@
 import { accessToken, withAccessToken } from "./access";
-import { failureFrom, offline } from "./failure";
+import { Failure, failureFrom, offline } from "./failure";
 import { pendingWork } from "./pending-work";
 
 /**
@@ -10,20 +10,30 @@ export const rest = <T>(method: string, path: string, body?: unknown) => pending
 /** Here, status 401 is about a password or code, which must not count as two failed attempts. */
 const loginPath = /^\/api\/auth\/(login|second-factor|passkey|sso)/;
 
+/** A stalled connection can take a quarter of an hour to fail. Other changes than logins may need long to finish. */
+const timeoutMs = 30_000;
+const hasTimeout = (method: string, path: string) => method === "GET" || path.startsWith("/api/auth/");
+
 async function send<T>(method: string, path: string, body: unknown): Promise<T> {
-  const request = () => attempt(method, path, body);
-  const response = await (loginPath.test(path) ? request() : withAccessToken(request));
-  if (!response.ok) throw await failureFrom(response);
-  const text = await response.text();
-  return (text ? JSON.parse(text) : undefined) as T;
+  const timeout = new AbortController();
+  const timer = hasTimeout(method, path) ? setTimeout(() => timeout.abort(), timeoutMs) : undefined;
+  const request = () => attempt(method, path, body, timeout.signal);
+  try {
+    const response = await (loginPath.test(path) ? request() : withAccessToken(request));
+    if (!response.ok) throw await failureFrom(response);
+    const text = await response.text();
+    return (text ? JSON.parse(text) : undefined) as T;
+  } catch (reason) {
+    throw reason instanceof Failure ? reason : offline(); // no answer, half of one, or that of a captive portal
+  } finally {
+    clearTimeout(timer);
+  }
 }
 
-function attempt(method: string, path: string, body: unknown): Promise<Response> {
+function attempt(method: string, path: string, body: unknown, signal: AbortSignal): Promise<Response> {
   const headers: Record<string, string> = {};
   if (accessToken()) headers.Authorization = `Bearer ${accessToken()}`;
   const form = body instanceof FormData;
   if (body !== undefined && !form) headers["Content-Type"] = "application/json";
-  return fetch(path, { method, headers, body: form ? body : JSON.stringify(body) }).catch(() => {
-    throw offline();
-  });
+  return fetch(path, { method, headers, signal, body: form ? body : JSON.stringify(body) });
 }

@@ -1,5 +1,5 @@
 import { batch, signal } from "@preact/signals";
-import type { Cancel, Clock } from "./clock";
+import { type Cancel, type Clock, elapsed } from "./clock";
 import { parseFrame } from "./ditto";
 import { Failure, offline } from "./failure";
 import type { Frame } from "./frame";
@@ -48,7 +48,7 @@ export interface Environment {
   random(): number;
 }
 
-type Greeting = { session: string; limits?: { frameBytes: number } };
+type Greeting = { session: string; user?: { id: string }; limits?: { frameBytes: number } };
 
 /** The close codes of the protocol that need a special reaction. After all others the client resumes its session. */
 const closeCode = { goingAway: 4000, badToken: 4003, loginEnded: 4004, sessionTaken: 4011 };
@@ -77,6 +77,8 @@ export class Socket {
   readonly state = signal<ConnectionState>("closed");
   /** When the client connects again, in ms since 1970. */
   readonly retryAt = signal(0);
+  /** Whose session it is. A login in another tab replaces the cookie, and so the user of the next session. */
+  readonly userId = signal("");
 
   readonly #env: Environment;
   readonly #clock: Clock;
@@ -93,6 +95,7 @@ export class Socket {
   /** Whether the token was renewed since the client was last online. */
   #hasNewToken = false;
   #lastFrameAt = 0;
+  #frameCount = 0;
 
   #queuedEvents: Frame[] = [];
   #lastHandledAt = 0;
@@ -189,11 +192,11 @@ export class Socket {
   ping = () => {
     const pinged = this.#transport;
     if (this.#cancelPingTimeout || !pinged) return;
-    const pingedAt = this.#clock.now();
+    const framesBefore = this.#frameCount;
     this.#sendIfOnline({ op: "ping" });
     this.#cancelPingTimeout = this.#clock.after(replyTimeout, () => {
       this.#cancelPingTimeout = undefined;
-      if (this.#transport !== pinged || this.#lastFrameAt >= pingedAt) return;
+      if (this.#transport !== pinged || this.#frameCount > framesBefore) return;
       this.#handleClose(1006, ""); // the browser reports the close only much later
       pinged.close();
     });
@@ -213,7 +216,7 @@ export class Socket {
 
   #pingAfterSilence() {
     const expectsReply = this.#requests.size > 0 || this.state.value === "connecting";
-    if (this.#clock.now() - this.#lastFrameAt > (expectsReply ? replyTimeout : longestSilence)) this.ping();
+    if (elapsed(this.#lastFrameAt, this.#clock) > (expectsReply ? replyTimeout : longestSilence)) this.ping();
   }
 
   #request<T>(op: string, payload: unknown, attempts: number): Promise<T> {
@@ -249,6 +252,7 @@ export class Socket {
   }
 
   #handleFrame(frame: Frame) {
+    this.#frameCount++;
     this.#lastFrameAt = this.#clock.now();
     if (frame.id !== undefined) {
       this.#handleQueuedEvents(); // the server has sent them before the reply
@@ -271,7 +275,8 @@ export class Socket {
   }
 
   /** Called when the server has accepted the connection. Sends the requests that are still waiting for a reply. */
-  #goOnline({ session, limits }: Greeting) {
+  #goOnline({ session, user, limits }: Greeting) {
+    if (user) this.userId.value = user.id;
     this.#session = session;
     this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
     this.#failedAttempts = 0;
@@ -287,7 +292,7 @@ export class Socket {
     this.#queuedEvents.push(event);
     if (this.#env.isHidden()) return this.#handleQueuedEvents();
     if (this.#queuedEvents.length > 1) return;
-    const delay = Math.max(0, this.#lastHandledAt + renderInterval - this.#clock.now());
+    const delay = Math.max(0, renderInterval - elapsed(this.#lastHandledAt, this.#clock));
     this.#clock.after(delay, () => this.#handleQueuedEvents());
   }
 

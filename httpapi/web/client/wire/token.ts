@@ -1,9 +1,8 @@
-import type { Clock } from "./clock";
+import { type Clock, elapsed } from "./clock";
 import { Failure } from "./failure";
 
 /** The access token and the cookie for loading images expire after one hour. */
 const renewAfterMs = 45 * 60_000;
-/** Generous, because the answer has the next refresh token: giving up on one that is only slow can end the login. */
 const timeoutMs = 30_000;
 /** The longest pause after an error of the server, unless it asks for more. */
 const longestPauseMs = 10_000;
@@ -15,9 +14,9 @@ export class AccessToken {
   #value = "";
   #isLoggedOut = false;
   /** A date and not a timer, because timers stand still while a device sleeps. */
-  #dueAt = Infinity;
+  #receivedAt?: number;
   #renewal?: Promise<void>;
-  #pause?: { until: number; failure: Failure; count: number };
+  #pause?: { since: number; ms: number; failure: Failure; count: number };
 
   /** `fetchToken` fails with a Failure. */
   constructor(clock: Clock, fetchToken: (timeout: AbortSignal) => Promise<string>) {
@@ -30,13 +29,13 @@ export class AccessToken {
   /** A token is also missing while the first renewal hasn't succeeded. */
   isLoggedOut = () => this.#isLoggedOut;
 
-  isDue = () => this.#clock.now() >= this.#dueAt;
+  isDue = () => this.#receivedAt !== undefined && elapsed(this.#receivedAt, this.#clock) >= renewAfterMs;
 
   /** An empty token says that no one is logged in. */
   set = (value: string) => {
     this.#value = value;
     this.#isLoggedOut = !value;
-    this.#dueAt = value ? this.#clock.now() + renewAfterMs : Infinity;
+    this.#receivedAt = value ? this.#clock.now() : undefined;
     this.#pause = undefined;
   };
 
@@ -52,9 +51,10 @@ export class AccessToken {
   };
 
   async #renew() {
-    if (this.#pause && this.#clock.now() < this.#pause.until) {
+    const retryAfterMs = this.#pause ? this.#pause.ms - elapsed(this.#pause.since, this.#clock) : 0;
+    if (this.#pause && retryAfterMs > 0) {
       const { code, status, message, facts } = this.#pause.failure;
-      throw new Failure(code, status, message, { ...facts, retryAfterMs: this.#pause.until - this.#clock.now() });
+      throw new Failure(code, status, message, { ...facts, retryAfterMs });
     }
     const timeout = new AbortController();
     const cancelTimeout = this.#clock.after(timeoutMs, () => timeout.abort());
@@ -70,11 +70,11 @@ export class AccessToken {
 
   /** There is no pause without an answer, so that the client is back as soon as its network is. */
   #backOff(failure: Failure) {
-    if (failure.status === 401) this.#dueAt = Infinity;
+    if (failure.status === 401) this.#receivedAt = undefined;
     else if (failure.status !== 0) {
       const count = this.#pause?.count ?? 0;
       const pauseMs = failure.retryAfterMs || Math.min(longestPauseMs, 1000 * 2 ** count);
-      this.#pause = { until: this.#clock.now() + pauseMs, failure, count: count + 1 };
+      this.#pause = { since: this.#clock.now(), ms: pauseMs, failure, count: count + 1 };
     }
   }
 }
