@@ -1,9 +1,8 @@
 import { Download } from "lucide";
-import { useState } from "preact/hooks";
 import { fileUrl, previewUrl } from "../parts/avatar";
 import { freezeForLessMotion } from "../parts/freeze";
 import { Icon } from "../parts/icon";
-import { retryOnce } from "../parts/retry-image";
+import { retryOnce, useBrokenImages } from "../parts/retry-image";
 import { text } from "../text";
 import { bytes } from "../text/format";
 import * as css from "./attachments.module.css";
@@ -16,13 +15,13 @@ import { viewPictures } from "./viewer";
 
 /** The files of a message: first all pictures together, then the other files. */
 export function Attachments({ files }: { files: ShownFile[] }) {
-  const [broken, setBroken] = useState<readonly string[]>([]);
+  const [broken, onBroken] = useBrokenImages();
   if (files.length === 0) return null;
-  const isPicture = ({ id, fileType }: ShownFile) => fileType === "IMAGE" && !broken.includes(id);
+  const isPicture = (file: ShownFile) => file.fileType === "IMAGE" && !broken.includes(location.origin + scaled(file));
   const pictures = files.filter(isPicture);
   return (
     <>
-      {pictures.length > 0 && <Pictures files={pictures} onBroken={(id) => setBroken((ids) => [...ids, id])} />}
+      {pictures.length > 0 && <Pictures files={pictures} onBroken={onBroken} />}
       {files.map((file) => {
         if (isPicture(file)) return null;
         if (file.fileType === "VIDEO") return <Video key={file.id} file={file} />;
@@ -46,7 +45,7 @@ const scaled = ({ id }: ShownFile) => previewUrl(id, 960);
 /** A busy server refuses a new message's picture until it has stored the message. */
 const retryDelay = 3000;
 
-function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: string) => void }) {
+function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (error: Event) => void }) {
   const [only] = files.length === 1 ? files : [];
   const shown = files.filter((file) => !isCovered(file));
   return (
@@ -70,7 +69,7 @@ function Pictures({ files, onBroken }: { files: ShownFile[]; onBroken: (id: stri
               alt={file.description || file.filename}
               loading="lazy"
               onLoad={({ currentTarget }) => file.mimeType === "image/gif" && freezeForLessMotion(currentTarget)}
-              onError={({ currentTarget }) => retryOnce(currentTarget, retryDelay) || onBroken(file.id)}
+              onError={(error) => retryOnce(error.currentTarget, retryDelay) || onBroken(error)}
             />
           </a>
         ),

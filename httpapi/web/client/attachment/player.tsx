@@ -1,7 +1,8 @@
 import { Pause, Play } from "lucide";
-import { useRef, useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../parts/icon";
 import { onKeys } from "../state/key";
+import { onReconnect } from "../state/reconnect";
 import { text } from "../text";
 import { formatSeconds } from "../text/format";
 import type { Memo } from "../wire/types";
@@ -35,11 +36,15 @@ export function Player({ source, file, name, size, memo }: Props) {
   const [measured, setMeasured] = useState<Memo>();
   const [speed, setSpeed] = useState(1);
   const [broken, setBroken] = useState(false);
+  useEffect(() => (broken ? onReconnect(() => setBroken(false)) : undefined), [broken]);
   const wave = memo ?? measured;
 
   const toggle = () => {
     if (playing) return audio.current?.pause();
-    if (broken) audio.current?.load(); // the connection may be back
+    if (audio.current?.error) {
+      audio.current.load(); // the connection may be back
+      audio.current.currentTime = position;
+    }
     setBroken(false);
     audio.current?.play().catch((reason: Error) => setBroken(reason.name !== "AbortError")); // paused while it loaded
     if (!wave) measureSound(file ?? source, size).then(setMeasured, () => undefined); // the waveform is optional

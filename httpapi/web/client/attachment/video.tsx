@@ -1,9 +1,11 @@
 import { Play } from "lucide";
-import { useState } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { fileUrl } from "../parts/avatar";
 import { Icon } from "../parts/icon";
+import { onReconnect } from "../state/reconnect";
 import { text } from "../text";
 import { bytes } from "../text/format";
+import { connectionState } from "../wire/connection";
 import { type ShownFile, sizeStyles } from "./size";
 import { Cover, isCovered } from "./spoiler";
 import * as css from "./video.module.css";
@@ -16,20 +18,28 @@ export function Video({ file }: { file: ShownFile }) {
   const { id, filename, description, size, hasThumbnail } = file;
   const [playing, setPlaying] = useState(false);
   const [broken, setBroken] = useState(false);
+  const stoppedAt = useRef(0);
+  useEffect(() => (broken ? onReconnect(() => setBroken(false)) : undefined), [broken]);
+  const handleError = ({ currentTime, error }: HTMLVideoElement) => {
+    stoppedAt.current = currentTime || stoppedAt.current;
+    setPlaying(false);
+    // Browsers report a request that fails before the first frame as an unsupported format.
+    setBroken(error?.code !== MediaError.MEDIA_ERR_NETWORK && connectionState.peek() === "online");
+  };
   const style = sizeStyles(file, 16 / 9, roomForControls);
   if (isCovered(file)) return <Cover file={file} style={style} />;
-  if (playing && !broken)
+  if (playing)
     return (
       // biome-ignore lint/a11y/useMediaCaption: what people send has none
       <video
         class={css.video}
         style={style}
-        src={fileUrl(id)}
+        src={fileUrl(id) + (stoppedAt.current ? `#t=${stoppedAt.current}` : "")}
         controls
         autoplay
         playsInline
         aria-label={description || filename}
-        onError={() => setBroken(true)}
+        onError={({ currentTarget }) => handleError(currentTarget)}
       />
     );
   return (

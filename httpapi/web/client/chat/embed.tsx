@@ -1,5 +1,4 @@
 import type { ComponentChildren } from "preact";
-import { useState } from "preact/hooks";
 import { Attachments } from "../attachment/attachments";
 import { sizeStyles } from "../attachment/size";
 import { Cover, isCovered } from "../attachment/spoiler";
@@ -7,6 +6,7 @@ import { webAddress } from "../command/components";
 import { BotText, BotTitle } from "../markdown/bot-text";
 import { Link } from "../markdown/link";
 import { fileUrl } from "../parts/avatar";
+import { useBrokenImages } from "../parts/retry-image";
 import { isSpoiler } from "../state/spoiler";
 import { text } from "../text";
 import { moment } from "../text/format";
@@ -28,13 +28,13 @@ const thumbnailWidth = 72;
 export function Embed({ embed, fileOf }: Props) {
   const { author, title, description, color, fields, image, thumbnail, footer, time } = embed;
   // A picture that the server has fetched is no attachment. A retention period deletes it before its message.
-  const [hasExpired, setHasExpired] = useState(false);
-  const [isCornerGone, setCornerGone] = useState(false); // such as a replaced avatar
-  const onError = () => setHasExpired(true);
+  const [broken, onError] = useBrokenImages();
+  const [[brokenCorner], onCornerError] = useBrokenImages(); // such as a replaced avatar
+  const hasExpired = broken.length > 0;
   const isFetched = (one: EmbedPicture | null | undefined) => one?.fileId && one.mimeType && !hasExpired;
   const cornerFile = fileOf(thumbnail?.fileId);
   const cornerId = isFetched(thumbnail) ? thumbnail?.fileId : cornerFile?.id;
-  const corner = cornerId ? fileUrl(cornerId, thumbnailWidth) : !isCornerGone && localUrl(thumbnail, 320);
+  const corner = cornerId ? fileUrl(cornerId, thumbnailWidth) : !brokenCorner && localUrl(thumbnail, 320);
   const local = !hasExpired && localUrl(image, 960);
   const picture = fileOf(image?.fileId);
   return (
@@ -67,11 +67,11 @@ export function Embed({ embed, fileOf }: Props) {
             width={thumbnailWidth}
             height={thumbnailWidth}
             alt={cornerFile?.description ?? ""}
-            onError={cornerId ? onError : () => setCornerGone(true)}
+            onError={cornerId ? onError : onCornerError}
           />
         )
       )}
-      {!corner && !isCornerGone && <Elsewhere picture={thumbnail} />}
+      {!corner && !brokenCorner && <Elsewhere picture={thumbnail} />}
       {picture ? (
         <div class={css.row}>
           <Attachments files={[picture]} />

@@ -1,5 +1,4 @@
 import { X } from "lucide";
-import { useState } from "preact/hooks";
 import { shownSize } from "../attachment/size";
 import { Cover, isCovered } from "../attachment/spoiler";
 import { viewPictures } from "../attachment/viewer";
@@ -8,6 +7,7 @@ import { fileUrl, previewUrl } from "../parts/avatar";
 import { IconButton } from "../parts/button";
 import { freezeForLessMotion } from "../parts/freeze";
 import { openDialog } from "../parts/open";
+import { useBrokenImages } from "../parts/retry-image";
 import { channelOf } from "../state/channel";
 import { me } from "../state/me";
 import { may } from "../state/permission";
@@ -22,8 +22,8 @@ const thumbnailWidth = 72;
 /** The preview of a link: a card, or only an image if the link leads to one. */
 export function Preview({ embed, message }: { embed: Embed; message: Message }) {
   const { link = "", title, description, author, site, image, thumbnail } = embed;
-  const [hasExpired, setHasExpired] = useState(false); // a retention period deletes images before their messages
-  const onError = () => setHasExpired(true);
+  const [broken, onError] = useBrokenImages(); // a retention period deletes images before their messages
+  const hasExpired = broken.length > 0;
   const host = hostOf(link);
   const large = image?.fileId && !hasExpired && <LargeImage image={image} link={link} onError={onError} />;
   const remove = mayRemove(message) && (
@@ -91,7 +91,15 @@ function mayRemove({ authorId, channelId }: Message): boolean {
 }
 
 /** It has its size before it loads, and a click opens the viewer. */
-export function LargeImage({ image, link = "", onError }: { image: EmbedPicture; link?: string; onError: () => void }) {
+export function LargeImage({
+  image,
+  link = "",
+  onError,
+}: {
+  image: EmbedPicture;
+  link?: string;
+  onError: (error: Event) => void;
+}) {
   const file: Attachment = {
     id: image.fileId ?? "",
     filename: text.preview.image(hostOf(link)),

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "preact/hooks";
+import { onReconnect } from "../state/reconnect";
 import { pendingWork } from "../wire/pending-work";
 import * as css from "./qr.module.css";
 
@@ -9,7 +10,9 @@ const finderSize = 7;
 export function Qr({ of, label }: { of: string; label: string }) {
   const [library, setLibrary] = useState<typeof import("uqr")>();
   useEffect(() => {
-    pendingWork.track(import("uqr")).then(setLibrary, () => undefined); // the page shows the text too
+    const load = () => void pendingWork.track(import("uqr")).then(setLibrary, () => undefined); // the page shows the text too
+    load();
+    return onReconnect(load);
   }, []);
   if (!library) return <svg class={css.qr} viewBox="0 0 1 1" aria-hidden="true" />;
   const { data, size } = library.encode(of, { ecc: "M", border: 0 });

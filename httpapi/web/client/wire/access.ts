@@ -53,7 +53,7 @@ async function fetchToken(retryKey: string, signal: AbortSignal): Promise<string
   return body.accessToken;
 }
 
-function reloadFailedImages() {
+export function reloadFailedImages() {
   for (const image of document.images)
     if (image.complete && !image.naturalWidth && image.src.includes("/api/")) image.setAttribute("src", image.src);
 }
