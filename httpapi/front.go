@@ -107,6 +107,10 @@ func (s *Server) serveWeb(x *exchange) error {
 	case isRead && help.Has(path) && (s.cfg.Web == nil || s.cfg.Web.IsBuiltIn()): // another client may have its own /help
 		help.Serve(x.w, x.r)
 		return nil
+	case x.r.Method == http.MethodPost && path == "/share" && s.cfg.Web != nil && s.cfg.Web.IsBuiltIn():
+		// The service worker receives what other apps share, unless the browser has deleted it. Opening the client brings it back.
+		http.Redirect(x.w, x.r, "/?share=failed", http.StatusSeeOther)
+		return nil
 	case s.cfg.Web == nil || !isRead || isServerPath(path):
 		return unknownRoute(x.r)
 	case s.cfg.Web.ShowsIdentity(path):

@@ -115,3 +115,12 @@ func TestRangeOfOtherClient(t *testing.T) {
 		t.Errorf("got %d %q, want 206 \"345\"", w.Code, w.Body)
 	}
 }
+
+func TestShareWithoutWorkerOpensClient(t *testing.T) {
+	t.Parallel()
+	w := httptest.NewRecorder()
+	New(Config{Web: web.BuiltIn()}).ServeHTTP(w, httptest.NewRequest(http.MethodPost, "/share", http.NoBody))
+	if to := w.Header().Get("Location"); w.Code != http.StatusSeeOther || to != "/?share=failed" {
+		t.Errorf("got %d to %q, want a redirect to the client", w.Code, to)
+	}
+}

@@ -17,14 +17,15 @@ func TestInstalledApp(t *testing.T) {
 	bea.Click("Use image")
 	bea.Until(`fetch("/manifest.webmanifest").then((r) => r.json()).then(({ name, icons }) => name === "Heron & <Hull>" && icons[0].src.includes("?v="))`)
 	bea.Until(`caches.match("/offline").then(Boolean)`)
+	bea.Until(stores("general"))
 	bea.Open("/help")
 	bea.See("Member's guide")
 	server.Kill()
 	bea.Open("/")
 	bea.See("Can't reach the server.")
-	bea.See("Heron & <Hull>")
-	bea.Screenshot("offline")
+	bea.See("general")
 	server.Launch(t)
+	bea.SeeNot("Can't reach the server.")
 	bea.See("Welcome to Heron")
 
 	const returnLater = `(async (from, to) => {
@@ -37,6 +38,7 @@ func TestInstalledApp(t *testing.T) {
 	})`
 	webtest.Eval[bool](bea, returnLater+`("boot-", "boot-NEW")`)
 	bea.See("A new version is available.")
+	bea.Until(`caches.match("/outdated").then(Boolean)`)
 	webtest.Eval[bool](bea, returnLater+`("", "")`) // as after a rollback
 	bea.SeeNot("A new version is available.")
 }

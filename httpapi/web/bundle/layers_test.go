@@ -34,6 +34,7 @@ var layers = []string{
 	"people",     // members, profiles, friends and groups
 	"notice",     // notifications
 	"find",       // search and the quick switcher
+	"offline",    // the offline copy, and what other apps share
 	"chat",       // a conversation: messages, threads and pins
 	"login",      // the pages for visitors: setup, login, invites, links
 	"console",    // the live view of the cluster

@@ -5,13 +5,15 @@ import "./state/appearance";
 import "./call/ring";
 import "./moderation/removed";
 import { listenForNotifications } from "./notice/listen";
+import { restoreWhenOffline } from "./offline/restore";
+import { keepOfflineCopy } from "./offline/save";
 import { App } from "./shell/app";
 import { makeRoomForKeyboard } from "./shell/keyboard";
-import { provideOfflinePage } from "./shell/offline-page";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
+import { onReconnect } from "./state/reconnect";
 import { serviceWorker } from "./state/secure";
-import { keepAccessTokenFresh } from "./wire/access";
+import { keepAccessTokenFresh, reloadFailedImages } from "./wire/access";
 import { watchNetwork } from "./wire/connection";
 
 watchNetwork();
@@ -19,7 +21,9 @@ watchIdleness();
 keepAccessTokenFresh();
 listenForNotifications();
 void start().then(() => serviceWorker?.register("/worker.js").catch(() => undefined)); // the worker is optional
-provideOfflinePage();
+keepOfflineCopy();
+restoreWhenOffline();
+onReconnect(reloadFailedImages);
 markWhenSettled();
 const root = document.getElementById("app");
 if (root) render(<App />, root);

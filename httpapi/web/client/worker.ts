@@ -1,5 +1,5 @@
-// The service worker makes the client installable, and shows push notifications while the client is closed. Without a
-// connection it shows a page that waits for one. It never caches the client, which may not work with a newer server.
+// The service worker makes the client installable, shows push notifications while the client is closed, and receives what
+// other apps share. It opens the cached client only if the server doesn't answer, because the server may have a newer one.
 
 /** The part of a worker's global scope that is used here. The compiler knows only the global scope of pages. */
 interface Worker {
@@ -15,6 +15,7 @@ interface Worker {
   addEventListener<K extends keyof WorkerEvents>(event: K, handler: (event: WorkerEvents[K]) => void): void;
 }
 interface Page {
+  url: string;
   focus(): Promise<Page>;
   postMessage(message: unknown): void;
 }
@@ -25,7 +26,6 @@ interface ExtendableEvent {
 interface WorkerEvents {
   install: ExtendableEvent;
   activate: ExtendableEvent;
-  message: ExtendableEvent & { data: string };
   fetch: { request: Request; respondWith(response: Promise<Response>): void };
   push: ExtendableEvent & { data: { json(): unknown } | null };
   pushsubscriptionchange: ExtendableEvent & { oldSubscription?: PushSubscription | null };
@@ -50,28 +50,50 @@ interface Push {
 worker.addEventListener("install", () => void worker.skipWaiting());
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
 
-// From shell/offline-page.ts.
-worker.addEventListener("message", (event) => {
-  const page = new Response(event.data, { headers: { "Content-Type": "text/html; charset=utf-8" } });
-  event.waitUntil(worker.caches.open("offline").then((cache) => cache.put("/offline", page)));
-});
+/** The paths of the chat. Others may be pages of the server, files, or forms that the user is filling in. */
+const chatPath = /^\/(c|dm|inbox|friends|clips|call|settings|instance|login|)(\/|$)/;
 
 worker.addEventListener("fetch", (event) => {
-  const { mode, method, url } = event.request;
-  const isChat = /^\/(c\/|dm\/|inbox|friends|settings|$)/.test(new URL(url).pathname);
-  if (mode === "navigate" && method === "GET" && isChat) event.respondWith(pageOrOffline(event.request));
+  const { request } = event;
+  const { pathname } = new URL(request.url);
+  if (request.method === "POST" && pathname === "/share") event.respondWith(receiveShare(request));
+  if (request.method !== "GET") return;
+  if (request.mode === "navigate" && chatPath.test(pathname)) event.respondWith(pageOrCached(request));
+  else if (/^\/assets\/.*\.(js|css|woff2)$/.test(pathname))
+    event.respondWith(cached(pathname).then((file) => file ?? fetch(request)));
 });
 
-/** A network that is connected but carries nothing counts as offline after this time, in ms. */
-const offlineTimeout = 15_000;
+/** offline/client-cache.ts fills the cache. A browser that can't read it must still load the client. */
+const cached = (path: string) => worker.caches.match(path, { ignoreVary: true }).catch(() => undefined);
 
-async function pageOrOffline(navigation: Request): Promise<Response> {
+/** A network that is connected but carries nothing counts as offline after this time, in ms. */
+const offlineTimeout = 3000;
+const offlineTimeoutIfOutdated = 30_000;
+
+async function pageOrCached(navigation: Request): Promise<Response> {
   const loading = fetch(navigation);
-  const answer = await Promise.race([
-    loading.catch(() => undefined),
-    new Promise<undefined>((end) => setTimeout(end, offlineTimeout)),
-  ]);
-  return answer && answer.status < 502 ? answer : ((await worker.caches.match("/offline")) ?? loading);
+  const timeout = cached("/outdated").then(
+    (isOutdated) =>
+      new Promise<undefined>((end) => setTimeout(end, isOutdated ? offlineTimeoutIfOutdated : offlineTimeout)),
+  );
+  const answer = await Promise.race([loading.catch(() => undefined), timeout]);
+  return answer && answer.status < 502 ? answer : ((await cached("/offline")) ?? loading);
+}
+
+const maxShareBytes = 100 * 1024 * 1024;
+
+/** Stores the form of the manifest's share_target for offline/share.tsx, in place of an earlier one. */
+async function receiveShare(request: Request): Promise<Response> {
+  try {
+    await worker.caches.delete("share");
+    const form = await request.formData();
+    if (new Blob([...form.values()]).size > maxShareBytes) throw new Error("too large");
+    const cache = await worker.caches.open("share");
+    await cache.put("/share", new Response(form, { headers: { Date: new Date().toUTCString() } }));
+    return Response.redirect(new URL("/", request.url), 303);
+  } catch {
+    return Response.redirect(new URL("/?share=failed", request.url), 303);
+  }
 }
 
 let lastPush: Promise<unknown> = Promise.resolve();
@@ -140,9 +162,11 @@ worker.addEventListener("notificationclick", (event) => {
   event.waitUntil(open(path));
 });
 
-/** Opens a path in the client's window if there is one, else in a new window. */
+/** Opens a path in the chat's window that was used last, or else in a new window. */
 async function open(path: string) {
-  const [page] = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
-  if (!page) await worker.clients.openWindow(path);
-  else (await page.focus()).postMessage({ open: path });
+  const pages = await worker.clients.matchAll({ type: "window", includeUncontrolled: true });
+  const chat = pages.find(({ url }) => chatPath.test(new URL(url).pathname));
+  const focused = await chat?.focus().catch(() => undefined); // it may have closed just now
+  if (focused) focused.postMessage({ open: path });
+  else await worker.clients.openWindow(path);
 }

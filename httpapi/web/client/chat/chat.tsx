@@ -4,6 +4,7 @@ import { CallPane } from "../call/pane";
 import { CallButton } from "../call/start";
 import { focusTextBoxNow, writeFromAnywhere } from "../composer/focus";
 import { SearchPanel } from "../find/search-panel"; // not on demand: what is typed after Ctrl+F would go to the text box
+import { useShownMessages } from "../offline/restore";
 import { BotTag } from "../parts/bot-tag";
 import { Boundary, OverlayBoundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
@@ -53,6 +54,7 @@ interface Props {
 /** A conversation: its header, its messages, the text box, and the open panel beside them. */
 export function Chat({ where, communityId, messageId }: Props) {
   const messages = useMemo(() => timelineOf(where, communityId), [where.id, communityId]);
+  const shown = useShownMessages(messages);
   const request = messageId && route.value; // changes when the user goes to the same message again
   useEffect(() => {
     if (phase.peek() !== "in") return;
@@ -117,7 +119,7 @@ export function Chat({ where, communityId, messageId }: Props) {
             {channel?.forum ? (
               <Forum channel={channel} forum={channel.forum} messages={messages} />
             ) : (
-              <MessageList messages={messages} communityId={communityId} />
+              <MessageList key={shown.isStored} messages={shown} communityId={communityId} />
             )}
           </Boundary>
           {!channel?.forum && (

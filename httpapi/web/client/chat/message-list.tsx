@@ -213,7 +213,7 @@ function ToEndButton({ messages, onClick }: { messages: MessageWindow; onClick: 
 /** Marks the conversation as read while its newest message is in view and the user is looking. */
 function useMarkRead(messages: MessageWindow, atBottom: boolean) {
   const { id } = messages.conversation;
-  const isEndInView = atBottom && messages.loaded.value && !messages.parent;
+  const isEndInView = atBottom && messages.loaded.value && !messages.parent && !messages.isStored;
   useEffect(() => {
     if (!isEndInView) return;
     endInView.value = id;

@@ -6,6 +6,7 @@ import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
 import { StorageBar } from "../instance/storage-bar";
 import { currentOffer, OfferBar } from "../notice/offer";
+import { ShareDialog } from "../offline/share";
 import { Boundary } from "../parts/boundary";
 import { IconButton } from "../parts/button";
 import { LoadErrorBar } from "../parts/load-error";
@@ -121,6 +122,7 @@ function LoggedIn() {
       </main>
       <ProfileCard />
       <FinderDialogs />
+      <ShareDialog />
     </div>
   );
 }

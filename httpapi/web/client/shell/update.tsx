@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { cacheClient, markCacheOutdated } from "../offline/client-cache";
 import { Button } from "../parts/button";
 import * as css from "../settings/bar.module.css";
 import { call } from "../state/call";
@@ -12,7 +13,8 @@ import { text } from "../text";
 
 const isOutdated = signal(false);
 const checkInterval = 3_600_000;
-let checkedAt = Date.now();
+const retryDelay = 30_000;
+let checkedAt = 0;
 let serverVersion: string | undefined;
 
 /** The names of a page's scripts and styles, which contain a hash of their content. */
@@ -21,13 +23,19 @@ const ownAssets = assetsOf(document.head.innerHTML);
 
 async function check() {
   checkedAt = Date.now();
+  const page = await fetch("/", { signal: AbortSignal.timeout(retryDelay) }).catch(() => undefined);
   const newest = assetsOf(
-    await fetch("/")
-      .then((answer) => answer.text())
-      .catch(() => ""),
+    (await page
+      ?.clone()
+      .text()
+      .catch(() => "")) ?? "",
   );
-  if (!newest) return;
+  if (!page || !newest) {
+    checkedAt = 0;
+    return;
+  }
   isOutdated.value = newest !== ownAssets;
+  await (isOutdated.peek() ? markCacheOutdated() : cacheClient(page)).catch(() => undefined); // the cache is optional
   const hasText = [...document.querySelectorAll("textarea")].some(({ value }) => value);
   const isBusy =
     hasText ||
@@ -36,14 +44,15 @@ async function check() {
     outbox.peek().length > 0 ||
     isSettings(route.peek()) ||
     document.querySelector("dialog[open] form");
-  if (isOutdated.peek() && document.hidden && !isBusy) location.reload();
+  const isNewPage = performance.now() < retryDelay; // nodes with different clients must not cause a loop
+  if (isOutdated.peek() && document.hidden && !isBusy && !isNewPage) location.reload();
 }
 
-const checkIfDue = () => (isOutdated.peek() || Date.now() - checkedAt >= checkInterval) && void check();
-document.addEventListener("visibilitychange", checkIfDue);
-setInterval(checkIfDue, checkInterval);
+const checkIfDue = () => Date.now() - checkedAt >= checkInterval && void check();
+document.addEventListener("visibilitychange", () => (isOutdated.peek() ? void check() : checkIfDue()));
+setInterval(checkIfDue, retryDelay); // also without a connection, which a cached client may be too old to get
 onInitialData(({ version }) => {
-  if (version !== (serverVersion ?? version)) void check();
+  if (version !== serverVersion) void check();
   serverVersion = version;
 });
 

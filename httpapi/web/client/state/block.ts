@@ -7,6 +7,7 @@ import { keepUsers } from "./user";
 /** The people whom the user has blocked. */
 export const blocked = loadable<ReadonlySet<string>>({
   subject: "blocks",
+  storeAs: "blocked",
   async load() {
     const users = await read("block.list", {});
     keepUsers(users);

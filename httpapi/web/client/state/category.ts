@@ -7,6 +7,7 @@ import { me } from "./me";
 
 const lists = resource<readonly Category[]>({
   subject: "channels",
+  storeAs: "categories",
   enabled: hasInitialData,
   load: (communityId) => read("category.list", { communityId }),
 });

@@ -5,6 +5,7 @@ import { resource } from "./loader";
 
 const lists = resource<readonly Channel[]>({
   subject: "channels",
+  storeAs: "channels",
   enabled: hasInitialData,
   load: async (communityId) => byPosition(await read("channel.list", { communityId })),
 });

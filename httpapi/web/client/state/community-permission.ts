@@ -32,6 +32,7 @@ function reloadAfterHold(answer: CommunityPermissions) {
 
 const own = resource<Permissions>({
   subject: "permissions",
+  storeAs: "permissions",
   load: async (communityId) => byChannel(reloadAfterHold(await read("permission.mine", { communityId }))),
 });
 

@@ -6,6 +6,7 @@ import { partOfInitialData } from "./initial-data";
 export const communityPreferences = partOfInitialData<readonly CommunityPreferences[]>(
   "settings",
   (data) => data.preferences ?? [],
+  "preferences",
 );
 
 export const preferencesIn = (id: string) => communityPreferences.value?.find(({ communityId }) => communityId === id);

@@ -9,6 +9,7 @@ import { go, lastCommunity, route } from "./route";
 /** The communities of the user. */
 export const communities = loadable<readonly Community[]>({
   subject: "communities",
+  storeAs: "communities",
   enabled: hasInitialData,
   load: () => read("community.mine", {}),
 });

@@ -5,6 +5,7 @@ import { openCommunity } from "./nickname";
 
 const lists = resource<readonly CustomEmoji[]>({
   subject: "emoji",
+  storeAs: "emoji",
   load: (communityId) => read("emoji.list", { communityId }),
 });
 

@@ -1,4 +1,5 @@
-// Stores files that are not sent yet in the browser's database, so that they survive a reload.
+// The browser's database has the files that are not sent yet, and the offline copy (offline/store.ts). They share one
+// store, so that older clients, which know only the files, erase both at logout.
 const storeName = "files";
 
 let database: Promise<IDBDatabase> | undefined;
@@ -7,24 +8,39 @@ function open(): Promise<IDBDatabase> {
   database ??= new Promise((resolve, reject) => {
     const request = indexedDB.open("rookery", 1);
     request.onupgradeneeded = () => request.result.createObjectStore(storeName);
-    request.onsuccess = () => resolve(request.result);
+    request.onsuccess = () => {
+      request.result.onclose = () => {
+        database = undefined; // Safari closes the database of an app in the background
+      };
+      resolve(request.result);
+    };
     request.onerror = () => reject(request.error);
   });
   return database;
 }
 
-/** Runs a request in a transaction of its own, and waits until the transaction is complete. */
-async function runRequest<T>(
+export const resultOf = <T>(request: IDBRequest<T>) =>
+  new Promise<T>((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+
+/** Runs a transaction, and waits until it is complete. `run` must wait for nothing but its requests. */
+export async function inTransaction<T>(
   mode: IDBTransactionMode,
-  makeRequest: (files: IDBObjectStore) => IDBRequest<T>,
+  run: (store: IDBObjectStore) => Promise<T>,
 ): Promise<T> {
   const transaction = (await open()).transaction(storeName, mode);
-  const request = makeRequest(transaction.objectStore(storeName));
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve(request.result);
+  const completion = new Promise((resolve, reject) => {
+    transaction.oncomplete = resolve;
     transaction.onabort = () => reject(transaction.error);
   });
+  const [result] = await Promise.all([run(transaction.objectStore(storeName)), completion]);
+  return result;
 }
+
+const runRequest = <T>(mode: IDBTransactionMode, makeRequest: (files: IDBObjectStore) => IDBRequest<T>) =>
+  inTransaction(mode, (files) => resultOf(makeRequest(files)));
 
 let unfinishedWrites = 0;
 
@@ -41,3 +57,8 @@ addEventListener("beforeunload", (event) => {
 export const storedFile = (id: string) => runRequest<File | undefined>("readonly", (files) => files.get(id));
 export const deleteStoredFile = (id: string) => runRequest("readwrite", (files) => files.delete(id));
 export const deleteStoredFiles = () => runRequest("readwrite", (files) => files.clear());
+
+export const offlinePrefix = "offline:";
+export const offlineKeys = () => IDBKeyRange.bound(offlinePrefix, `${offlinePrefix}\uffff`);
+export const deleteOfflineCopy = () =>
+  runRequest("readwrite", (store) => store.delete(offlineKeys())).catch(() => undefined); // there is no database

@@ -15,6 +15,7 @@ import { keepUsers, nameOf, userOf } from "./user";
 /** The user's direct message groups, those with the latest messages first. */
 export const groups = loadable<readonly DirectGroup[]>({
   subject: "directMessages",
+  storeAs: "groups",
   enabled: hasInitialData,
   load: async () => received(await read("dm.list", {})),
 });
@@ -114,7 +115,11 @@ function handleLeft(id: string) {
   setClosed(id, false);
 }
 
-const closedIds = partOfInitialData<readonly string[]>("directMessages", (data) => data.closedDirectMessages ?? []);
+const closedIds = partOfInitialData<readonly string[]>(
+  "directMessages",
+  (data) => data.closedDirectMessages ?? [],
+  "closedGroups",
+);
 
 /** Whether the user has hidden a group from the list. */
 export const isClosed = (id: string) => closedIds.value?.includes(id) ?? false;

@@ -1,4 +1,4 @@
-import { read } from "../wire/connection";
+import { connectionState, read } from "../wire/connection";
 import type { Start, StartChannel } from "../wire/types";
 import { loadable, loader } from "./loader";
 import type { Loadable, Subject } from "./resource";
@@ -31,10 +31,24 @@ const initialData = loadable<InitialData>({
 /** The `enabled` of everything that may be part of the initial data, and that then needs no request of its own. */
 export const hasInitialData = () => initialData.isCurrent;
 
+/** Waits until there is a connection, and the initial data of its session. */
+export async function untilInSync() {
+  if (connectionState.peek() !== "online")
+    await new Promise<void>((resolve) => {
+      const unsubscribe = connectionState.subscribe((state) => {
+        if (state !== "online") return;
+        unsubscribe();
+        resolve();
+      });
+    });
+  await initialData.settled();
+}
+
 /** A value that the server has only in the initial data. Events must keep it up to date. */
-export function partOfInitialData<T>(subject: Subject, pick: (data: InitialData) => T): Loadable<T> {
+export function partOfInitialData<T>(subject: Subject, pick: (data: InitialData) => T, storeAs?: string): Loadable<T> {
   const part = loadable({
     subject,
+    storeAs,
     enabled: hasInitialData,
     load: async () => pick(await read("start.get", { communityId: "", unread: "any" })),
   });

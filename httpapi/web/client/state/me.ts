@@ -4,6 +4,7 @@ import { command, connect, connectionState, disconnect, on, read } from "../wire
 import type { Failure } from "../wire/failure";
 import { rest } from "../wire/rest";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
+import { deleteOfflineCopy } from "./file-store";
 import { onInitialData } from "./initial-data";
 import { loadable } from "./loader";
 import { recall, remember } from "./memory";
@@ -82,6 +83,7 @@ const fetchPublicInfo = () =>
 async function showLogin(publicInfo = fetchPublicInfo()) {
   clearAccessToken();
   remember(wasLoggedInKey, undefined);
+  void deleteOfflineCopy();
   me.value = undefined;
   const [status, settings] = await publicInfo;
   if (status.setupToken) setupToken.value = status.setupToken;
@@ -122,7 +124,7 @@ onInitialData((data) => {
   me.value = data.user;
   needsFactor.value = !!data.needsFactor;
 });
-loadable({ subject: "settings", load: () => read("instance.public", {}) }).follow((settings) => {
+loadable({ subject: "settings", storeAs: "instance", load: () => read("instance.public", {}) }).follow((settings) => {
   instance.value = settings;
 });
 

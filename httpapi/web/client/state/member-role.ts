@@ -13,6 +13,7 @@ import { onSender } from "./sender";
 
 const summaries = resource<readonly RoleSummary[]>({
   subject: "roles",
+  storeAs: "roles",
   load: (communityId) => read("role.summaries", { communityId }),
 });
 
@@ -20,6 +21,7 @@ const batches = new Map<string, (userId: string) => Promise<MemberRoleIDs | null
 
 const members = resource<MemberRoleIDs | null>({
   subject: "roles",
+  storeAs: "memberRoles",
   maxKeys: 5000,
   load(key) {
     const [communityId = "", userId = ""] = key.split(" ");

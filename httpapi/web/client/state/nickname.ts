@@ -10,6 +10,7 @@ import { keepUsers, nameOf, type User } from "./user";
 /** All nicknames of a community by user id, or null if it has too many. */
 const all = resource<ReadonlyMap<string, string> | null>({
   subject: "members",
+  storeAs: "nicknames",
   async load(communityId) {
     const { nicknames, complete } = await read("nickname.list", { communityId, userIds: "" });
     return complete ? new Map(nicknames.map(({ userId, nickname }) => [userId, nickname])) : null;
@@ -21,6 +22,7 @@ const keyOf = (communityId: string, userId: string) => `${communityId} ${userId}
 /** The nicknames of the members that the page shows, in communities that have too many for `all`. */
 const single = resource<string | null>({
   subject: "members",
+  storeAs: "nickname",
   maxKeys: 5000,
   load: inBatches(systemClock, 100, async (keys) => {
     const pairs = keys.map((key) => key.split(" ") as [string, string]);

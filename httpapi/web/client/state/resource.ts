@@ -18,6 +18,11 @@ export interface Source<T> {
   maxAge?: number;
   /** With more keys than this, the oldest ones that the page doesn't show are dropped. */
   maxKeys?: number;
+  /**
+   * Makes the values part of the offline copy, under this word. Keys must be IDs of communities or users, with spaces
+   * between them. A restored value can be weeks old, so nothing may act on it by itself.
+   */
+  storeAs?: string;
 }
 
 /** Whether the server has answered that something doesn't exist or that the user can't see it. */
@@ -37,6 +42,9 @@ export class Loader {
   readonly clock: Clock;
   /** Nothing loads before the first resync of a login, because that would load it a second time. */
   isActive = false;
+  /** What belongs to the offline copy, by `storeAs`. */
+  readonly storable = new Map<string, Loadable<unknown> | Resource<unknown>>();
+  onStorableChange?: () => void;
 
   constructor(clock: Clock) {
     this.clock = clock;
@@ -53,6 +61,25 @@ export class Loader {
   /** Loads what the page shows and what is out of date or waits for a retry. */
   resume() {
     for (const loadable of this.loadables) loadable.resume();
+  }
+
+  /** The values for the offline copy that are up to date, by `storeAs` and key. */
+  storableValues(): Map<string, unknown> {
+    const values = new Map<string, unknown>();
+    const add = (key: string, loadable: Loadable<unknown>) => loadable.isCurrent && values.set(key, loadable.peek());
+    for (const [name, source] of this.storable)
+      if (source instanceof Loadable) add(name, source);
+      else for (const [key, loadable] of source.all()) add(`${name} ${key}`, loadable);
+    return values;
+  }
+
+  /** Takes what `storableValues` has returned in an earlier page. */
+  restore(values: ReadonlyMap<string, unknown>) {
+    for (const [key, value] of values) {
+      const [name = "", ...ids] = key.split(" ");
+      const source = this.storable.get(name);
+      (source instanceof Resource ? source.at(ids.join(" ")) : source)?.restore(value);
+    }
   }
 
   /** Call it when the login has ended. It drops all values, and the answers that are still pending. */
@@ -92,6 +119,8 @@ export class Loadable<T> {
     this.#key = key;
     this.#onStore = onStore;
     loader.loadables.add(this as Loadable<unknown>);
+    if (source.storeAs && !loader.storable.has(source.storeAs))
+      loader.storable.set(source.storeAs, this as Loadable<unknown>);
   }
 
   get subject(): Subject {
@@ -191,6 +220,12 @@ export class Loadable<T> {
     this.#store(value);
   }
 
+  /** Shows a value of the offline copy, unless the server has answered. It still loads as if there were none. */
+  restore(stored: T) {
+    const { value, failure } = this.#state.peek();
+    if (value === undefined && !failure) this.#store(stored);
+  }
+
   /** Drops the value and the pending answer. */
   clear() {
     this.#cancelRetry();
@@ -268,6 +303,7 @@ export class Loadable<T> {
       this.#report();
       this.#onStore?.();
     });
+    if (this.#source.storeAs) this.#loader.onStorableChange?.();
   }
 
   #report() {
@@ -290,6 +326,7 @@ export class Resource<T> {
   constructor(loader: Loader, source: Source<T>) {
     this.#loader = loader;
     this.#source = source;
+    if (source.storeAs) loader.storable.set(source.storeAs, this as Resource<unknown>);
   }
 
   at(key: string): Loadable<T> {

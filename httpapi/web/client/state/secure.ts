@@ -6,6 +6,8 @@ const available: Partial<Navigator> = globalThis.navigator ?? {};
 
 export const { clipboard, locks, mediaDevices, serviceWorker, wakeLock } = available;
 
+export const cacheStorage: CacheStorage | undefined = globalThis.caches;
+
 /** Over plain HTTP, some browsers have this class but deny every request for permission. */
 export const desktopNotifications: typeof Notification | undefined = globalThis.isSecureContext
   ? globalThis.Notification

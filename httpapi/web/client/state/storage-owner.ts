@@ -19,6 +19,8 @@ export const canSend = computed(
 /** Ask right before sending: what is stored may belong to a user who has logged in while this tab was frozen. */
 export const canSendNow = () => canSend.peek() && !hasOtherOwner();
 
+export const ownsStorage = (userId: string) => author.peek() === userId && !hasOtherOwner();
+
 const hasOtherOwner = () => (recall(storageKey) ?? author.peek()) !== author.peek();
 addEventListener("storage", ({ key }) => key === storageKey && author.peek() && hasOtherOwner() && location.reload());
 

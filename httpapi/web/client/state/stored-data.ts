@@ -3,7 +3,7 @@ import { deleteStoredFiles } from "./file-store";
 /** Matches the localStorage entries with what a user has written, and with the conversations that they have opened. */
 const personalKey = /^(outbox$|uploads$|recent$|outbox:|upload:|draft:|unread:)/;
 
-/** Deletes the user's drafts, unsent messages and files from this browser. The page must load again afterwards. */
+/** Deletes the user's drafts, unsent messages, files and offline copy. The page must load again afterwards. */
 export async function deleteStoredData() {
   await deleteStoredFiles().catch(() => undefined); // there are none
   for (const key of Object.keys(localStorage)) if (personalKey.test(key)) localStorage.removeItem(key);

@@ -5,6 +5,7 @@ import { loadable } from "./loader";
 /** The users who have begun a DM that the user hasn't answered, except for friends. */
 export const strangers = loadable<readonly Stranger[]>({
   subject: "directMessages",
+  storeAs: "strangers",
   maxAge: 0,
   load: () => read("dm.strangers", {}),
 });

@@ -2,6 +2,7 @@ import { focus, on, onResync, read, reportGap } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
 import { historyOf } from "./history";
+import { untilInSync } from "./initial-data";
 import { me } from "./me";
 import { panel } from "./panel";
 import { onReactions, replaceBy } from "./reaction";
@@ -19,7 +20,7 @@ let community: string | undefined;
 
 /** Returns the messages of the conversation that the user opens, and releases memory of the others. */
 export function timelineOf(where: Conversation, communityId?: string): MessageWindow {
-  const timeline = timelines.get(where.id) ?? new MessageWindow(where, historyOf(where));
+  const timeline = timelines.get(where.id) ?? newTimeline(where);
   timelines.delete(where.id);
   timelines.set(where.id, timeline); // moves it to the end of the map, so that the oldest comes first
   for (const [id, old] of timelines) if (id !== where.id) old.release(readingPositionIn(id)?.messageId);
@@ -28,6 +29,26 @@ export function timelineOf(where: Conversation, communityId?: string): MessageWi
   focus(channelIds(), community);
   if (timeline.loaded.peek()) scrollToStart(timeline, readingPositionIn(where.id));
   return timeline;
+}
+
+let changeHandler: (() => void) | undefined;
+
+export function onTimelineChange(handler: () => void) {
+  changeHandler = handler;
+}
+
+function newTimeline(where: Conversation): MessageWindow {
+  const timeline = new MessageWindow(where, historyOf(where));
+  for (const state of [timeline.rows, timeline.failure]) state.subscribe(() => changeHandler?.());
+  return timeline;
+}
+
+/** The newest messages of a conversation, if events keep them up to date. There are none after a refusal. */
+export function currentRows(id: string): readonly Message[] | undefined {
+  const timeline = timelines.get(id);
+  const failure = timeline?.failure.peek();
+  if (failure && isRefusal(failure)) return [];
+  return timeline?.hasNewest && !paused.includes(id) ? timeline.rows.peek() : undefined;
 }
 
 function keepNewest(count: number) {
@@ -95,6 +116,7 @@ const maxUnreadInPage = 40;
 
 /** Loads the messages at which the user has left, or else the first unread ones, or else the newest. */
 export async function openTimeline(timeline: MessageWindow) {
+  if (!timeline.loaded.peek()) await untilInSync(); // the counts from before an outage don't say where to open it
   const leftAt = readingPositionIn(timeline.conversation.id);
   await unreadKnown;
   await countExactly(timeline.conversation.id);

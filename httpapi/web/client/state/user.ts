@@ -12,6 +12,7 @@ export type User = Pick<PublicUser, "id" | "username" | "displayName" | "avatarU
 
 const users = resource<User | null>({
   subject: "profiles",
+  storeAs: "user",
   maxKeys: 5000,
   load: inBatches(systemClock, 100, async (ids) => {
     const found = await read("user.multi", { userIds: ids.join(",") });

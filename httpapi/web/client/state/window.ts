@@ -51,6 +51,9 @@ export class MessageWindow {
   /** The first message in view, which must not be dropped; undefined while the user is at the newest messages. */
   firstInView: string | undefined;
 
+  /** Whether the rows are from the offline copy. Newer ones may exist, so seeing the last one reads nothing. */
+  isStored = false;
+
   readonly conversation: Conversation;
   /** The first message of the thread, if the window shows a thread. */
   readonly parent: string | undefined;
@@ -65,6 +68,11 @@ export class MessageWindow {
     this.conversation = conversation;
     this.source = source;
     this.parent = parentId;
+  }
+
+  /** Whether the rows end with the newest message, and no load is about to correct them. */
+  get hasNewest(): boolean {
+    return this.loaded.peek() && this.atEnd.peek() && !this.failure.peek() && this.loading.size === 0;
   }
 
   has(messageId: string): boolean {

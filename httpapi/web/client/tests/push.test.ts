@@ -86,3 +86,19 @@ test("the worker shows one notification for each conversation", async () => {
     ["b", "a (2)"],
   );
 });
+
+test("a click on a notification goes to a tab with the chat, or else to a new one", async () => {
+  const others = ["/public/channels/1", "/help", "/api-docs", "/api/file/1", "/notices.txt", "/claim", "/join/abc"];
+  for (const chat of ["/", "/login", "/c/1/2", "/settings/profile", undefined]) {
+    const opened: string[] = [];
+    const tabs = others.concat(chat ?? []).map((path) => ({
+      url: `http://rookery.test${path}`,
+      focus: async () => ({ postMessage: ({ open }: { open: string }) => opened.push(`${open} in ${path}`) }),
+    }));
+    const openWindow = async (path: string) => opened.push(`${path} in a new tab`);
+    Object.assign(self, { clients: { matchAll: async () => tabs, openWindow } });
+    const notification = { data: { path: "/dm/1/2" }, close() {} };
+    await new Promise((waitUntil) => workerHandlers.get("notificationclick")?.({ notification, waitUntil }));
+    assert.deepEqual(opened, [`/dm/1/2 in ${chat ?? "a new tab"}`]);
+  }
+});

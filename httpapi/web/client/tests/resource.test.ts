@@ -231,3 +231,20 @@ test("ids that are read together share requests and their failures", async () =>
   clock.advance(250);
   assert.deepEqual(await Promise.all(results), ["A", null, 503, 503]);
 });
+
+test("a restored value still loads, replaces no answer, and isn't stored again", async () => {
+  const { loader, lists, list, answer } = setUp({ storeAs: "lists" });
+  show(list);
+  await answer(["fresh"]);
+  show(lists.at("hidden"));
+  await answer(failure(403));
+  const keys = ["a", "hidden", "b c"];
+  loader.restore(new Map(keys.map((key) => [`lists ${key}`, ["old"]])));
+  assert.deepEqual(
+    keys.map((key) => lists.at(key).value),
+    [["fresh"], undefined, ["old"]],
+  );
+  assert.deepEqual([...loader.storableValues()], [["lists a", ["fresh"]]]);
+  await answer(["loaded"]);
+  assert.deepEqual(loader.storableValues().get("lists b c"), ["loaded"]);
+});

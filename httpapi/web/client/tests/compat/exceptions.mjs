@@ -18,7 +18,12 @@ export const exceptions = [
   {
     reason: "Older versions of Chrome only give the error another name, which the code doesn't rely on.",
     features: ["api.AbortSignal.timeout_static"],
-    onlyIn: ["call/diagnosis.ts"],
+    onlyIn: ["call/diagnosis.ts", "shell/update.tsx"],
+  },
+  {
+    reason: "Chrome fails on an empty form, which has nothing to share anyway.",
+    features: ["api.Request.formData"],
+    onlyIn: ["offline/share.tsx", "worker.ts"],
   },
   {
     reason: "The page only looks a little different, or renders more than it shows.",
