@@ -38,7 +38,7 @@ export interface Outgoing {
   mayBeStored?: boolean;
   /** Its files had expired on the server, and were uploaded again. */
   hasNewFiles?: boolean;
-  /** Slow mode delays the message until this time, in ms since 1970. */
+  /** Slow mode, or a withdrawal, delays the next request until this time, in ms since 1970. */
   after?: number;
   /** The event with the message has arrived before the reply to the request. */
   arrived?: boolean;
@@ -53,6 +53,8 @@ list.migrate("outbox", (message) => [message.nonce, { ...message, isDelayed: tru
 const longestSlowMode = 120_000;
 /** After waiting this long, in ms, a message no longer shows that its author has read the conversation. */
 const longestPromptSend = 3000;
+/** A stalled connection may deliver a message this long after it was withdrawn, in ms. So the client looks twice. */
+const longestStall = 60_000;
 /** How often a tab looks for messages that a closed or frozen tab has left, in ms. */
 const takeoverInterval = 10_000;
 
@@ -118,17 +120,24 @@ const uploadAgain = (nonce: string) => retryFiles(filesOf(nonce).map(({ id }) =>
  */
 async function sendNext(conversationId: string): Promise<void> {
   if (busy.has(conversationId) || !canSendNow()) return;
-  const next = list
-    .read()
-    .find((m) => m.where.id === conversationId && m.state !== "refused" && filesOf(m.nonce).every(({ file }) => file));
+  const next = list.read().find((message) => message.where.id === conversationId && isInLine(message));
   if (!next) return;
-  const delay = (next.after ?? 0) - Date.now(); // too long if the clock was set back
-  if (delay > 0 && delay <= longestSlowMode) return sendLater(conversationId, delay + 50);
+  if (delayOf(next)) return sendLater(conversationId, delayOf(next) + 50); // the clock of the server may differ
   busy.add(conversationId);
   const failure = await (next.state === "withdrawn" ? withdraw(next) : send(next)).catch((error: Failure) => error);
   busy.delete(conversationId);
   if (failure) return sendLater(conversationId, Math.max(1000, failure.retryAfterMs));
   return sendNext(conversationId);
+}
+
+function isInLine(message: Outgoing): boolean {
+  if (message.state === "withdrawn") return !delayOf(message);
+  return message.state !== "refused" && filesOf(message.nonce).every(({ file }) => file);
+}
+
+function delayOf({ after = 0 }: Outgoing): number {
+  const ms = after - Date.now();
+  return ms > 0 && ms <= longestSlowMode ? ms : 0; // longer: the clock was set back
 }
 
 function sendLater(conversationId: string, ms: number) {
@@ -189,7 +198,8 @@ async function withdraw(message: Outgoing) {
   } catch (failure) {
     if (mayPass(failure as Failure)) throw failure;
   }
-  list.remove(message.nonce);
+  if (message.after) list.remove(message.nonce);
+  else list.update(message.nonce, { after: Date.now() + longestStall });
 }
 
 /** Hides the outgoing message whose event has arrived before its reply. Otherwise the list would show it twice. */
@@ -210,7 +220,9 @@ function sendAll() {
 
 /** Slow mode may have ended. If it hasn't, the server says again how long the messages must wait. */
 function releaseDelayed(channelId?: string) {
-  const delayed = list.read().filter(({ after, where }) => after && (!channelId || where.id === channelId));
+  const delayed = list
+    .read()
+    .filter(({ state, after, where }) => state === "waiting" && after && (!channelId || where.id === channelId));
   for (const { nonce } of delayed) list.update(nonce, { after: undefined });
   if (delayed.length > 0) sendAll();
 }
@@ -220,7 +232,9 @@ on("roleAssigned", ({ userId }) => userId === me.peek()?.id && releaseDelayed())
 onResync(() => releaseDelayed());
 
 canSend.subscribe(sendAll);
-setInterval(sendAll, takeoverInterval);
+setInterval(() => {
+  for (const { at, where } of list.read()) if (elapsed(Date.parse(at)) > takeoverInterval) void sendNext(where.id);
+}, takeoverInterval);
 
 // When a file is uploaded or removed, its message may be ready.
 let unfinishedFiles = 0;

@@ -9,7 +9,7 @@ import { Tab } from "./model/tab";
 
 declare const process: { env: Record<string, string | undefined> };
 const seed = Number(process.env.ROOKERY_TEST_SEED ?? 1);
-const numRuns = Number(process.env.ROOKERY_TEST_RUNS ?? 150);
+const numRuns = process.env.ROOKERY_TEST_SOAK ? 2000 : 150;
 
 const channels = ["quay", "dock"];
 const anyStep = fc.record(
