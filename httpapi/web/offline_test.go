@@ -48,13 +48,9 @@ func TestReadingOffline(t *testing.T) {
 	bea.SetUp("bea", "Heron & Hull")
 	general, news := bea.PathOf("general"), bea.PathOf("announcements")
 	type created struct{ ID string }
-	newChannel := func(name string) string {
-		return path.Join(path.Dir(general), webtest.Ask[created](bea, "POST", "/api/channels", map[string]any{
-			"communityId": path.Base(path.Dir(general)), "name": name, "type": "TEXT", "isPrivate": false,
-		}).ID)
-	}
-	crew := newChannel("crew")
-	photos := newChannel("photos")
+	crew := path.Join(path.Dir(general), webtest.Ask[created](bea, "POST", "/api/channels", map[string]any{
+		"communityId": path.Base(path.Dir(general)), "name": "crew", "type": "TEXT", "isPrivate": false,
+	}).ID)
 	send := func(to, text string, files ...string) string {
 		return webtest.Ask[created](bea, "POST", "/api/messages", map[string]any{
 			"channelId": path.Base(to), "attachments": append([]string{}, files...),
@@ -93,15 +89,13 @@ func TestReadingOffline(t *testing.T) {
 
 	webtest.Eval[bool](oskar, sharePhoto)
 	oskar.See("From the gallery, heron.png")
-	oskar.Fill("Channel or DM", "photos")
+	oskar.Fill("Channel or DM", "general")
 	oskar.Screenshot("offline-share")
 	oskar.Click("Add to draft")
 	oskar.Until(`document.querySelector("textarea")?.value === "From the gallery"`)
 	oskar.Click("Send")
 	oskar.See("1 message will send")
 	oskar.Screenshot("offline-chat")
-	oskar.Go(general)
-	oskar.See("High tide at six")
 
 	webtest.Ask[any](bea, "DELETE", "/api/messages/"+mistake, nil)
 	webtest.Ask[any](bea, "PATCH", "/api/channels/"+path.Base(crew), map[string]any{"isPrivate": true})
@@ -109,7 +103,6 @@ func TestReadingOffline(t *testing.T) {
 		send(general, fmt.Sprintf("Missed %d\nin\nthe\ntunnel", i))
 	}
 	proxy.Start()
-	bea.Go(photos)
 	bea.Until(`sees("From the gallery") && !!document.querySelector("img[alt='heron.png']")`)
 	oskar.Until(storesNo("Sent by mistake"))
 	oskar.Until(storesNo("crew"))

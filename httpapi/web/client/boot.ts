@@ -3,7 +3,14 @@ import { loadTexts } from "./text";
 
 const retryMs = 3000;
 
+// A notification can be clicked before the client listens (notice/listen.ts). The client then starts at its path.
+const loading = new AbortController();
+// biome-ignore lint/nursery/noJsRestrictedProperties: importing state/secure.ts here would cost a request
+navigator.serviceWorker?.addEventListener("message", ({ data }) => history.replaceState(null, "", data.open), {
+  signal: loading.signal,
+});
+
 void loadTexts().then(
-  () => import("./main"),
+  () => import("./main").then(() => loading.abort()),
   () => setTimeout(() => location.reload(), retryMs), // the network has failed, and nothing can be shown without texts
 );
