@@ -35,6 +35,7 @@ type upload struct {
 	s         *Server
 	x         *exchange
 	allowance persistence.UploadAllowance // the user's free quota and the size limit for a file, read before the upload
+	addRow    func(ctx context.Context, f protocol.File, path string) error
 
 	fields    map[string]string // of the form, without the file
 	formSize  int64             // Content-Length of a form that has only this file; not positive: unknown

@@ -75,7 +75,7 @@ func (s *Server) storeUpload(x *exchange, receive func(*upload) error) (*protoco
 	if err != nil {
 		return nil, err
 	}
-	u := &upload{s: s, x: x, allowance: allowance, checksum: sha256.New(), fields: map[string]string{}}
+	u := &upload{s: s, x: x, allowance: allowance, addRow: s.cfg.DB.StoreFile, checksum: sha256.New(), fields: map[string]string{}}
 	defer u.discard()
 	if err := receive(u); err != nil {
 		return nil, err
@@ -183,7 +183,7 @@ func (u *upload) store(f *protocol.File) error {
 	if err := u.checkContent(f); err != nil {
 		return err
 	}
-	err := u.s.cfg.DB.StoreFile(u.x.r.Context(), *f, u.path)
+	err := u.addRow(u.x.r.Context(), *f, u.path)
 	// Only a *protocol.Error proves that no row was added. After any other error, such as a lost connection, the row
 	// might exist, so the content must stay. If the row does not exist after all, a periodic job deletes the content.
 	_, isRefusal := errors.AsType[*protocol.Error](err)

@@ -1,6 +1,7 @@
 package httpapi
 
 import (
+	"context"
 	"log/slog"
 	"net"
 	"net/http"
@@ -51,6 +52,10 @@ type Server struct {
 	uploads   *transferSlots
 	downloads *transferSlots
 
+	joining     sync.WaitGroup  // counts the uploads whose parts are being joined
+	lifetime    context.Context // of such work, which outlasts its request; Shutdown ends it
+	endLifetime context.CancelFunc
+
 	pictures *pictureScaler // makes smaller versions of stored pictures
 
 	public          *public.Site
@@ -96,6 +101,7 @@ func New(cfg Config) *Server {
 	}
 	s.exports = newTransferSlots(maxExports /* per node */, maxExports /* per user */, errManyExports)
 	s.uploads = newTransferSlots(nodeUploads, userUploads, errManyUploads)
+	s.lifetime, s.endLifetime = context.WithCancel(context.Background())
 	s.downloads = newTransferSlots(nodeDownloads, userDownloads, errManyDownloads)
 	s.publicDownloads = newTransferSlots(userDownloads, networkDownloads, errManyDownloads)
 	s.uploadTimePer128KiB = timePer128KiB
@@ -186,6 +192,9 @@ func (s *Server) specialHandler(op *protocol.Operation) handler {
 		protocol.OnboardingSetup.Name:   s.setUp,
 		protocol.AccountExport.Name:     s.exportAccount,
 		protocol.FileUpload.Name:        s.uploadHandler(op, s.receiveFile),
+		protocol.UploadAppend.Name:      s.uploadHandler(op, s.appendToUpload),
+		protocol.UploadFinish.Name:      s.finishUpload,
+		protocol.ImportAppend.Name:      s.uploadHandler(op, s.appendToImport),
 		protocol.ImportPart.Name:        s.uploadHandler(op, s.receiveImportPart),
 		protocol.FileGet.Name:           s.serveFile,
 		protocol.FileThumbnail.Name:     s.serveThumbnail,

@@ -129,8 +129,11 @@ func (s *Server) Shutdown(ctx context.Context) error {
 	if err == nil {
 		err = s.http.Shutdown(ctx)
 	}
+	s.endLifetime()
 	if err != nil {
 		_ = s.http.Close()
+		return err
 	}
-	return err
+	s.joining.Wait() // until they have released their claims, so that another node can take over
+	return nil
 }

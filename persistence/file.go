@@ -41,9 +41,10 @@ type FileAccess struct {
 
 // quotaLeft is an SQL expression: how many more bytes the user u may store. A user and their bots share the user's quota.
 // Only u is locked during an upload, so simultaneous uploads can exceed the shared quota together.
-const quotaLeft = `least(u.storage_quota_bytes - u.storage_used_bytes, (
+const quotaLeft = `least(u.storage_quota_bytes - u.storage_used_bytes - (` + reservedBytes + `up.user_id = u.id), (
 	SELECT o.storage_quota_bytes - o.storage_used_bytes - (
 		SELECT sum(a.storage_used_bytes)::bigint FROM bot b JOIN app_user a ON a.id = b.user_id WHERE b.owner_id = o.id)
+		- (` + reservedBytes + `up.user_id = ANY (o.id || ARRAY (SELECT user_id FROM bot WHERE owner_id = o.id)))
 	FROM app_user o WHERE o.id = coalesce((SELECT owner_id FROM bot WHERE user_id = u.id), u.id)))`
 
 var (

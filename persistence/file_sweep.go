@@ -32,13 +32,14 @@ var (
 		DELETE FROM file
 		WHERE id = ANY ($1) AND deleted_at IS NOT NULL AND (untold_after IS NULL OR deleted_at < now() - interval '1 day')`)
 
-	// selectOrphanPaths returns which of the paths $1 belong to no file and no import. Two kinds of paths are matched by
+	// selectOrphanPaths returns which of the paths $1 belong to no file, upload or import. Two kinds of paths are matched by
 	// the ID in them: scaled images (thumbnails/ID-width) and uploaded parts of imports (imports/ID/number).
 	selectOrphanPaths = query(`
 		SELECT b.path FROM unnest($1::text[]) AS b (path)
 		WHERE NOT EXISTS (SELECT FROM file f WHERE f.storage_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.thumbnail_path = b.path)
 			AND NOT EXISTS (SELECT FROM file f WHERE f.id = substring(b.path FROM '^thumbnails/([0-9a-f-]{36})-[0-9]+$')::uuid)
+			AND NOT EXISTS (SELECT FROM upload_part p WHERE p.path = b.path)
 			AND NOT EXISTS (SELECT FROM import_task t
 				WHERE t.id = substring(b.path FROM '^imports/([0-9a-f-]{36})/')::uuid)`)
 	selectDeletableOrphans = query(selectOrphanPaths + ` AND ` + noBackupIsRunning)
@@ -62,7 +63,7 @@ func (db *DB) DeleteFileRows(ctx context.Context, files []protocol.FileID) error
 	return db.exec(ctx, "delete rows of deleted files", deleteFileRows, files)
 }
 
-// OrphanPaths returns those of the paths that belong to no file and no import.
+// OrphanPaths returns those of the paths that belong to no file, upload or import.
 func (db *DB) OrphanPaths(ctx context.Context, paths []string) ([]string, error) {
 	return listRows(ctx, db, "look for orphaned bytes", pgx.RowTo[string], selectOrphanPaths, paths)
 }

@@ -13,6 +13,7 @@ import (
 type querier interface {
 	Exec(ctx context.Context, sql string, args ...any) (pgconn.CommandTag, error)
 	Query(ctx context.Context, sql string, args ...any) (pgx.Rows, error)
+	QueryRow(ctx context.Context, sql string, args ...any) pgx.Row
 }
 
 // fieldPointers returns the arguments for Rows.Scan. Each target must be a pointer. A pointer to a struct is expanded into

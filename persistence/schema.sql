@@ -772,6 +772,7 @@ CREATE TABLE import_task (
     preview json,
     discord json,
     encrypted_token bytea,
+    received_bytes bigint NOT NULL DEFAULT 0,
     PRIMARY KEY (id)
 );
 
@@ -1818,6 +1819,35 @@ CREATE TABLE untold_change (
     change bigint NOT NULL,
     PRIMARY KEY (kind, id, change),
     FOREIGN KEY (kind, id) REFERENCES actor_lease(kind, id) ON DELETE CASCADE
+);
+
+-- 00141_upload.sql
+CREATE TABLE upload (
+    id uuid NOT NULL DEFAULT gen_random_uuid(),
+    user_id uuid NOT NULL,
+    key uuid NOT NULL,
+    request json NOT NULL,
+    size bigint NOT NULL,
+    received_bytes bigint NOT NULL DEFAULT 0,
+    expires_at timestamp with time zone NOT NULL,
+    claimed_until timestamp with time zone,
+    failure json,
+    file_id uuid,
+    PRIMARY KEY (id),
+    UNIQUE (user_id, key),
+    FOREIGN KEY (user_id) REFERENCES app_user(id) ON DELETE CASCADE
+);
+CREATE INDEX upload_unfinished_idx ON upload USING btree (user_id) WHERE file_id IS NULL;
+
+-- 00141_upload.sql
+CREATE TABLE upload_part (
+    path text COLLATE "C" NOT NULL,
+    storage_type text NOT NULL,
+    upload_id uuid NOT NULL,
+    start bigint NOT NULL,
+    size bigint NOT NULL,
+    PRIMARY KEY (path),
+    UNIQUE (upload_id, start)
 );
 
 -- 00001_user.sql

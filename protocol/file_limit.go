@@ -52,11 +52,13 @@ func CheckFileType(resourceType, mimeType string, size int64) error {
 		"expected type is /^(image|video|audio|application|text)/)", mimeType)
 }
 
-// ErrFileTooLarge returns the error for an upload above MaxUpload. It names the size of the largest file that the server
-// accepts: a video, unless the limit in the instance's settings is lower.
+// LargestFile returns the size of the largest file that the server accepts: a video, unless the limit in the instance's
+// settings is lower.
+func LargestFile(instanceLimit int64) int64 { return min(instanceLimit, sizeLimit("video")) }
+
+// ErrFileTooLarge returns the error for an upload that is too large for any type of file.
 func ErrFileTooLarge(instanceLimit int64) error {
-	limit := min(instanceLimit, sizeLimit("video"))
-	return exceedsLimit("File too large. Maximum allowed size is ", limit)
+	return exceedsLimit("File too large. Maximum allowed size is ", LargestFile(instanceLimit))
 }
 
 // CheckInstanceLimit checks the size of an upload against the limit in the instance's settings.

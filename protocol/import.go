@@ -2,7 +2,7 @@ package protocol
 
 // Limits of imports.
 const (
-	// ImportPartSize is the size of an uploaded part of an export, in bytes. Only the last part is smaller. Cloud storage
+	// ImportPartSize is the size of a numbered part of an export, in bytes. Only the last part is smaller. Cloud storage
 	// such as S3 can store a part of this size with a single request.
 	ImportPartSize = 4 << 20
 	// MaxImports is the largest number of unfinished imports.
@@ -34,7 +34,8 @@ type Import struct {
 	FileName       string          `json:"fileName"`
 	FileSize       int64           `json:"fileSize"` // 0: nothing is uploaded
 	FileModifiedAt Instant         `json:"fileModifiedAt"`
-	ReceivedParts  int             `json:"receivedParts"` // also the number of the next part, because parts count from 0
+	ReceivedParts  int             `json:"receivedParts"` // numbered parts only; also the number of the next one
+	ReceivedBytes  int64           `json:"receivedBytes"` // also the offset of the next part
 	State          string          `json:"state" enum:"UPLOADING,CHECKING,READY,IMPORTING,DONE,FAILED"`
 	Found          []ImportCount   `json:"found"`    // what the export has; null until the server has checked it
 	Preview        *ImportPreview  `json:"preview"`  // null until the server has checked the export
@@ -120,7 +121,12 @@ type (
 		FileSize       int64   `json:"fileSize" rule:"optional,max=107374182400,min=0,number,whole"`
 		FileModifiedAt Instant `json:"fileModifiedAt" rule:"optional,isoDate"`
 	}
-	// SendImportPart uploads a part of an export as the request body. Parts count from 0 and must arrive in order.
+	// AppendToImport is like AppendToUpload, for an export. The last part ends the upload.
+	AppendToImport struct {
+		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
+		Offset int64 `query:"offset" json:"offset" rule:"numeric,min=0,number,whole"`
+	}
+	// SendImportPart is like AppendToImport, for parts of ImportPartSize. Parts count from 0 and must arrive in order.
 	// The server ignores a part out of order. Import.ReceivedParts in the reply says which part to send next.
 	SendImportPart struct {
 		ID     AnyID `path:"id" json:"id" rule:"pathUUID"`
@@ -154,6 +160,12 @@ var (
 		Name: "import.semaphore", Method: "POST", Path: "/api/instance/imports/semaphore",
 		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
 		Audit: LoggedChange(AuditImport),
+	})
+	ImportAppend = DefineGranted[AppendToImport, PartGrant, Import](Operation{
+		Name: "import.append", Method: "PUT", Path: "/api/instance/imports/{id}/content", RESTOnly: true, Rate: RateBurst,
+		Home: KindEdge, Permission: ActionUpdateInstanceSettings, Resource: ResourceInstance, OwnersOnly: true,
+		Receives: "application/octet-stream", Revision: 3,
+		Audit: NotLogged, // import.create stands for the whole upload
 	})
 	ImportPart = DefineGranted[SendImportPart, ImportPartGrant, Import](Operation{
 		Name: "import.part", Method: "PUT", Path: "/api/instance/imports/{id}/parts", RESTOnly: true, Rate: RateBurst,

@@ -238,6 +238,9 @@ var (
 	ReasonStorageQuotaExceeded   = defineReason("STORAGE_QUOTA_EXCEEDED")
 	ReasonStorageUnsupported     = defineReason("STORAGE_UNSUPPORTED")
 	ReasonThumbnailNotFound      = defineReason("THUMBNAIL_NOT_FOUND")
+	ReasonTooManyUploads         = defineReason("TOO_MANY_UPLOADS")
+	ReasonUploadIncomplete       = defineReason("UPLOAD_INCOMPLETE")
+	ReasonUploadNotFound         = defineReason("UPLOAD_NOT_FOUND")
 	ReasonUploadTargetNotAllowed = defineReason("UPLOAD_TARGET_NOT_ALLOWED")
 )
 

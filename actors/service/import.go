@@ -9,6 +9,7 @@ func init() {
 	atEdge(protocol.ImportList, (*Service).listImports)
 	atEdge(protocol.ImportCreate, (*Service).createImport)
 	atEdge(protocol.ImportSemaphore, (*Service).createSemaphoreImport)
+	atEdge(protocol.ImportAppend, (*Service).authorizeImportAppend)
 	atEdge(protocol.ImportPart, (*Service).authorizeImportPart)
 	atEdge(protocol.ImportStart, (*Service).startImport)
 	atEdge(protocol.ImportDelete, (*Service).deleteImport)
@@ -41,6 +42,10 @@ func (s *Service) startImport(c command[protocol.StartImport]) (protocol.Import,
 
 func (s *Service) deleteImport(c command[protocol.DeleteImport]) (protocol.Success, error) {
 	return protocol.Success{Success: true}, importdb.DeleteTask(c, s.cfg.DB, c.Req.ID)
+}
+
+func (*Service) authorizeImportAppend(c command[protocol.AppendToImport]) (protocol.PartGrant, error) {
+	return protocol.PartGrant{Key: c.Req.ID, Offset: c.Req.Offset}, nil
 }
 
 // authorizeImportPart returns the size in bytes that an uploaded part of a file must have; the HTTP server then stores

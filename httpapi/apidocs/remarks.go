@@ -17,7 +17,16 @@ var remarks = map[string]string{
 	protocol.ChannelUpdate.Name:   retentionRule + "To change a period, the caller also needs DELETE_CHANNEL. ",
 	protocol.AccountErase.Name:    erasure,
 	protocol.UserErase.Name:       "Only for instance owners. " + erasure,
+	protocol.UploadCreate.Name: "Begins a resumable upload under a UUID of your choice, and reserves its size in the quota. " +
+		"Repeat the request to learn where to continue. An upload expires 24 hours after its last part. ",
+	protocol.UploadAppend.Name: partRule,
+	protocol.ImportAppend.Name: partRule,
+	protocol.UploadFinish.Name: "Checks and stores the file. While file is null in the reply, repeat the request every second. ",
 }
+
+// partRule explains the operations that receive a file in parts.
+const partRule = "The body is the next part of the file: 32 KiB to 4 MiB, or less at the end. " +
+	"The server ignores it unless offset equals receivedBytes, so continue at receivedBytes of the reply. "
 
 // erasure explains the two operations that erase an account.
 const erasure = "Deletes the account with all its messages, their files and the replies to them. " +

@@ -14,6 +14,7 @@ import (
 const (
 	thumbnailFolder = "thumbnails/"
 	importFolder    = "imports/"
+	partFolder      = "parts/"
 )
 
 // NewPath returns a random path, which nobody can guess, in one of 256 folders.
@@ -38,10 +39,13 @@ func PreviewPath(id protocol.FileID, width int) string {
 	return ScaledPath(id, protocol.PreviewRevision*10_000+width)
 }
 
-// ImportFolder returns the folder of the uploaded parts of an import.
+// NewPartPath returns a random path for a part of an upload or an import.
+func NewPartPath() string { return partFolder + protocol.NewRandomID[protocol.AnyID]().String() }
+
+// ImportFolder returns the folder of the numbered parts of an import.
 func ImportFolder(id protocol.AnyID) string { return importFolder + id.String() + "/" }
 
-// ImportPartPath returns the path of an uploaded part in the storage that receives new files (NewFileStorageType).
+// ImportPartPath returns the path of a numbered part in the storage that receives new files (NewFileStorageType).
 func ImportPartPath(id protocol.AnyID, number int) string {
 	return ImportFolder(id) + strconv.Itoa(number)
 }
@@ -54,12 +58,13 @@ var isFile = regexp.MustCompile(`^` + filePattern + `$`).MatchString
 // ownPath matches this server's own paths. SweepOrphans must spare all others: they may be the operator's files.
 var ownPath = regexp.MustCompile(`^(?:` + filePattern + `|` +
 	`thumbnails/[0-9a-f-]{36}(?:\.jpg|-[0-9]+)|` + // a thumbnail (ID.jpg) or a scaled image (ID-width)
+	`parts/[0-9a-f-]{36}|` + // see NewPartPath
 	`imports/[0-9a-f-]{36}/[0-9]+` + // an uploaded part of an import (ID/number)
 	`)(?:\.[0-9a-f]+\.tmp)?$`) // any of them may be half-written
 
-// folders has the folders of a storage: 256 for files (see NewPath), one for thumbnails and one for imports.
+// folders has the folders of a storage: 256 for files (see NewPath), and one each for thumbnails, imports and parts.
 var folders = func() []string {
-	list := []string{thumbnailFolder, importFolder}
+	list := []string{thumbnailFolder, importFolder, partFolder}
 	for n := range 256 {
 		list = append(list, fmt.Sprintf("%02x/", n))
 	}

@@ -33,6 +33,7 @@ type Sweeper struct {
 // SweepDeleted deletes the bytes and thumbnails of the next files that are marked as deleted, and then their rows. It
 // skips files whose bytes cannot be deleted. At the end of a pass over all files, it returns false and the error of the
 // first skipped file. The next call begins a new pass, which retries the skipped files.
+// A pass ends with the parts of uploads that have ended.
 func (s *Sweeper) SweepDeleted(ctx context.Context, _ protocol.Instant) (more bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -65,7 +66,10 @@ func (s *Sweeper) SweepDeleted(ctx context.Context, _ protocol.Instant) (more bo
 	if len(files) == deletedFilesPerStep {
 		return true, nil
 	}
-	err = s.firstErr
+	if more, err = s.sweepParts(ctx); more {
+		return true, nil
+	}
+	err = cmp.Or(s.firstErr, err)
 	s.lastDeleted, s.firstErr = protocol.FileID{}, nil
 	return false, err
 }

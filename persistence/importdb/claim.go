@@ -46,7 +46,7 @@ type ClaimedTask struct {
 	Public   bool
 	FileName string
 	FileSize int64
-	Parts    int    // number of uploaded parts
+	Parts    int    // how many numbered parts were uploaded
 	State    string // CHECKING or IMPORTING
 	Attempts int    // how often a worker has begun this work, including now
 

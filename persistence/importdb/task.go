@@ -30,8 +30,12 @@ const (
 	importPartsPerStep   = 200 // how many uploaded parts one call of SweepTasks deletes
 )
 
+// receivedBytes is an SQL expression: how much of an export has arrived, as numbered parts or as rows of upload_part.
+var receivedBytes = fmt.Sprintf(`greatest(received_bytes, least(stored_parts::bigint * %d, file_size))`, protocol.ImportPartSize)
+
 // taskColumns are the fields of protocol.Import.
-const taskColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, state, found, preview, progress, result, error, created_at, discord`
+var taskColumns = `id, source, name, is_public, file_name, file_size, file_modified_at, stored_parts, ` + receivedBytes + `,
+	state, found, preview, progress, result, error, created_at, discord`
 
 var (
 	selectImports = query(`SELECT ` + taskColumns + ` FROM import_task WHERE state <> 'DELETED' ORDER BY created_at DESC, id LIMIT $1`)
@@ -44,6 +48,13 @@ var (
 			CASE WHEN $6::bigint = 0 THEN 'CHECKING' ELSE 'UPLOADING' END
 		WHERE (SELECT count(*) FROM import_task WHERE state NOT IN ('DONE', 'DELETED')) < $8
 		RETURNING ` + taskColumns)
+
+	appendToImport = query(`
+		WITH advanced AS (
+			UPDATE import_task SET received_bytes = $2::bigint + $3::bigint, changed_at = now(),
+				state = CASE WHEN $2::bigint + $3::bigint = file_size THEN 'CHECKING' ELSE state END
+			WHERE id = $1 AND state = 'UPLOADING' AND ` + receivedBytes + ` = $2 RETURNING id
+		) ` + persistence.InsertPart)
 
 	// countImportPart counts the part $2 (from 0) if it is the next one. The last part ends the upload. $3 is the part size.
 	countImportPart = query(`
@@ -167,7 +178,12 @@ func createTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, c pr
 	return created[0], nil
 }
 
-// CountPart records that a part is in the storage, and returns the import. It counts each part only once.
+// AppendToTask records a stored part, unless another request was faster. The last part ends the upload.
+func AppendToTask(ctx context.Context, db *persistence.DB, id protocol.AnyID, p persistence.Part) (isRecorded bool, err error) {
+	return db.RecordPart(ctx, appendToImport, id, p)
+}
+
+// CountPart records that a numbered part is in the storage, and returns the import. It counts each part only once.
 func CountPart(ctx context.Context, db *persistence.DB, id protocol.AnyID, number int) (protocol.Import, error) {
 	if _, err := db.Pool().Exec(ctx, countImportPart, id, number, protocol.ImportPartSize); err != nil {
 		return protocol.Import{}, persistence.TranslateError(err, "count part of an export")

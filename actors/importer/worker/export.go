@@ -1,17 +1,20 @@
 package worker
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 	"unicode"
 
 	"github.com/rookery-chat/rookery/actors/importer"
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/blob"
 	"github.com/rookery-chat/rookery/persistence/disk"
 	"github.com/rookery-chat/rookery/protocol"
@@ -36,38 +39,48 @@ func (t *task) copyExport(ctx context.Context) (path string, err error) {
 		return "", fmt.Errorf("make a copy of the export: %w", err)
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
+	err = t.copyParts(ctx, disk.KeepReserve(t.folder(), file))
+	if errors.Is(err, blob.ErrNotFound) {
+		return "", &failure{err: err, text: "A part of the uploaded export is missing in the storage of files. Delete this " +
+			"import, and upload the export again."}
+	}
+	return path, err
+}
+
+func (t *task) copyParts(ctx context.Context, dst io.Writer) error {
+	parts, err := t.listParts(ctx)
+	if err != nil {
+		return err
+	}
+	export := t.Target.Blobs.Join(ctx, parts, t.FileSize)
+	defer export.Close()
 	onProgress := t.showPhase(phaseCopying)
 	started := time.Now()
-	for number := range t.Parts {
-		if err := t.copyPart(ctx, disk.KeepReserve(t.folder(), file), number); err != nil {
-			return "", err
+	for copied := int64(0); copied < t.FileSize; {
+		n, err := io.CopyN(dst, export, min(protocol.MaxPartSize, t.FileSize-copied))
+		if err != nil {
+			return fmt.Errorf("copy the export: %w", err)
 		}
-		shareDone := float64(number+1) / float64(t.Parts)
+		copied += n
+		shareDone := float64(copied) / float64(t.FileSize)
 		remaining := time.Duration(float64(time.Since(started)) * (1 - shareDone) / shareDone)
 		onProgress(importer.Progress{Share: shareDone, Remaining: remaining})
 	}
-	return path, nil
+	return nil
 }
 
-// copyPart copies an uploaded part from the file storage to dst. The first part has the number 0.
-func (t *task) copyPart(ctx context.Context, dst io.Writer, number int) error {
-	size := min(protocol.ImportPartSize, t.FileSize-int64(number)*protocol.ImportPartSize) // the last part can be smaller
-	blobs, path := t.Target.Blobs, blob.ImportPartPath(t.ID, number)
-	storageType := blobs.NewFileStorageType() // the parts are in the storage that this server uses for new files
-	part, err := blobs.Open(ctx, storageType, path, 0 /* from the beginning */, size)
-	if err == nil {
-		defer part.Close()
-		_, err = io.CopyN(dst, part, size)
+// listParts includes the numbered parts, which have no rows. An export has both kinds if it was uploaded during an upgrade.
+func (t *task) listParts(ctx context.Context) ([]persistence.Part, error) {
+	parts, err := t.Target.DB.Parts(ctx, t.ID)
+	for number := range t.Parts {
+		start := int64(number) * protocol.ImportPartSize
+		parts = append(parts, persistence.Part{
+			Start: start, Size: min(protocol.ImportPartSize, t.FileSize-start),
+			StorageType: t.Target.Blobs.NewFileStorageType(), Path: blob.ImportPartPath(t.ID, number),
+		})
 	}
-	if err == nil {
-		return nil
-	}
-	isTooShort := err == io.EOF //nolint:errorlint // a wrapped EOF means a lost connection instead
-	if isTooShort || errors.Is(err, blob.ErrNotFound) {
-		return &failure{err: err, text: "A part of the uploaded export is missing in the storage of files. Delete this " +
-			"import, and upload the export again."}
-	}
-	return fmt.Errorf("copy part %d of the export: %w", number, err)
+	slices.SortFunc(parts, func(a, b persistence.Part) int { return cmp.Compare(a.Start, b.Start) })
+	return parts, err
 }
 
 // localName turns the name of an uploaded file into a file name that is safe on this machine. It keeps the extension,

@@ -62,7 +62,7 @@ func (t *task) showCheck(pass float64) func(importer.Progress) {
 func (t *task) checkOrImport(ctx context.Context) (outcome importdb.TaskOutcome, err error) {
 	file := "" // path of the temporary copy of the export
 	defer t.deleteTemporaryCopy()
-	if t.Parts > 0 { // imports from Semaphore may have no file
+	if t.FileSize > 0 { // imports from Semaphore may have no file
 		if file, err = t.copyExport(ctx); err != nil {
 			return outcome, t.explain(err)
 		}

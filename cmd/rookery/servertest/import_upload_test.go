@@ -75,6 +75,7 @@ func TestImportUpload(t *testing.T) {
 		t.Errorf("the channel has %+v, %v", history, err)
 	}
 	u.checkWrongFiles(t)
+	u.checkMixedParts(t, export)
 	expectCleanLogs(t, n)
 }
 
@@ -170,6 +171,28 @@ func (u *importUploader) uploadWithInterruptions(t *testing.T, id protocol.AnyID
 			t.Errorf("%s: status %d, %+v, %v", step.name, status, i, err)
 		}
 	}
+}
+
+// checkMixedParts uploads an export with both routes, as when a rolling upgrade is interrupted.
+func (u *importUploader) checkMixedParts(t *testing.T, export []byte) {
+	t.Helper()
+	i := u.create(t, "slack", "export.zip", len(export))
+	for _, step := range []struct {
+		route                string
+		start, end, received int
+	}{
+		{"content?offset=", 0, 50_000, 50_000},
+		{"content?offset=", 0, 60_000, 50_000},
+		{"parts?number=", 0, protocol.ImportPartSize, protocol.ImportPartSize},
+		{"content?offset=", protocol.ImportPartSize, len(export), len(export)},
+	} {
+		url := fmt.Sprintf("%s%s/%s/%s%d", u.n.url(), importsPath, i.ID, step.route, step.start)
+		a := sendJSON(t, "PUT", url, string(export[step.start:step.end]), "Authorization: Bearer "+u.token)
+		if !strings.Contains(a.body, fmt.Sprintf(`"receivedBytes":%d,`, step.received)) {
+			t.Fatalf("%+v: %s", step, a)
+		}
+	}
+	u.awaitState(t, i.ID, protocol.ImportReady)
 }
 
 // checkWrongFiles uploads files that are no exports of the chosen platform. The errors say what to do.

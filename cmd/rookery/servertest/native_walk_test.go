@@ -22,6 +22,9 @@ var restOnlyReasons = map[string]string{
 	"replay.segment":  "the answer is a stream of bytes",
 	"replay.stream":   "the answer is a stream of bytes",
 	"account.export":  "the answer is an archive of any size",
+	"import.append":   "the body is a part of a file",
+	"upload.append":   "the body is a part of a file",
+	"upload.finish":   "the HTTP server stores the file",
 	"import.part":     "the body is a part of a file",
 }
 

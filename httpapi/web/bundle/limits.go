@@ -17,6 +17,7 @@ const limitsFile = "client/wire/limits.ts"
 
 // limits has the limits that the client needs, by their name in TypeScript.
 var limits = map[string]int64{
+	"importPartSize":          protocol.ImportPartSize,
 	"maxAliasName":            maximumOf[protocol.CreateAlias]("Name"),
 	"maxAttachments":          protocol.MaxAttachments,
 	"maxAutoModExplanation":   protocol.MaxAutoModExplanation,
@@ -57,6 +58,7 @@ var limits = map[string]int64{
 	"maxNickname":             maximumOf[protocol.SetNickname]("Nickname"),
 	"maxNotifications":        protocol.MaxNotifications,
 	"maxOptionText":           protocol.MaxOptionText,
+	"maxPartSize":             protocol.MaxPartSize,
 	"maxPasskeyName":          maximumOf[protocol.RenamePasskey]("Name"),
 	"maxPollAnswer":           protocol.MaxPollAnswer,
 	"maxPollAnswers":          protocol.MaxPollAnswers,
@@ -92,6 +94,7 @@ var limits = map[string]int64{
 	"maxWaveformLevels":       protocol.MaxWaveformLevels,
 	"maxWebhookName":          maximumOf[protocol.CreateWebhook]("Name"),
 	"maxWebhookSecret":        maximumOf[protocol.UpdateWebhook]("Secret"),
+	"minPartSize":             protocol.MinPartSize,
 }
 
 // clientLimits returns the content of limitsFile.

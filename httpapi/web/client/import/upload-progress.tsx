@@ -1,19 +1,20 @@
 import { useState } from "preact/hooks";
 import { secondsLeft } from "../composer/files";
 import { FileButton } from "../parts/file-button";
-import { continueUpload, type ExportUpload, isExportOf, partSize } from "../state/import-upload";
+import { continueUpload, type ExportUpload, isExportOf, receivedOf } from "../state/import-upload";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { bytes, moment, percent } from "../text/format";
 import { Failure } from "../wire/failure";
+import { maxPartSize } from "../wire/limits";
 import type { Import } from "../wire/types";
 import * as css from "./entry.module.css";
 import { roughly } from "./time";
 
 /** The progress of an upload, or a button to continue it. */
 export function UploadProgress({ entry, upload }: { entry: Import; upload: ExportUpload | undefined }) {
-  const { fileName, fileSize, receivedParts } = entry;
-  const sent = upload?.sent ?? Math.min(receivedParts * partSize, fileSize);
+  const { fileName, fileSize } = entry;
+  const sent = upload?.sent ?? receivedOf(entry);
   return (
     <>
       <progress class={css.progress} max={fileSize} value={sent} aria-label={fileName} />
@@ -61,6 +62,6 @@ function Continue({ entry, share, failure }: { entry: Import; share: number; fai
 }
 
 function explainUpload(reason: unknown): string {
-  if (!(reason instanceof Failure)) return text.imports.unreadable;
-  return reason.status === 413 ? text.imports.refusedPart(bytes(partSize)) : explain(reason);
+  if (!(reason instanceof Failure) || reason.code === "unreadable") return text.imports.unreadable;
+  return reason.status === 413 ? text.imports.refusedPart(bytes(maxPartSize)) : explain(reason);
 }

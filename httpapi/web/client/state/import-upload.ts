@@ -1,9 +1,10 @@
 import { signal } from "@preact/signals";
 import { command, connectionState } from "../wire/connection";
-import { Failure, offline } from "../wire/failure";
-import { maxExportFileName } from "../wire/limits";
+import { Failure } from "../wire/failure";
+import { importPartSize, maxExportFileName } from "../wire/limits";
+import { transfer } from "../wire/transfer";
 import type { CreateImport, CreateSemaphoreImport, Import } from "../wire/types";
-import { transfer } from "../wire/upload";
+import { isUpgrading, readPart, sendParts } from "../wire/upload-part";
 import { imports, showImport } from "./import";
 
 /**
@@ -26,10 +27,10 @@ const running = new Map<string, AbortController>();
 
 export const exportUploadOf = (importId: string) => uploads.value.get(importId);
 
-/** The size of all parts but the last one, in bytes. The protocol prescribes it. */
-export const partSize = 4 * 1024 * 1024;
-/** The client sends a part again when no byte of it was sent for this time, in ms. */
-const longestPause = 60_000;
+/** How many bytes of an export the server has. Nodes of the previous release only count numbered parts. */
+export const receivedOf = ({ state, receivedBytes, receivedParts, fileSize }: Import) =>
+  state === "UPLOADING" ? (receivedBytes ?? receivedParts * importPartSize) : fileSize;
+
 const longestDelay = 60_000;
 
 const nameOf = (file: File) => [...file.name.trim()].slice(0, maxExportFileName).join("");
@@ -102,59 +103,40 @@ function change(id: string, next: Partial<ExportUpload> | undefined) {
   uploads.value = changed;
 }
 
-async function uploadParts({ id, receivedParts }: Import, file: File, stop: AbortSignal) {
-  let part = receivedParts;
+async function uploadParts(entry: Import, file: File, stop: AbortSignal) {
+  const { id } = entry;
+  const path = `/api/instance/imports/${id}`;
+  let latest = entry;
   let failedAttempts = 0;
-  const begin = (sent: number) =>
+  const progress = (sent: number) => change(id, { sent });
+  const onAnswer = (answer: Import) => {
+    stop.throwIfAborted();
+    showImport(answer);
+    latest = answer;
+    failedAttempts = 0;
+    return receivedOf(answer);
+  };
+  const sendNumberedParts = async () => {
+    while (latest.state === "UPLOADING") {
+      const start = latest.receivedParts * importPartSize;
+      const part = await readPart(file, start, importPartSize);
+      const options = { signal: stop, isLong: true, progress: (sent: number) => progress(start + sent) };
+      onAnswer(await transfer("PUT", `${path}/parts?number=${latest.receivedParts}`, part, options));
+    }
+  };
+  for (;;) {
+    const sent = receivedOf(latest);
     change(id, { state: "sending", sent, sentBefore: sent, since: Date.now(), failure: undefined });
-  begin(part * partSize);
-  while (part * partSize < file.size) {
-    const start = part * partSize;
     try {
-      const progress = (sent: number) => change(id, { sent: Math.min(start + sent, file.size) });
-      const answer = await sendPart(id, part, file.slice(start, start + partSize), progress, stop);
-      stop.throwIfAborted();
-      showImport(answer);
-      if (answer.state !== "UPLOADING") return; // after an import, the server has deleted the parts and counts none
-      part = answer.receivedParts;
-      failedAttempts = 0;
+      return await sendParts(path, file, sent, onAnswer, { progress, signal: stop }).catch((reason) =>
+        isUpgrading(reason) ? sendNumberedParts() : Promise.reject(reason),
+      );
     } catch (reason) {
       if (stop.aborted || !(reason instanceof Failure && reason.temporary)) throw reason;
       if (reason.code !== "rate_limited") change(id, { state: "waiting", failure: reason });
       await delay(Math.max(reason.retryAfterMs, Math.min(longestDelay, 1000 * 2 ** failedAttempts++)), stop);
       stop.throwIfAborted();
-      begin(start);
     }
-  }
-}
-
-/** Sends a part. It fails like a lost connection when nothing moves, because a device that slept reports no error. */
-async function sendPart(
-  id: string,
-  number: number,
-  part: Blob,
-  progress: (sent: number) => void,
-  stop: AbortSignal,
-): Promise<Import> {
-  // Without this copy, a file that has changed on the disk would look like a lost connection.
-  const body = new Blob([await part.arrayBuffer()], { type: "application/octet-stream" });
-  const attempt = new AbortController();
-  const abort = () => attempt.abort();
-  stop.addEventListener("abort", abort);
-  let timer = setTimeout(abort, longestPause);
-  const moved = (sent: number) => {
-    clearTimeout(timer);
-    timer = setTimeout(abort, longestPause);
-    progress(sent);
-  };
-  try {
-    const path = `/api/instance/imports/${id}/parts?number=${number}`;
-    return await transfer<Import>("PUT", path, body, { progress: moved, signal: attempt.signal });
-  } catch (reason) {
-    throw attempt.signal.aborted ? offline() : reason;
-  } finally {
-    clearTimeout(timer);
-    stop.removeEventListener("abort", abort);
   }
 }
 

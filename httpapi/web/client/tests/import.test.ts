@@ -7,12 +7,13 @@ import {
   exportUploadOf,
   interruptedImportOf,
   looksLikeExport,
-  partSize,
   stopUpload,
 } from "../state/import-upload";
 import { setAccessToken } from "../wire/access";
 import { connect } from "../wire/connection";
+import { importPartSize as partSize } from "../wire/limits";
 import type { Import } from "../wire/types";
+import { FakeRequest, until } from "./fake-request";
 import { FakeSocket } from "./server";
 
 declare const setImmediate: (run: (value: unknown) => void) => void;
@@ -31,6 +32,7 @@ const entry = (id: string, more: Partial<Import> = {}): Import => ({
   fileSize: file.size,
   fileModifiedAt: new Date(file.lastModified).toISOString(),
   receivedParts: 0,
+  receivedBytes: (more.receivedParts ?? 0) * partSize,
   state: "UPLOADING",
   found: [],
   preview: null,
@@ -41,52 +43,10 @@ const entry = (id: string, more: Partial<Import> = {}): Import => ({
   ...more,
 });
 
-/** Replaces the browser's XMLHttpRequest. The test answers each request. */
-class FakeRequest {
-  static sent: FakeRequest[] = [];
-  upload: { onprogress?: (event: { loaded: number }) => void } = {};
-  onload?: () => void;
-  onerror?: () => void;
-  onabort?: () => void;
-  status = 0;
-  statusText = "";
-  response = "";
-  path = "";
-  size = 0;
-  open(_: string, path: string) {
-    this.path = path;
-  }
-  setRequestHeader() {}
-  getResponseHeader = () => null;
-  send(body: Blob) {
-    this.size = body.size;
-    FakeRequest.sent.push(this);
-  }
-  abort() {
-    this.onabort?.();
-  }
-  answer(status: number, body: unknown) {
-    this.status = status;
-    this.response = JSON.stringify(body);
-    this.onload?.();
-  }
-}
-Object.assign(globalThis, { XMLHttpRequest: FakeRequest });
-
-/** Waits for what happens without timers, such as reading a file. */
-async function until<T>(value: () => T | undefined | false): Promise<T> {
-  for (let i = 0; i < 1000; i++) {
-    const found = value();
-    if (found) return found;
-    await new Promise(setImmediate);
-  }
-  throw new Error(`this never happened: ${value}`);
-}
-
 /** The next request with a part. */
 const nextPart = () => until(() => FakeRequest.sent.shift());
 
-test("the upload of the same file continues with the next part", async () => {
+test("the upload of the same file continues, with numbered parts during an upgrade", async () => {
   imports.set([entry("other", { fileSize: 5 }), entry("garden", { receivedParts: 1 })]);
   assert.equal(interruptedImportOf(new File(["PK"], file.name)), undefined);
   const interrupted = interruptedImportOf(file);
@@ -94,6 +54,9 @@ test("the upload of the same file continues with the next part", async () => {
   continueUpload(entry("garden", { receivedParts: 1 }), file);
   continueUpload(entry("garden", { receivedParts: 1 }), file); // has no effect, because the upload runs
 
+  const refused = await nextPart();
+  assert.equal(refused.path, `/api/instance/imports/garden/content?offset=${partSize}`);
+  refused.answer(409, { errorCode: "UPGRADE_IN_PROGRESS" });
   const second = await nextPart();
   assert.deepEqual([second.path, second.size], ["/api/instance/imports/garden/parts?number=1", partSize]);
   second.upload.onprogress?.({ loaded: 1000 });
@@ -132,7 +95,7 @@ test("a part is sent again with growing delays, and at once when the client is o
   const silent = await nextPart();
   mock.timers.tick(60_000); // a device that slept reports no error
   await until(() => exportUploadOf("offline")?.state === "waiting");
-  assert.equal(silent.path, "/api/instance/imports/offline/parts?number=0");
+  assert.equal(silent.path, "/api/instance/imports/offline/content?offset=0");
 
   FakeSocket.last.breakConnection();
   mock.timers.tick(1000);

@@ -5,7 +5,7 @@ import { setAccessToken } from "../wire/access";
 import { Failure, offline } from "../wire/failure";
 import { rest } from "../wire/rest";
 import { AccessToken } from "../wire/token";
-import { transfer } from "../wire/upload";
+import { transfer } from "../wire/transfer";
 import { FakeClock } from "./fake-clock";
 
 const statusOf = (request: Promise<unknown>) =>

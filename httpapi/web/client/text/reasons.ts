@@ -62,6 +62,8 @@ type ExplainedByKind =
   | "STORAGE_UNSUPPORTED"
   | "TOO_MANY_WINDOWS"
   | "UNKNOWN_OPERATION"
+  | "UPLOAD_INCOMPLETE"
+  | "UPLOAD_NOT_FOUND"
   | "UPLOAD_TARGET_NOT_ALLOWED";
 
 type ReasonText = string | ((details: ErrorDetails) => string);

@@ -1,6 +1,7 @@
 // Written by `make web` from the limits of package protocol (bundle/limits.go). Do not edit.
 
 export const iconSize = 512;
+export const importPartSize = 4194304;
 export const maxAliasName = 50;
 export const maxAssigned = 250;
 export const maxAttachments = 10;
@@ -42,6 +43,7 @@ export const maxMessageText = 20000;
 export const maxNickname = 32;
 export const maxNotifications = 500;
 export const maxOptionText = 6000;
+export const maxPartSize = 4194304;
 export const maxPasskeyName = 64;
 export const maxPollAnswer = 55;
 export const maxPollAnswers = 10;
@@ -75,3 +77,4 @@ export const maxUsername = 32;
 export const maxWaveformLevels = 256;
 export const maxWebhookName = 80;
 export const maxWebhookSecret = 256;
+export const minPartSize = 32768;

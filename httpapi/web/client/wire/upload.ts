@@ -1,12 +1,9 @@
-import { accessToken, withAccessToken } from "./access";
-import { Failure, failureFrom, offline } from "./failure";
-import type { Memo, File as StoredFile } from "./types";
-
-interface TransferOptions {
-  /** Called with the number of bytes sent so far. */
-  progress?: (sent: number) => void;
-  signal?: AbortSignal;
-}
+import { systemClock } from "./clock";
+import { Failure, offline } from "./failure";
+import { rest } from "./rest";
+import { type TransferOptions, transfer } from "./transfer";
+import type { Memo, File as StoredFile, Upload } from "./types";
+import { isUpgrading, sendParts } from "./upload-part";
 
 interface UploadOptions extends TransferOptions, Partial<Memo> {
   /** "MESSAGE_ATTACHMENT", "USER_AVATAR" ... */
@@ -16,63 +13,64 @@ interface UploadOptions extends TransferOptions, Partial<Memo> {
   description?: string;
   /**
    * A UUID that the caller keeps across retries, reloads and tabs. A call with the same key continues where the last
-   * one stopped, or returns the finished file. Another content, name or description needs a new key.
+   * one stopped, or returns the finished file. Another name or description starts over.
    */
   key?: string;
   /** Called whenever the server has stored more of the file. */
   onPartStored?: () => void;
 }
 
-/** Frees the parts of an unfinished upload. It never fails, because parts also expire. */
-export function discardUpload(_key: string): void {}
+const finishPollMs = 1000;
 
-/** Uploads a file. */
-export function upload(
-  file: File,
-  { progress, signal, key: _key, onPartStored: _onPartStored, name = file.name, ...fields }: UploadOptions,
-): Promise<StoredFile> {
+const pathOf = (key: string) => `/api/uploads/${key}`;
+
+/** Uploads a file. After a temporary failure, such as a drop or a stall, the caller can try again. */
+export async function upload(file: File, options: UploadOptions): Promise<StoredFile> {
+  if (!options.key) return uploadWhole(file, options);
+  try {
+    return await uploadInParts(file, pathOf(options.key), options);
+  } catch (reason) {
+    if (!(reason instanceof Failure) || reason.temporary) throw reason;
+    if (isUpgrading(reason)) return uploadWhole(file, options);
+    // The upload has expired, or another tab has started over. The next attempt finds out where to continue.
+    if (reason.errorCode === "UPLOAD_NOT_FOUND" || reason.errorCode === "UPLOAD_INCOMPLETE") throw offline();
+    discardUpload(options.key);
+    throw reason;
+  }
+}
+
+/** Frees the parts of an unfinished upload. */
+export function discardUpload(key: string): void {
+  rest("DELETE", pathOf(key)).catch(() => undefined); // they also expire
+}
+
+async function uploadInParts(file: File, path: string, options: UploadOptions): Promise<StoredFile> {
+  const { name = file.name, progress, onPartStored, signal, clock = systemClock } = options;
+  const about = JSON.stringify({ filename: name, mimeType: file.type, size: file.size, ...fieldsOf(options) });
+  const known = await transfer<Upload>("PUT", path, new Blob([about], { type: "application/json" }), { signal, clock });
+  progress?.(known.receivedBytes);
+  if (known.file) return known.file;
+  const onAnswer = ({ receivedBytes }: Upload) => {
+    onPartStored?.();
+    return receivedBytes;
+  };
+  await sendParts(path, file, known.receivedBytes, onAnswer, options);
+  for (;;) {
+    const state = await transfer<Upload>("POST", `${path}/finish`, null, { signal, clock });
+    if (state.file) return state.file;
+    await new Promise<void>((resolve) => clock.after(finishPollMs, resolve));
+  }
+}
+
+function uploadWhole(file: File, options: UploadOptions): Promise<StoredFile> {
   const body = new FormData();
-  body.append("file", file, name);
-  for (const [field, value] of Object.entries(fields)) if (value) body.append(field, String(value));
-  return transfer("POST", "/api/file-upload", body, {
-    progress: (sent) => progress?.(Math.min(sent, file.size)), // the form is larger than the file
-    signal,
-  });
+  body.append("file", file, options.name ?? file.name);
+  for (const [field, value] of Object.entries(fieldsOf(options))) body.append(field, value);
+  const progress = (sent: number) => options.progress?.(Math.min(sent, file.size)); // the form is larger than the file
+  return transfer("POST", "/api/file-upload", body, { ...options, progress, isLong: true });
 }
 
-/** Sends a REST request with a large body by XMLHttpRequest, because fetch does not report the progress. */
-export async function transfer<T>(
-  method: string,
-  path: string,
-  body: Blob | FormData,
-  options: TransferOptions,
-): Promise<T> {
-  const response = await withAccessToken(() => attempt(method, path, body, options));
-  if (!response.ok) throw await failureFrom(response);
-  return response.json();
-}
-
-function attempt(
-  method: string,
-  path: string,
-  body: Blob | FormData,
-  { progress, signal }: TransferOptions,
-): Promise<Response> {
-  return new Promise((resolve, reject) => {
-    const stop = () => reject(new Failure("aborted", 0, "The upload was stopped."));
-    if (signal?.aborted) return stop(); // while the token was renewed
-    const request = new XMLHttpRequest();
-    request.open(method, path);
-    request.setRequestHeader("Authorization", `Bearer ${accessToken()}`);
-    request.upload.onprogress = ({ loaded }) => progress?.(loaded);
-    request.onload = () => {
-      const { status, statusText, response } = request;
-      const retryAfter = request.getResponseHeader("Retry-After");
-      resolve(new Response(response, { status, statusText, headers: retryAfter ? { "Retry-After": retryAfter } : {} }));
-    };
-    request.onerror = () => reject(offline());
-    request.onabort = stop;
-    signal?.addEventListener("abort", () => request.abort());
-    request.send(body);
-  });
+function fieldsOf({ resourceType, resourceId, description, durationMs, waveform }: UploadOptions) {
+  const fields = Object.entries({ resourceType, resourceId, description, durationMs, waveform });
+  return Object.fromEntries(fields.filter(([, value]) => value).map(([field, value]) => [field, String(value)]));
 }

@@ -237,6 +237,7 @@ export const reasons: ReasonTexts = {
   IMAGE_DAMAGED: "Dieses Bild ist beschädigt oder ungewöhnlich aufgebaut. Hänge es als ZIP-Datei an.",
   IMAGE_TOO_LARGE: "Dieses Bild hat zu viele Pixel. Verkleinere es und versuch es noch einmal.",
   STORAGE_QUOTA_EXCEEDED: "Für diese Datei reicht dein Speicherplatz nicht.",
+  TOO_MANY_UPLOADS: "Du hast zu viele unfertige Uploads. Entferne einige, oder versuche es morgen noch einmal.",
 
   // Calls, replays and clips
   CALLS_NOT_CONFIGURED: "Anrufe sind auf diesem Server nicht eingerichtet.",

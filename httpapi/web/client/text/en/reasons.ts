@@ -227,6 +227,7 @@ export const reasons: ReasonTexts = {
   IMAGE_DAMAGED: "This image is damaged or has an unusual format. Attach it in a ZIP file instead.",
   IMAGE_TOO_LARGE: "This image has too many pixels. Resize it and try again.",
   STORAGE_QUOTA_EXCEEDED: "This file would exceed your storage quota.",
+  TOO_MANY_UPLOADS: "You have too many unfinished uploads. Remove some, or try again tomorrow.",
 
   // Calls, replays and clips
   CALLS_NOT_CONFIGURED: "Calls aren't set up on this server.",
