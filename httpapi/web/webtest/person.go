@@ -73,6 +73,12 @@ func (p *Person) SecondTab(w Window) *Person {
 	return p.server.newTab(p.ctx, p.t, w)
 }
 
+// Leave replaces the client by an empty page.
+func (p *Person) Leave() {
+	p.t.Helper()
+	p.do(chromedp.Navigate("about:blank"))
+}
+
 // newTab opens a tab. Without options it has the same cookies and storage as the tab of the parent context.
 func (s *Server) newTab(parent context.Context, t testing.TB, w Window, options ...chromedp.ContextOption) *Person {
 	t.Helper()

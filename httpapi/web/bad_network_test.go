@@ -1,0 +1,109 @@
+package web_test
+
+import (
+	"bytes"
+	"io"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"testing/iotest"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// faultyUplink stalls the second part of an upload, and cuts four later ones.
+type faultyUplink struct {
+	parts, starts atomic.Int32
+	stalled       chan struct{}
+}
+
+func (u *faultyUplink) disturb(r *http.Request) {
+	if !strings.HasSuffix(r.URL.Path, "/content") {
+		return
+	}
+	if r.URL.Query().Get("offset") == "0" {
+		u.starts.Add(1)
+	}
+	switch u.parts.Add(1) {
+	case 2:
+		close(u.stalled)
+		<-r.Context().Done()
+	case 4, 6, 8, 10:
+		r.Body = io.NopCloser(io.MultiReader(io.LimitReader(r.Body, 1000), iotest.ErrReader(io.ErrUnexpectedEOF)))
+	}
+}
+
+// TestBadNetwork follows a phone through a tunnel. client/tests/bad-network.test.ts tries many more orders of events.
+func TestBadNetwork(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	uplink := &faultyUplink{stalled: make(chan struct{})}
+	proxy := server.NewProxy(t, uplink.disturb)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := proxy.Front.Join(t, webtest.Phone, "oskar", bea.Invite())
+	general := bea.PathOf("general")
+	second := oskar.SecondTab(webtest.Phone)
+	second.Open(general)
+	oskar.Open(general)
+
+	// The server gets a message and a refresh, and the phone doesn't learn of it.
+	proxy.LoseAnswers()
+	oskar.Say("Entering the tunnel")
+	bea.See("Entering the tunnel")
+	const lastRefresh = `ask("GET", "/api/users/username/oskar").then(({ id }) => ask("GET", "/api/users/admin/" + id + "/sessions"))
+		.then(([{ id }]) => id)`
+	before := webtest.Eval[string](bea, lastRefresh)
+	oskar.Until(`Date.now = ((now) => () => now() + 3600_000)(Date.now), dispatchEvent(new Event("online"))`)
+	bea.Until(`await ` + lastRefresh + ` !== "` + before + `"`)
+	proxy.Stop()
+
+	lastButton := func(name string) string {
+		return `[...document.querySelectorAll("li button")].findLast((button) => button.textContent === "` + name + `")`
+	}
+	oskar.See("1 message will send")
+	oskar.Say("Never mind")
+	oskar.ClickOn(lastButton("Discard"))
+	oskar.Say("From the first")
+	oskar.ClickOn(lastButton("Edit"))
+	oskar.Until(`find("field", "Message").value === "From the first"`)
+	oskar.Say("From the first tab")
+	second.See("From the first tab")
+	second.Say("From the second tab")
+	oskar.See("From the second tab")
+	oskar.Screenshot("waiting-messages")
+	oskar.Leave()
+	second.Leave()
+
+	// Three days later.
+	server.Kill()
+	server.ExecSQL(t, `UPDATE message SET sent_at = sent_at - interval '3 days';
+		UPDATE refresh_token SET consumed_at = consumed_at - interval '3 days'`)
+	server.Launch(t)
+	proxy.Start()
+	oskar.Open(general)
+	bea.See("From the second tab")
+
+	oskar.Until(watchTimers)
+	oskar.Attach("", "log.txt", bytes.Repeat([]byte("a line of a log\n"), 200_000))
+	oskar.Say("The log")
+	<-uplink.stalled
+	oskar.Until(`expire(20_000)`)
+	bea.See("log.txt")
+	if starts, parts := uplink.starts.Load(), uplink.parts.Load(); starts != 1 || parts <= 10 {
+		t.Errorf("the upload began %d times, with %d parts in all", starts, parts)
+	}
+
+	var texts []string
+	for _, m := range webtest.Ask[protocol.MessagePage](bea, "GET", "/api/messages/channel/"+path.Base(general), nil).Messages {
+		texts = append(texts, protocol.ValueOr(m.Spans[0].Text, ""))
+	}
+	want := []string{"The log", "From the second tab", "From the first tab", "Entering the tunnel"}
+	if len(texts) < len(want) || !slices.Equal(texts[:len(want)], want) || slices.Contains(texts[len(want):], want[3]) {
+		t.Errorf("the channel has %q, want %q", texts, want)
+	}
+}
