@@ -27,6 +27,7 @@ func TestPlainHTTP(t *testing.T) {
 	oskar.Fill("Username", "oskar")
 	oskar.Fill("Password", webtest.Password)
 	oskar.Click("Join")
+	oskar.Click("More tools")
 	oskar.Click("Voice message")
 	oskar.See("Recording needs HTTPS")
 	oskar.Screenshot("insecure-phone")

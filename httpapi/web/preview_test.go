@@ -59,6 +59,7 @@ func TestPreviewsAndGIFs(t *testing.T) {
 	bea.SeeNot("How to plank a hull")
 	bea.Until(fmt.Sprintf(`document.activeElement.dataset.message === %q`, first))
 
+	bea.Click("More tools")
 	bea.Click("Send GIF")
 	bea.Until(`document.querySelector("[aria-label='featured 0'] img")?.naturalWidth > 0`)
 	bea.Fill("Search GIFs", "heron")

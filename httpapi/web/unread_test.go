@@ -11,7 +11,7 @@ import (
 const setHiddenScript = `((hidden) => {
 	Object.defineProperty(document, "hidden", { value: hidden, configurable: true });
 	const original = setTimeout;
-	globalThis.setTimeout = (run, ms) => ms === 30000 ? run() : original(run, ms);
+	globalThis.setTimeout = (run, ms, ...args) => ms === 30000 ? run() : original(run, ms, ...args);
 	document.dispatchEvent(new Event("visibilitychange"));
 	globalThis.setTimeout = original;
 })(%v), true`

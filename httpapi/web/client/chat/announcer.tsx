@@ -1,14 +1,12 @@
 import { useEffect, useRef, useState } from "preact/hooks";
-import { excerpt } from "../markdown/excerpt";
 import { ExcerptBoundary } from "../parts/boundary";
-import { isFolded } from "../state/block";
-import { shownSpans } from "../state/extra";
-import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { userOf } from "../state/user";
-import type { MessageWindow } from "../state/window";
+import { beforeAll, type MessageWindow, type Place, rowsAfter } from "../state/window";
 import { text } from "../text";
 import type { Message } from "../wire/types";
+import { describeMessage } from "./announcement";
+import { needsNoReading } from "./use-reading";
 
 /** At most one announcement in this time, in ms. */
 const pause = 3000;
@@ -16,18 +14,18 @@ const pause = 3000;
 /** Announces new messages to screen readers: the text of a single message, or the number of several. */
 export function Announcer({ messages }: { messages: MessageWindow }) {
   const [announced, setAnnounced] = useState<{ last: Message; count: number }>();
-  const lastSeen = useRef<string | undefined>(undefined);
+  /** The newest message that needs no announcement; undefined until the end is loaded. */
+  const known = useRef<Place | undefined>(undefined);
   const timer = useRef(0);
-  const last = messages.atEnd.value ? messages.rows.value.at(-1) : undefined;
+  const last = messages.loaded.value && messages.atEnd.value ? (messages.rows.value.at(-1) ?? beforeAll) : undefined;
   useEffect(() => {
-    if (lastSeen.current === undefined) lastSeen.current = last?.id;
-    if (!last || last.id === lastSeen.current || timer.current) return;
+    known.current ??= last;
+    if (!last || last.id === known.current?.id || timer.current) return;
     timer.current = setTimeout(() => {
       timer.current = 0;
-      const rows = messages.rows.peek();
-      const seenIndex = rows.findIndex(({ id }) => id === lastSeen.current);
-      const arrived = rows.slice(seenIndex + 1).filter((m) => m.authorId !== me.peek()?.id && !isFolded(m));
-      lastSeen.current = rows.at(-1)?.id;
+      const added = rowsAfter(messages.rows.peek(), known.current ?? last);
+      known.current = added.at(-1) ?? known.current;
+      const arrived = added.filter((message) => !needsNoReading(message));
       const newest = arrived.at(-1);
       if (newest) setAnnounced({ last: newest, count: arrived.length });
     }, pause);
@@ -35,7 +33,10 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
   useEffect(() => () => clearTimeout(timer.current), []);
   return (
     <p class="hidden" aria-live="polite">
-      <ExcerptBoundary resetOn={announced}>{announced && <Announcement {...announced} />}</ExcerptBoundary>
+      {/* The same words are announced again only in a new element. */}
+      <span key={announced?.last.id}>
+        <ExcerptBoundary resetOn={announced}>{announced && <Announcement {...announced} />}</ExcerptBoundary>
+      </span>
     </p>
   );
 }
@@ -43,5 +44,5 @@ export function Announcer({ messages }: { messages: MessageWindow }) {
 function Announcement({ last, count }: { last: Message; count: number }) {
   const author = last.extra?.name || nameHere(userOf(last.authorId ?? ""));
   if (count > 1) return text.chat.newBelow(count);
-  return text.chat.arrived(author, excerpt(shownSpans(last)));
+  return text.chat.arrived(author, describeMessage(last));
 }

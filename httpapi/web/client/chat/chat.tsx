@@ -11,6 +11,7 @@ import { IconButton } from "../parts/button";
 import { channelIcon } from "../parts/channel-icon";
 import { Icon } from "../parts/icon";
 import { onDemand } from "../parts/on-demand";
+import { isFocusFree } from "../parts/page-focus";
 import { toast } from "../parts/toast";
 import { Members } from "../people/members";
 import { GroupPicture } from "../people/picture";
@@ -22,8 +23,8 @@ import { phase } from "../state/me";
 import { threadWithUnseenMention } from "../state/notification";
 import { panel } from "../state/panel";
 import { isPublished, lacks } from "../state/permission";
-import { pathOf, route } from "../state/route";
-import { openMessage, openTimeline, timelineOf } from "../state/timeline";
+import { pathOf, positionInHistory, route } from "../state/route";
+import { openMessage, openTimeline, returnTo, timelineOf } from "../state/timeline";
 import { endMarkedUnread, markRead } from "../state/unread";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -55,10 +56,12 @@ interface Props {
 export function Chat({ where, communityId, messageId }: Props) {
   const messages = useMemo(() => timelineOf(where, communityId), [where.id, communityId]);
   const shown = useShownMessages(messages);
-  const request = messageId && route.value; // changes when the user goes to the same message again
+  const earlier = useMemo(() => positionInHistory(where.id), [route.value, where.id]);
+  const request = (messageId || earlier) && route.value; // changes when the user goes to the same message again
   useEffect(() => {
     if (phase.peek() !== "in") return;
-    if (messageId)
+    if (earlier) void returnTo(messages, earlier);
+    else if (messageId)
       openMessage(messages, messageId).catch((reason: Failure) =>
         toast(reason.temporary ? explain(reason) : text.chat.messageGone, "error"),
       );
@@ -69,7 +72,7 @@ export function Chat({ where, communityId, messageId }: Props) {
   const openPanel = panel.value;
   // A panel that closes takes the focus with it.
   useEffect(() => {
-    if (document.activeElement === document.body) focusTextBoxNow();
+    if (isFocusFree()) focusTextBoxNow();
   }, [openPanel]);
   const channel = communityId ? channelOf(where.id) : undefined;
   const name = communityId ? (channel?.name ?? "") : nameOfGroup(where.id);

@@ -3,6 +3,7 @@ import { Button } from "../parts/button";
 import { toast, toastFailure } from "../parts/toast";
 import { firstSince } from "../state/history";
 import { onKeys } from "../state/key";
+import { recordJump } from "../state/route";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { day } from "../text/format";
@@ -20,8 +21,9 @@ export function DayLine({ at, messages }: Props) {
   const go = async (value: string) => {
     setChoosing(false);
     const message = await firstSince(messages.conversation, startOfDay(value));
-    if (message) await messages.goTo(message, { highlight: true });
-    else toast(text.chat.nothingSince);
+    if (!message) return toast(text.chat.nothingSince);
+    recordJump();
+    await messages.goTo(message, { highlight: true });
   };
   return (
     <li class={css.day}>

@@ -1,19 +1,19 @@
 import { panel } from "../state/panel";
-import { go, pathOf } from "../state/route";
+import { go, historyEntry, pathOf } from "../state/route";
 import type { Channel } from "../wire/types";
 
 // A post or the form for a new one gets an entry in the browser's history, so that Back returns to the forum's list.
-// There is at most one such entry after that of the list. Its state says what it shows.
+// There is at most one such entry after that of the list, and one for each jump in it. Its state says what it shows.
 
 type View = "post" | "form";
 
-const hasEntry = () => history.state === "post" || history.state === "form";
+const hasEntry = () => !!historyEntry().view;
 
 function enter(view: View, channel: Channel) {
   if (panel.peek()?.show === "thread") panel.value = undefined;
-  if (hasEntry()) return history.replaceState(view, "");
+  if (hasEntry()) return history.replaceState({ view, jumps: historyEntry().jumps }, "");
   go(pathOf.channel(channel.communityId, channel.id), { replace: true }); // the URL may have named a message
-  history.pushState(view, "");
+  history.pushState({ view }, "");
 }
 
 export function openPost(channel: Channel, parentId: string, replyId?: string) {
@@ -23,11 +23,12 @@ export function openPost(channel: Channel, parentId: string, replyId?: string) {
 
 export const enterForm = (channel: Channel) => enter("form", channel);
 
-export const isAtForm = () => history.state === "form";
+export const isAtForm = () => historyEntry().view === "form";
 
 /** Returns to the entry of the list, if the post or form that closes has its own. */
 export function leaveEntry() {
   if (!hasEntry()) return;
+  const { jumps = 0 } = historyEntry();
   history.replaceState(null, ""); // going back takes a moment, in which a second call must do nothing
-  history.back();
+  history.go(-1 - jumps);
 }

@@ -25,7 +25,7 @@ import { type PostList, type PostQuery, shownPosts } from "../state/post-list";
 import type { Loadable } from "../state/resource";
 import { route } from "../state/route";
 import { timeoutIn } from "../state/timeout";
-import { isAttentive, markRead, unreadOf } from "../state/unread";
+import { markRead, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { command, read } from "../wire/connection";
@@ -33,6 +33,7 @@ import { maxPostQuery } from "../wire/limits";
 import type { Channel, Forum as ForumSettings } from "../wire/types";
 import * as css from "./forum.module.css";
 import { enterForm, isAtForm, leaveEntry, openPost } from "./forum-history";
+import { isLookingAt } from "./looking";
 import { Guidelines, NewPost } from "./new-post";
 import { PostRow } from "./post-row";
 import { existingTags, TagButtons } from "./tags";
@@ -257,7 +258,7 @@ function useLinkedPost() {
 
 /** A look at the list marks the forum as read in the sidebar. Each post keeps its own mark. */
 function useMarkChannelRead(messages: MessageWindow) {
-  const hasNew = unreadOf(messages.conversation.id).messages > 0 && isAttentive.value && messages.loaded.value;
+  const hasNew = unreadOf(messages.conversation.id).messages > 0 && isLookingAt(messages) && messages.loaded.value;
   useEffect(() => {
     if (!hasNew) return;
     void messages.toEnd().then(() => {

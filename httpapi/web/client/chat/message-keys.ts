@@ -2,6 +2,7 @@ import type { RefObject } from "preact";
 import { useRef } from "preact/hooks";
 import { focusTextBoxNow } from "../composer/focus";
 import { anchorAt, contextMenu } from "../parts/context-menu";
+import { tabStops } from "../parts/page-focus";
 import { openMemberMenu, userAround } from "../people/context-menu";
 import { type Keys, onKeys, overlays, textFields } from "../state/key";
 import { shownMessage } from "../state/thread";
@@ -118,9 +119,3 @@ export function useListInput(
     }, keepsBrowserMenu),
   };
 }
-
-/** The elements that the tab key reaches. */
-const tabStops = (root: ParentNode) =>
-  [...root.querySelectorAll<HTMLElement>("a[href], button, input, textarea, select, [tabindex]")].filter(
-    (element) => element.tabIndex >= 0 && !element.matches(":disabled") && element.checkVisibility(),
-  );

@@ -10,9 +10,9 @@ import { isFolded } from "../state/block";
 import { commandRuns, hasBots, newestAnswer, privateAnswersIn, withAnswers } from "../state/bot-answer";
 import { me } from "../state/me";
 import { outbox } from "../state/outbox";
-import { keepReadingPosition } from "../state/reading-position";
+import { keepReadingPosition, shownLists } from "../state/reading-position";
 import { selectingIn } from "../state/selection";
-import { endInView, isWatched, markRead, unreadOf } from "../state/unread";
+import { isAttentive, unreadOf } from "../state/unread";
 import type { MessageWindow } from "../state/window";
 import { text } from "../text";
 import { Announcer } from "./announcer";
@@ -26,6 +26,7 @@ import { OutgoingRow } from "./outgoing";
 import { ReplySwipe } from "./reply-swipe";
 import { ScrollAnchor } from "./scroll-anchor";
 import { SelectionBar } from "./selection";
+import { useReading } from "./use-reading";
 
 const hasTouchScreen = matchMedia("(any-pointer: coarse)").matches;
 
@@ -45,6 +46,10 @@ export function MessageList({ messages, communityId, head }: Props) {
   const content = useRef<HTMLOListElement>(null);
   const anchor = useRef<ScrollAnchor>(null);
   const atBottom = useSignal(false);
+  const list = messages.parent ?? messages.conversation.id;
+  const reading = useReading(messages);
+  const isOpening = messages.isOpening.value;
+  const loadedRows = messages.rows.value;
   const rows = rowsOf(messages);
   const target = messages.target.value; // must be read during rendering, so that a new target renders the list again
   anchor.current?.noteScroll();
@@ -52,9 +57,11 @@ export function MessageList({ messages, communityId, head }: Props) {
 
   useLayoutEffect(() => {
     if (!scroller.current || !content.current) return;
-    const scrollAnchor = new ScrollAnchor(scroller.current, content.current);
+    const scrollAnchor = new ScrollAnchor(scroller.current, content.current, reading);
     anchor.current = scrollAnchor;
+    shownLists.set(list, () => scrollAnchor.position);
     return () => {
+      shownLists.delete(list);
       scrollAnchor.stop();
       messages.firstInView = undefined;
     };
@@ -65,6 +72,7 @@ export function MessageList({ messages, communityId, head }: Props) {
     const view = scroller.current;
     if (!scrollAnchor?.hasPosition || !view || !messages.loaded.peek()) return;
     atBottom.value = scrollAnchor.atBottom && messages.atEnd.peek();
+    if (!isOpening) reading.show(loadedRows, atBottom.peek());
     const position = atBottom.peek() ? undefined : scrollAnchor.position;
     messages.firstInView = position?.messageId;
     if (!messages.parent) keepReadingPosition(messages.conversation.id, position);
@@ -81,17 +89,22 @@ export function MessageList({ messages, communityId, head }: Props) {
     const row = target && scrollAnchor.scrollTo(target.messageId, target.offset);
     if (row) {
       messages.target.value = undefined;
-      if (target.highlight) highlight(row);
+      if (target.highlight) {
+        reading.hasStopped.value = false;
+        highlight(row);
+      }
     }
     updatePosition();
   });
 
-  const scrollToEnd = () => messages.toEnd().then(() => anchor.current?.scrollToBottom());
+  const scrollToEnd = async () => {
+    await messages.toEnd();
+    reading.skipToEnd();
+    anchor.current?.scrollToBottom();
+  };
   useScrollToOwn(useComputed(() => outgoingIn(messages).at(-1)?.nonce).value, scrollToEnd);
   useScrollToOwn(runsIn(messages).at(-1)?.id, scrollToEnd);
-  useMarkRead(messages, atBottom.value);
 
-  const list = messages.parent ?? messages.conversation.id;
   const isSelecting = selectingIn.value === list;
   return (
     <div class={css.frame}>
@@ -190,7 +203,7 @@ function OutgoingRows({ messages }: { messages: MessageWindow }) {
 function useScrollToOwn(last: string | undefined, toEnd: () => void) {
   const seen = useRef(last);
   useEffect(() => {
-    if (last && last !== seen.current) toEnd();
+    if (last && last !== seen.current && isAttentive.peek()) toEnd(); // otherwise it was sent in another tab
     seen.current = last;
   }, [last]);
 }
@@ -208,21 +221,4 @@ function ToEndButton({ messages, onClick }: { messages: MessageWindow; onClick: 
       </Button>
     </div>
   );
-}
-
-/** Marks the conversation as read while its newest message is in view and the user is looking. */
-function useMarkRead(messages: MessageWindow, atBottom: boolean) {
-  const { id } = messages.conversation;
-  const isEndInView = atBottom && messages.loaded.value && !messages.parent && !messages.isStored;
-  useEffect(() => {
-    if (!isEndInView) return;
-    endInView.value = id;
-    return () => {
-      if (endInView.peek() === id) endInView.value = undefined;
-    };
-  }, [id, isEndInView]);
-  const last = isEndInView && isWatched(id) ? messages.rows.value.at(-1)?.id : undefined;
-  useEffect(() => {
-    if (last) markRead(messages.conversation, last);
-  }, [last]);
 }

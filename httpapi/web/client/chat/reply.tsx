@@ -15,7 +15,7 @@ import { nameStyle } from "../state/member-role";
 import { nameHere } from "../state/nickname";
 import type { Outgoing } from "../state/outbox";
 import { type ReplyTarget, replyTargetOf, setReplyTarget } from "../state/reply";
-import { pathOf } from "../state/route";
+import { pathOf, recordJump } from "../state/route";
 import { thread } from "../state/thread";
 import { loadedRows } from "../state/timeline";
 import { authorOf, isDeleted } from "../state/user";
@@ -66,9 +66,8 @@ function QuoteLink({ where, original, spans, isInThread }: QuoteLinkProps) {
   const userId = (!isDeleted(authorId) && authorId) || "";
   const scrollInThread = (event: MouseEvent) => {
     event.preventDefault();
-    const replies = thread.peek()?.replies;
-    if (replies?.parent === id) replies.target.value = { messageId: id, highlight: true };
-    else replies?.goTo(id, { highlight: true }).catch(toastFailure);
+    recordJump();
+    thread.peek()?.replies.goTo(id, { highlight: true }).catch(toastFailure);
   };
   return (
     <a

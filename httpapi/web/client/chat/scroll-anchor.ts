@@ -1,7 +1,10 @@
+import type { Reading } from "../state/reading";
 import type { ReadingPosition } from "../state/reading-position";
 
 /** The user is at the end if he is closer to it than this, in pixels. */
 const endDistance = 40;
+/** Room for the line "New" above the first unseen message, in pixels. */
+const newLineRoom = 48;
 /** The anchor remembers this many rows in view, because the first one may be deleted. */
 const maxAnchors = 4;
 
@@ -29,8 +32,10 @@ export class ScrollAnchor {
   private readonly observer: ResizeObserver;
   private readonly view: HTMLElement;
   private readonly content: HTMLElement;
+  private readonly reading: Reading;
 
-  constructor(view: HTMLElement, content: HTMLElement) {
+  constructor(view: HTMLElement, content: HTMLElement, reading: Reading) {
+    this.reading = reading;
     this.view = view;
     this.content = content;
     this.observer = new ResizeObserver(() => this.update());
@@ -44,6 +49,7 @@ export class ScrollAnchor {
 
   /** The first message in view, and where it stands. */
   get position(): ReadingPosition | undefined {
+    if (this.anchors.length === 0) this.chooseAnchors(); // the end needs none
     const row = this.anchors[0]?.row;
     const messageId = row?.dataset.message;
     if (!row || !messageId) return undefined;
@@ -64,6 +70,7 @@ export class ScrollAnchor {
     if (scrolled !== 0 && !scrolledByBrowser) {
       for (const entry of this.anchors) entry.offset -= scrolled;
       this.atBottom = false;
+      this.reading.hasStopped.value = false;
     }
     this.restore();
     if (scrolled !== 0) this.rememberPosition();
@@ -74,7 +81,22 @@ export class ScrollAnchor {
     const { scrollTop, scrollHeight, clientHeight } = this.view;
     this.lastScrollTop = scrollTop;
     this.atBottom = scrollHeight - scrollTop - clientHeight < endDistance;
+    if (this.atBottom && this.endsWithNewest && this.endHidesUnseen()) this.reading.skipToEnd();
     this.chooseAnchors();
+  }
+
+  private rowOf(messageId?: string) {
+    return messageId ? this.content.querySelector<HTMLElement>(`[data-message="${CSS.escape(messageId)}"]`) : null;
+  }
+
+  /** Whether the first unseen message is above the view when that is at the end. */
+  private endHidesUnseen(): boolean {
+    const top = this.rowOf(this.reading.firstUnseen.peek())?.getBoundingClientRect().top;
+    return top !== undefined && this.content.getBoundingClientRect().bottom - top > this.view.clientHeight;
+  }
+
+  private stopAtUnseen() {
+    if (this.scrollTo(this.reading.firstUnseen.peek(), newLineRoom)) this.reading.hasStopped.value = true;
   }
 
   /** Chooses the rows in view that must not move. */
@@ -107,7 +129,9 @@ export class ScrollAnchor {
   /** Call it after rows have changed. `reachesEnd` says whether the last row is the newest message. */
   rowsChanged(reachesEnd: boolean) {
     const endIsNew = this.hasPosition && reachesEnd && !this.endsWithNewest;
+    const losesEnd = this.atBottom && this.endsWithNewest && !reachesEnd;
     this.endsWithNewest = reachesEnd;
+    if (losesEnd) this.stopAtUnseen();
     if (endIsNew) this.atBottom = false; // the user was at the last loaded row, not at the newest message
     this.restore();
     const { scrollTop, scrollHeight, clientHeight } = this.view;
@@ -118,7 +142,8 @@ export class ScrollAnchor {
   private restore() {
     if (this.content.children.length === 0) return;
     this.hasPosition = true;
-    if (this.atBottom && this.endsWithNewest) return this.scrollToBottom();
+    if (this.atBottom && this.endsWithNewest)
+      return this.endHidesUnseen() ? this.stopAtUnseen() : this.scrollToBottom();
     const entry = this.anchors.find(({ row }) => row.isConnected);
     if (!entry) return this.chooseAnchors();
     if (!entry.fixedPart.isConnected) entry.fixedPart = fixedPartOf(entry.row);
@@ -135,8 +160,8 @@ export class ScrollAnchor {
   }
 
   /** Scrolls a message to a distance from the top. Returns its row, or undefined if it has none. */
-  scrollTo(messageId: string, offset = this.view.clientHeight / 4): HTMLElement | undefined {
-    const row = this.content.querySelector<HTMLElement>(`[data-message="${CSS.escape(messageId)}"]`);
+  scrollTo(messageId: string | undefined, offset = this.view.clientHeight / 4): HTMLElement | undefined {
+    const row = this.rowOf(messageId);
     if (!row) return undefined;
     const top = this.view.getBoundingClientRect().top;
     this.hasPosition = true;

@@ -13,7 +13,7 @@ import { draftOf, plainText } from "../state/draft";
 import { onKeys } from "../state/key";
 import { panel } from "../state/panel";
 import { isRefusal } from "../state/resource";
-import { route } from "../state/route";
+import { positionInHistory, route } from "../state/route";
 import { closeThread, deletedThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
 import { changeThread, mayChangeThread, moderatesThread } from "../state/thread-name";
 import { text } from "../text";
@@ -22,11 +22,11 @@ import { Dock } from "./dock";
 import { leaveEntry } from "./forum-history";
 import { MessageRow } from "./message";
 import { MessageList } from "./message-list";
-import { usePostReading } from "./post-reading";
 import { PostLabels } from "./tags";
 import * as css from "./thread.module.css";
 import { EditThread } from "./thread-edit";
 import { ThreadMenu } from "./thread-menu";
+import { useThreadStart } from "./thread-reading";
 
 const close = () => {
   panel.value = undefined;
@@ -53,13 +53,17 @@ export function Thread({ parentId, replyId, communityId }: Props) {
   useEffect(() => {
     if (isOpen && replyId) thread.peek()?.replies.goTo(replyId, { highlight: true }).catch(toastFailure);
   }, [isOpen, replyId]);
+  const earlier = replyId ? undefined : positionInHistory(parentId);
+  useEffect(() => {
+    if (isOpen && earlier) thread.peek()?.replies.goTo(earlier.messageId, earlier).catch(toastFailure);
+  }, [isOpen, route.value]);
   const isGone = deletedThread.value === parentId || (opening.failure !== undefined && isRefusal(opening.failure));
   const open = thread.value?.parent.id === parentId ? thread.value : undefined;
   const channel = route.value.at === "community" ? channelOf(route.value.channelId ?? "") : undefined;
   const isPost = !!channel?.forum;
   const named = open?.parent.extra?.thread;
   const title = named?.name || (isPost ? (named ? text.forum.untitled : text.forum.post) : text.chat.thread);
-  usePostReading(isPost && named ? open : undefined, !!replyId);
+  useThreadStart(open, isPost && !!named, !!(replyId || earlier));
   return (
     <aside
       ref={panelElement}

@@ -1,5 +1,5 @@
 import { type Signal, useSignal } from "@preact/signals";
-import { ArrowUp, ChartBar, CornerDownLeft, Plus, Smile } from "lucide";
+import { ArrowUp, ChartBar, CornerDownLeft, Ellipsis, Plus, Smile } from "lucide";
 import type { ComponentType, RefObject } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { nameWithTime } from "../attachment/file-type";
@@ -67,6 +67,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
   const files = uploadsOf(draftId);
   const assistant = useSignal<Assistant>();
   const [isSubmitted, setSubmitted] = useState(false);
+  const [showsTools, setShowsTools] = useState(false);
   const isCommand = CommandInput && mayBeCommand(draft);
   const refill = (spans: SpanInput[]) => {
     setSubmitted(false);
@@ -86,6 +87,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
     const hasFailedFile = uploadsOf(draftId).some(({ state }) => state === "refused" || state === "lost");
     if (hasFailedFile) toast(text.message.fixFiles, "error");
     else {
+      setShowsTools(false);
       stopTyping(where, true);
       sendMessage(where, spans, parentId);
     }
@@ -111,6 +113,7 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
     <form
       ref={form}
       class={css.composer}
+      data-composer
       onKeyDown={handleKey}
       onSubmit={(event) => {
         event.preventDefault();
@@ -168,18 +171,28 @@ export function Composer({ where, name, parentId, mayAttach, mayEmbed, onPoll, C
           disabled={!mayAttach}
           onClick={() => fileInput.current?.click()}
         />
-        <FormatButton editor={editor} />
         <IconButton
-          icon={Smile}
-          label={text.message.emoji}
-          shortcut="Ctrl+E"
-          onClick={(event) => insertEmoji(event.currentTarget)}
+          icon={Ellipsis}
+          class={css.more}
+          label={text.chat.moreTools}
+          aria-expanded={showsTools}
+          onMouseDown={(event) => event.preventDefault()} // a phone keeps its keyboard
+          onClick={() => setShowsTools(!showsTools)}
         />
-        {onPoll && <IconButton icon={ChartBar} label={text.chat.createPoll} onClick={onPoll} />}
-        {mayEmbed && instance.value?.gifSearchEnabled && (
-          <GifButton onPick={(url) => send([{ type: "PLAINTEXT", text: url }])} />
-        )}
-        {mayAttach && <MemoButton onMemo={({ file, memo }) => attach([file], memo)} />}
+        <div class={css.tools}>
+          <FormatButton editor={editor} />
+          <IconButton
+            icon={Smile}
+            label={text.message.emoji}
+            shortcut="Ctrl+E"
+            onClick={(event) => insertEmoji(event.currentTarget)}
+          />
+          {onPoll && <IconButton icon={ChartBar} label={text.chat.createPoll} onClick={onPoll} />}
+          {mayEmbed && instance.value?.gifSearchEnabled && (
+            <GifButton onPick={(url) => send([{ type: "PLAINTEXT", text: url }])} />
+          )}
+          {mayAttach && <MemoButton onMemo={({ file, memo }) => attach([file], memo)} />}
+        </div>
         <span class={css.hint}>
           <span>
             {text.chat.newLine} <kbd>Shift</kbd> <kbd>Enter</kbd>

@@ -5,12 +5,15 @@ import * as css from "./sheet.module.css";
 
 /** The dialog with all keyboard shortcuts. */
 export function Sheet({ onClose }: { onClose: () => void }) {
-  const textBoxKeys = [
+  const otherKeys = [
+    { keys: "F6", name: () => text.find.nextRegion },
+    { keys: "Shift+F6", name: () => text.find.previousRegion },
+    { keys: "ArrowUp+ArrowDown", name: () => text.find.moveInList },
     { keys: "Enter", name: () => text.find.send },
     { keys: "Shift+Enter", name: () => text.find.newLine },
     { keys: "Escape", name: () => text.find.closeIt },
   ];
-  const all = [...actions.filter(({ keys }) => keys), ...textBoxKeys];
+  const all = [...actions.filter(({ keys }) => keys), ...otherKeys];
   return (
     <Dialog title={text.find.shortcuts} onClose={onClose}>
       <dl class={css.sheet}>

@@ -7,6 +7,7 @@ import { Boundary } from "./boundary";
 import { Button } from "./button";
 import { Centered } from "./centered";
 import { loadCode } from "./code";
+import { focusNewScreen } from "./page-focus";
 
 /** Without a connection, the client tries again after this time, in ms. */
 const retryMs = 2000;
@@ -27,6 +28,7 @@ export function onDemand<P extends object>(load: () => Promise<ComponentType<P>>
       const timer = setTimeout(attempt, retryMs);
       return () => clearTimeout(timer);
     }, [failure]);
+    useEffect(() => Screen && focusNewScreen(), [Screen]);
     if (!Screen) return failure ? <Unavailable failure={failure} /> : null;
     return (
       <Boundary>

@@ -1,5 +1,6 @@
 import { BellOff, Clapperboard, Search, SquarePen, Users } from "lucide";
 import { useRef, useState } from "preact/hooks";
+import { followArrowKeys } from "../parts/arrow-keys";
 import { Badge } from "../parts/badge";
 import { BotTag } from "../parts/bot-tag";
 import { ExcerptBoundary } from "../parts/boundary";
@@ -34,7 +35,7 @@ export function Groups({ openId }: { openId?: string }) {
         <IconButton icon={SquarePen} label={text.people.newMessage} onClick={() => setWriting(true)} />
       </header>
       <Filter value={query} onChange={setQuery} />
-      <div class={css.list}>
+      <div ref={followArrowKeys} class={css.list}>
         {!query && <FriendsLink />}
         {!query && <ClipsLink />}
         <Conversations openId={openId} query={query} onNew={() => setWriting(true)} />

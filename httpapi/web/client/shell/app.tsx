@@ -29,6 +29,7 @@ import * as css from "./app.module.css";
 import { Drawer } from "./drawer";
 import { Home } from "./home";
 import { Rail } from "./rail";
+import { RegionKeys } from "./regions";
 import { Sidebar } from "./sidebar";
 import { useTitle } from "./title";
 import { ConnectionBar, Starting, Unreachable } from "./trouble";
@@ -55,6 +56,7 @@ export function App() {
   useTitle();
   return (
     <>
+      {phase.value === "in" && <RegionKeys />}
       <Boundary resetOn={phase.value}>
         <Page />
       </Boundary>

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { followChannelDrags } from "../channel/channel-drag";
 import { CommunityTitle, openCommunityMenu } from "../community/community-title";
 import { openSwitcher } from "../find/switcher";
+import { followArrowKeys } from "../parts/arrow-keys";
 import { contextMenu } from "../parts/context-menu";
 import { Icon } from "../parts/icon";
 import { LoadError } from "../parts/load-error";
@@ -28,6 +29,8 @@ export function Channels({ communityId, openChannel }: Props) {
   const channels = list.value?.filter(isShown);
   const textChannels = channels?.filter(({ type }) => type === "TEXT") ?? [];
   useLastChannel(communityId, openChannel, textChannels);
+  const scroller = useDragging(communityId);
+  useEffect(() => followArrowKeys(scroller.current), []);
   return (
     <>
       <header class={css.head}>
@@ -43,7 +46,7 @@ export function Channels({ communityId, openChannel }: Props) {
         </span>
       </button>
       <MentionPointers>
-        <div class={css.list} ref={useDragging(communityId)}>
+        <div class={css.list} ref={scroller}>
           {!channels && (list.failure ? <LoadError of={list} /> : <Loading />)}
           {channels && <ChannelList communityId={communityId} channels={channels} openChannel={openChannel} />}
           <div class={css.rest} {...contextMenu((anchor) => openCommunityMenu(anchor, communityId))} />

@@ -1,4 +1,5 @@
 import { Inbox } from "lucide";
+import { followArrowKeys } from "../parts/arrow-keys";
 import { Badge } from "../parts/badge";
 import { Mark } from "../parts/bird";
 import { Icon } from "../parts/icon";
@@ -17,7 +18,7 @@ import { ReportsLink } from "./reports-link";
 /** The narrow list of communities at the left edge. */
 export function Rail() {
   return (
-    <nav class={css.rail} aria-label={text.chat.communities}>
+    <nav ref={followArrowKeys} class={css.rail} aria-label={text.chat.communities}>
       <DirectMessagesLink />
       <InboxLink />
       {!!reportCounts.value?.length && <ReportsLink />}

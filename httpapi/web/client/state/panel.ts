@@ -1,6 +1,6 @@
 import { effect, signal } from "@preact/signals";
 import { recall, remember } from "./memory";
-import { isFromHistory, route } from "./route";
+import { historyEntry, isFromHistory, route } from "./route";
 
 /** The panel beside a conversation. A thread is named by its first message, and may open at a reply. */
 export type Panel =
@@ -38,6 +38,12 @@ phoneQuery.addEventListener("change", () => {
   narrow.value = phoneQuery.matches;
 });
 
+/** Whether the open panel hides the conversation. The member list and the search leave most of it, except on phones. */
+export function isChatCovered(): boolean {
+  const show = panel.value?.show;
+  return show === "members" || show === "search" ? narrow.value : !!show && !wide.value;
+}
+
 /** Whether the drawer with communities and channels is open. */
 export const drawer = signal(false);
 
@@ -50,7 +56,7 @@ const { CloseWatcher: Watcher } = window as { CloseWatcher?: new () => CloseWatc
 
 effect(() => {
   if (!panel.value || !narrow.value || !Watcher) return;
-  if (panel.value.show === "thread" && history.state) return; // a post with its own entry: chat/forum-history.ts
+  if (panel.value.show === "thread" && historyEntry().view) return; // a post with its own entry: chat/forum-history.ts
   const watcher = new Watcher();
   watcher.onclose = () => {
     panel.value = undefined;

@@ -16,3 +16,6 @@ export function keepReadingPosition(conversationId: string, position: ReadingPos
   const [oldest = ""] = positions.keys();
   if (positions.size > maxPositions) positions.delete(oldest);
 }
+
+/** The lists on the screen, by the ID of their conversation or thread. Each function measures where its list stands. */
+export const shownLists = new Map<string, () => ReadingPosition | undefined>();

@@ -1,4 +1,5 @@
 import { signal } from "@preact/signals";
+import { type ReadingPosition, shownLists } from "./reading-position";
 
 /** What the URL of the page names. */
 export type Route =
@@ -98,14 +99,47 @@ export const isSettings = ({ at }: Route) => at === "settings" || at === "instan
 /** Whether the browser's Back or Forward button has led to the route. */
 export let isFromHistory = false;
 
+/** The state of an entry in the browser's history, except for settings pages. */
+interface Entry {
+  /** Where the lists stood when the user left the entry. */
+  positions?: Record<string, ReadingPosition | undefined>;
+  /** What a forum shows in place of its list: chat/forum-history.ts. */
+  view?: "post" | "form";
+  /** How many entries before this one have the same URL and view. */
+  jumps?: number;
+}
+
+export const historyEntry = (): Entry => (typeof history.state === "object" && history.state) || {};
+
+function keepPositions() {
+  if (shownLists.size === 0 || isSettings(route.peek())) return;
+  const positions = Object.fromEntries([...shownLists].map(([id, measure]) => [id, measure()]));
+  history.replaceState({ ...historyEntry(), positions }, "");
+}
+
+/** Where a conversation or thread stood, if Back or Forward has returned to it. */
+export const positionInHistory = (listId: string) => (isFromHistory ? historyEntry().positions?.[listId] : undefined);
+
+/** Lets Back undo the jump that follows, although the URL stays the same. */
+export function recordJump() {
+  keepPositions();
+  const { view, jumps = 0 } = historyEntry();
+  history.pushState({ view, jumps: jumps + 1 }, "");
+}
+
+/** A message doesn't count as open, because the user may have scrolled away from it. */
+function isOpen(path: string): boolean {
+  const named = parse(path);
+  if ("messageId" in named && named.messageId) return false;
+  return path === location.pathname || path === location.pathname + location.search;
+}
+
 /**
  * Goes to another path of the client. A path that is open already gets no new entry in the browser's history. The
  * entries of settings pages contain the path from which the user opened the settings.
  */
-export function go(
-  path: string,
-  { replace = path === location.pathname || path === location.pathname + location.search } = {},
-) {
+export function go(path: string, { replace = isOpen(path) } = {}) {
+  if (!replace) keepPositions();
   const next = parse(path);
   const origin = isSettings(route.peek()) ? history.state : location.pathname;
   history[replace ? "replaceState" : "pushState"](isSettings(next) ? origin : null, "", path);

@@ -1,12 +1,10 @@
-import { batch, effect, signal } from "@preact/signals";
+import { batch, signal } from "@preact/signals";
 import { command, on, onResync, read } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { conversationOf } from "./conversation";
 import { me } from "./me";
-import { unseenRepliesTo } from "./notification";
 import { onReactions, replaceBy } from "./reaction";
 import { withoutQuoteOf, withQuoteOf } from "./reply";
-import { isAttentive, markThreadRead } from "./unread";
 import { MessageWindow, type Page, type Source } from "./window";
 
 /** A thread: its first message and the replies. */
@@ -45,12 +43,6 @@ export function closeThread(id: string) {
   if (openedId === id) openedId = undefined;
   if (thread.peek()?.parent.id === id) thread.value = undefined;
 }
-
-// The user reads the replies of the open thread.
-effect(() => {
-  const id = thread.value?.parent.id;
-  if (id && isAttentive.value && unseenRepliesTo(id) > 0) markThreadRead(id);
-});
 
 export async function setSubscribed(isOn: boolean) {
   const parentMessageId = openedId ?? "";

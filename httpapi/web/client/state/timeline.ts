@@ -1,3 +1,4 @@
+import { signal } from "@preact/signals";
 import { focus, on, onResync, read, reportGap } from "../wire/connection";
 import type { Message } from "../wire/types";
 import { type Conversation, conversationOf } from "./conversation";
@@ -10,7 +11,7 @@ import { type ReadingPosition, readingPositionIn } from "./reading-position";
 import { withoutQuoteOf, withQuoteOf } from "./reply";
 import { isRefusal } from "./resource";
 import { route } from "./route";
-import { countExactly, isWatched, peekUnread, unreadKnown } from "./unread";
+import { countExactly, peekUnread, recount, unreadKnown } from "./unread";
 import { MessageWindow } from "./window";
 
 // The conversations that were open last stay in memory. Their channels stay in focus, so that they remain up to date.
@@ -25,6 +26,8 @@ export function timelineOf(where: Conversation, communityId?: string): MessageWi
   timelines.set(where.id, timeline); // moves it to the end of the map, so that the oldest comes first
   for (const [id, old] of timelines) if (id !== where.id) old.release(readingPositionIn(id)?.messageId);
   keepNewest(maxTimelines);
+  timeline.isOpening.value = true;
+  timeline.lastSeen.value = undefined;
   community = communityId;
   focus(channelIds(), community);
   if (timeline.loaded.peek()) scrollToStart(timeline, readingPositionIn(where.id));
@@ -65,12 +68,14 @@ const pauseAfter = 30_000;
 let pauseTimer = 0;
 /** The channels that have missed events during such a pause. */
 let paused: string[] = [];
+export const isPaused = signal(false);
 
 /** Pauses the channels of a hidden page, and catches up with them when the page is visible again. */
 export function followVisibility() {
   clearTimeout(pauseTimer);
   if (document.hidden) pauseTimer = setTimeout(pause, pauseAfter);
-  else for (const id of paused.splice(0)) void catchUp(id);
+  else for (const id of paused.splice(0)) catchUp(id);
+  isPaused.value = paused.length > 0;
 }
 document.addEventListener("visibilitychange", followVisibility);
 followVisibility();
@@ -78,19 +83,15 @@ followVisibility();
 function pause() {
   keepNewest(1); // the others load again when the user opens them
   paused = channelIds();
+  isPaused.value = paused.length > 0;
   focus([], community);
 }
 
-async function catchUp(id: string) {
-  const timeline = timelines.get(id);
-  const { lastRead } = peekUnread(id);
+function catchUp(id: string) {
   focus(channelIds(), community);
   positions.delete(id);
   void countExactly(id);
   reportGap(id);
-  if (!timeline?.loaded.peek()) return;
-  await timeline.refresh(); // the gap has started it
-  timeline.firstUnread.value = messageAfter(timeline, lastRead) ?? timeline.firstUnread.peek();
 }
 
 function messageAfter(timeline: MessageWindow, messageId?: string): string | undefined {
@@ -100,9 +101,9 @@ function messageAfter(timeline: MessageWindow, messageId?: string): string | und
 }
 
 /** Makes the list scroll to where the user has left it, or else to the first unread message, if that is loaded. */
-function scrollToStart(timeline: MessageWindow, leftAt?: ReadingPosition) {
+function scrollToStart(timeline: MessageWindow, leftAt?: ReadingPosition, firstByCount?: string) {
   const { messages, lastRead } = peekUnread(timeline.conversation.id);
-  const first = messages > 0 ? messageAfter(timeline, lastRead) : undefined;
+  const first = messages > 0 ? (messageAfter(timeline, lastRead) ?? firstByCount) : undefined;
   timeline.firstUnread.value = first;
   if (leftAt && timeline.has(leftAt.messageId)) timeline.target.value = leftAt;
   else if (first) timeline.target.value = { messageId: first };
@@ -115,7 +116,9 @@ export const loadedRows = (where: Conversation): readonly Message[] => timelines
 const maxUnreadInPage = 40;
 
 /** Loads the messages at which the user has left, or else the first unread ones, or else the newest. */
-export async function openTimeline(timeline: MessageWindow) {
+export const openTimeline = (timeline: MessageWindow) => timeline.open(() => loadStart(timeline));
+
+async function loadStart(timeline: MessageWindow) {
   if (!timeline.loaded.peek()) await untilInSync(); // the counts from before an outage don't say where to open it
   const leftAt = readingPositionIn(timeline.conversation.id);
   await unreadKnown;
@@ -127,11 +130,24 @@ export async function openTimeline(timeline: MessageWindow) {
   if (leftAt) await timeline.goTo(leftAt.messageId, leftAt).catch(() => timeline.toEnd());
   else if (messages > maxUnreadInPage && lastRead) await timeline.goTo(lastRead).catch(() => timeline.toEnd());
   else await timeline.toEnd();
-  scrollToStart(timeline, leftAt);
+  if (!timeline.loaded.peek() && lastRead) timeline.lastSeen.value = { id: lastRead }; // for the next attempt
+  // The last read message is deleted, or the DM is new. A channel that the user has never read starts at its end.
+  const lacksLastRead = lastRead ? !timeline.has(lastRead) : timeline.conversation.kind === "group";
+  scrollToStart(timeline, leftAt, lacksLastRead && !leftAt ? await timeline.firstOfNewest(messages) : undefined);
 }
 
+/** Scrolls back to an earlier position, or opens the conversation anew if that message is deleted. */
+export const returnTo = (timeline: MessageWindow, position: ReadingPosition) =>
+  timeline.open(() => {
+    void countExactly(timeline.conversation.id);
+    return timeline.goTo(position.messageId, position).catch(() => loadStart(timeline));
+  });
+
 /** Scrolls to a message. For a reply it scrolls to the first message of the thread, and opens the thread. */
-export async function openMessage(timeline: MessageWindow, messageId: string) {
+export const openMessage = (timeline: MessageWindow, messageId: string) =>
+  timeline.open(() => loadMessage(timeline, messageId));
+
+async function loadMessage(timeline: MessageWindow, messageId: string) {
   void countExactly(timeline.conversation.id);
   const request = route.peek();
   await timeline.goTo(messageId, { highlight: true }).catch(() => undefined);
@@ -142,16 +158,13 @@ export async function openMessage(timeline: MessageWindow, messageId: string) {
     panel.value = { show: "thread", parentId: parentMessageId, replyId: messageId };
 }
 
+type StreamPosition = { ep?: number; seq?: number };
 type EventFields = { channelId?: string | null; directMessageGroupId?: string | null };
 const timelineFor = (event: EventFields) => timelines.get(conversationOf(event).id);
 
-const handleMessage = ({ message }: { message: Message }) => {
-  const timeline = timelineFor(message);
-  if (!timeline || message.parentMessageId) return;
-  timeline.add(message);
-  // The line "New" stands above the first message that has arrived while the user was not looking.
-  if (message.authorId === me.peek()?.id || isWatched(timeline.conversation.id)) return;
-  if (peekUnread(timeline.conversation.id).messages === 1) timeline.firstUnread.value = message.id;
+const handleMessage = ({ message }: { message: Message }, frame: StreamPosition) => {
+  refreshAfterGap(message, frame); // first, or the message would count as seen, with the missing ones before it
+  if (!message.parentMessageId) timelineFor(message)?.add(message);
 };
 on("newMessage", handleMessage);
 on("newDirectMessage", handleMessage);
@@ -200,20 +213,23 @@ onResync(() => {
 });
 on("gap", ({ messages, changes }) => {
   const missed = new Set([...messages, ...changes].map((stream) => stream.slice(stream.indexOf(":") + 1)));
-  for (const [id, timeline] of timelines) if (missed.has(id) && timeline.loaded.peek()) void timeline.refresh();
+  for (const [id, timeline] of timelines) if (missed.has(id) && timeline.loaded.peek()) void loadMissed(timeline);
 });
+
+async function loadMissed(timeline: MessageWindow) {
+  await timeline.refresh();
+  if (timeline.unseen().length > 0) recount(timeline.conversation); // no event has counted them
+}
 
 // The messages and replies of a conversation are numbered without a gap. If a number is missing, or another server
 // process has taken over the conversation (a new epoch), messages may have been lost.
 const positions = new Map<string, { ep: number; seq: number }>();
-const refreshAfterGap = (event: EventFields, { ep, seq }: { ep?: number; seq?: number }) => {
+const refreshAfterGap = (event: EventFields, { ep, seq }: StreamPosition) => {
   const { id } = conversationOf(event);
   const timeline = timelines.get(id);
   if (!timeline || ep === undefined || seq === undefined) return;
   const last = positions.get(id);
   positions.set(id, { ep, seq });
-  if (last && (last.ep !== ep || seq > last.seq + 1) && timeline.loaded.peek()) void timeline.refresh();
+  if (last && (last.ep !== ep || seq > last.seq + 1) && timeline.loaded.peek()) void loadMissed(timeline);
 };
-on("newMessage", ({ message }, frame) => refreshAfterGap(message, frame));
-on("newDirectMessage", ({ message }, frame) => refreshAfterGap(message, frame));
 on("newThreadReply", ({ reply }, frame) => refreshAfterGap(reply, frame));

@@ -59,7 +59,7 @@ export function unreadOf(id: string): Unread {
 export const peekUnread = (id: string) => untracked(() => unreadOf(id));
 
 /** Whether the user is looking at this page: its window has the focus and is visible. */
-export const isAttentive = signal(document.hasFocus());
+export const isAttentive = signal(document.hasFocus() && !document.hidden);
 const updateAttention = () => {
   isAttentive.value = document.hasFocus() && !document.hidden;
 };
@@ -67,7 +67,7 @@ addEventListener("focus", updateAttention);
 addEventListener("blur", updateAttention);
 document.addEventListener("visibilitychange", updateAttention);
 
-/** The conversation whose newest message is in view, if any. The message list sets it. */
+/** The conversation whose newest messages the user is watching, if any. The message list sets it. */
 export const endInView = signal<string | undefined>(undefined);
 
 /** Whether the user sees new messages of a conversation at once. */
@@ -76,7 +76,9 @@ export const isWatched = (id: string) => isAttentive.value && endInView.value ==
 /** The conversation that the user has marked as unread. It does not become read again until he leaves it. */
 let markedUnread: string | undefined;
 
-const isReadAtOnce = (id: string) => isWatched(id) && markedUnread !== id;
+export const isMarkedUnread = (id: string) => markedUnread === id;
+
+const isReadAtOnce = (id: string) => isWatched(id) && !isMarkedUnread(id);
 
 // Counts from the server
 
@@ -180,7 +182,7 @@ function countStale() {
   overtaken.clear();
 }
 
-function recount(where: Conversation) {
+export function recount(where: Conversation) {
   stale.set(where.id, where);
   countStaleSoon();
 }

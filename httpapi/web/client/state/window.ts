@@ -1,4 +1,4 @@
-import { signal } from "@preact/signals";
+import { batch, signal } from "@preact/signals";
 import type { Failure } from "../wire/failure";
 import type { Message } from "../wire/types";
 import type { Conversation } from "./conversation";
@@ -30,8 +30,21 @@ interface Target {
 
 type Rows = readonly Message[];
 
+/** A message, which may be deleted or not loaded. */
+export type Place = Pick<Message, "id"> & Partial<Pick<Message, "sentAt">>;
+
+/** The place before the first message. */
+export const beforeAll: Place = { id: "", sentAt: new Date(0).toISOString() };
+
+export function rowsAfter(rows: Rows, { id, sentAt = "" }: Place): Rows {
+  const index = rows.findLastIndex((row) => row.id === id);
+  return index < 0 ? rows.filter((row) => Date.parse(row.sentAt) > Date.parse(sentAt)) : rows.slice(index + 1);
+}
+
 /** This many rows are dropped at once, because after each drop the browser lays out the page again. */
 const dropAtOnce = 50;
+/** The search for the first unread message loads at most this many older pages. */
+const maxPagesBack = 10;
 
 /**
  * The loaded part of a conversation or thread, oldest message first. `atStart` and `atEnd` say whether it reaches the
@@ -48,10 +61,19 @@ export class MessageWindow {
   /** The message to which the list scrolls next, and whether it highlights the message. The list then clears this. */
   readonly target = signal<Target | undefined>(undefined);
 
+  /** Whether the list has yet to learn where it starts. */
+  readonly isOpening = signal(true);
+  /** Whether messages may be missing, until `refresh` succeeds. */
+  readonly isStale = signal(false);
+  /** The window never skips the messages after this one by itself. state/reading.ts moves it. */
+  readonly lastSeen = signal<Place | undefined>(undefined);
+  /** Whether the user sees each message as it arrives. */
+  isWatched = () => false;
+
   /** The first message in view, which must not be dropped; undefined while the user is at the newest messages. */
   firstInView: string | undefined;
 
-  /** Whether the rows are from the offline copy. Newer ones may exist, so seeing the last one reads nothing. */
+  /** Whether the rows are from the offline copy. Such a window is never opened, so nothing in it becomes read. */
   isStored = false;
 
   readonly conversation: Conversation;
@@ -79,19 +101,44 @@ export class MessageWindow {
     return this.rows.peek().some(({ id }) => id === messageId);
   }
 
+  /** The rows after `lastSeen`. */
+  unseen(): Rows {
+    return this.lastSeen.value ? rowsAfter(this.rows.value, this.lastSeen.value) : [];
+  }
+
+  /** Runs a function that chooses where the list starts. Nothing counts as seen before it ends. */
+  async open(position: () => Promise<void>) {
+    try {
+      await position();
+    } finally {
+      this.isOpening.value = false;
+    }
+  }
+
+  /** Loads this many of the newest messages, as far as they fit, and returns the ID of the first. */
+  async firstOfNewest(count: number): Promise<string | undefined> {
+    const wanted = Math.min(count, this.source.maxRows);
+    for (let i = 0; i < maxPagesBack && this.rows.peek().length < wanted; i++) await this.older();
+    return count > 0 ? this.rows.peek().slice(-count)[0]?.id : undefined;
+  }
+
   /** Loads the newest messages. */
   toEnd(): Promise<void> {
     return this.once("end", async () => {
       this.firstInView = undefined;
-      if (!this.loaded.peek() || !this.atEnd.peek()) this.replace(await this.source.end());
+      if (!this.loaded.peek() || !this.atEnd.peek() || this.isStale.peek()) this.replace(await this.source.end());
     });
   }
 
   /** Loads the messages around a message, scrolls to it, and may highlight it. Fails if the message does not exist. */
   async goTo(messageId: string, how: Omit<Target, "messageId"> = {}): Promise<void> {
+    if (messageId === this.parent) {
+      this.target.value = { messageId, ...how }; // it stands above the rows
+      return;
+    }
     let missing: Failure | undefined;
     await this.once(`around ${messageId}`, async () => {
-      if (!this.has(messageId)) {
+      if (!this.has(messageId) || this.isStale.peek()) {
         const page = await this.source.around(messageId).catch((reason: Failure) => {
           missing = reason;
         });
@@ -134,15 +181,37 @@ export class MessageWindow {
 
   /** Loads the messages in view again, after events may have been lost. */
   refresh(): Promise<void> {
+    this.isStale.value = true;
     return this.once("refresh", async () => {
-      const { firstInView } = this;
-      const around =
-        firstInView &&
-        this.source.around(firstInView).catch((reason: Failure) => {
-          if (reason.temporary) throw reason; // otherwise the message was deleted
-        });
-      this.replace((around && (await around)) || (await this.source.end()));
+      this.replace((await this.pageAround(this.firstInView)) ?? (await this.pageAfterSeen()));
+      this.isStale.value = false;
     });
+  }
+
+  private async pageAround(messageId?: string): Promise<Page | undefined> {
+    if (!messageId) return undefined;
+    return this.source.around(messageId).catch((reason: Failure) => {
+      if (reason.temporary) throw reason;
+      return undefined; // the message was deleted
+    });
+  }
+
+  /** The newest messages, unless they leave out some that the user hasn't seen. */
+  private async pageAfterSeen(): Promise<Page> {
+    const seen = this.lastSeen.peek();
+    let page = await this.source.end();
+    if (!seen || !page.hasOlder || page.messages.some(({ id }) => id === seen.id)) return page;
+    const around = await this.pageAround(seen.id);
+    if (around) return around;
+    // Without a message to start from, the only way leads back from the end.
+    const isAllUnseen = () => rowsAfter(page.messages, seen).length === page.messages.length;
+    for (let i = 0; i < maxPagesBack && page.hasOlder && page.messages[0] && isAllUnseen(); i++) {
+      const { messages, hasOlder } = await this.source.older(page.messages[0].id);
+      const all = [...messages, ...page.messages];
+      const { maxRows } = this.source;
+      page = { messages: all.slice(0, maxRows), hasOlder, hasNewer: page.hasNewer || all.length > maxRows };
+    }
+    return page;
   }
 
   /**
@@ -156,7 +225,7 @@ export class MessageWindow {
         .peek()
         .slice(-dropAtOnce)
         .some(({ id }) => id === returnTo);
-    this.firstInView = this.target.value = undefined;
+    this.firstInView = this.target.value = this.lastSeen.value = undefined;
     if (!this.atEnd.peek() || !keepsMessage) {
       this.loaded.value = false;
       this.rows.value = [];
@@ -168,15 +237,16 @@ export class MessageWindow {
 
   /** Adds a new message at the end. */
   add(message: Message) {
+    if (this.isWatched() && !this.has(message.id)) this.lastSeen.value = message;
     this.applyChange((rows) => {
       if (!this.atEnd.peek() || rows.some(({ id }) => id === message.id)) return rows;
       const next = [...rows, message];
       if (next.length <= this.source.maxRows) return next;
-      if (this.firstInView === undefined) {
+      if (this.firstInView === undefined && this.unseen().length < rows.length - dropAtOnce) {
         this.atStart.value = false;
         return next.slice(dropAtOnce);
       }
-      // The user reads older messages, which must stay. The new one is loaded when he scrolls down.
+      // The older messages are in view or unseen, and must stay. Scrolling down loads the new one.
       this.atEnd.value = false;
       return rows;
     });
@@ -208,10 +278,13 @@ export class MessageWindow {
   }
 
   private replace(page: Page) {
-    this.atStart.value = !page.hasOlder;
-    this.atEnd.value = !page.hasNewer;
-    this.loaded.value = true;
-    this.rows.value = this.withChanges(page.messages);
+    batch(() => {
+      this.atStart.value = !page.hasOlder;
+      this.atEnd.value = !page.hasNewer;
+      this.loaded.value = true;
+      this.rows.value = this.withChanges(page.messages);
+      this.isStale.value = this.loading.has("refresh");
+    });
   }
 
   /** Runs one load after the other. A load with the name of an unfinished one is not started again. */

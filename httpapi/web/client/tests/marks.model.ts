@@ -199,6 +199,7 @@ const actions: Record<string, [weight: number, play: (place: Place) => unknown]>
       if (!parentId) return;
       await openPlace(place);
       await openThread(parentId);
+      unread.markThreadRead(parentId);
     },
   ],
   leave: [2, leave],

@@ -182,6 +182,15 @@ test("a session that can't be resumed starts again, and the client fetches every
   assert.deepEqual((await world.peer.open()).resume, { session: "s3", n: 0, at: {} });
 });
 
+test("a resumed session is replaying until it has handled the missed events", async () => {
+  const world = await online({ ev: "resumed", d: { session: "s2", replayed: 2 } });
+  world.hidden = true; // events are handled immediately
+  const states: boolean[] = [];
+  world.handlers.on("deleteMessage", () => states.push(world.socket.isReplaying.value));
+  for (const n of [1, 2, 3]) world.peer.emit(event(n));
+  assert.deepEqual(states, [true, true, false]);
+});
+
 test("only a gap of unknown extent makes the client fetch everything", async () => {
   for (const others of [false, true]) {
     const world = await online();

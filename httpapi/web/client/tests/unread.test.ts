@@ -230,7 +230,7 @@ test("a channel gets its exact count when it opens, and when a hidden page retur
   assert.deepEqual(inFocus(), ["dock"]);
   await answer("receipt.count", count("dock", 3));
   await answer("message.list", page("dock", "m6", "m5", "m4", "m3"));
-  assert.deepEqual([peekUnread("dock").messages, timeline.firstUnread.value], [3, "m4"]);
+  assert.deepEqual([peekUnread("dock").messages, timeline.has("m6")], [3, true]);
 });
 
 test("a channel that was unread at the start gets its exact count when it opens, and after a resync", async () => {

@@ -19,7 +19,7 @@ const socket = new Socket({
 
 export const { on, onResync } = handlers;
 export const { read, command, notify, focus, repeatUnread, connect, disconnect, retryNow, retryAt } = socket;
-export const connectionState = socket.state;
+export const { state: connectionState, isReplaying } = socket;
 export const connectedUserId = socket.userId;
 
 /** Makes all parts of the client fetch a channel again, because it has missed events while it was out of focus. */

@@ -48,7 +48,7 @@ export interface Environment {
   random(): number;
 }
 
-type Greeting = { session: string; user?: { id: string }; limits?: { frameBytes: number } };
+type Greeting = { session: string; user?: { id: string }; replayed?: number; limits?: { frameBytes: number } };
 
 /** The close codes of the protocol that need a special reaction. After all others the client resumes its session. */
 const closeCode = { goingAway: 4000, badToken: 4003, loginEnded: 4004, sessionTaken: 4011 };
@@ -79,6 +79,8 @@ export class Socket {
   readonly retryAt = signal(0);
   /** Whose session it is. A login in another tab replaces the cookie, and so the user of the next session. */
   readonly userId = signal("");
+  /** Whether the events that a resumed session has missed are still arriving. */
+  readonly isReplaying = signal(false);
 
   readonly #env: Environment;
   readonly #clock: Clock;
@@ -102,6 +104,7 @@ export class Socket {
   /** The number of the last event that was handled, and the last one that the server knows to be handled. */
   #lastEvent = 0;
   #lastAcknowledged = 0;
+  #lastReplayed = 0;
 
   #endWork?: () => void;
   #cancelReconnect?: Cancel;
@@ -275,7 +278,9 @@ export class Socket {
   }
 
   /** Called when the server has accepted the connection. Sends the requests that are still waiting for a reply. */
-  #goOnline({ session, user, limits }: Greeting) {
+  #goOnline({ session, user, limits, replayed = 0 }: Greeting) {
+    this.#lastReplayed = this.#lastEvent + replayed;
+    this.isReplaying.value = replayed > 0;
     if (user) this.userId.value = user.id;
     this.#session = session;
     this.#maxFrameBytes = limits?.frameBytes ?? this.#maxFrameBytes;
@@ -309,6 +314,7 @@ export class Socket {
         this.#env.handlers.handle(event);
       }
     });
+    this.isReplaying.value = this.#lastEvent < this.#lastReplayed;
     if (this.#lastEvent - this.#lastAcknowledged >= acknowledgeCount) this.#acknowledge();
   }
 

@@ -1,0 +1,59 @@
+import { useEffect } from "preact/hooks";
+import { listEntry } from "../chat/list-entry";
+import { textBoxFor } from "../composer/focus";
+import { focusLandmark, focusMain, focusNewScreen, tabStops } from "../parts/page-focus";
+import { onPageKeys } from "../state/key";
+import { isChatCovered } from "../state/panel";
+import { route } from "../state/route";
+import { text } from "../text";
+import * as css from "./app.module.css";
+
+const regionSelector = "nav, main, aside, [data-messages], [data-composer]";
+
+const coveringPanel = () => (isChatCovered() ? document.querySelector<HTMLElement>("main aside") : null);
+
+/** The parts of the page between which F6 moves. */
+function regions(): HTMLElement[] {
+  const cover = coveringPanel();
+  return [...document.querySelectorAll<HTMLElement>(regionSelector)].filter(
+    (region) => region.checkVisibility() && (!cover || cover.contains(region) || region.matches("nav")),
+  );
+}
+
+function enter(region: HTMLElement) {
+  if (region.matches("[data-messages]")) {
+    listEntry.by = "keys";
+    return region.focus();
+  }
+  const stops = tabStops(region).filter((control) => control.closest(regionSelector) === region);
+  const preferred = region.localName === "form" ? "textarea" : "nav :is([aria-current=page], [aria-current=true])";
+  const stop = stops.findLast((control) => control.matches(preferred)) ?? stops[0];
+  if (stop) stop.focus();
+  else focusLandmark(region);
+}
+
+function enterNext(step: 1 | -1) {
+  const all = regions();
+  const current = all.findLastIndex((region) => region.contains(document.activeElement));
+  const next = all.at(Math.max(-1, current + step) % all.length);
+  if (next) enter(next);
+}
+
+function skip() {
+  const cover = coveringPanel();
+  const textBox = cover ? cover.querySelector("textarea") : textBoxFor();
+  if (textBox) textBox.focus();
+  else if (cover) enter(cover);
+  else focusMain();
+}
+
+/** The keyboard's ways across the page: the skip link, F6, and the focus on a screen that has opened. */
+export function RegionKeys() {
+  useEffect(() => onPageKeys({ F6: () => enterNext(1), "Shift+F6": () => enterNext(-1) }), []);
+  useEffect(focusNewScreen, [route.value]);
+  return (
+    <button type="button" class={css.skip} onClick={skip}>
+      {text.chat.skip}
+    </button>
+  );
+}

@@ -1,0 +1,25 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import "./browser";
+import { describeMessage } from "../chat/announcement";
+import type { Message } from "../wire/types";
+
+const photo = { filename: "boat.png", fileType: "IMAGE" };
+const cases: Record<string, object> = {
+  "Image boat.png": { attachments: [photo] },
+  "Look, Image A red boat": {
+    spans: [{ type: "PLAINTEXT", text: "Look" }],
+    attachments: [{ ...photo, description: "A red boat" }],
+  },
+  Spoiler: { attachments: [{ ...photo, filename: "SPOILER_boat.png", description: "It sinks" }] },
+  "Video launch.mp4, File plan.pdf": {
+    attachments: [{ filename: "launch.mp4", fileType: "VIDEO" }, { filename: "plan.pdf" }],
+  },
+  "Voice message": { attachments: [{ filename: "memo.mp3", memo: {} }] },
+  "Forwarded, Image boat.png": { extra: { forwarded: {} }, attachments: [photo] },
+  "1 new message": { extra: { components: [] } },
+};
+
+for (const [wanted, content] of Object.entries(cases))
+  test(`a screen reader hears "${wanted}"`, () =>
+    assert.equal(describeMessage({ spans: [], attachments: [], ...content } as unknown as Message), wanted));

@@ -1,0 +1,75 @@
+package web_test
+
+import (
+	"fmt"
+	"path"
+	"strings"
+	"testing"
+
+	"github.com/rookery-chat/rookery/httpapi/web/webtest"
+)
+
+// TestWithoutMouseOrEyes crosses the page with keys, listens like a screen reader, and zooms in.
+func TestWithoutMouseOrEyes(t *testing.T) {
+	t.Parallel()
+	type object = map[string]any
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	channel := bea.PathOf("announcements")
+	webtest.Ask[any](bea, "POST", "/api/forums",
+		object{"communityId": strings.Split(channel, "/")[2], "name": "help", "type": "TEXT", "isPrivate": false})
+	oskar.Open(channel)
+
+	const announcement = `document.querySelector("[data-messages] ~ [aria-live] > span")`
+	for range 2 {
+		bea.Post(channel, "Ahoy")
+		oskar.Until(announcement + ` !== globalThis.heard && ` + announcement + `.textContent === "bea: Ahoy"`)
+		oskar.Until(`globalThis.heard = ` + announcement + `, true`)
+	}
+
+	hasFocus := func(selector string) { oskar.Until(fmt.Sprintf(`document.activeElement.matches(%q)`, selector)) }
+	for _, step := range [][2]string{
+		{"F6", "[data-community]"}, {"Shift+Tab", "#app > button"}, {"Enter", "textarea"},
+		{"Shift+F6", "[data-message]"}, {"Shift+F6", "main > header button"}, {"Shift+F6", "a[title=announcements]"},
+		{"Tab", "[data-channel] [aria-haspopup]"}, {"Tab", "footer button"}, {"Shift+Tab", "[data-channel] button"},
+		{"Home", "h3 button"}, {"ArrowDown", "a[title=general]"},
+	} {
+		oskar.Press(step[0])
+		hasFocus(step[1])
+	}
+	oskar.Fill("Message", "A draft")
+	for _, screen := range []string{oskar.PathOf("help"), "/settings/profile", "/inbox", "/friends"} {
+		oskar.Go(screen)
+		hasFocus("main, main *")
+	}
+
+	oskar.Go(channel)
+	undoJump := func(apiPath string, body object, word string) (originalID string) {
+		originalID = postNumbered(bea, apiPath, body, word, 160)
+		body["replyToId"] = originalID
+		postNumbered(bea, apiPath, body, "Quoting "+word, 1)
+		oskar.Until(inView("Quoting " + word + " 1"))
+		oskar.ClickOn(fmt.Sprintf(`document.querySelector("[data-message] a[href$='%s']")`, originalID))
+		oskar.Until(inView(word + " 2"))
+		oskar.Until(`history.back(), true`)
+		oskar.Until(inView("Quoting " + word + " 1"))
+		return originalID
+	}
+	parent := undoJump("/api/messages", object{"channelId": path.Base(channel)}, "Notice")
+	oskar.Go(channel + "?thread=" + parent)
+	undoJump("/api/threads/"+parent+"/replies", object{}, "Reply")
+
+	for _, size := range []webtest.Window{{Width: 320, Height: 256}, {Width: 320, Height: 180}, {Width: 844, Height: 390}, webtest.Phone} {
+		oskar.Resize(size)
+		for list, address := range map[string]string{"Messages": channel, "Replies": channel + "?thread=" + parent} {
+			oskar.Open(address)
+			oskar.Screenshot(fmt.Sprintf("low-%d-%s", size.Height, list))
+			height := webtest.Eval[int64](oskar, `document.querySelector("[aria-label=`+list+`]").clientHeight`)
+			if height < size.Height/2 {
+				t.Errorf("%s get %d of %d px, want at least half", list, height, size.Height)
+			}
+		}
+	}
+}
