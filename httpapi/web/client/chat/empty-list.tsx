@@ -6,7 +6,8 @@ import { text } from "../text";
 import * as css from "./message-list.module.css";
 
 /** Shown in a conversation without messages. */
-export function Empty() {
+export function Empty({ isStored }: { isStored: boolean }) {
+  if (isStored) return <li class={css.empty}>{text.trouble.unreachable}</li>;
   const place = route.value;
   const isReadOnly =
     place.at === "community" && lacks("CREATE_MESSAGE", { id: place.channelId ?? "", communityId: place.communityId });

@@ -129,7 +129,7 @@ export function MessageList({ messages, communityId, head }: Props) {
           onMouseLeave={hideToolbar}
         >
           {!messages.loaded.value && !messages.failure.value && <Skeleton />}
-          {messages.loaded.value && rows.length === 0 && !messages.parent && <Empty />}
+          {messages.loaded.value && rows.length === 0 && !messages.parent && <Empty isStored={messages.isStored} />}
           {head}
           {rows.map((message, i) =>
             isFolded(message) ? (

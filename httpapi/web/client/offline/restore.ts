@@ -50,7 +50,7 @@ export function useShownMessages(timeline: MessageWindow): MessageWindow {
   const shown = isMissing && stored?.conversation === where ? stored : timeline;
   const needsPage = isMissing && isOffline.value && shown === timeline;
   useEffect(() => {
-    if (needsPage) void readPage(where.id).then(async (page) => page && setStored(await windowOf(where, page)));
+    if (needsPage) void readPage(where.id).then(async (page) => setStored(await windowOf(where, page ?? [])));
   }, [needsPage, where]);
   useEffect(() => () => setStored(undefined), [isMissing, where]);
   return shown;
@@ -66,6 +66,6 @@ async function windowOf(where: Conversation, messages: Message[]): Promise<Messa
     maxRows: messages.length,
   });
   stored.isStored = true;
-  await stored.toEnd();
+  await stored.toEnd(); // without `open`, so that nothing in it counts as seen
   return stored;
 }
