@@ -96,12 +96,13 @@ export function Completion({ id, choices, active, anchor, onChoose }: Props) {
     const element = list.current;
     if (!element) return;
     element.showPopover();
-    const { left, top, bottom, width } = anchor.getBoundingClientRect();
-    const fitsAbove = top > element.offsetHeight + 16;
+    const { left, top, bottom } = anchor.getBoundingClientRect();
+    const width = (anchor.closest("[data-composer]") ?? anchor).clientWidth;
+    const opensAbove = top > Math.min(element.offsetHeight + 16, innerHeight - bottom);
     element.style.left = `${left}px`;
     element.style.width = `${Math.min(width, 440)}px`;
-    element.style.top = fitsAbove ? "auto" : `${bottom + 4}px`;
-    element.style.bottom = fitsAbove ? `${innerHeight - top + 4}px` : "auto";
+    element.style.top = opensAbove ? "auto" : `${bottom + 4}px`;
+    element.style.bottom = opensAbove ? `${innerHeight - top + 4}px` : "auto";
   }, [anchor, choices.length]);
   return (
     <div ref={list} id={id} popover="manual" role="listbox" aria-label={text.message.suggestions} class={css.list}>
