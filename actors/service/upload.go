@@ -19,7 +19,9 @@ func (s *Service) createUpload(c command[protocol.CreateUpload]) (protocol.Uploa
 	if err != nil {
 		return protocol.Upload{}, err
 	}
-	if _, err := s.dispatcher.Do(c, &protocol.FileUpload.Operation, c.Caller, protocol.Input{Body: purpose}); err != nil {
+	caller := c.Caller
+	caller.Conn = protocol.ConnID{} // FileUpload refuses sockets, but the content will come over HTTP
+	if _, err := s.dispatcher.Do(c, &protocol.FileUpload.Operation, caller, protocol.Input{Body: purpose}); err != nil {
 		return protocol.Upload{}, err
 	}
 	if _, err := protocol.ParseFileDescription(c.Req.Description); err != nil {

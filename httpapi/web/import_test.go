@@ -42,7 +42,7 @@ func TestImport(t *testing.T) {
 	})()`)
 	bea.Fill("New community name", "Garden Club")
 	bea.AttachFile("Choose file", export)
-	bea.See("256 KB of 4.8 MB")
+	bea.See("256 kB of 4.8 MB")
 	bea.Open("/instance/import")
 	bea.See("Upload paused")
 	showThemes(bea, "import-paused")
