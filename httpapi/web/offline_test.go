@@ -57,12 +57,21 @@ func TestReadingOffline(t *testing.T) {
 			"spans": []map[string]string{{"type": "PLAINTEXT", "text": text}},
 		}).ID
 	}
+	neverOpened := bea.PathOf("voice-chat")
 	lacksImages.Store(true)
 	oskar := proxy.Front.Join(t, webtest.Phone, "oskar", bea.Invite())
 	mistake := send(news, "Sent by mistake")
 	send(crew, "For the crew")
 	send(general, "High tide at six", bea.Upload("tide.png", "image/png", picture(t)))
-	for _, opened := range [][2]string{{news, "Sent by mistake"}, {crew, "For the crew"}, {general, "High tide at six"}} {
+	dm := "/dm/" + webtest.Ask[created](oskar, "POST", "/api/direct-messages", map[string]any{
+		"userIds": []string{webtest.Ask[created](bea, "GET", "/api/users/profile", nil).ID},
+	}).ID
+	bea.Open(dm)
+	bea.Say("Between us")
+	bea.Go(general)
+	for _, opened := range [][2]string{
+		{dm, "Between us"}, {news, "Sent by mistake"}, {crew, "For the crew"}, {general, "High tide at six"},
+	} {
 		oskar.Go(opened[0])
 		oskar.Until(stores(opened[1]))
 	}
@@ -81,7 +90,12 @@ func TestReadingOffline(t *testing.T) {
 	oskar.See("Sent by mistake")
 	proxy.Stop()
 	isStalled.Store(false)
-	oskar.Open(general)
+	oskar.Open(dm)
+	oskar.See("Between us")
+	oskar.Go(neverOpened)
+	oskar.See("This page will load once you're reconnected.")
+	oskar.Screenshot("offline-missing")
+	oskar.Go(general)
 	oskar.See("High tide at six")
 	oskar.Click("Show channels")
 	oskar.See("announcements")
@@ -106,7 +120,7 @@ func TestReadingOffline(t *testing.T) {
 	bea.Until(`sees("From the gallery") && !!document.querySelector("img[alt='heron.png']")`)
 	oskar.Until(storesNo("Sent by mistake"))
 	oskar.Until(storesNo("crew"))
-	oskar.See("25 new messages")
+	oskar.Until(`[...document.querySelectorAll("button")].some((button) => button.innerText === "25 new messages")`)
 	oskar.Screenshot("offline-back")
 
 	second := oskar.SecondTab(webtest.Desktop)

@@ -43,13 +43,14 @@ func TestMessagesSurviveOutages(t *testing.T) {
 
 	const want = "1 before, 2 server down, 3 still down, 4 to somebody offline, 5 back again"
 	for _, p := range []*webtest.Person{bea, oskar} {
-		p.Until(`document.querySelectorAll("[data-message]").length >= 5`)
+		p.Until(written + `.includes("5 back again")`)
 		if got := webtest.Eval[string](p, written); got != want {
 			t.Errorf("the page shows %s\nwant %s", got, want)
 		}
 	}
 
 	// The network fails while the client loads.
+	oskar.Until(`navigator.serviceWorker.ready.then((worker) => worker.unregister())`) // it has the files
 	oskar.Block("*://*:*/assets/en-*")
 	oskar.StartOpening("/")
 	oskar.Block()
