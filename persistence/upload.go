@@ -51,6 +51,7 @@ var (
 		WHERE up.id = $1 AND before.id = up.id AND up.failure IS NOT NULL RETURNING before.failure`)
 
 	deleteUpload           = query(`DELETE FROM upload WHERE user_id = $1 AND key = $2`)
+	deleteUploadByID       = query(`DELETE FROM upload WHERE id = $1`)
 	deleteUnfinishedUpload = query(deleteUpload + ` AND file_id IS NULL`)
 	deleteExpiredUploads   = query(`DELETE FROM upload WHERE expires_at <= now()`)
 )
@@ -87,9 +88,10 @@ func (db *DB) CreateUpload(ctx context.Context, user protocol.UserID, req protoc
 		}
 		switch known, err := readUpload(ctx, tx, user, req.Key); {
 		case err == nil && known.Request == req:
-			state = known.State
-			_, err = tx.Exec(ctx, takeUploadFailure, known.ID) // its cause may be long gone
-			return err
+			if failure, err := takeFailure(ctx, tx, known.ID); !endsUpload(failure) { // its cause may be long gone
+				state = known.State
+				return err
+			}
 		case err != nil && !protocol.HasCode(err, protocol.CodeNotFound):
 			return err
 		}
@@ -154,13 +156,29 @@ func (db *DB) FailUpload(ctx context.Context, id protocol.AnyID, failure *protoc
 	return db.exec(ctx, "record failure of upload", failUpload, id, failure)
 }
 
-// TakeUploadFailure returns what FailUpload has kept, if anything. Afterwards the upload can be claimed again.
+// TakeUploadFailure returns what FailUpload has kept, if anything. Afterwards the upload can be claimed again, or is deleted.
 func (db *DB) TakeUploadFailure(ctx context.Context, id protocol.AnyID) error {
-	failure, err := readRowOrNil(ctx, db, "read failure of upload", pgx.RowTo[protocol.Error], takeUploadFailure, id)
-	if failure != nil {
+	var failure *protocol.Error
+	err := db.InTx(ctx, func(tx pgx.Tx) (err error) {
+		if failure, err = takeFailure(ctx, tx, id); endsUpload(failure) {
+			_, err = tx.Exec(ctx, deleteUploadByID, id)
+		}
+		return err
+	})
+	if err == nil && failure != nil {
 		return failure
 	}
-	return err
+	return TranslateError(err, "read failure of upload")
+}
+
+func takeFailure(ctx context.Context, tx pgx.Tx, id protocol.AnyID) (failure *protocol.Error, err error) {
+	err = tx.QueryRow(ctx, takeUploadFailure, id).Scan(&failure)
+	return failure, replaceNoRows(err, nil)
+}
+
+// endsUpload reports whether the file was refused. If its parts stayed, each empty request could have them joined again.
+func endsUpload(failure *protocol.Error) bool {
+	return failure != nil && !failure.Retryable() && failure.Code != protocol.CodeInternal
 }
 
 // DiscardUpload deletes an upload, if it exists and is unfinished. Its parts become UnneededParts.

@@ -237,6 +237,8 @@ func (r resumable) checkLimits() {
 	r.setQuota(1)
 	r.expect(r.finish(), "STORAGE_QUOTA_EXCEEDED")
 	r.setQuota(len(pixel))
+	r.expect(r.finish(), "UPLOAD_NOT_FOUND") // a refused file isn't joined again
+	r.sendAll(pixel)
 	r.expect(r.finish(), len(pixel))
 
 	r.stage.exec(r.T, `INSERT INTO upload (user_id, key, request, size, expires_at)
