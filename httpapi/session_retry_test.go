@@ -57,7 +57,14 @@ func TestRefreshRetry(t *testing.T) {
 		}
 	}
 
-	web := server.client(chrome)
+	web, thief := server.client(chrome), server.client(chrome)
+	web.login()
+	thief.cookies = maps.Clone(web.cookies)
+	thief.call("POST", path, key).check("with a copy of the token and the key", 200, "")
+	server.advanceClock(time.Hour)
+	web.call("POST", path, key).check("after the thief", 200, "")
+	thief.call("POST", path, "").check("with the token that counts as lost", 401, "")
+
 	web.login()
 	before := maps.Clone(web.cookies)
 	web.call("POST", path, key).check("before the logout", 200, "")

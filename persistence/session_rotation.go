@@ -16,6 +16,8 @@ const (
 	reuseGrace = 10 * time.Second
 	// deviceReuseGrace is reuseGrace for a client with a device ID, which repeats a refresh after 10 seconds without an answer.
 	deviceReuseGrace = 30 * time.Second
+	// longestDelay is how long a stalled connection may hold back a request or its answer.
+	longestDelay = `interval '15 minutes'`
 )
 
 var (
@@ -42,7 +44,12 @@ var (
 	// client has received an answer. Then a repeat is accepted only as long as the network may have delayed it.
 	selectRepeatedRequest = query(`
 		SELECT family_id FROM refresh_token WHERE user_id = $1 AND request_hash = $2
-		GROUP BY family_id HAVING bool_and(consumed_at IS NULL OR consumed_at > $3::timestamptz - interval '15 minutes')`)
+		GROUP BY family_id HAVING bool_and(consumed_at IS NULL OR consumed_at > $3::timestamptz - ` + longestDelay + `)`)
+
+	// consumeLostTokens makes it theft to use a token that the client has reported as lost by repeating the request $2.
+	consumeLostTokens = query(`
+		UPDATE refresh_token SET consumed_at = created_at, request_hash = NULL
+		WHERE user_id = $1 AND request_hash = $2 AND consumed_at IS NULL AND created_at < $3::timestamptz - ` + longestDelay)
 )
 
 // Rotation is the result of RotateSession.
@@ -90,6 +97,9 @@ func rotateUsedToken(ctx context.Context, tx pgx.Tx, old protocol.AnyID, oldHash
 	if next.RequestHash != nil { // the old token's row may have been swept since
 		switch err := tx.QueryRow(ctx, selectRepeatedRequest, next.User, next.RequestHash, next.At).Scan(&r.Session); {
 		case err == nil:
+			if _, err := tx.Exec(ctx, consumeLostTokens, next.User, next.RequestHash, next.At); err != nil {
+				return r, err
+			}
 			return addToken()
 		case !errors.Is(err, pgx.ErrNoRows):
 			return r, err
