@@ -73,6 +73,12 @@ func TestNothingIsReadUnseen(t *testing.T) {
 		{"Panel", func() { oskar.Press("Ctrl+F"); oskar.Settle() }, func() { oskar.Press("Escape") }},
 		{"Resumed", proxy.Stop, reconnect},
 		{"Expired", func() { expireSession(); proxy.Stop() }, reconnect},
+		{"Writing", func() {
+			proxy.Stop()
+			oskar.See("Messages will send")
+			oskar.Say("From the tunnel")
+			oskar.Press("Escape")
+		}, reconnect},
 	} {
 		away.leave()
 		mention(bea, "oskar", "look")

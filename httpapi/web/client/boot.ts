@@ -5,7 +5,7 @@ const retryMs = 3000;
 
 // A notification can be clicked before the client listens (notice/listen.ts). The client then starts at its path.
 const loading = new AbortController();
-// biome-ignore lint/nursery/noJsRestrictedProperties: importing state/secure.ts here would cost a request
+// biome-ignore lint/nursery/noJsRestrictedProperties: importing wire/secure.ts here would cost a request
 navigator.serviceWorker?.addEventListener("message", ({ data }) => history.replaceState(null, "", data.open), {
   signal: loading.signal,
 });

@@ -12,9 +12,9 @@ import { makeRoomForKeyboard } from "./shell/keyboard";
 import { watchIdleness } from "./state/idle";
 import { start } from "./state/me";
 import { onReconnect } from "./state/reconnect";
-import { serviceWorker } from "./state/secure";
 import { keepAccessTokenFresh, reloadFailedImages } from "./wire/access";
 import { watchNetwork } from "./wire/connection";
+import { serviceWorker } from "./wire/secure";
 
 watchNetwork();
 watchIdleness();

@@ -128,7 +128,7 @@ worker.addEventListener("pushsubscriptionchange", (event) => event.waitUntil(res
  * fails, the client does it at its next start (notice/device.ts).
  */
 async function resubscribe(old: PushSubscription | null | undefined) {
-  const { accessToken } = await request<{ accessToken: string }>("POST", "/api/auth/refresh"); // fails after a logout
+  const { accessToken } = await refresh(); // fails after a logout
   const { publicKey } = await request<{ publicKey: string }>("GET", "/api/push/vapid-public-key", accessToken);
   const options = { userVisibleOnly: true, applicationServerKey: publicKey };
   const { endpoint, keys } = (await worker.registration.pushManager.subscribe(options)).toJSON();
@@ -136,6 +136,13 @@ async function resubscribe(old: PushSubscription | null | undefined) {
   await request("POST", "/api/push/subscribe", accessToken, { endpoint, keys, userAgent });
   if (old && old.endpoint !== endpoint)
     await request("DELETE", "/api/push/unsubscribe", accessToken, { endpoint: old.endpoint });
+}
+
+/** Leaves the key for the next page, which may need it (wire/retry-key.ts). */
+async function refresh() {
+  const retryKey = (await (await cached("/refresh-key"))?.text()) ?? crypto.randomUUID();
+  await (await worker.caches.open("refresh-key")).put("/refresh-key", new Response(retryKey));
+  return request<{ accessToken: string }>("POST", "/api/auth/refresh", undefined, { retryKey });
 }
 
 /** Sends a REST request. The worker can't import wire/rest.ts, because it must be a single file. */

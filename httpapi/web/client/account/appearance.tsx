@@ -6,8 +6,8 @@ import { SwitchRow } from "../parts/switch";
 import { toastFailure } from "../parts/toast";
 import { Heading } from "../settings/heading";
 import { accents, changeLook, defaultAccent, type Look, look, textSizes } from "../state/appearance";
-import { recall, remember } from "../state/memory";
 import { languageKey, languages, text } from "../text";
+import { recall, remember } from "../wire/memory";
 import * as css from "./appearance.module.css";
 
 const change = (next: Look) => void changeLook(next).catch(toastFailure);

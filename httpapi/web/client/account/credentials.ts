@@ -1,9 +1,9 @@
 import { useLoad } from "../parts/use-load";
 import { wasLoggedInKey } from "../state/me";
-import { remember } from "../state/memory";
 import { deleteStoredData } from "../state/stored-data";
 import { setAccessToken } from "../wire/access";
 import { connect, disconnect, read } from "../wire/connection";
+import { remember } from "../wire/memory";
 import { rest } from "../wire/rest";
 import type { Tokens } from "../wire/types";
 

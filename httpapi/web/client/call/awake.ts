@@ -1,6 +1,6 @@
 import { computed, effect } from "@preact/signals";
 import { call } from "../state/call";
-import { wakeLock } from "../state/secure";
+import { wakeLock } from "../wire/secure";
 
 // A phone that locks its screen ends the camera, and often the call.
 

@@ -2,9 +2,9 @@ import { MessageSquare, MessageSquareOff } from "lucide";
 import { IconButton } from "../parts/button";
 import { type Call, lacksInCall } from "../state/call";
 import { marksOfChannel } from "../state/marks";
-import { remember } from "../state/memory";
 import { go, pathOf } from "../state/route";
 import { text } from "../text";
+import { remember } from "../wire/memory";
 import { hidesChat } from "./channel";
 import * as css from "./chat-switch.module.css";
 

@@ -1,7 +1,7 @@
 import { effect, signal } from "@preact/signals";
 import { loadCode } from "../parts/code";
 import { preference } from "../state/call-preference";
-import { addWorklet } from "../state/secure";
+import { addWorklet } from "../wire/secure";
 import workletUrl from "./gate.worklet.js";
 import { isTalking, listenForTalkKey } from "./push-to-talk";
 

@@ -2,9 +2,9 @@ import { computed, effect, signal } from "@preact/signals";
 import { toast } from "../parts/toast";
 import { preference, suppression } from "../state/call-preference";
 import { capture } from "../state/capture";
-import { mediaDevices } from "../state/secure";
 import { text } from "../text";
 import { pendingWork } from "../wire/pending-work";
+import { mediaDevices } from "../wire/secure";
 import { createGate, mono } from "./gate";
 
 /** Whether a microphone feeds the pipeline. */

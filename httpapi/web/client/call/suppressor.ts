@@ -1,7 +1,7 @@
 import { GtcrnWorkletNode, loadGtcrn } from "@sapphi-red/web-noise-suppressor";
 import modelUrl from "@sapphi-red/web-noise-suppressor/gtcrn.wasm";
 import workletUrl from "@sapphi-red/web-noise-suppressor/gtcrnWorklet.js";
-import { addWorklet } from "../state/secure";
+import { addWorklet } from "../wire/secure";
 import { mono } from "./gate";
 import rateUrl from "./rate.worklet.js";
 

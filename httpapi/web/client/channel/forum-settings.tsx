@@ -9,11 +9,11 @@ import { SwitchRow } from "../parts/switch";
 import { toast } from "../parts/toast";
 import { useDraft } from "../settings/draft";
 import { SaveBar } from "../settings/save-bar";
-import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { maxForumTags, maxGuidelines, maxTagName } from "../wire/limits";
 import type { Forum, ForumTag } from "../wire/types";
+import { newUuid } from "../wire/uuid";
 import * as css from "./forum-settings.module.css";
 
 /** The form with the guidelines, the tags and the order of a forum. */

@@ -18,6 +18,7 @@ import { GroupPicture } from "../people/picture";
 import { channelOf } from "../state/channel";
 import type { Conversation } from "../state/conversation";
 import { botIn, nameOfGroup } from "../state/group";
+import { prepareJumpToEnd } from "../state/jump";
 import { onKeys } from "../state/key";
 import { phase } from "../state/me";
 import { threadWithUnseenMention } from "../state/notification";
@@ -86,7 +87,8 @@ export function Chat({ where, communityId, messageId }: Props) {
 
   // Escape marks the conversation as read and scrolls to its end.
   const handleEscape = () => {
-    void messages.toEnd().then(() => {
+    void prepareJumpToEnd(messages).then((mayJump) => {
+      if (!mayJump) return;
       const last = messages.rows.peek().at(-1);
       if (last) markRead(where, last.id);
       messages.firstUnread.value = undefined;

@@ -8,6 +8,7 @@ import { LoadError } from "../parts/load-error";
 import { BlockedMessages } from "../people/blocked";
 import { isFolded } from "../state/block";
 import { commandRuns, hasBots, newestAnswer, privateAnswersIn, withAnswers } from "../state/bot-answer";
+import { prepareJumpToEnd } from "../state/jump";
 import { me } from "../state/me";
 import { outbox } from "../state/outbox";
 import { keepReadingPosition, shownLists } from "../state/reading-position";
@@ -98,12 +99,24 @@ export function MessageList({ messages, communityId, head }: Props) {
   });
 
   const scrollToEnd = async () => {
-    await messages.toEnd();
+    if (!(await prepareJumpToEnd(messages))) return;
     reading.skipToEnd();
     anchor.current?.scrollToBottom();
   };
-  useScrollToOwn(useComputed(() => outgoingIn(messages).at(-1)?.nonce).value, scrollToEnd);
-  useScrollToOwn(runsIn(messages).at(-1)?.id, scrollToEnd);
+  useScrollToOwn(
+    useComputed(() =>
+      outgoingIn(messages)
+        .map(({ nonce }) => nonce)
+        .join(),
+    ).value,
+    scrollToEnd,
+  );
+  useScrollToOwn(
+    runsIn(messages)
+      .map(({ id }) => id)
+      .join(),
+    scrollToEnd,
+  );
 
   const isSelecting = selectingIn.value === list;
   return (
@@ -199,13 +212,14 @@ function OutgoingRows({ messages }: { messages: MessageWindow }) {
   });
 }
 
-/** Scrolls to the end when the user has sent a message or a command. `last` identifies the newest one. */
-function useScrollToOwn(last: string | undefined, toEnd: () => void) {
-  const seen = useRef(last);
+/** Scrolls to the end when the user has sent a message or a command. `ids` lists the unfinished ones, with commas. */
+function useScrollToOwn(ids: string, toEnd: () => void) {
+  const before = useRef(ids);
   useEffect(() => {
-    if (last && last !== seen.current && isAttentive.peek()) toEnd(); // otherwise it was sent in another tab
-    seen.current = last;
-  }, [last]);
+    const hasNew = ids.split(",").some((id) => id && !before.current.split(",").includes(id));
+    if (hasNew && isAttentive.peek()) toEnd(); // otherwise it was sent in another tab
+    before.current = ids;
+  }, [ids]);
 }
 
 /** The button that scrolls to the newest message. */

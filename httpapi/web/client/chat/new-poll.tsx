@@ -13,11 +13,11 @@ import { SelectField } from "../parts/select";
 import { SwitchRow } from "../parts/switch";
 import { type Conversation, conversationFields } from "../state/conversation";
 import { sendOnce } from "../state/send-once";
-import { newUuid } from "../state/uuid";
 import { text } from "../text";
 import { locale } from "../text/format";
 import { command } from "../wire/connection";
 import { maxPollAnswer, maxPollAnswers, maxPollQuestion } from "../wire/limits";
+import { newUuid } from "../wire/uuid";
 import * as css from "./new-poll.module.css";
 
 /** The form asks for this many answers. Further ones may stay empty. */

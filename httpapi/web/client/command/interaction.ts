@@ -1,8 +1,8 @@
-import { newUuid } from "../state/uuid";
 import { type Cancel, type Clock, systemClock } from "../wire/clock";
 import { on } from "../wire/connection";
 import type { Failure } from "../wire/failure";
 import type { InteractionAnswered } from "../wire/types";
+import { newUuid } from "../wire/uuid";
 import { botLocale } from "./catalog";
 
 /** What has become of an interaction. Without `answer` and `failure`, the bot hasn't answered in time. */

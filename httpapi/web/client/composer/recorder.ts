@@ -4,8 +4,8 @@ import { describeSound, peaksOf } from "../attachment/wave";
 import { toast } from "../parts/toast";
 import { preference } from "../state/call-preference";
 import { capture, explainDevice, recordings } from "../state/capture";
-import { addWorklet } from "../state/secure";
 import { text } from "../text";
+import { addWorklet } from "../wire/secure";
 import type { Memo } from "../wire/types";
 import captureUrl from "./capture.worklet.js";
 

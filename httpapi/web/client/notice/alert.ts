@@ -1,14 +1,14 @@
 import { excerpt } from "../markdown/excerpt";
 import { channelOf } from "../state/channel";
 import { conversationOf } from "../state/conversation";
-import { recall, remember } from "../state/memory";
 import { unreadItems } from "../state/notification";
-import { desktopNotifications, locks, serviceWorker } from "../state/secure";
 import { isSilenced } from "../state/silence";
 import { nameOf } from "../state/user";
-import { newUuid } from "../state/uuid";
 import { text } from "../text";
+import { recall, remember } from "../wire/memory";
+import { desktopNotifications, locks, serviceWorker } from "../wire/secure";
 import type { NewNotification } from "../wire/types";
+import { newUuid } from "../wire/uuid";
 import { pathOfNotification } from "./place";
 import { isQuiet, preference, timeOfDay } from "./preference";
 import { playSound } from "./sound";

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
-import { recall, remember } from "../state/memory";
-import { desktopNotifications, serviceWorker } from "../state/secure";
 import { command, read } from "../wire/connection";
+import { recall, remember } from "../wire/memory";
+import { desktopNotifications, serviceWorker } from "../wire/secure";
 
 /**
  * Whether this browser receives push notifications, which it shows while the client is closed. "blocked": the user has

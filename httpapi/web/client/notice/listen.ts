@@ -1,8 +1,8 @@
 import { phase } from "../state/me";
 import { isBeingRead, unreadItems } from "../state/notification";
 import { go } from "../state/route";
-import { desktopNotifications, serviceWorker } from "../state/secure";
 import { on, onResync } from "../wire/connection";
+import { desktopNotifications, serviceWorker } from "../wire/secure";
 import { alertUser, closeRead } from "./alert";
 import { renewPush, unregister } from "./device";
 import { alertReviewer } from "./report";

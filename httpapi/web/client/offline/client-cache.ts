@@ -1,4 +1,4 @@
-import { cacheStorage } from "../state/secure";
+import { cacheStorage } from "../wire/secure";
 
 // The files with which worker.ts opens the client when the server doesn't answer. It knows the names in this file.
 

@@ -7,10 +7,10 @@ import { returnDraft } from "../state/draft";
 import { me } from "../state/me";
 import { lacks } from "../state/permission";
 import { go, pathOf } from "../state/route";
-import { cacheStorage } from "../state/secure";
 import { addFiles } from "../state/upload";
 import { text } from "../text";
 import { maxAttachments, maxMessageText } from "../wire/limits";
+import { cacheStorage } from "../wire/secure";
 
 // worker.ts stores what another app has shared. It waits there, also during a login, until the user has chosen.
 

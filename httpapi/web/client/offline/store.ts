@@ -1,7 +1,7 @@
 import { inTransaction, offlineKeys, offlinePrefix, resultOf } from "../state/file-store";
 import { wasLoggedInKey } from "../state/me";
-import { recall } from "../state/memory";
 import { ownsStorage } from "../state/storage-owner";
+import { recall } from "../wire/memory";
 import type { Message, PublicUser } from "../wire/types";
 
 // The offline copy in the browser's database, which all tabs share. The key of an entry is a name and the IDs of what it

@@ -1,5 +1,5 @@
-import { clipboard } from "../state/secure";
 import { text } from "../text";
+import { clipboard } from "../wire/secure";
 import { isLocalLink } from "./local-link";
 import { toast } from "./toast";
 

@@ -1,8 +1,8 @@
 import { canceled } from "../parts/prompt";
 import { toast } from "../parts/toast";
-import { credentials, type PasskeyCredential } from "../state/secure";
 import { text } from "../text";
 import { rest } from "../wire/rest";
+import { credentials, type PasskeyCredential } from "../wire/secure";
 import type { PasskeyChallenge } from "../wire/types";
 
 // Converts between WebAuthn and its JSON forms, which the oldest supported browsers can't do by themselves.

@@ -4,8 +4,8 @@ import { nameOfGroup } from "../state/group";
 import { instance } from "../state/me";
 import { unreadNotifications } from "../state/notification";
 import { route } from "../state/route";
-import { setAppBadge } from "../state/secure";
 import { text } from "../text";
+import { setAppBadge } from "../wire/secure";
 
 /**
  * Sets the title of the page to the open conversation. The title and the icon of the installed app show unread

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
 import { command, read } from "../wire/connection";
+import { recall, remember } from "../wire/memory";
 import type { Operations } from "../wire/types";
 import { loadable } from "./loader";
-import { recall, remember } from "./memory";
 
 export const accents = ["blue", "teal", "indigo", "purple", "rose", "slate"] as const;
 export type Accent = (typeof accents)[number];

@@ -1,9 +1,9 @@
 import { signal } from "@preact/signals";
 import type { LocalVideoTrack, RemoteVideoTrack } from "livekit-client";
+import { mediaDevices } from "../wire/secure";
 import type { Action } from "../wire/types";
 import type { Conversation } from "./conversation";
 import { lacks } from "./permission";
-import { mediaDevices } from "./secure";
 
 /** The call that the user is in. "lost": the connection broke, and the client connects again. */
 export interface Call {

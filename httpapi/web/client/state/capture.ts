@@ -1,6 +1,6 @@
 import { signal } from "@preact/signals";
 import { text } from "../text";
-import { mediaDevices } from "./secure";
+import { mediaDevices } from "../wire/secure";
 
 /** How many voice messages are being recorded. They are meant for other people, so a call must not hear them. */
 export const recordings = signal(0);

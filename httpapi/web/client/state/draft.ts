@@ -1,6 +1,6 @@
+import { recall, remember } from "../wire/memory";
 import type { Span, SpanInput } from "../wire/types";
 import type { Conversation } from "./conversation";
-import { recall, remember } from "./memory";
 
 // Drafts with their mentions are stored in localStorage, so that they survive a reload.
 /** A draft belongs to a conversation, or to a thread, which is named by the id of its first message. */

@@ -1,8 +1,8 @@
 import { signal } from "@preact/signals";
+import { recall, remember } from "../wire/memory";
 import type { Conversation } from "./conversation";
 import { keepDraft } from "./draft";
 import { me } from "./me";
-import { recall, remember } from "./memory";
 import { thread } from "./thread";
 import { loadedRows } from "./timeline";
 

@@ -1,8 +1,8 @@
 import { computed, signal } from "@preact/signals";
 import { on } from "../wire/connection";
+import { recall, remember } from "../wire/memory";
 import { onInitialData } from "./initial-data";
 import { me } from "./me";
-import { recall, remember } from "./memory";
 
 // A link event says that someone has created or used a password reset link or a claim link for the user's account.
 

@@ -2,12 +2,14 @@ import { effect, signal } from "@preact/signals";
 import { clearAccessToken, renewAccessToken, setAccessToken } from "../wire/access";
 import { command, connect, connectionState, disconnect, on, read } from "../wire/connection";
 import type { Failure } from "../wire/failure";
+import { recall, remember } from "../wire/memory";
 import { rest } from "../wire/rest";
+import { forgetRetryKey } from "../wire/retry-key";
+import { cacheStorage } from "../wire/secure";
 import type { OnboardingStatus, PublicSettings, PublicUser, Tokens, UpdateProfile } from "../wire/types";
 import { deleteOfflineCopy } from "./file-store";
 import { onInitialData } from "./initial-data";
 import { loadable } from "./loader";
-import { recall, remember } from "./memory";
 import { setupToken } from "./setup-token";
 import { deleteStoredData } from "./stored-data";
 
@@ -94,6 +96,7 @@ async function showLogin(publicInfo = fetchPublicInfo()) {
 /** Opens the client after a login. `prepare` runs as the user, before the client loads any data. */
 export async function enter(tokens: Tokens, prepare?: () => Promise<unknown>) {
   remember(pendingLogoutKey, undefined);
+  forgetRetryKey();
   setAccessToken(tokens.accessToken);
   await prepare?.();
   showClient();
@@ -108,7 +111,7 @@ export async function logout() {
   disconnect();
   remember(wasLoggedInKey, undefined);
   remember(pendingLogoutKey, "yes");
-  await Promise.all([endSession(), deleteStoredData()]);
+  await Promise.allSettled([endSession(), deleteStoredData(), cacheStorage?.delete("share")]);
   location.assign("/"); // loading the page again drops all data of this user
 }
 
@@ -119,6 +122,12 @@ async function endSession(): Promise<boolean> {
   await Promise.race([request, new Promise((resolve) => setTimeout(resolve, logoutWaitMs))]);
   return !recall(pendingLogoutKey);
 }
+
+// Without a connection, the server can't tell this tab that the user has logged out in another.
+const followLogout = () =>
+  phase.peek() === "in" && !isLoggingOut.peek() && !recall(wasLoggedInKey) && location.reload();
+addEventListener("storage", ({ key }) => key === pendingLogoutKey && followLogout());
+document.addEventListener("visibilitychange", followLogout);
 
 onInitialData((data) => {
   me.value = data.user;

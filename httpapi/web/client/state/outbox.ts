@@ -2,18 +2,18 @@ import { computed, signal } from "@preact/signals";
 import { elapsed } from "../wire/clock";
 import { command, on, onResync, read } from "../wire/connection";
 import { type Failure, type FailureFacts, offline } from "../wire/failure";
+import { hasUnstored } from "../wire/memory";
 import type { Message, SendMessage } from "../wire/types";
+import { newUuid } from "../wire/uuid";
 import { type Conversation, conversationFields, conversationOf } from "./conversation";
 import { plainText, returnDraft } from "./draft";
 import { type DraftSpan, plainSpan } from "./draft-span";
 import { me } from "./me";
-import { hasUnstored } from "./memory";
 import { resolveMentions } from "./mention-lookup";
 import { type ReplyTarget, replyTargetOf, setReplyTarget } from "./reply";
 import { SharedList } from "./shared-list";
 import { canSend, canSendNow } from "./storage-owner";
 import { currentUploadsOf as filesOf, forgetFile, moveFiles, removeFile, retryFiles, uploads } from "./upload";
-import { newUuid } from "./uuid";
 
 /**
  * A message that the user has sent and the server has not confirmed. "waiting": it needs a connection, or its files are
@@ -245,5 +245,5 @@ uploads.subscribe((all) => {
 });
 
 addEventListener("beforeunload", (event) => {
-  if (hasUnstored("outbox:")) event.preventDefault();
+  if (hasUnstored("draft:")) event.preventDefault();
 });

@@ -1,5 +1,5 @@
 import { effect, signal } from "@preact/signals";
-import { recall, remember } from "./memory";
+import { recall, remember } from "../wire/memory";
 import { historyEntry, isFromHistory, route } from "./route";
 
 /** The panel beside a conversation. A thread is named by its first message, and may open at a reply. */

@@ -1,5 +1,5 @@
 import { signal } from "@preact/signals";
-import { recall, remember, rememberedNames } from "./memory";
+import { recall, remember, rememberedNames } from "../wire/memory";
 
 interface Entry<T> {
   /** Not a time, because the clock can be set back. */
@@ -17,7 +17,7 @@ export class SharedList<T> {
   readonly #prefix: string;
 
   constructor(name: string) {
-    this.#prefix = `${name}:`;
+    this.#prefix = `draft:${name}:`; // the clients of all releases delete these keys at logout
     this.#publish();
     addEventListener("storage", ({ key }) => (key ?? this.#prefix).startsWith(this.#prefix) && this.#publish());
     addEventListener("pageshow", () => this.#publish());

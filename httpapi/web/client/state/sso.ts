@@ -1,6 +1,6 @@
+import { recall, remember } from "../wire/memory";
 import { rest } from "../wire/rest";
 import type { SSOAttempt, StartOwnSSO } from "../wire/types";
-import { recall, remember } from "./memory";
 
 /** A visit to an identity provider that this browser has started. */
 export interface Attempt {

@@ -1,7 +1,7 @@
 import { computed, effect, signal } from "@preact/signals";
 import { connectedUserId, connectionState } from "../wire/connection";
+import { recall, remember } from "../wire/memory";
 import { me } from "./me";
-import { recall, remember } from "./memory";
 import { deleteStoredData } from "./stored-data";
 
 // Drafts, outgoing messages and their files are stored in the browser. They belong to one user, whose id is stored as

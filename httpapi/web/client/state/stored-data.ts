@@ -1,7 +1,7 @@
 import { deleteStoredFiles } from "./file-store";
 
 /** Matches the localStorage entries with what a user has written, and with the conversations that they have opened. */
-const personalKey = /^(outbox$|uploads$|recent$|outbox:|upload:|draft:|unread:)/;
+const personalKey = /^(outbox$|uploads$|recent$|draft:|unread:)/;
 
 /** Deletes the user's drafts, unsent messages, files and offline copy. The page must load again afterwards. */
 export async function deleteStoredData() {

@@ -359,8 +359,9 @@ addEventListener("pagehide", sendMarks);
 
 function sendMarks() {
   for (const mark of unsent.values()) void sendMark(mark);
+  // Never repeated after an outage, because it would include the replies that have arrived since.
   for (const parentMessageId of unsentThreads)
-    read("notification.readThread", { parentMessageId }).catch(() => unreadItems.invalidate());
+    command("notification.readThread", { parentMessageId }).catch(() => unreadItems.invalidate());
   unsent.clear();
   unsentThreads.clear();
 }

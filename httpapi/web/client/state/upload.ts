@@ -4,11 +4,11 @@ import type { Failure, FailureFacts } from "../wire/failure";
 import { maxAttachments } from "../wire/limits";
 import type { Memo } from "../wire/types";
 import { discardUpload, upload } from "../wire/upload";
+import { newUuid } from "../wire/uuid";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
 import { SharedList } from "./shared-list";
 import { canSend, canSendNow } from "./storage-owner";
-import { newUuid } from "./uuid";
 
 /**
  * A file that the user sends. "next": it waits until others are uploaded; "waiting": the upload has failed and is
@@ -227,6 +227,10 @@ function measureProgress(report: (progress: Pick<Upload, "sent" | "since">) => v
 
 /** Repeats a failed upload later, unless the server has refused the file or it has failed too often. */
 function afterFailure(id: string, reason: Failure): Partial<Upload> {
+  if (reason.code === "unreadable") {
+    files.delete(id); // it was changed or deleted on the device
+    return { state: "lost" };
+  }
   const count = (failures.get(id) ?? 0) + 1;
   const mayPass = reason.temporary || reason.status === 401;
   if (!mayPass || reason.errorCode === "DISK_FULL")

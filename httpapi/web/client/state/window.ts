@@ -122,11 +122,14 @@ export class MessageWindow {
     return count > 0 ? this.rows.peek().slice(-count)[0]?.id : undefined;
   }
 
-  /** Loads the newest messages. */
-  toEnd(): Promise<void> {
+  /** Loads the newest messages, unless they're no longer wanted when they arrive. */
+  toEnd(isWanted = () => true): Promise<void> {
     return this.once("end", async () => {
+      const isMissing = !this.loaded.peek() || !this.atEnd.peek() || this.isStale.peek();
+      const page = isMissing ? await this.source.end() : undefined;
+      if (this.loaded.peek() && !isWanted()) return;
       this.firstInView = undefined;
-      if (!this.loaded.peek() || !this.atEnd.peek() || this.isStale.peek()) this.replace(await this.source.end());
+      if (page) this.replace(page);
     });
   }
 

@@ -37,9 +37,9 @@ class User {
 
   async use(index: number) {
     const open = this.tabs[index];
+    open?.thaw();
     const tab = open && !open.hasNavigated ? open : await new Tab(this.device).open();
     this.tabs[index] = tab;
-    tab.thaw();
     return tab.client;
   }
 
@@ -56,7 +56,7 @@ class User {
   async takeBack(tab: number, action: "edit" | "discard") {
     const client = await this.use(tab);
     const message = client.outbox.value.find(({ state }) => state === "waiting");
-    if (!message || !this.device.storage.has(`outbox:${message.nonce}`)) return;
+    if (!message || !this.device.storage.has(`draft:outbox:${message.nonce}`)) return;
     const text = client.plainText(message.spans);
     if (!this.#forget(text)) return;
     if (action === "discard") return client.deleteOutgoing(message.nonce);
@@ -87,11 +87,11 @@ class User {
   }
 
   /** The network returns, and the user looks at one tab. */
-  async recover() {
+  async recover(tab = 0) {
     this.device.setCondition("up");
-    await this.use(0);
+    await this.use(tab);
     await this.device.pass(2 * minute);
-    return this.use(0);
+    return this.use(tab);
   }
 }
 
@@ -147,8 +147,8 @@ test("a logout ends the session, whatever the network does", () =>
     void (await user.use(0)).logout();
     await user.device.pass(5 * second);
     assert.ok(![...user.device.storage.values()].join().includes("text "), "unsent messages are deleted");
-    await user.use(0);
+    await user.use(1);
     await user.device.pass(20 * second);
-    assert.equal((await user.recover()).phase.value, "out");
+    assert.equal((await user.recover(1)).phase.value, "out");
     assert.ok(user.device.server.end);
   }, numRuns / 3));

@@ -3,9 +3,9 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { sizeStyles } from "../attachment/size";
 import { isLocalLink } from "../parts/local-link";
-import { remember } from "../state/memory";
 import { language, languageKey, loadTexts } from "../text";
 import { clock, date, number, startOfDay } from "../text/format";
+import { remember } from "../wire/memory";
 
 const { env } = (globalThis as unknown as { process: { env: { TZ?: string } } }).process;
 const evening = "2025-03-14T20:45:00Z";

@@ -24,7 +24,7 @@ test("a message that one user has left unsent is not sent by the next user of th
   socket.receive({ id: socket.requests("start.get")[0]?.id, ok: { user: { id: "cat" }, communities: [] } });
   await reloaded;
 
-  assert.equal(storage.has("outbox:n"), false);
+  assert.equal(storage.has("draft:outbox:n"), false);
   assert.deepEqual(socket.requests("message.send"), []);
   assert.equal(storage.get("keeper"), "cat");
 });

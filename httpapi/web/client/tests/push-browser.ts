@@ -43,6 +43,13 @@ const registration = {
     showing.add(one);
   },
 };
+const cached = new Map<string, Response>();
+const cache = {
+  match: async (path: string) => cached.get(path)?.clone(),
+  put: async (path: string, response: Response) => cached.set(path, response),
+  delete: async (path: string) => cached.delete(path),
+};
+const caches = { open: async () => cache, match: cache.match };
 const serviceWorker = { ready: Promise.resolve(registration), getRegistration: async () => registration };
 const navigator = { userAgent: "test", serviceWorker };
 Object.defineProperty(globalThis, "navigator", { value: navigator });
@@ -50,5 +57,6 @@ Object.assign(globalThis, {
   isSecureContext: true,
   PushManager: class {},
   Notification: { permission: "granted", requestPermission: async () => "granted" },
-  self: { registration, navigator, addEventListener: workerHandlers.set.bind(workerHandlers) },
+  caches,
+  self: { caches, registration, navigator, addEventListener: workerHandlers.set.bind(workerHandlers) },
 });

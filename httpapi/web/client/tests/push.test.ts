@@ -4,8 +4,9 @@ import { pushManager, showing, workerHandlers } from "./push-browser";
 import { FakeSocket } from "./server";
 import "../worker";
 import { disablePush, enablePush, renewPush } from "../notice/device";
-import { setAccessToken } from "../wire/access";
+import { renewAccessToken, setAccessToken } from "../wire/access";
 import { connect, disconnect } from "../wire/connection";
+import { forgetRetryKey } from "../wire/retry-key";
 
 /** The server's key, and the endpoints that it sends to. */
 const server = { publicKey: "-_8A", endpoints: new Set<string>() };
@@ -66,6 +67,25 @@ test("the worker subscribes again when the browser ends a subscription", async (
   await new Promise((waitUntil) => workerHandlers.get("pushsubscriptionchange")?.({ oldSubscription, waitUntil }));
   workingEndpoint();
   assert.ok(!server.endpoints.has(oldSubscription?.endpoint ?? ""));
+});
+
+test("the worker and the pages repeat each other's unanswered refresh with its key", async () => {
+  const { fetch } = globalThis;
+  const bodies: unknown[] = [];
+  globalThis.fetch = (_, options) => Promise.reject(bodies.push(options?.body));
+  const worker = () => new Promise((waitUntil) => workerHandlers.get("pushsubscriptionchange")?.({ waitUntil }));
+  for (const order of [
+    [worker, renewAccessToken],
+    [renewAccessToken, worker],
+  ]) {
+    forgetRetryKey();
+    for (const refresh of order) await new Promise((later) => setTimeout(later)).then(refresh).catch(() => undefined);
+  }
+  globalThis.fetch = fetch;
+  assert.deepEqual(
+    bodies.map((body) => bodies.indexOf(body)),
+    [0, 0, 2, 2],
+  );
 });
 
 test("push notifications that were turned off stay off", async () => {

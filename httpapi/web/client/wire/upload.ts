@@ -21,6 +21,7 @@ interface UploadOptions extends TransferOptions, Partial<Memo> {
 }
 
 const finishPollMs = 1000;
+const discardRetryMs = 10_000;
 
 const pathOf = (key: string) => `/api/uploads/${key}`;
 
@@ -41,7 +42,9 @@ export async function upload(file: File, options: UploadOptions): Promise<Stored
 
 /** Frees the parts of an unfinished upload. */
 export function discardUpload(key: string): void {
-  rest("DELETE", pathOf(key)).catch(() => undefined); // they also expire
+  // They also expire, but count against the quota until then.
+  const retry = ({ status }: Failure) => status === 0 && systemClock.after(discardRetryMs, () => discardUpload(key));
+  rest("DELETE", pathOf(key)).catch(retry);
 }
 
 async function uploadInParts(file: File, path: string, options: UploadOptions): Promise<StoredFile> {

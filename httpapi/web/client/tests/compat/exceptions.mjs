@@ -7,7 +7,7 @@ export const exceptions = [
   {
     reason: "Before iOS 18.4, the screen of the installed app still goes to sleep.",
     features: ["api.WakeLock.request", "api.Navigator.wakeLock"],
-    onlyIn: ["call/awake.ts", "state/secure.ts"],
+    onlyIn: ["call/awake.ts", "wire/secure.ts"],
   },
   {
     reason: "Other browsers install the app from their own menu.",
@@ -123,7 +123,7 @@ export const exceptions = [
     features: ["api.Element.contextmenu_event"],
   },
   {
-    reason: "state/secure.ts offers these as optional. iPhones have notifications only for an installed client.",
+    reason: "wire/secure.ts offers these as optional. iPhones have notifications only for an installed client.",
     features: ["api.Navigator.setAppBadge", "api.Notification"],
   },
   {

@@ -56,6 +56,9 @@ export class Server {
     const earlier = this.#tokens.filter((one) => request && one.request === request);
     const isRetry = earlier.length > 0 && earlier.every(({ usedAt = now }) => now - usedAt < 15 * minute);
     token.usedAt ??= now;
+    for (const one of earlier)
+      if (isRetry && !one.usedAt && now - one.at > 15 * minute)
+        Object.assign(one, { usedAt: one.at, request: undefined });
     if (now - token.at > 30 * day) this.end = "expired";
     else if (!isRetry && now - token.usedAt > 10 * second) this.end = "stolen";
     return this.end ? undefined : this.#issue(request);

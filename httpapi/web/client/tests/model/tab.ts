@@ -38,9 +38,11 @@ export class Tab {
   }
 
   thaw() {
-    const tasks = this.#frozen ?? [];
+    const tasks = this.#frozen;
+    if (!tasks) return;
     this.#frozen = undefined;
-    for (const task of tasks) task();
+    for (const task of tasks) this.#run(task);
+    this.emit("visibilitychange");
   }
 
   /** A frozen tab misses it. */
