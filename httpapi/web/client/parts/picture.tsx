@@ -1,8 +1,7 @@
 import { ImageUp } from "lucide";
 import { useEffect, useState } from "preact/hooks";
 import { text } from "../text";
-import { rest } from "../wire/rest";
-import type { File as StoredFile } from "../wire/types";
+import { upload } from "../wire/upload";
 import { Button } from "./button";
 import { FileButton } from "./file-button";
 import * as css from "./picture.module.css";
@@ -30,11 +29,7 @@ export async function uploadPicture(
   resourceType: "COMMUNITY_AVATAR" | "COMMUNITY_BANNER" | "GROUP_AVATAR" | "MESSAGE_AVATAR",
 ): Promise<string | null> {
   if (!(picture instanceof File)) return picture;
-  const form = new FormData();
-  form.append("file", picture); // the server expects the file before the other fields
-  form.append("resourceType", resourceType);
-  form.append("resourceId", owner);
-  return (await rest<StoredFile>("POST", "/api/file-upload", form)).id;
+  return (await upload(picture, { resourceType, resourceId: owner })).id;
 }
 
 interface Props {

@@ -1,5 +1,5 @@
-import { rest } from "../wire/rest";
 import type { File as StoredFile } from "../wire/types";
+import { upload } from "../wire/upload";
 
 type Purpose = StoredFile["resourceType"];
 
@@ -8,9 +8,5 @@ export const uploadPicture = (picture: Blob, purpose: Purpose, ownerId: string) 
   uploadFile(picture, `picture.${picture.type.split("/")[1]}`, purpose, ownerId);
 
 export async function uploadFile(file: Blob, name: string, purpose: Purpose, ownerId: string): Promise<string> {
-  const form = new FormData();
-  form.append("file", file, name);
-  form.append("resourceType", purpose);
-  form.append("resourceId", ownerId);
-  return (await rest<StoredFile>("POST", "/api/file-upload", form)).id;
+  return (await upload(new File([file], name, file), { resourceType: purpose, resourceId: ownerId })).id;
 }

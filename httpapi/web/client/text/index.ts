@@ -29,10 +29,16 @@ function chosenLanguage(): string | null {
 /** Loads the texts in the language that the user has chosen, or in the first of the browser's that the client has. */
 export async function loadTexts() {
   const wanted = [chosenLanguage(), ...navigator.languages.map((name) => name.slice(0, 2))];
-  const [chosen = languages[0]] = wanted.flatMap((name) => languages.filter(({ code }) => code === name));
-  language = chosen.code;
-  text = (await import(`./${language}/index.ts`)).texts; // esbuild bundles each folder that matches
-  document.documentElement.lang = language;
+  const known = wanted.flatMap((name) => languages.filter(({ code }) => code === name));
+  // Without a connection, the browser has only the language of the last start.
+  for (const { code } of new Set([...known, ...languages])) {
+    const loaded = await import(`./${code}/index.ts`).catch(() => undefined); // esbuild bundles each folder that matches
+    if (!loaded) continue;
+    text = loaded.texts;
+    document.documentElement.lang = language = code;
+    return;
+  }
+  throw new Error("No language could be loaded.");
 }
 
 /** Only owners need `text.imports`, so it loads with their page. */

@@ -33,7 +33,6 @@ async function send<T>(method: string, path: string, body: unknown): Promise<T> 
 function attempt(method: string, path: string, body: unknown, signal: AbortSignal): Promise<Response> {
   const headers: Record<string, string> = {};
   if (accessToken()) headers.Authorization = `Bearer ${accessToken()}`;
-  const form = body instanceof FormData;
-  if (body !== undefined && !form) headers["Content-Type"] = "application/json";
-  return fetch(path, { method, headers, signal, body: form ? body : JSON.stringify(body) });
+  if (body !== undefined) headers["Content-Type"] = "application/json";
+  return fetch(path, { method, headers, signal, body: JSON.stringify(body) });
 }
