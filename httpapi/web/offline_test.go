@@ -90,7 +90,9 @@ func TestReadingOffline(t *testing.T) {
 	oskar.See("Sent by mistake")
 	proxy.Stop()
 	isStalled.Store(false)
+	oskar.Until(`localStorage.language = "de"`) // whose texts aren't stored
 	oskar.Open(dm)
+	oskar.Until(`delete localStorage.language`)
 	oskar.See("Between us")
 	oskar.Go(neverOpened)
 	oskar.See("This page will load once you're reconnected.")

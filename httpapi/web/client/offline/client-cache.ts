@@ -1,3 +1,5 @@
+import { cachedLanguageKey, language } from "../text";
+import { remember } from "../wire/memory";
 import { cacheStorage } from "../wire/secure";
 
 // The files with which worker.ts opens the client when the server doesn't answer. It knows the names in this file.
@@ -14,6 +16,7 @@ export async function cacheClient(page: Response) {
   const cached = (await cache.keys()).map(({ url }) => new URL(url).pathname);
   await cache.addAll([...paths].filter((path) => !cached.includes(path))); // from the browser's HTTP cache
   await cache.put(pagePath, page); // only now, so that a page always has its files
+  remember(cachedLanguageKey, language);
   for (const path of cached) if (path !== pagePath && !paths.has(path)) await cache.delete(path);
 }
 

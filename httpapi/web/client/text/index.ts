@@ -17,10 +17,12 @@ export let language: string = languages[0].code;
 
 /** The localStorage entry with the language that the user has chosen. */
 export const languageKey = "language";
+/** The localStorage entry with the language whose texts the service worker has. */
+export const cachedLanguageKey = "cached-language";
 
-function chosenLanguage(): string | null {
+function stored(key: string): string | null {
   try {
-    return localStorage.getItem(languageKey);
+    return localStorage.getItem(key);
   } catch {
     return null; // the browser forbids storage
   }
@@ -28,17 +30,14 @@ function chosenLanguage(): string | null {
 
 /** Loads the texts in the language that the user has chosen, or in the first of the browser's that the client has. */
 export async function loadTexts() {
-  const wanted = [chosenLanguage(), ...navigator.languages.map((name) => name.slice(0, 2))];
-  const known = wanted.flatMap((name) => languages.filter(({ code }) => code === name));
-  // Without a connection, the browser has only the language of the last start.
-  for (const { code } of new Set([...known, ...languages])) {
-    const loaded = await import(`./${code}/index.ts`).catch(() => undefined); // esbuild bundles each folder that matches
-    if (!loaded) continue;
-    text = loaded.texts;
-    document.documentElement.lang = language = code;
-    return;
-  }
-  throw new Error("No language could be loaded.");
+  const wanted = [stored(languageKey), ...navigator.languages.map((name) => name.slice(0, 2))];
+  const [chosen = languages[0]] = wanted.flatMap((name) => languages.filter(({ code }) => code === name));
+  await load(chosen.code).catch(() => load(stored(cachedLanguageKey) ?? chosen.code));
+}
+
+async function load(code: string) {
+  text = (await import(`./${code}/index.ts`)).texts; // esbuild bundles each folder that matches
+  document.documentElement.lang = language = code;
 }
 
 /** Only owners need `text.imports`, so it loads with their page. */
