@@ -227,11 +227,12 @@ function measureProgress(report: (progress: Pick<Upload, "sent" | "since">) => v
 
 /** Repeats a failed upload later, unless the server has refused the file or it has failed too often. */
 function afterFailure(id: string, reason: Failure): Partial<Upload> {
-  if (reason.code === "unreadable") {
-    files.delete(id); // it was changed or deleted on the device
-    return { state: "lost" };
-  }
   const count = (failures.get(id) ?? 0) + 1;
+  if (reason.code === "unreadable") {
+    files.delete(id); // it was changed or deleted on the device, but the browser's database may have a copy
+    failures.set(id, count);
+    return { state: count <= maxAttempts ? "next" : "lost" };
+  }
   const mayPass = reason.temporary || reason.status === 401;
   if (!mayPass || reason.errorCode === "DISK_FULL")
     return { state: "refused", reason: { code: "server", failure: reason.facts } };

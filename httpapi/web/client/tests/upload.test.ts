@@ -72,6 +72,21 @@ test("after any fault, an upload continues with a small part where the server sa
   assert.deepEqual([discarded, clock.timers.size], [[], 0]);
 });
 
+test("parts stay below a proxy's limit", async () => {
+  const file = fileOf(400_000);
+  const result = start(file);
+  (await creation()).answer(200, { receivedBytes: 0 });
+  (await partAt(0)).answer(413, {});
+  for (let receivedBytes = 0; receivedBytes < file.size; ) {
+    const part = await partAt(receivedBytes);
+    assert.ok(part.size <= 128 * 1024);
+    receivedBytes += part.size;
+    part.answer(200, { receivedBytes });
+  }
+  (await finishing()).answer(200, { file: stored });
+  assert.equal(await result, stored.id);
+});
+
 test("parts suit the speed, and neither a slow connection nor slow processing is a stall", async () => {
   for (const [bytesPerSecond, size, partSize] of [
     [5000, 400_000, minPartSize],

@@ -23,14 +23,21 @@ export async function sendParts<Answer>(
   { progress, signal, clock = systemClock }: TransferOptions,
 ) {
   let size = interrupted.has(file) ? minPartSize : firstPartSize;
+  let largest = maxPartSize;
   interrupted.add(file);
   for (let start = offset; start < file.size; ) {
     const part = await readPart(file, start, size);
     const began = clock.now();
     const options = { signal, clock, progress: (sent: number) => progress?.(start + sent) };
-    start = onAnswer(await transfer("PUT", `${path}/content?offset=${start}`, part, options));
+    try {
+      start = onAnswer(await transfer("PUT", `${path}/content?offset=${start}`, part, options));
+    } catch (reason) {
+      const isProxyLimit = reason instanceof Failure && reason.status === 413 && !reason.errorCode;
+      if (!isProxyLimit || part.size <= minPartSize) throw reason;
+      largest = Math.floor(part.size / 2);
+    }
     const growth = Math.min(maxGrowth, partMs / (clock.now() - began));
-    size = Math.max(minPartSize, Math.min(maxPartSize, Math.round(size * growth)));
+    size = Math.max(minPartSize, Math.min(largest, Math.round(size * growth)));
   }
   interrupted.delete(file);
 }
