@@ -47,7 +47,7 @@ func TestBadNetwork(t *testing.T) {
 	bea.SetUp("bea", "Heron & Hull")
 	oskar := proxy.Front.Join(t, webtest.Phone, "oskar", bea.Invite())
 	general := bea.PathOf("general")
-	second := oskar.SecondTab(webtest.Phone)
+	second := oskar.SecondTab(webtest.Desktop)
 	second.Open(general)
 	oskar.Open(general)
 
@@ -62,14 +62,14 @@ func TestBadNetwork(t *testing.T) {
 	bea.Until(`await ` + lastRefresh + ` !== "` + before + `"`)
 	proxy.Stop()
 
-	lastButton := func(name string) string {
-		return `[...document.querySelectorAll("li button")].findLast((button) => button.textContent === "` + name + `")`
-	}
 	oskar.See("1 message will send")
-	oskar.Say("Never mind")
-	oskar.ClickOn(lastButton("Discard"))
+	second.Say("Never mind")
+	for _, key := range []string{"Shift+F6", "Tab", "Tab", "Enter"} { // Discard
+		second.Press(key)
+	}
+	second.Until(`lacks("Never mind") && document.activeElement.matches("textarea")`)
 	oskar.Say("From the first")
-	oskar.ClickOn(lastButton("Edit"))
+	oskar.ClickOn(`[...document.querySelectorAll("li button")].findLast((button) => button.textContent === "Edit")`)
 	oskar.Until(`find("field", "Message").value === "From the first"`)
 	oskar.Say("From the first tab")
 	second.See("From the first tab")

@@ -40,6 +40,10 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 		hasFocus(step[1])
 	}
 	oskar.Fill("Message", "A draft")
+	oskar.Press("Shift+F6")
+	deleted := webtest.Eval[string](oskar, `document.activeElement.dataset.message`)
+	webtest.Ask[any](bea, "DELETE", "/api/messages/"+deleted, nil)
+	hasFocus("[data-message]:not([data-message='" + deleted + "'])")
 	for _, screen := range []string{oskar.PathOf("help"), "/settings/profile", "/inbox", "/friends"} {
 		oskar.Go(screen)
 		hasFocus("main, main *")

@@ -33,6 +33,7 @@ import type { Failure } from "../wire/failure";
 import * as css from "./chat.module.css";
 import { DeleteMessage } from "./delete-message";
 import { Dock } from "./dock";
+import { keepFocusInChat } from "./keep-focus";
 import { MessageList } from "./message-list";
 import { MessageTools } from "./message-tools";
 import { PanelButtons } from "./panel-buttons";
@@ -69,6 +70,7 @@ export function Chat({ where, communityId, messageId }: Props) {
     else void openTimeline(messages);
   }, [messages, request]);
   useEffect(writeFromAnywhere, []);
+  useEffect(keepFocusInChat, []);
   useEffect(() => () => endMarkedUnread(where.id), [where.id]);
   const openPanel = panel.value;
   // A panel that closes takes the focus with it.

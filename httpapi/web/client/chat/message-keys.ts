@@ -11,6 +11,8 @@ import { listEntry } from "./list-entry";
 import { actionsFor } from "./message-action";
 import { messageAround, openMenu, showToolbar } from "./message-tools";
 
+const rowSelector = "[data-message], [data-outgoing]";
+
 /** Links, images, private answers and selected text keep the menu of the browser, but avatars don't. */
 const keepsBrowserMenu = (target: Element) =>
   !userAround(target) && (!!target.closest("a, img, video, [data-private]") || !getSelection()?.isCollapsed);
@@ -27,14 +29,14 @@ export function useListInput(
 ) {
   const lastFocused = useRef<HTMLElement | undefined>(undefined);
 
-  const rows = () => [...(list.current?.querySelectorAll<HTMLElement>("[data-message]") ?? [])];
+  const rows = () => [...(list.current?.querySelectorAll<HTMLElement>(rowSelector) ?? [])];
   const go = (row: HTMLElement | undefined) => {
     row?.focus({ preventScroll: true });
     row?.scrollIntoView({ block: "nearest" });
   };
   const handleKey = (event: KeyboardEvent) => {
     const target = event.target as HTMLElement;
-    const row = target.closest<HTMLElement>("[data-message]");
+    const row = target.closest<HTMLElement>(rowSelector);
     if (!row) return;
     const move = (step: number) => () => {
       const all = rows();
@@ -54,7 +56,7 @@ export function useListInput(
       ArrowUp: takesKeys && move(-1),
       ArrowDown: takesKeys && move(1),
       Escape: isEntered && stepOut,
-      ...(isEntered && target === row && commandsFor(row)),
+      ...(isEntered && target === row && row.dataset.message && commandsFor(row)),
     })(event);
   };
   const commandsFor = (row: HTMLElement): Keys => {
@@ -72,7 +74,7 @@ export function useListInput(
   const leaveByTab = (event: KeyboardEvent) => {
     const view = event.currentTarget as HTMLElement;
     const target = event.target as HTMLElement;
-    const row = target.closest<HTMLElement>("[data-message]");
+    const row = target.closest<HTMLElement>(rowSelector);
     const controls = row ? tabStops(row) : [];
     const leaves = event.shiftKey ? target === row : controls.length === 0 || controls.at(-1) === target;
     if (!leaves) return false;

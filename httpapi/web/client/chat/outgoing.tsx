@@ -30,7 +30,7 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
   const files = uploadsOf(nonce);
   const failedFile = files.find((file) => file.state === "refused" || file.state === "lost");
   return (
-    <li class={follows ? `${css.message} ${css.follows}` : css.message}>
+    <li class={follows ? `${css.message} ${css.follows}` : css.message} tabIndex={-1} data-outgoing>
       {message.reply && (
         <div class={css.quoteLine}>
           <OutgoingQuote message={message} />
