@@ -36,6 +36,7 @@ func TestExportIsComplete(t *testing.T) {
 		"bot_command":            "bots have no export",
 		"interaction":            "lasts 15 minutes, and has nothing that the user has entered",
 		"private_answer":         "the messages of others, for at most a day",
+		"upload":                 "lasts a day; the finished file is exported",
 		"account_export":         "this export",
 		"login_challenge":        "secret",
 		"reauthentication":       "lasts ten minutes",

@@ -16,7 +16,7 @@ const recordDeletedNonces = `
 var (
 	selectSentWithNonce = query(`
 		(SELECT id, deleted_at IS NOT NULL FROM message
-			WHERE author_id = $2 AND nonce = $3 AND coalesce(channel_id, direct_message_group_id) = $1 LIMIT 1)
+			WHERE author_id = $2 AND nonce COLLATE "C" = $3 AND coalesce(channel_id, direct_message_group_id) = $1 LIMIT 1)
 		UNION ALL SELECT NULL, true FROM deleted_nonce WHERE hash = sha256(uuid_send($1) || uuid_send($2) || textsend($3))
 		LIMIT 1`)
 

@@ -1064,7 +1064,7 @@ CREATE INDEX message_backdated_idx ON message USING btree (COALESCE(channel_id, 
 CREATE INDEX message_channel_id_pinned_at_idx ON message USING btree (channel_id, pinned_at) WHERE pinned;
 CREATE INDEX message_deleted_by_idx ON message USING btree (deleted_by) WHERE deleted_by IS NOT NULL;
 CREATE INDEX message_group_pinned_at_idx ON message USING btree (direct_message_group_id, pinned_at) WHERE pinned;
-CREATE INDEX message_nonce_idx ON message USING btree (author_id, nonce) WHERE nonce IS NOT NULL;
+CREATE INDEX message_nonce_idx ON message USING btree (author_id, nonce COLLATE "C") WHERE nonce IS NOT NULL;
 CREATE INDEX message_parent_message_id_seq_idx ON message USING btree (parent_message_id, seq) WHERE parent_message_id IS NOT NULL;
 CREATE INDEX message_pending_idx ON message USING btree (sent_at) WHERE pending_attachments > 0;
 CREATE INDEX message_pinned_by_idx ON message USING btree (pinned_by) WHERE pinned_by IS NOT NULL;

@@ -3,4 +3,4 @@
 -- +goose NO TRANSACTION
 -- +goose Up
 DROP INDEX CONCURRENTLY IF EXISTS message_nonce_idx;
-CREATE INDEX CONCURRENTLY message_nonce_idx ON message (author_id, nonce) WHERE nonce IS NOT NULL;
+CREATE INDEX CONCURRENTLY message_nonce_idx ON message (author_id, nonce COLLATE "C") WHERE nonce IS NOT NULL;
