@@ -10,12 +10,13 @@ import (
 	"sync/atomic"
 	"testing"
 	"testing/iotest"
+	"time"
 
 	"github.com/rookery-chat/rookery/httpapi/web/webtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
 
-// faultyUplink stalls the second part of an upload, and cuts four later ones.
+// faultyUplink stalls two parts of an upload, and cuts four between them.
 type faultyUplink struct {
 	parts, starts atomic.Int32
 	stalled       chan struct{}
@@ -29,11 +30,20 @@ func (u *faultyUplink) disturb(r *http.Request) {
 		u.starts.Add(1)
 	}
 	switch u.parts.Add(1) {
-	case 2:
-		close(u.stalled)
+	case 2, 11:
+		u.stalled <- struct{}{}
 		<-r.Context().Done()
 	case 4, 6, 8, 10:
 		r.Body = io.NopCloser(io.MultiReader(io.LimitReader(r.Body, 1000), iotest.ErrReader(io.ErrUnexpectedEOF)))
+	}
+}
+
+func (u *faultyUplink) awaitStall(t *testing.T) {
+	t.Helper()
+	select {
+	case <-u.stalled:
+	case <-time.After(2 * time.Minute):
+		t.Fatalf("the upload has stopped after %d parts", u.parts.Load())
 	}
 }
 
@@ -41,7 +51,7 @@ func (u *faultyUplink) disturb(r *http.Request) {
 func TestBadNetwork(t *testing.T) {
 	t.Parallel()
 	server := webtest.Start(t)
-	uplink := &faultyUplink{stalled: make(chan struct{})}
+	uplink := &faultyUplink{stalled: make(chan struct{}, 2)}
 	proxy := server.NewProxy(t, uplink.disturb)
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
@@ -91,8 +101,11 @@ func TestBadNetwork(t *testing.T) {
 	oskar.Until(watchTimers)
 	oskar.Attach("", "log.txt", bytes.Repeat([]byte("a line of a log\n"), 200_000))
 	oskar.Say("The log")
-	<-uplink.stalled
+	uplink.awaitStall(t)
 	oskar.Until(`expire(20_000)`)
+	uplink.awaitStall(t)
+	oskar.RunOnLoad(`Date.now = ((now) => () => now)(Date.now())`) // so the old page's lease never expires
+	oskar.Open(general)
 	bea.See("log.txt")
 	if starts, parts := uplink.starts.Load(), uplink.parts.Load(); starts != 1 || parts <= 10 {
 		t.Errorf("the upload began %d times, with %d parts in all", starts, parts)

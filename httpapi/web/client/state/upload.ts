@@ -1,10 +1,11 @@
 import { elapsed } from "../wire/clock";
-import { command, read } from "../wire/connection";
+import { read } from "../wire/connection";
 import type { Failure, FailureFacts } from "../wire/failure";
 import { maxAttachments } from "../wire/limits";
 import type { Memo } from "../wire/types";
-import { discardUpload, upload } from "../wire/upload";
+import { upload } from "../wire/upload";
 import { newUuid } from "../wire/uuid";
+import { discardOnServer } from "./discarded-upload";
 import { deleteStoredFile, storedFile, storeFile } from "./file-store";
 import { instance } from "./me";
 import { SharedList } from "./shared-list";
@@ -55,6 +56,8 @@ const leaseMs = 40_000;
 const progressInterval = 200;
 
 const thisTab = newUuid();
+const openedAt = Date.now();
+let isLeaving = false;
 const newLease = () => ({ tab: thisTab, at: Date.now() });
 
 // Files survive a reload: localStorage has the list, and the browser's database their contents.
@@ -133,9 +136,7 @@ export function describeFile(id: string, name: string, description: string) {
 
 function undoUpload(id: string) {
   running.get(id)?.abort();
-  const { file, key } = list.get(id) ?? {};
-  if (key && !file) void discardUpload(key);
-  if (file) command("file.delete", { id: file }).catch(() => undefined); // the server deletes unused files after a day
+  discardOnServer(list.get(id) ?? {});
 }
 
 /** Removes a file from this browser, after its message was sent. */
@@ -159,12 +160,13 @@ function isDue({ id, state, lease }: Upload): boolean {
   if (running.has(id) || state === "done" || state === "refused") return false;
   if (state === "lost") return files.has(id); // another tab didn't find it
   if (lease?.tab === thisTab) return state !== "waiting";
-  return Math.abs(Date.now() - (lease?.at ?? 0)) > leaseMs; // the clocks of tabs can differ a little
+  if (!lease || lease.at < openedAt) return true; // a phone ends a page without an event
+  return Math.abs(Date.now() - lease.at) > leaseMs; // the clocks of tabs can differ a little
 }
 
 /** Starts the next uploads, as many as may run at the same time. */
 function startUploads() {
-  while (canSendNow() && running.size < maxParallel) {
+  while (!isLeaving && canSendNow() && running.size < maxParallel) {
     const next = list.read().find(isDue);
     if (!next) return;
     list.update(next.id, { state: "sending", since: Date.now(), lease: newLease() });
@@ -257,7 +259,11 @@ canSend.subscribe(() => {
   resume();
 });
 setInterval(startUploads, leaseMs / 4);
+addEventListener("pageshow", () => {
+  isLeaving = false;
+});
 addEventListener("pagehide", () => {
+  isLeaving = true;
   for (const { id } of ownUploads()) list.update(id, { lease: undefined });
 });
 

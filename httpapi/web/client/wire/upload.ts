@@ -21,7 +21,6 @@ interface UploadOptions extends TransferOptions, Partial<Memo> {
 }
 
 const finishPollMs = 1000;
-const discardRetryMs = 10_000;
 
 const pathOf = (key: string) => `/api/uploads/${key}`;
 
@@ -35,16 +34,9 @@ export async function upload(file: File, options: UploadOptions): Promise<Stored
     if (isUpgrading(reason)) return uploadWhole(file, options);
     // The upload has expired, or another tab has started over. The next attempt finds out where to continue.
     if (reason.errorCode === "UPLOAD_NOT_FOUND" || reason.errorCode === "UPLOAD_INCOMPLETE") throw offline();
-    discardUpload(options.key);
+    rest("DELETE", pathOf(options.key)).catch(() => undefined); // the parts also expire
     throw reason;
   }
-}
-
-/** Frees the parts of an unfinished upload. */
-export function discardUpload(key: string): void {
-  // They also expire, but count against the quota until then.
-  const retry = ({ status }: Failure) => status === 0 && systemClock.after(discardRetryMs, () => discardUpload(key));
-  rest("DELETE", pathOf(key)).catch(retry);
 }
 
 async function uploadInParts(file: File, path: string, options: UploadOptions): Promise<StoredFile> {
