@@ -8,8 +8,9 @@ import { toast, toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
 import { Heading } from "../settings/heading";
 import { OwnLinkEvents } from "../settings/link-events";
+import { requestLogout } from "../settings/logout";
 import { confirmed } from "../settings/reauthenticate";
-import { logout, me, needsFactor } from "../state/me";
+import { me, needsFactor } from "../state/me";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { ago } from "../text/format";
@@ -117,7 +118,7 @@ function Devices() {
                 .filter(Boolean)
                 .join(" · ")}
             >
-              <Button size="small" onClick={() => (session.isCurrent ? logout() : endLogin(session.id))}>
+              <Button size="small" onClick={() => (session.isCurrent ? requestLogout() : endLogin(session.id))}>
                 {text.account.logOut}
               </Button>
             </Row>

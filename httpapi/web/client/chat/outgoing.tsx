@@ -1,11 +1,14 @@
+import { signal } from "@preact/signals";
 import { CircleAlert, Clock } from "lucide";
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { ComposerFiles, secondsLeft } from "../composer/files";
 import { Markdown } from "../markdown/markdown";
 import { Avatar } from "../parts/avatar";
 import { hueOf } from "../parts/bird";
 import { Button } from "../parts/button";
+import { copyAndConfirm } from "../parts/clipboard";
 import { Icon } from "../parts/icon";
+import { plainText } from "../state/draft";
 import { me } from "../state/me";
 import { nameHere } from "../state/nickname";
 import { deleteOutgoing, editAgain, type Outgoing, sendAgain } from "../state/outbox";
@@ -20,18 +23,41 @@ import * as css from "./message.module.css";
 import * as own from "./outgoing.module.css";
 import { OutgoingQuote } from "./reply";
 
+const lacksPermission = (reason?: FailureFacts) => reason?.code === "forbidden" && !reason.details?.autoMod;
+
 /** Why the server has refused a message. */
 const explainRefusal = (reason: FailureFacts) =>
-  reason.code === "forbidden" && !reason.details?.autoMod ? text.trouble.noWriting : explainFacts(reason);
+  lacksPermission(reason) ? text.trouble.noWriting : explainFacts(reason);
+
+export const failedFileOf = (nonce: string) =>
+  uploadsOf(nonce).find(({ state }) => state === "refused" || state === "lost");
+
+/** The outgoing messages that an open conversation or thread shows. */
+export const listedNonces = signal<readonly string[]>([]);
+
+interface Props {
+  message: Outgoing;
+  follows: boolean;
+  /** Whether it's shown outside of its conversation. */
+  isElsewhere?: boolean;
+}
 
 /** A message that the server has not confirmed yet, or has refused. */
-export function OutgoingRow({ message, follows }: { message: Outgoing; follows: boolean }) {
+export function OutgoingRow({ message, follows, isElsewhere }: Props) {
   const { reason, state, nonce } = message;
   const files = uploadsOf(nonce);
-  const failedFile = files.find((file) => file.state === "refused" || file.state === "lost");
+  const failedFile = failedFileOf(nonce);
+  const mayLackTextBox = lacksPermission(reason) && files.length === 0;
+  useLayoutEffect(() => {
+    if (isElsewhere) return;
+    listedNonces.value = [...listedNonces.peek(), nonce];
+    return () => {
+      listedNonces.value = listedNonces.peek().filter((other) => other !== nonce);
+    };
+  }, [nonce]);
   return (
     <li class={follows ? `${css.message} ${css.follows}` : css.message} tabIndex={-1} data-outgoing>
-      {message.reply && (
+      {message.reply && !isElsewhere && (
         <div class={css.quoteLine}>
           <OutgoingQuote message={message} />
         </div>
@@ -50,7 +76,7 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
         {state === "waiting" && !failedFile && (message.isDelayed || !canSend.value) && (
           <p class={css.note}>
             {message.after && <SlowMode until={message.after} />}
-            <EditOrDiscard nonce={nonce} />
+            <EditOrDiscard message={message} hasTextBox />
           </p>
         )}
         {(reason || failedFile) && (
@@ -68,7 +94,7 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
                 {text.message.sendAnyway}
               </Button>
             )}
-            <EditOrDiscard nonce={nonce} />
+            <EditOrDiscard message={message} hasTextBox={!isElsewhere && !mayLackTextBox} />
           </p>
         )}
       </div>
@@ -76,10 +102,14 @@ export function OutgoingRow({ message, follows }: { message: Outgoing; follows: 
   );
 }
 
-const EditOrDiscard = ({ nonce }: { nonce: string }) => (
+const EditOrDiscard = ({ message: { nonce, spans }, hasTextBox }: { message: Outgoing; hasTextBox: boolean }) => (
   <>
-    <Button size="small" kind="quiet" onClick={() => editAgain(nonce)}>
-      {text.message.edit}
+    <Button
+      size="small"
+      kind="quiet"
+      onClick={() => (hasTextBox ? editAgain(nonce) : copyAndConfirm(plainText(spans)))}
+    >
+      {hasTextBox ? text.message.edit : text.chat.copyText}
     </Button>
     <Button size="small" kind="quiet" onClick={() => deleteOutgoing(nonce)}>
       {text.message.discard}

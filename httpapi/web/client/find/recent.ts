@@ -1,10 +1,11 @@
 import { route } from "../state/route";
+import { recall, remember } from "../wire/memory";
 
 const storageKey = "recent";
 const maxRecent = 40;
 
 /** The ids of the conversations that were open last in this browser, the latest first. */
-export const recent = (): string[] => JSON.parse(localStorage.getItem(storageKey) ?? "[]") as string[];
+export const recent = (): string[] => JSON.parse(recall(storageKey) ?? "[]") as string[];
 
 route.subscribe((currentRoute) => {
   const id =
@@ -16,8 +17,5 @@ route.subscribe((currentRoute) => {
   if (!id) return;
   const before = recent();
   if (before[0] !== id)
-    localStorage.setItem(
-      storageKey,
-      JSON.stringify([id, ...before.filter((other) => other !== id)].slice(0, maxRecent)),
-    );
+    remember(storageKey, JSON.stringify([id, ...before.filter((other) => other !== id)].slice(0, maxRecent)));
 });

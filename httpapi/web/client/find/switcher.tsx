@@ -2,7 +2,7 @@ import { signal } from "@preact/signals";
 import { Inbox, Keyboard, LogOut, Search, Settings, Users } from "lucide";
 import type { ComponentType } from "preact";
 import { OverlayBoundary } from "../parts/boundary";
-import { logout } from "../state/me";
+import { requestLogout } from "../settings/logout";
 import { panel, togglePanel } from "../state/panel";
 import { go, route } from "../state/route";
 import { actions, addAction, addShortcut } from "../state/shortcut";
@@ -96,4 +96,4 @@ addAction(
   () => go("/settings/profile"),
   Settings,
 );
-addAction(() => text.chat.logout, logout, LogOut);
+addAction(() => text.chat.logout, requestLogout, LogOut);

@@ -7,11 +7,11 @@ import { openConfirm } from "../parts/confirm";
 import { useDiscardGuard } from "../parts/discard-guard";
 import { Icon } from "../parts/icon";
 import { onPageKeys, textFields } from "../state/key";
-import { logout } from "../state/me";
 import { go, route } from "../state/route";
 import { text } from "../text";
 import { communityGroup } from "./community-sections";
 import * as css from "./frame.module.css";
+import { requestLogout } from "./logout";
 import { originCommunity, originPath } from "./origin";
 import { accountGroup, type Group, instanceGroup, type Section } from "./sections";
 
@@ -106,7 +106,7 @@ export function Frame({ here, wide, children, ...group }: Props) {
             <Icon of={Scale} />
             <span>{text.account.licenses}</span>
           </a>
-          <button type="button" class={css.link} onClick={logout}>
+          <button type="button" class={css.link} onClick={requestLogout}>
             <Icon of={LogOut} />
             <span>{text.account.logOut}</span>
           </button>

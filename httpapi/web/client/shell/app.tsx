@@ -1,6 +1,7 @@
 import { Menu } from "lucide";
 import { CallStrip, SelfView, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
+import { UnsentBar } from "../chat/unsent";
 import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
 import { FinderDialogs } from "../find/switcher";
@@ -114,6 +115,7 @@ function LoggedIn() {
           {call.value && <CallStrip />}
           {"messageId" in currentRoute && currentRoute.messageId && <FoundBar />}
           <UpdateBar />
+          <UnsentBar />
           {currentRoute.at === "community" && <LockdownBar communityId={currentRoute.communityId} />}
           <CommunityNotice />
           <NewMemberGreeting />

@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { Mark } from "../parts/bird";
 import { Button } from "../parts/button";
 import { Icon } from "../parts/icon";
+import { isLogoutPending } from "../state/me";
 import { outbox } from "../state/outbox";
 import { text } from "../text";
 import { connectionState, retryAt, retryNow } from "../wire/connection";
@@ -59,7 +60,7 @@ export const Unreachable = () => (
   <main class={css.page}>
     <Mark />
     <h1>{navigator.onLine ? text.trouble.noAnswer : text.trouble.offline}</h1>
-    <p role="status">{text.trouble.unreachable}</p>
+    <p role="status">{isLogoutPending() ? text.trouble.loggedOut : text.trouble.unreachable}</p>
     <Button onClick={() => location.reload()}>{text.trouble.tryNow}</Button>
   </main>
 );

@@ -39,11 +39,12 @@ export const wasLoggedInKey = "was-in";
 
 /** Exists while the server hasn't confirmed a logout. Until then, the cookie would log the user in again. */
 const pendingLogoutKey = "logging-out";
+export const isLogoutPending = () => !!recall(pendingLogoutKey);
 const logoutWaitMs = 3000;
 
 /** Finds out whether a user is logged in. If so, it connects, else it shows the pages for logging in. */
 export async function start() {
-  if (recall(pendingLogoutKey) && !(await endSession())) return retry();
+  if (isLogoutPending() && !(await endSession())) return retry();
   const renewal = renewAccessToken();
   // To save time, the client already requests what it will most likely need.
   const wasLoggedIn = recall(wasLoggedInKey) !== undefined;
@@ -120,7 +121,7 @@ async function endSession(): Promise<boolean> {
   const confirm = () => remember(pendingLogoutKey, undefined);
   const request = rest("POST", "/api/auth/logout").then(confirm, ({ status }: Failure) => status === 401 && confirm());
   await Promise.race([request, new Promise((resolve) => setTimeout(resolve, logoutWaitMs))]);
-  return !recall(pendingLogoutKey);
+  return !isLogoutPending();
 }
 
 // Without a connection, the server can't tell this tab that the user has logged out in another.

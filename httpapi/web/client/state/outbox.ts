@@ -94,6 +94,7 @@ export function sendAgain(nonce: string) {
 
 /** Deletes a message that was not sent, with its files. */
 export function deleteOutgoing(nonce: string) {
+  if (!list.get(nonce)) return; // another tab has sent it
   if (!list.get(nonce)?.mayBeStored) list.remove(nonce);
   else list.update(nonce, { state: "withdrawn", spans: [], after: undefined });
   for (const { id } of filesOf(nonce)) removeFile(id); // only now, or the message would go out without them
