@@ -1,7 +1,9 @@
 package web_test
 
 import (
+	"encoding/json"
 	"fmt"
+	"net/http"
 	"path"
 	"strings"
 	"testing"
@@ -16,7 +18,8 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 	server := webtest.Start(t)
 	bea := server.NewVisitor(t, webtest.Desktop)
 	bea.SetUp("bea", "Heron & Hull")
-	oskar := server.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	proxy := server.NewProxy(t, func(*http.Request) {})
+	oskar := proxy.Front.Join(t, webtest.Desktop, "oskar", bea.Invite())
 	channel := bea.PathOf("announcements")
 	webtest.Ask[any](bea, "POST", "/api/forums",
 		object{"communityId": strings.Split(channel, "/")[2], "name": "help", "type": "TEXT", "isPrivate": false})
@@ -49,6 +52,19 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 		hasFocus("main, main *")
 	}
 
+	oskar.Go(oskar.PathOf("help"))
+	proxy.Stop()
+	oskar.See("Retry now")
+	oskar.Until(`document.querySelector("main > header button").focus(), true`)
+	for _, step := range [][2]string{
+		{"F6", "[type=search]"}, {"F6", "[data-region] + [data-region]"}, {"Shift+F6", "[type=search]"}, {"Shift+F6", "main > header *"},
+	} {
+		oskar.Press(step[0])
+		hasFocus(step[1])
+	}
+	proxy.Start()
+	oskar.SeeNot("Retry now")
+
 	oskar.Go(channel)
 	undoJump := func(apiPath string, body object, word string) (originalID string) {
 		originalID = postNumbered(bea, apiPath, body, word, 160)
@@ -76,4 +92,55 @@ func TestWithoutMouseOrEyes(t *testing.T) {
 			}
 		}
 	}
+}
+
+// TestTextBoxInSmallWindows checks that nothing around the text box squeezes it or pushes it off the screen.
+func TestTextBoxInSmallWindows(t *testing.T) {
+	t.Parallel()
+	server := webtest.Start(t)
+	bea := server.NewVisitor(t, webtest.Desktop)
+	bea.SetUp("bea", "Heron & Hull")
+	bea.AddBot("Ferryman").Call("command.set", json.RawMessage(ferryCommands))
+	channel := bea.PathOf("general")
+	parent := postNumbered(bea, "/api/messages", map[string]any{"channelId": path.Base(channel)}, "Notice", 1)
+	proxy := server.NewProxy(t, func(*http.Request) {})
+	oskar := proxy.Front.Join(t, webtest.Desktop, "oskar", bea.Invite())
+	oskar.Open(channel)
+	check := func(state string) {
+		for _, size := range []webtest.Window{{Width: 1200, Height: 380}, {Width: 320, Height: 256}, {Width: 360, Height: 700}} {
+			oskar.Resize(size)
+			oskar.Screenshot(fmt.Sprintf("box-%d-%s", size.Width, state))
+			box := webtest.Eval[struct{ Width, Bottom float64 }](oskar, `document.querySelector("textarea").getBoundingClientRect().toJSON()`)
+			if box.Width < 160 || box.Bottom > float64(size.Height) {
+				t.Errorf("%s in %+v: the text box has %+v", state, size, box)
+			}
+		}
+	}
+	for state, draft := range map[string]string{"commands": "/", "command": "/ferry ", "oversize": strings.Repeat("Ahoy ", 4000)} {
+		oskar.Fill("Message", draft)
+		check(state)
+	}
+	oskar.Fill("Message", "Ahoy")
+	oskar.Click("More tools")
+	oskar.Click("Voice message")
+	oskar.Until(`document.querySelector("[data-composer] time")?.textContent > "0:00"`)
+	check("recording")
+	oskar.Click("Finish recording")
+	oskar.Until(`!!document.querySelector("[data-composer] li")`)
+	check("memo")
+	for _, name := range []string{"tide.png", "chart.png"} {
+		oskar.Attach("Attach files", name, picture(t))
+	}
+	oskar.Until(`document.querySelector("[data-message]").focus(), true`)
+	oskar.Press("r")
+	check("files")
+	proxy.Stop()
+	oskar.See("Retry now")
+	check("offline")
+
+	oskar.Go(channel + "?thread=" + parent)
+	oskar.Until(`/Retry now.*once you're reconnected/s.test(document.querySelector("main aside")?.innerText)`)
+	oskar.Screenshot("box-360-thread")
+	proxy.Start()
+	oskar.Until(`!!document.querySelector("aside textarea") && !sees("reconnected")`)
 }

@@ -104,7 +104,7 @@ export function Forum({ channel, forum, messages }: Props) {
   });
   return (
     <div ref={root} class={css.forum}>
-      <div class={`${css.controls} ${showsFilters ? "" : css.folded}`}>
+      <div class={`${css.controls} ${showsFilters ? "" : css.folded}`} data-region>
         <div class={css.bar}>
           <label class={css.search}>
             <Icon of={Search} />
@@ -173,7 +173,7 @@ export function Forum({ channel, forum, messages }: Props) {
         )}
       </div>
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys only move between the links inside */}
-      <div class={css.scroller} onKeyDown={listKeys}>
+      <div class={css.scroller} data-region onKeyDown={listKeys}>
         {isPendingIn(communityId) && <PendingNotice communityId={communityId} />}
         {holdIn(communityId) && <HoldNotice communityId={communityId} />}
         {timeoutIn(communityId) && <TimeoutNotice communityId={communityId} />}

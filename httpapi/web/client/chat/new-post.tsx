@@ -99,6 +99,7 @@ export function NewPost({ channel, forum, onEnd }: Props) {
     <form
       ref={form}
       class={css.form}
+      data-region
       aria-label={text.forum.newPost}
       onKeyDown={onKeys({ Escape: () => onEnd() })}
       onSubmit={(event) => {

@@ -8,10 +8,11 @@ import { LoadError } from "../parts/load-error";
 import { openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
+import { ConnectionBar } from "../shell/trouble";
 import { channelOf } from "../state/channel";
 import { draftOf, plainText } from "../state/draft";
 import { onKeys } from "../state/key";
-import { panel } from "../state/panel";
+import { isChatCovered, panel } from "../state/panel";
 import { isRefusal } from "../state/resource";
 import { positionInHistory, route } from "../state/route";
 import { closeThread, deletedThread, openThread, setSubscribed, subscribed, thread } from "../state/thread";
@@ -95,6 +96,7 @@ export function Thread({ parentId, replyId, communityId }: Props) {
         <IconButton icon={X} label={text.common.close} onClick={close} />
       </header>
       {open && named && <ThreadState first={open.parent} isPost={isPost} />}
+      {isChatCovered() && <ConnectionBar />}
       {isGone ? <Gone isPost={isPost} draft={plainText(draftOf(parentId))} /> : <LoadError of={opening} />}
       {open && (
         <>

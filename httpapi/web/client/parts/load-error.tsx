@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { useLayoutEffect } from "preact/hooks";
-import { loader } from "../state/loader";
-import { isRefusal, type Loadable } from "../state/resource";
+import { isDisconnected, loader } from "../state/loader";
+import { isRefusal, Loadable } from "../state/resource";
 import { text } from "../text";
 import { explain } from "../text/failure";
 import { list } from "../text/format";
@@ -13,7 +13,7 @@ export type Failing = Pick<Loadable<unknown>, "subject" | "failure" | "retry">;
 /** What has a LoadError on the page. */
 const shownInPlace = signal<readonly Failing[]>([]);
 
-/** Says in the place of something that it couldn't be loaded, and offers a retry. Otherwise it shows nothing. */
+/** Says in the place of something that it waits for the connection, or that it couldn't be loaded, with a retry. */
 export function LoadError({ of: loadable }: { of: Failing }) {
   const { failure } = loadable;
   useLayoutEffect(() => {
@@ -23,7 +23,8 @@ export function LoadError({ of: loadable }: { of: Failing }) {
       shownInPlace.value = shownInPlace.peek().filter((other) => other !== loadable);
     };
   }, [loadable, failure]);
-  if (!failure) return null;
+  const isMissing = loadable instanceof Loadable && !loadable.isCurrent && loadable.peek() === undefined;
+  if (!failure) return isMissing && isDisconnected.value ? <WaitingNote /> : null;
   const message = `${couldNotLoad([loadable])} ${isRefusal(failure) ? explain(failure) : ""}`;
   return <ErrorNote message={message} onRetry={() => loadable.retry()} />;
 }
@@ -40,6 +41,12 @@ export function LoadErrorBar() {
 
 const couldNotLoad = (failed: Failing[]) =>
   text.loading.failed(list([...new Set(failed.map(({ subject }) => text.loading.subjects[subject]))]));
+
+const WaitingNote = () => (
+  <div class={css.note} role="status">
+    {text.trouble.unreachable}
+  </div>
+);
 
 export const ErrorNote = (props: { message: string; onRetry: () => void; class?: string }) => (
   <div class={`${css.note} ${props.class ?? ""}`} role="alert">

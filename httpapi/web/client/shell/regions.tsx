@@ -8,15 +8,24 @@ import { route } from "../state/route";
 import { text } from "../text";
 import * as css from "./app.module.css";
 
-const regionSelector = "nav, main, aside, [data-messages], [data-composer]";
+// The header of a conversation is a region of its own, because bars come before it in the HTML.
+const regionSelector =
+  "nav, main, main > header:has(~ * :is([data-region], [data-messages])), aside, [data-region], [data-messages], [data-composer]";
 
 const coveringPanel = () => (isChatCovered() ? document.querySelector<HTMLElement>("main aside") : null);
+
+const ownStops = (region: HTMLElement) =>
+  tabStops(region).filter((control) => control.closest(regionSelector) === region);
+
+/** Whether all controls of a region belong to regions inside it. */
+const isOnlyFrame = (region: HTMLElement) => !!region.querySelector(regionSelector) && ownStops(region).length === 0;
 
 /** The parts of the page between which F6 moves. */
 function regions(): HTMLElement[] {
   const cover = coveringPanel();
   return [...document.querySelectorAll<HTMLElement>(regionSelector)].filter(
-    (region) => region.checkVisibility() && (!cover || cover.contains(region) || region.matches("nav")),
+    (region) =>
+      region.checkVisibility() && !isOnlyFrame(region) && (!cover || cover.contains(region) || region.matches("nav")),
   );
 }
 
@@ -25,7 +34,7 @@ function enter(region: HTMLElement) {
     listEntry.by = "keys";
     return region.focus();
   }
-  const stops = tabStops(region).filter((control) => control.closest(regionSelector) === region);
+  const stops = ownStops(region);
   const preferred = region.localName === "form" ? "textarea" : "nav :is([aria-current=page], [aria-current=true])";
   const stop = stops.findLast((control) => control.matches(preferred)) ?? stops[0];
   if (stop) stop.focus();
