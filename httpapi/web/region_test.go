@@ -116,7 +116,7 @@ func TestTextBoxInSmallWindows(t *testing.T) {
 			}
 		}
 	}
-	for state, draft := range map[string]string{"commands": "/", "command": "/ferry ", "oversize": strings.Repeat("Ahoy ", 4000)} {
+	for state, draft := range map[string]string{"commands": "/", "command": "/ferry book ", "oversize": strings.Repeat("Ahoy ", 14000)} {
 		oskar.Fill("Message", draft)
 		check(state)
 	}
@@ -131,9 +131,17 @@ func TestTextBoxInSmallWindows(t *testing.T) {
 	for _, name := range []string{"tide.png", "chart.png"} {
 		oskar.Attach("Attach files", name, picture(t))
 	}
-	oskar.Until(`document.querySelector("[data-message]").focus(), true`)
+	oskar.Fill("Message", "Ahoy")
+	oskar.Press("Shift+F6")
 	oskar.Press("r")
 	check("files")
+	oskar.ClickOn(`document.querySelector("[data-composer] button[aria-label*='tide.png']")`)
+	oskar.Until(`globalThis.button = document.querySelector("dialog [type=submit]"), !!button`)
+	if webtest.Eval[bool](oskar, `button.append(" with a long translation"), button.scrollWidth > button.clientWidth`) {
+		t.Error("a long label overflows a dialog's button")
+	}
+	oskar.Screenshot("box-360-dialog")
+	oskar.Press("Escape")
 	proxy.Stop()
 	oskar.See("Retry now")
 	check("offline")
