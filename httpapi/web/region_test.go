@@ -142,11 +142,13 @@ func TestTextBoxInSmallWindows(t *testing.T) {
 	}
 	oskar.Screenshot("box-360-dialog")
 	oskar.Press("Escape")
+	oskar.Until(stores("Notice 1"))
+	oskar.Until(`caches.match("/offline").then(Boolean)`)
 	proxy.Stop()
 	oskar.See("Retry now")
 	check("offline")
 
-	oskar.Go(channel + "?thread=" + parent)
+	oskar.Open(channel + "?thread=" + parent)
 	oskar.Until(`/Retry now.*once you're reconnected/s.test(document.querySelector("main aside")?.innerText)`)
 	oskar.Screenshot("box-360-thread")
 	proxy.Start()
