@@ -14,7 +14,7 @@ import { isRefusal } from "../state/resource";
 import { route } from "../state/route";
 import { canSend } from "../state/storage-owner";
 import { throttled } from "../state/throttle";
-import { currentRows, onTimelineChange } from "../state/timeline";
+import { currentRows, isTimelineLoading, onTimelineChange } from "../state/timeline";
 import { userOf } from "../state/user";
 import { on, onResync } from "../wire/connection";
 import type { Failure } from "../wire/failure";
@@ -87,6 +87,7 @@ function save() {
 }
 
 function isDue({ id }: Conversation): boolean {
+  if (isTimelineLoading(id)) return false; // a slow server would get the same request twice
   const time = checkedAt.get(id);
   return time === undefined || (!document.hidden && Math.abs(Date.now() - time) > maxAge);
 }
@@ -95,7 +96,7 @@ function isDue({ id }: Conversation): boolean {
 async function fetchPage(where: Conversation) {
   const { id } = where;
   try {
-    if (currentRows(id)) return;
+    if (currentRows(id) || !isDue(where)) return;
     checkedAt.set(id, Date.now()); // also after a failure, which spares a server in trouble
     const { messages } = await historyOf(where).end();
     fetched.set(id, messages);

@@ -13,7 +13,7 @@ const list = ({ kind, id }: Conversation, direction: string, continuationToken?:
 
 // The server returns the newest message first, in both directions.
 const toPage = ({ messages, continuationToken }: MessagePage): Page => ({
-  messages: messages.reverse(),
+  messages: messages.toReversed(),
   hasOlder: Boolean(continuationToken),
   hasNewer: false,
 });
@@ -25,7 +25,7 @@ export const historyOf = (where: Conversation): Source => ({
   older: async (messageId) => toPage(await list(where, "older", messageId)),
   async newer(messageId) {
     const { messages, continuationToken } = await list(where, "newer", messageId);
-    return { messages: messages.reverse(), hasOlder: true, hasNewer: Boolean(continuationToken) };
+    return { messages: messages.toReversed(), hasOlder: true, hasNewer: Boolean(continuationToken) };
   },
   async around(messageId) {
     const { kind, id } = where;
@@ -33,7 +33,7 @@ export const historyOf = (where: Conversation): Source => ({
       ? read("message.around", { channelId: id, messageId, limit: perPage })
       : read("message.aroundInGroup", { groupId: id, messageId, limit: perPage }));
     return {
-      messages: page.messages.reverse(),
+      messages: page.messages.toReversed(),
       hasOlder: Boolean(page.olderContinuationToken),
       hasNewer: Boolean(page.newerContinuationToken),
     };

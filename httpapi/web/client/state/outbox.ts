@@ -165,7 +165,7 @@ async function send(message: Outgoing) {
     const spans = await resolveMentions(message.where, message.spans);
     if (!isWanted()) return;
     if (!canSendNow()) throw offline();
-    const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend;
+    const delayed = message.isDelayed || elapsed(Date.parse(message.at)) > longestPromptSend || undefined;
     await request(message, { spans, attachments, delayed, replyToId: reply?.id, silentReply: reply?.silent });
   } catch (error) {
     const failure = error as Failure;

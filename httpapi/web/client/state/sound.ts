@@ -9,7 +9,7 @@ const lists = resource<readonly Sound[]>({
   subject: "sounds",
   // The server sorts by code point, which puts Ä after Z.
   load: async (communityId) =>
-    (await read("sound.list", { communityId })).sort((a, b) =>
+    (await read("sound.list", { communityId })).toSorted((a, b) =>
       a.name.localeCompare(b.name, undefined, { numeric: true }),
     ),
 });

@@ -54,6 +54,8 @@ export function currentRows(id: string): readonly Message[] | undefined {
   return timeline?.hasNewest && !paused.includes(id) ? timeline.rows.peek() : undefined;
 }
 
+export const isTimelineLoading = (id: string) => !!timelines.get(id)?.isLoading;
+
 function keepNewest(count: number) {
   for (const id of [...timelines.keys()].slice(0, -count)) {
     timelines.delete(id);

@@ -97,6 +97,10 @@ export class MessageWindow {
     return this.loaded.peek() && this.atEnd.peek() && !this.failure.peek() && this.loading.size === 0;
   }
 
+  get isLoading(): boolean {
+    return this.isOpening.peek() || this.loading.size > 0;
+  }
+
   has(messageId: string): boolean {
     return this.rows.peek().some(({ id }) => id === messageId);
   }

@@ -8,7 +8,10 @@ interface Waiting {
 export class NewestAnswers {
   readonly #waitingByRequest = new Map<string, Waiting>();
 
-  /** Waits for the answer to a request. If an equal request was sent later, it returns the answer to that one. */
+  /**
+   * Waits for the answer to a request. If an equal request was sent later, it returns the answer to that one. So callers
+   * can share an answer, and must not change it.
+   */
   async of<T>(request: string, answer: Promise<T>): Promise<T> {
     const waiting = this.#waitingByRequest.get(request) ?? { count: 0, newest: answer };
     this.#waitingByRequest.set(request, waiting);
