@@ -110,7 +110,8 @@ func TestTextBoxInSmallWindows(t *testing.T) {
 		for _, size := range []webtest.Window{{Width: 1200, Height: 380}, {Width: 320, Height: 256}, {Width: 360, Height: 700}} {
 			oskar.Resize(size)
 			oskar.Screenshot(fmt.Sprintf("box-%d-%s", size.Width, state))
-			box := webtest.Eval[struct{ Width, Bottom float64 }](oskar, `document.querySelector("textarea").getBoundingClientRect().toJSON()`)
+			box := webtest.Eval[struct{ Width, Bottom float64 }](oskar,
+				`document.querySelector("textarea").getBoundingClientRect().toJSON()`)
 			if box.Width < 160 || box.Bottom > float64(size.Height) {
 				t.Errorf("%s in %+v: the text box has %+v", state, size, box)
 			}
