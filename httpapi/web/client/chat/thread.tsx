@@ -8,7 +8,6 @@ import { LoadError } from "../parts/load-error";
 import { openDialog, openMenu } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { useLoad } from "../parts/use-load";
-import { ConnectionBar } from "../shell/trouble";
 import { channelOf } from "../state/channel";
 import { draftOf, plainText } from "../state/draft";
 import { onKeys } from "../state/key";
@@ -28,6 +27,7 @@ import * as css from "./thread.module.css";
 import { EditThread } from "./thread-edit";
 import { ThreadMenu } from "./thread-menu";
 import { useThreadStart } from "./thread-reading";
+import { ConnectionBar } from "./trouble";
 
 const close = () => {
   panel.value = undefined;

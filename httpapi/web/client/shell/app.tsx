@@ -1,6 +1,7 @@
 import { Menu } from "lucide";
 import { CallStrip, SelfView, Stage } from "../call/current";
 import { Chat } from "../chat/chat";
+import { ConnectionBar, Starting, Unreachable } from "../chat/trouble";
 import { UnsentBar } from "../chat/unsent";
 import { CommunityNotice, NewMemberGreeting } from "../community/notice";
 import { FoundBar } from "../find/found-bar";
@@ -33,7 +34,6 @@ import { Rail } from "./rail";
 import { RegionKeys } from "./regions";
 import { Sidebar } from "./sidebar";
 import { useTitle } from "./title";
-import { ConnectionBar, Starting, Unreachable } from "./trouble";
 import { UpdateBar } from "./update";
 
 const Account = onDemand(async () => (await import("../account/account")).Account);
