@@ -142,6 +142,7 @@ func newServer(ctx context.Context, cfg *config, keys *secrets, db *persistence.
 	if err := s.openMonitoring(ctx); err != nil {
 		return nil, err
 	}
+	s.checkRetention(ctx)
 	s.startPeriodic()
 	if err := s.startJobs(ctx); err != nil {
 		return nil, err
@@ -159,6 +160,7 @@ func (s *server) startPeriodic() {
 	s.periodic = []func(){
 		// Warn when the process is about to run out of file descriptors.
 		repeat(openFilesInterval, watchOpenFiles(s.log, admin.OpenFileLimit(), countSockets)),
+		repeat(retentionCheckInterval, s.checkRetention),
 		repeat(takeOverInterval, func(ctx context.Context) {
 			s.recorder.TakeOverRecordings(ctx)
 			s.media.StartRoomActors(ctx) // each voice call needs a running actor to notice who joins or leaves

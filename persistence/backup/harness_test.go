@@ -147,7 +147,7 @@ func (i *instance) content() []string {
 	for _, table := range i.texts(`SELECT relname::text FROM pg_class WHERE relnamespace = 'public'::regnamespace AND relkind = 'r'
 		AND relname NOT IN ('schema_migration', 'storage_claim', 'voice_room') ORDER BY relname`) {
 		list = append(list, i.texts(`SELECT '`+table+` ' || (to_jsonb(t) - '{epoch,storage_type}'::text[])::text FROM `+table+` t
-			WHERE NOT to_jsonb(t) @> '{"name":"restoration"}' ORDER BY 1`)...)
+			WHERE NOT to_jsonb(t) @> '{"name":"restoration"}' AND NOT to_jsonb(t) @> '{"name":"clock"}' ORDER BY 1`)...)
 	}
 	for _, path := range i.texts(`SELECT storage_path FROM file WHERE deleted_at IS NULL ORDER BY 1`) {
 		size, err := i.blobs.Size(i.t.Context(), i.blobs.NewFileStorageType(), path)

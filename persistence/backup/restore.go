@@ -47,6 +47,9 @@ func (a *Archive) Restore(ctx context.Context, db *persistence.DB, blobs *blob.S
 		if err := persistence.RestoreKeyFile(ctx, tx, a.EncryptionKey); err != nil {
 			return err
 		}
+		if err := persistence.PauseDeletionAfterRestore(ctx, tx); err != nil {
+			return err
+		}
 		if err := persistence.SetMayAdopt(ctx, tx, isEmpty); err != nil {
 			return err
 		}

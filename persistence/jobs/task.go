@@ -74,17 +74,17 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 		{"email.summarize", "* * * * *", db.QueueSummaries},
 		{"bot.sweep", "26 * * * *", db.SweepBotRefusals},
 		{"webhook.sweep", "25 * * * *", db.SweepWebhookDeliveries},
-		{"report.expire", "5 * * * *", db.ExpireReports},
+		{"report.expire", "5 * * * *", UnlessPaused(db, db.ExpireReports)},
 		{"newcomer.sweep", "20 3 * * *", db.SweepNewcomers},
 		{"interaction.sweep", "*/5 * * * *", db.SweepInteractions},
-		{"notification.expire", "35 * * * *", db.SweepOldNotifications},
+		{"notification.expire", "35 * * * *", UnlessPaused(db, db.SweepOldNotifications)},
 		{"notification.sweep", "45 * * * *", Walk(db.SweepExcessNotifications)}, // all but each user's newest notifications
 		{"push.sweep", "*/10 * * * *", sweepPushes(db)},                         // push jobs that have ended
-		{"upload.sweep", "40 3 * * *", Walk(db.SweepUploads)},                   // uploads that nothing uses
-		{"file.expire", "50 * * * *", Walk(db.ExpireFiles)},                     // files past their retention period
-		{"moderation.expire", "55 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) {
+		{"upload.sweep", "40 3 * * *", UnlessPaused(db, Walk(db.SweepUploads))}, // uploads that nothing uses
+		{"file.expire", "50 * * * *", UnlessPaused(db, Walk(db.ExpireFiles))},   // files past their retention period
+		{"moderation.expire", "55 * * * *", UnlessPaused(db, func(ctx context.Context, now protocol.Instant) (bool, error) {
 			return db.ExpireModerationLogs(ctx, now, purgeLimit)
-		}},
+		})},
 		{"storage.recount", "0 3 * * *", func(ctx context.Context, _ protocol.Instant) (bool, error) {
 			_, err := db.RecountStorage(ctx)
 			return false, err
@@ -103,8 +103,8 @@ func DatabaseTasks(db *persistence.DB) []ScheduledTask {
 func FileTasks(db *persistence.DB, blobs *blob.Store, log *slog.Logger) []ScheduledTask {
 	s := &blob.Sweeper{DB: db, Blobs: blobs, Log: log}
 	return []ScheduledTask{
-		{"file.sweep", "*/10 * * * *", s.SweepDeleted}, // files that are marked as deleted
-		{"file.orphans", "20 4 * * *", s.SweepOrphans}, // bytes that belong to no row
+		{"file.sweep", "*/10 * * * *", s.SweepDeleted},                   // files that are marked as deleted
+		{"file.orphans", "20 4 * * *", UnlessPaused(db, s.SweepOrphans)}, // bytes that belong to no row
 		{"import.sweep", "*/10 * * * *", func(ctx context.Context, now protocol.Instant) (bool, error) { // the uploads of finished or expired imports
 			return importdb.SweepTasks(ctx, db, blobs, log, now)
 		}},
@@ -124,6 +124,16 @@ func Walk[ID comparable](step func(ctx context.Context, now protocol.Instant, af
 			position = next
 		}
 		return position != zeroID, err
+	}
+}
+
+// UnlessPaused is for tasks that delete content which no one has asked to delete. See persistence.DB.IsDeletionPaused.
+func UnlessPaused(db *persistence.DB, step StepFunc) StepFunc {
+	return func(ctx context.Context, now protocol.Instant) (bool, error) {
+		if isPaused, err := db.IsDeletionPaused(ctx, now); isPaused || err != nil {
+			return false, err
+		}
+		return step(ctx, now)
 	}
 }
 

@@ -32,7 +32,7 @@ func (w *Worker) Tasks() []jobs.ScheduledTask {
 	return []jobs.ScheduledTask{
 		{Name: "upload.expire", Schedule: everyMinute, Do: w.expireUploads},
 		{Name: "file.gone", Schedule: everyMinute, Do: files.Continue},
-		{Name: "message.expire", Schedule: everyHour, Do: w.expireMessages},
+		{Name: "message.expire", Schedule: everyHour, Do: jobs.UnlessPaused(w.DB, w.expireMessages)},
 		{Name: "account.erase", Schedule: everyMinute, Do: w.eraseAccounts},
 		{Name: "poll.expire", Schedule: everyMinute, Do: w.expirePolls},
 		{Name: "report.escalate", Schedule: "*/5 * * * *", Do: jobs.Walk(w.escalateReports)},
