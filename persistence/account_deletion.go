@@ -316,7 +316,7 @@ var (
 	selectMessagesToErase = query(`
 		SELECT m.id, m.channel_id, m.direct_message_group_id FROM message m
 		WHERE m.author_id = $1 AND NOT EXISTS (SELECT FROM buried_thread b WHERE b.message_id = m.id)
-			AND NOT EXISTS (SELECT FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NOT NULL)
+			AND NOT EXISTS (SELECT FROM channel c WHERE c.id = m.channel_id AND NOT ` + isLiveOrTrashed + `)
 			AND NOT EXISTS (SELECT FROM direct_message_group g
 				WHERE g.id = m.direct_message_group_id AND g.deleted_at IS NOT NULL)
 		ORDER BY m.channel_id, m.seq LIMIT $2`)

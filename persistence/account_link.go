@@ -23,6 +23,7 @@ var (
 	//   - communities in which $1 cannot read
 	//   - channels: private and hidden ones that $2 can read, and those with messages of $2, whose files and deletion stay with $2
 	//   - direct messages, likewise
+	//   - the ownership of a community
 	//   - permissions in communities, such as for the moderation log. A placeholder loses its roles when it is claimed.
 	selectOpensHidden = query(`
 		SELECT NOT ` + isInstanceOwner + ` AND (
@@ -36,6 +37,7 @@ var (
 					UNION SELECT channel_id FROM message WHERE author_id = $2))
 			OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND NOT ` + inGroup("$1") + `
 				AND (` + inGroup("$2") + ` OR g.id IN (SELECT DISTINCT direct_message_group_id FROM message WHERE author_id = $2)))
+			OR EXISTS (SELECT FROM community WHERE owner_id = $2 AND $1 <> $2)
 			OR EXISTS (SELECT FROM app_user WHERE id = $2 AND NOT placeholder)
 				AND EXISTS (` + communityActions("$2") + ` EXCEPT ` + communityActions("$1") + `))`)
 

@@ -51,7 +51,7 @@ var (
 		SELECT name, description, registration_mode AS "registrationMode", member_invites AS "memberInvites",
 			default_storage_quota_bytes AS "defaultQuotaBytes", max_file_size_bytes AS "maxFileSizeBytes",
 			`+auditedRetention+`, log_retention_days AS "logRetentionDays",
-			allows_publishing AS "allowsPublishing", public_contact AS "publicContact"
+			allows_publishing AS "allowsPublishing", public_contact AS "publicContact", trash_days AS "trashDays"
 		FROM instance_settings`)
 
 	_ = auditSubject(protocol.AuditUser, `

@@ -17,7 +17,8 @@ var (
 
 	selectScreeningCommunities = query(`
 		SELECT m.community_id FROM membership m
-		WHERE m.user_id = $1 AND EXISTS (SELECT FROM automod_rule r WHERE r.community_id = m.community_id)`)
+		WHERE m.user_id = $1 AND EXISTS (SELECT FROM automod_rule r WHERE r.community_id = m.community_id)
+			AND ` + isLiveCommunity("m.community_id"))
 
 	selectScreenedAccount = query(`SELECT coalesce(display_name, username), created_at FROM app_user WHERE id = $1`)
 

@@ -26,7 +26,8 @@ var (
 		WHERE c.community_id = $1 AND ` + isGated + ` AND c.deleted_at IS NULL GROUP BY cm.channel_id`)
 
 	selectDeletedChannels = query(`
-		SELECT id FROM channel WHERE community_id = $1 AND deleted_at IS NOT NULL ORDER BY deleted_at DESC LIMIT $2`)
+		SELECT id FROM channel WHERE community_id = $1 AND deleted_at IS NOT NULL
+			AND (kept_until IS NULL OR deleted_at > now() - interval '1 hour') ORDER BY deleted_at DESC LIMIT $2`)
 
 	selectCommunityOfChannel = query(`SELECT community_id FROM channel WHERE id = $1 AND deleted_at IS NULL`)
 
@@ -47,8 +48,6 @@ var (
 	// deleteMembersIfHidden keeps the memberships from before an override hid the channel $1 from taking effect.
 	deleteMembersIfHidden = query(`
 		DELETE FROM channel_membership cm USING channel c WHERE c.id = $1 AND c.private_by_override AND cm.channel_id = c.id`)
-
-	markChannelDeleted = query(`UPDATE channel SET deleted_at = $2 WHERE id = $1`)
 
 	ensureChannelMembership = query(`
 		INSERT INTO channel_membership (id, joined_at, user_id, channel_id, added_by) VALUES ($1, $2, $3, $4, $5)
@@ -95,14 +94,6 @@ func (db *DB) UpdateChannel(ctx context.Context, lease Lease, old, updated proto
 	}
 	err = db.fencedBatch(ctx, lease, "update channel", b)
 	return members, err
-}
-
-// DeleteChannel marks a channel as deleted. PurgeDeleted deletes its rows later.
-func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, now protocol.Instant) error {
-	b := &pgx.Batch{}
-	b.Queue(deleteVisitorInvite, id, nil)
-	b.Queue(markChannelDeleted, id, now)
-	return db.fencedBatch(ctx, lease, "delete channel", b)
 }
 
 // DeletedChannels lists the most recently deleted channels of a community, at most protocol.MaxChannels. After a

@@ -11,14 +11,14 @@ import (
 )
 
 // isSharedFile is an SQL condition: the file f is a sound, or the picture of a community, group or emoji. It ignores pictures of users.
-const isSharedFile = `(EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.avatar_file_id = f.id)
-	OR EXISTS (SELECT FROM community c WHERE c.deleted_at IS NULL AND c.banner_file_id = f.id)
+const isSharedFile = `(EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.avatar_file_id = f.id)
+	OR EXISTS (SELECT FROM community c WHERE ` + isLiveOrTrashed + ` AND c.banner_file_id = f.id)
 	OR EXISTS (SELECT FROM custom_emoji e WHERE e.file_id = f.id)
 	OR EXISTS (SELECT FROM sound s WHERE s.file_id = f.id)
 	OR EXISTS (SELECT FROM direct_message_group g WHERE g.deleted_at IS NULL AND g.avatar_file_id = f.id))`
 
 const communityColumns = `c.id, c.name, c.created_at, c.avatar_file_id, c.banner_file_id, c.description,
-	c.message_retention_days, c.file_retention_days, c.log_retention_days`
+	c.message_retention_days, c.file_retention_days, c.log_retention_days, c.owner_id`
 
 var (
 	selectChannelsWithCall = query(`SELECT c.id FROM voice_room r JOIN channel c ON c.id = r.id WHERE c.community_id = $1`)
@@ -32,8 +32,8 @@ var (
 		WHERE m.user_id = $1 AND c.deleted_at IS NULL ORDER BY m.joined_at, m.id`)
 
 	insertCommunity = query(`
-		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description)
-		VALUES ($1, $2, $3, $4, $5, $6)`)
+		INSERT INTO community (id, name, created_at, avatar_file_id, banner_file_id, description, owner_id)
+		VALUES ($1, $2, $3, $4, $5, $6, $7)`)
 
 	// updateCommunity sets the avatar only if $4 is true, and the banner only if $6 is true. An unchanged picture must
 	// not be written back, because its file may have been deleted since the actor read the ID.
@@ -52,11 +52,6 @@ var (
 
 	markUnsharedFilesDeleted = query(`
 		UPDATE file f SET deleted_at = $2 WHERE f.id = ANY ($1) AND f.deleted_at IS NULL AND NOT ` + isSharedFile)
-
-	markCommunityDeleted = query(`UPDATE community SET deleted_at = $2 WHERE id = $1`)
-	markChannelsDeleted  = query(`UPDATE channel SET deleted_at = $2 WHERE community_id = $1 AND deleted_at IS NULL`)
-	removeFromInvites    = query(`DELETE FROM instance_invite_default_community WHERE community_id = $1`)
-	selectAliasGroupIDs  = query(`SELECT id FROM alias_group WHERE community_id = $1`)
 
 	selectTimeouts = query(`SELECT user_id, expires_at FROM community_timeout WHERE community_id = $1 AND expires_at > $2`)
 )
@@ -99,11 +94,20 @@ type Timeout struct {
 	Until protocol.Instant
 }
 
-// Community reads everything about a community in one round trip. It reads the roles after the members, so that the
-// result includes every role that a member has.
+// Community reads everything about a community in one round trip.
 func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protocol.Instant) (CommunityRows, error) {
 	var r CommunityRows
 	b := &pgx.Batch{}
+	r.queue(b, id, now)
+	err := db.pool.SendBatch(ctx, b).Close()
+	if r.Community == nil { // the other queries also find rows of a community that is marked as deleted
+		r = CommunityRows{}
+	}
+	return r, TranslateError(err, "read community "+id.String())
+}
+
+// queue reads the roles after the members, so that the result includes every role that a member has.
+func (r *CommunityRows) queue(b *pgx.Batch, id protocol.CommunityID, now protocol.Instant) {
 	queueRowOrNil(b, &r.Community, scanStruct[protocol.Community], selectCommunity, id)
 	queueList(b, &r.Members, scanStruct[MemberGroup], selectMemberGroups, id)
 	queueRowOrZero(b, &r.Order, selectMemberOrder, id, now)
@@ -120,11 +124,6 @@ func (db *DB) Community(ctx context.Context, id protocol.CommunityID, now protoc
 	queueRowOrZero(b, &r.Joining, selectJoining, id)
 	queueList(b, &r.Emoji, scanStruct[protocol.CustomEmoji], selectEmoji, id)
 	queueList(b, &r.AutoMod, scanAutoModRule, selectAutoModRules, id)
-	err := db.pool.SendBatch(ctx, b).Close()
-	if r.Community == nil { // the other queries also find rows of a community that is marked as deleted
-		r = CommunityRows{}
-	}
-	return r, TranslateError(err, "read community "+id.String())
 }
 
 // NewCommunity is a community with everything that it has from the start.
@@ -158,7 +157,7 @@ func (db *DB) CreateCommunity(ctx context.Context, lease Lease, c NewCommunity) 
 func insertWholeCommunity(ctx context.Context, tx pgx.Tx, created NewCommunity) error {
 	c := created.Community
 	b := &pgx.Batch{}
-	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description)
+	b.Queue(insertCommunity, c.ID, c.Name, c.CreatedAt, c.Avatar, c.Banner, c.Description, c.OwnerID)
 	b.Queue(insertMembership, protocol.NewRandomID[protocol.AnyID](), c.CreatedAt, created.Founder, c.ID, false /* no bot */, false /* not unasked */)
 	b.Queue(updateJoining, c.ID, created.Joining.Rules, created.Joining.JoinChannelID) // only now, or the founder would be pending
 	queueLayoutChange(b, LayoutChange{Categories: created.Categories})
@@ -220,20 +219,6 @@ func checkAvatarOrBanner(ctx context.Context, tx pgx.Tx, file *protocol.FileID, 
 		return err
 	}
 	return execExpectingChange(ctx, tx, protocol.ErrFileNotFound, lockAvatarOrBanner, *file, user, purpose, community)
-}
-
-// DeleteCommunity marks a community with its channels and pictures as deleted. It returns the alias groups of the
-// community, because the members' sockets are still subscribed to their topics.
-func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, c protocol.Community,
-	now protocol.Instant) (aliases []protocol.AliasGroupID, err error) {
-	b := &pgx.Batch{}
-	b.Queue(markCommunityDeleted, c.ID, now)
-	b.Queue(markChannelsDeleted, c.ID, now)
-	b.Queue(removeFromInvites, c.ID) // invites to the instance no longer add users to this community
-	b.Queue(markUnsharedFilesDeleted, []*protocol.FileID{c.Avatar, c.Banner}, now)
-	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, c.ID)
-	err = db.fencedBatch(ctx, lease, "delete community", b)
-	return aliases, err
 }
 
 // CommunitiesOf lists the communities of a user in the order of joining.

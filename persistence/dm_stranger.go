@@ -16,6 +16,7 @@ func friendIDsOf(user string) string {
 var selectStrangers = query(`
 	SELECT own.group_id, other.user_id,
 		ARRAY (SELECT shared.community_id FROM membership shared WHERE shared.user_id = other.user_id
+			AND ` + isLiveCommunity("shared.community_id") + `
 			AND shared.community_id IN (` + permittedCommunities("$1", protocol.ActionReadMember) + `) ORDER BY 1),
 		ARRAY (` + friendIDsOf("$1") + ` INTERSECT ` + friendIDsOf("other.user_id") + ` ORDER BY 1 LIMIT 10)
 	FROM (SELECT group_id FROM direct_message_group_member WHERE user_id = $1 ORDER BY joined_at DESC LIMIT 100) AS own

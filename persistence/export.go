@@ -92,6 +92,7 @@ var exportParts = []exportPart{
 		FROM user_notification_settings WHERE user_id = $1`)},
 	{"memberships.jsonl", query(`
 		SELECT json_build_object('communityId', c.id, 'name', c.name, 'joinedAt', ` + iso("m.joined_at") + `, ` + muteFields("m") + `,
+			'owner', c.owner_id IS NOT DISTINCT FROM $1,
 			'nickname', m.nickname, 'pending', m.pending, 'addedUnasked', m.unasked, ` + preferenceFields + `,
 			'roles', ARRAY (SELECT r.name FROM role_assignment a JOIN role r ON r.id = a.role_id
 				WHERE a.user_id = m.user_id AND a.community_id = c.id ORDER BY r.name COLLATE "C"))

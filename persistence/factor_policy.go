@@ -27,7 +27,8 @@ var (
 	selectHasPrivilegedRole = query(`
 		SELECT u.role = 'OWNER' OR EXISTS (
 			SELECT FROM role_assignment a JOIN role r ON r.id = a.role_id
-			WHERE a.user_id = ANY (ARRAY (` + selectUserWithBots + `)) AND r.actions && $2::text[])
+			WHERE a.user_id = ANY (ARRAY (` + selectUserWithBots + `)) AND r.actions && $2::text[]
+				AND (r.community_id IS NULL OR ` + isLiveCommunity("r.community_id") + `))
 		FROM app_user u WHERE u.id = $1`)
 )
 

@@ -253,7 +253,8 @@ func (r *PendingUploadsRow) Key() any { return r.ID }
 // selectStaleUploads leaves out replies whose thread was deleted, because nobody can see or change them.
 var selectStaleUploads = query(`
 	SELECT id, channel_id, direct_message_group_id FROM message m WHERE pending_attachments > 0 AND deleted_at IS NULL
-		AND ` + threadVisible + ` AND sent_at < $1 ORDER BY sent_at LIMIT $2`)
+		AND ` + threadVisible + ` AND sent_at < $1
+		AND NOT EXISTS (SELECT FROM channel c WHERE c.id = m.channel_id AND c.deleted_at IS NOT NULL) ORDER BY sent_at LIMIT $2`)
 
 // StaleUploads lists messages that were sent before a time and still wait for uploads, oldest first.
 func (db *DB) StaleUploads(ctx context.Context, before protocol.Instant, limit int) ([]PlacedMessage, error) {

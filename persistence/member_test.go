@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/rookery-chat/rookery/persistence"
 	"github.com/rookery-chat/rookery/persistence/pgtest"
 	"github.com/rookery-chat/rookery/protocol"
 )
@@ -112,7 +113,7 @@ func TestCommunityPages(t *testing.T) {
 			t.Fatal(err)
 		}
 		if i == 3 {
-			if _, err := db.DeleteCommunity(ctx, lease, n.Community, at); err != nil {
+			if _, err := db.DeleteCommunity(ctx, lease, persistence.CommunityDeletion{ID: n.Community.ID, At: at}); err != nil {
 				t.Fatal(err)
 			}
 			continue

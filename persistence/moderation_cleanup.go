@@ -12,11 +12,10 @@ var (
 		WHERE delete_messages_since IS NOT NULL
 		GROUP BY community_id, moderator_id, reason, created_at, delete_messages_since ORDER BY created_at LIMIT $1`)
 
-	// selectMessagesOfBanned spares what the user has written after an unban. Messages of deleted channels are left to
-	// PurgeDeleted.
+	// selectMessagesOfBanned spares what the user has written after an unban.
 	selectMessagesOfBanned = query(`
 		SELECT m.id, m.channel_id, m.direct_message_group_id FROM message m
-		JOIN channel c ON c.id = m.channel_id AND c.community_id = $1 AND c.deleted_at IS NULL
+		JOIN channel c ON c.id = m.channel_id AND c.community_id = $1 AND ` + isLiveOrTrashed + `
 		WHERE m.author_id = ANY ($2) AND m.deleted_at IS NULL AND m.sent_at >= $3
 			AND m.sent_at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = m.author_id), 'infinity')
 		ORDER BY m.sent_at DESC LIMIT $4`)
@@ -28,7 +27,7 @@ var (
 			FROM message m WHERE ` + isNamedBy(`ANY ($2)`) + `
 			UNION ALL SELECT m.channel_id, m.id, r.user_id, r.emoji, r.created_at
 			FROM message_reaction r JOIN message m ON m.id = r.message_id WHERE r.user_id = ANY ($2)
-		) AS a JOIN channel c ON c.id = a.channel_id AND c.community_id = $1 AND c.deleted_at IS NULL
+		) AS a JOIN channel c ON c.id = a.channel_id AND c.community_id = $1 AND ` + isLiveOrTrashed + `
 		WHERE a.at >= $3 AND a.at < coalesce((SELECT joined_at FROM membership WHERE community_id = $1 AND user_id = a.user_id), 'infinity')
 		LIMIT $4`)
 

@@ -29,6 +29,7 @@ const newMutedUntil = `CASE WHEN $3::boolean THEN coalesce($4::timestamptz, 'inf
 var (
 	selectMutes = query(`
 		SELECT community_id, NULL::uuid, nullif(muted_until, 'infinity') FROM membership WHERE user_id = $1 AND muted_until > now()
+			AND ` + isLiveCommunity("community_id") + `
 		UNION ALL
 		SELECT NULL, group_id, nullif(muted_until, 'infinity') FROM direct_message_group_member WHERE user_id = $1 AND muted_until > now()`)
 

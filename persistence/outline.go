@@ -17,7 +17,7 @@ var selectMemberDetails = query(`
 		SELECT u.id FROM role r JOIN role_assignment a ON a.role_id = r.id JOIN app_user u ON u.id = a.user_id
 		JOIN membership admin ON admin.community_id = $1 AND admin.user_id = u.id
 		WHERE $3 AND r.community_id = $1 AND ` + hasKind(protocol.RoleCommunityAdmin) + ` AND NOT u.placeholder AND NOT u.bot
-		ORDER BY admin.joined_at, admin.id LIMIT 1))`)
+		ORDER BY u.id IS DISTINCT FROM (SELECT owner_id FROM community WHERE id = $1), admin.joined_at, admin.id LIMIT 1))`)
 
 // DescribeMembers reads the members that a request names, in any order.
 func (db *DB) DescribeMembers(ctx context.Context, req protocol.DescribeMembers, now protocol.Instant) ([]protocol.MemberDetails, error) {

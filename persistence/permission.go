@@ -25,3 +25,8 @@ func hasPrivilege(permission protocol.Action) string {
 	return `(NOT ` + lacksFactor("$1") + ` AND (` + isInstanceOwner + ` OR community_id IN (
 		SELECT id FROM community WHERE deleted_at IS NULL AND id IN (` + permittedCommunities("$1", permission) + `))))`
 }
+
+// isLiveCommunity returns an SQL condition. A deleted community keeps its members and roles while it is in the trash.
+func isLiveCommunity(id string) string {
+	return RowExists(`FROM community live WHERE live.id = ` + id + ` AND live.deleted_at IS NULL`)
+}

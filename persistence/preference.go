@@ -21,7 +21,7 @@ const ownMembership = `m.user_id = $1 AND m.community_id = (SELECT id FROM commu
 var (
 	selectPreferences = query(`
 		SELECT coalesce(json_agg(json_build_object('communityId', m.community_id, ` + preferenceFields + `) ORDER BY m.joined_at, m.id), '[]')
-		FROM membership m WHERE m.user_id = $1
+		FROM membership m WHERE m.user_id = $1 AND ` + isLiveCommunity("m.community_id") + `
 			AND (m.suppress_everyone OR m.suppress_roles OR m.hide_muted OR num_nonnulls(m.notification_level, m.mutes, m.list_position) > 0)`)
 
 	updatePreferences = query(`

@@ -11,6 +11,7 @@ import (
 
 // Channels, groups, communities and long threads are only marked as deleted at first. PurgeDeleted deletes their rows
 // later, in steps that are small enough not to slow down other users. Clips of screen shares stay in users' libraries.
+// Channels and communities wait in the trash before that: see trash.go.
 
 // purge has the statements that delete one kind of object, such as channels, after it was marked as deleted. In them, $1 is
 // the ID of the object, and $2 the maximum number of rows for one step.
@@ -39,7 +40,7 @@ var purges = []purge{
 	},
 	{
 		kind: "channel",
-		next: query(`SELECT id FROM channel WHERE deleted_at IS NOT NULL ORDER BY deleted_at, id LIMIT 1`),
+		next: query(`SELECT id FROM channel WHERE deleted_at IS NOT NULL AND kept_until IS NULL ORDER BY deleted_at, id LIMIT 1`),
 		rows: []string{
 			withdrawBatch(`SELECT id FROM notification WHERE channel_id = $1 LIMIT $2`),
 			deleteRows("read_receipt", "channel_id"),
@@ -62,10 +63,12 @@ var purges = []purge{
 	},
 	{
 		kind: "community", // has no messages any more, because its deleted channels are purged first
-		next: query(`SELECT id FROM community WHERE deleted_at IS NOT NULL ORDER BY deleted_at, id LIMIT 1`),
+		next: query(`SELECT id FROM community WHERE deleted_at IS NOT NULL AND kept_until IS NULL ORDER BY deleted_at, id LIMIT 1`),
 		rows: []string{
 			query(`UPDATE file SET deleted_at = coalesce(deleted_at, now()), community_id = NULL
 				WHERE id IN (SELECT id FROM file WHERE community_id = $1 LIMIT $2)`),
+			query(`UPDATE file f SET deleted_at = now() WHERE f.deleted_at IS NULL AND NOT ` + isSharedFile + `
+				AND f.id IN (SELECT unnest(ARRAY[avatar_file_id, banner_file_id]) FROM community WHERE id = $1 LIMIT $2)`),
 			deleteRows("role_assignment", "community_id"),
 			query(`DELETE FROM alias_group_member WHERE id IN (SELECT a.id FROM alias_group g
 				JOIN alias_group_member a ON a.alias_group_id = g.id WHERE g.community_id = $1 LIMIT $2)`),

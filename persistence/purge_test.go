@@ -39,7 +39,8 @@ func TestPurgeDeleted(t *testing.T) {
 	if more, err := db.PurgeDeleted(ctx, 10); more || err != nil {
 		t.Fatalf("something was purged before anything was deleted: %v, %v", more, err)
 	}
-	if _, err := db.DeleteCommunity(ctx, pgtest.TakeLease(t, db, "community", nest.Community.ID.String()), nest.Community, at); err != nil {
+	lease := pgtest.TakeLease(t, db, "community", nest.Community.ID.String())
+	if _, err := db.DeleteCommunity(ctx, lease, persistence.CommunityDeletion{ID: nest.Community.ID, At: at}); err != nil {
 		t.Fatal(err)
 	}
 	count := func(table string) (n int) {

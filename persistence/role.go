@@ -45,8 +45,8 @@ var (
 	deleteRole             = query(`DELETE FROM role WHERE id = $1`)
 	deleteAssignment       = query(`DELETE FROM role_assignment WHERE user_id = $1 AND community_id = $2 AND role_id = $3`)
 	selectRoleExists       = query(`SELECT EXISTS (SELECT FROM role WHERE id = $1)`)
-	selectRolesInCommunity = selectRolesOf(`$2`)
-	selectRolesInChannel   = selectRolesOf(`(SELECT community_id FROM channel WHERE id = $2)`)
+	selectRolesInCommunity = selectRolesOf(`(SELECT id FROM community WHERE id = $2 AND deleted_at IS NULL)`)
+	selectRolesInChannel   = selectRolesOf(`(SELECT community_id FROM channel WHERE id = $2 AND deleted_at IS NULL)`)
 
 	// selectRoleHolders leaves out former members of the community.
 	selectRoleHolders = query(`

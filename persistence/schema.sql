@@ -282,6 +282,8 @@ CREATE TABLE channel (
     private_periods tstzmultirange NOT NULL DEFAULT '{}'::tstzmultirange,
     earlier_until timestamp with time zone,
     former_publication jsonb,
+    kept_until timestamp(3) with time zone,
+    former_readers jsonb,
     PRIMARY KEY (id),
     FOREIGN KEY (category_id) REFERENCES category(id) ON DELETE SET NULL,
     FOREIGN KEY (community_id) REFERENCES community(id) ON DELETE CASCADE,
@@ -385,9 +387,13 @@ CREATE TABLE community (
     file_retention_days integer,
     rules text,
     join_channel_id uuid,
+    owner_id uuid,
+    kept_until timestamp(3) with time zone,
+    removed_by_server boolean NOT NULL DEFAULT false,
     PRIMARY KEY (id),
     FOREIGN KEY (avatar_file_id) REFERENCES file(id) ON DELETE SET NULL,
     FOREIGN KEY (banner_file_id) REFERENCES file(id) ON DELETE SET NULL,
+    FOREIGN KEY (owner_id) REFERENCES app_user(id) ON DELETE SET NULL,
     CHECK (file_retention_days > 0),
     CHECK (log_retention_days > 0),
     CHECK (message_retention_days > 0)
@@ -396,6 +402,7 @@ CREATE INDEX community_avatar_file_id_idx ON community USING btree (avatar_file_
 CREATE INDEX community_banner_file_id_idx ON community USING btree (banner_file_id) WHERE banner_file_id IS NOT NULL;
 CREATE INDEX community_created_at_idx ON community USING btree (created_at, id) WHERE deleted_at IS NULL;
 CREATE INDEX community_deleted_at_idx ON community USING btree (deleted_at) WHERE deleted_at IS NOT NULL;
+CREATE INDEX community_owner_id_idx ON community USING btree (owner_id) WHERE owner_id IS NOT NULL;
 CREATE UNIQUE INDEX community_name_key ON community USING btree (name COLLATE "C") WHERE deleted_at IS NULL;
 CREATE CONSTRAINT TRIGGER copies_forget_community AFTER UPDATE OF deleted_at ON community DEFERRABLE INITIALLY DEFERRED FOR EACH ROW WHEN (new.deleted_at IS NOT NULL) EXECUTE FUNCTION copies_forget_community();
 CREATE TRIGGER notification_review AFTER UPDATE OF deleted_at ON community FOR EACH ROW WHEN (new.deleted_at IS NOT NULL AND old.deleted_at IS NULL) EXECUTE FUNCTION notification_review_community();
@@ -855,6 +862,7 @@ CREATE TABLE instance_settings (
     icon bytea,
     allows_publishing boolean NOT NULL DEFAULT false,
     public_contact text NOT NULL DEFAULT ''::text,
+    trash_days integer NOT NULL DEFAULT 14,
     PRIMARY KEY (id),
     UNIQUE (singleton),
     CHECK (default_storage_quota_bytes >= 0),
@@ -863,7 +871,8 @@ CREATE TABLE instance_settings (
     CHECK (max_file_size_bytes >= 0),
     CHECK (message_retention_days > 0),
     CHECK (registration_mode = ANY (ARRAY['OPEN'::text, 'INVITE_ONLY'::text, 'CLOSED'::text])),
-    CHECK (singleton)
+    CHECK (singleton),
+    CHECK (trash_days >= 0)
 );
 
 -- 00104_interaction.sql
@@ -1647,6 +1656,7 @@ CREATE INDEX role_assignment_role_id_user_id_idx ON role_assignment USING btree 
 CREATE INDEX role_assignment_user_id_idx ON role_assignment USING btree (user_id);
 CREATE UNIQUE INDEX role_assignment_user_id_community_id_role_id_key ON role_assignment USING btree (user_id, community_id, role_id) WHERE community_id IS NOT NULL;
 CREATE UNIQUE INDEX role_assignment_user_id_role_id_key ON role_assignment USING btree (user_id, role_id) WHERE community_id IS NULL;
+CREATE TRIGGER end_ownership AFTER DELETE ON role_assignment REFERENCING OLD TABLE AS lost FOR EACH STATEMENT EXECUTE FUNCTION end_ownership();
 CREATE TRIGGER notification_review AFTER DELETE ON role_assignment REFERENCING OLD TABLE AS lost FOR EACH STATEMENT EXECUTE FUNCTION notification_review_members();
 CREATE TRIGGER notification_review_assigned AFTER INSERT ON role_assignment REFERENCING NEW TABLE AS assigned FOR EACH STATEMENT EXECUTE FUNCTION notification_review_assigned();
 
@@ -2135,6 +2145,17 @@ BEGIN
         automod = regexp_replace(automod::text, mention, '@Deleted user', 'g')::json
     WHERE kind = 'automod' AND (evidence::text ~ mention OR automod::text ~ mention);
     RETURN OLD;
+END $function$;
+
+-- 00143_community_owner.sql
+CREATE FUNCTION end_ownership()
+ RETURNS trigger
+ LANGUAGE plpgsql
+AS $function$
+BEGIN
+    UPDATE community c SET owner_id = NULL FROM lost l JOIN role r ON r.id = l.role_id
+    WHERE c.id = l.community_id AND c.owner_id = l.user_id AND r.kind = 'COMMUNITY_ADMIN';
+    RETURN NULL;
 END $function$;
 
 -- 00021_file.sql

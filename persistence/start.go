@@ -52,7 +52,8 @@ var (
 	countFriendRequests = query(`SELECT count(*) FROM (SELECT FROM friendship WHERE user_b_id = $1 AND status = 'PENDING' LIMIT $2) AS f`)
 
 	selectOwnState = query(`
-		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending),
+		SELECT availability, ARRAY (SELECT community_id FROM membership WHERE user_id = $1 AND pending
+			AND ` + isLiveCommunity("community_id") + `),
 			(` + selectPreferences + `), (` + selectFollowedThreads + `)
 		FROM app_user WHERE id = $1`)
 )

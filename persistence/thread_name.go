@@ -119,7 +119,7 @@ var (
 		FOR NO KEY UPDATE`)
 
 	selectThreadNamesToErase = query(`
-		SELECT m.channel_id, m.id, $1::uuid, '' FROM message m JOIN channel c ON c.id = m.channel_id AND c.deleted_at IS NULL
+		SELECT m.channel_id, m.id, $1::uuid, '' FROM message m JOIN channel c ON c.id = m.channel_id AND ` + isLiveOrTrashed + `
 		WHERE ` + isNamedBy(`$1`) + ` LIMIT $2`)
 
 	// exportThreadNames has the names that the user $1 gave to threads below others' messages. Their own messages have the rest.

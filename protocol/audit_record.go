@@ -26,6 +26,7 @@ const (
 	AuditRoles     AuditSubject = "roles" // all of a community
 	AuditChannel   AuditSubject = "channel"
 	AuditCategory  AuditSubject = "category"
+	AuditTrash     AuditSubject = "trash"
 	AuditAlias     AuditSubject = "alias"
 	AuditEmoji     AuditSubject = "emoji"
 	AuditSound     AuditSubject = "sound"

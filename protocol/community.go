@@ -13,6 +13,8 @@ type Community struct {
 	MessageRetentionDays *int `json:"messageRetentionDays"` // for messages with their files; null: no limit
 	FileRetentionDays    *int `json:"fileRetentionDays"`    // for the files of messages; null: as long as their messages
 	LogRetentionDays     *int `json:"logRetentionDays"`     // for the moderation log; null: no limit
+
+	OwnerID *UserID `json:"ownerId,omitempty"` // absent: the community has no owner
 }
 
 // CreateCommunity creates a community. The caller becomes its admin.
@@ -27,7 +29,23 @@ type CreateCommunity struct {
 	Template *string `json:"template" rule:"optional,enum=FRIENDS;CLUB;PUBLIC"`
 	Language *string `json:"language" rule:"optional,enum=en;de"` // of the template's names; null: English
 
+	Owned *bool `json:"owned" rule:"optional,bool"` // the caller also becomes its owner
+
 	ID CommunityID `json:"-" cbor:"id"` // chosen by the edge, the same for every retry
+}
+
+// NeededRevision implements RevisionDependent.
+func (c *CreateCommunity) NeededRevision() Revision {
+	if ValueOr(c.Owned, false) {
+		return 3
+	}
+	return 0
+}
+
+// SetCommunityOwner makes a member the owner, and a Community Admin. Only the present owner and instance owners may do that.
+type SetCommunityOwner struct {
+	ID     CommunityID `path:"id" json:"id" rule:"pathUUID"`
+	UserID UserID      `json:"userId" rule:"uuid"`
 }
 
 // GetCommunity returns one community.
@@ -108,6 +126,10 @@ var (
 		Home: KindCommunity, Key: "id", Permission: ActionUpdateCommunity,
 		Audit: LoggedChange(AuditCommunity),
 	})
+	CommunitySetOwner = Define[SetCommunityOwner, None](Operation{
+		Name: "community.setOwner", Method: "PUT", Path: "/api/community/{id}/owner", Status: 204,
+		Home: KindCommunity, Key: "id", PeopleOnly: true, Reauth: true, Revision: 3, Audit: Logged(),
+	})
 	CommunityDelete = Define[DeleteCommunity, None](Operation{
 		Name: "community.delete", Method: "DELETE", Path: "/api/community/{id}", Status: 204,
 		Home: KindCommunity, Key: "id", Permission: ActionDeleteCommunity, PeopleOnly: true,
@@ -150,6 +172,8 @@ type CommunityUpdated struct {
 	MessageRetentionDays *int `json:"messageRetentionDays"`
 	FileRetentionDays    *int `json:"fileRetentionDays"`
 	LogRetentionDays     *int `json:"logRetentionDays"`
+
+	OwnerID *UserID `json:"ownerId,omitempty"`
 }
 
 // CommunityDeleted is the payload of the event communityDeleted.

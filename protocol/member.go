@@ -157,7 +157,8 @@ var (
 type MemberAdded struct {
 	CommunityID CommunityID `json:"communityId"`
 	UserID      UserID      `json:"userId"`
-	Pending     bool        `json:"pending,omitempty"` // as in Membership
+	Pending     bool        `json:"pending,omitempty"`  // as in Membership
+	Restored    bool        `json:"restored,omitempty"` // the community is back from the trash, with the membership as it was
 }
 
 // RoleAssigned is the payload of the event roleAssigned.

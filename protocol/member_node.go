@@ -11,7 +11,12 @@ type MemberJoined struct {
 	Community CommunityID `json:"c"`
 	Channels  []ChannelID `json:"ch"` // those that the user may read
 	Pending   bool        `json:"p"`  // the user has yet to accept the rules
+
+	Restored bool `json:"r,omitempty"` // the community is back from the trash
 }
+
+// NeedsNoStart implements ForRunningActor.
+func (m *MemberJoined) NeedsNoStart() bool { return m.Restored }
 
 // MemberLeft notifies a user actor that the user has left a community. The user's sockets leave the
 // topics of the community and of its channels and alias groups. The answer is *Done.

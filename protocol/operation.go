@@ -45,6 +45,7 @@ const (
 	LocateChannel                // a channel id: the actor of its community
 	LocateAlias                  // the id of an alias group: the actor of its community
 	LocatePlace                  // a channel id; if it is absent, the request's directMessageGroupId
+	LocateTrash                  // the id of a community that may be in the trash
 )
 
 // Resource says where the caller needs the permission of an operation.

@@ -167,7 +167,7 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 	switch {
 	case access.Settings.NotFound:
 		s.markDeleted()
-	case !s.settings.NotFound: // a deleted channel stays deleted
+	case !s.settings.NotFound: // only a new activation has a restored channel
 		s.settings = access.Settings
 	}
 }
@@ -175,11 +175,13 @@ func (s *State) storeAccess(t turn.Turn, user protocol.UserID, reply any) {
 // accessChanged drops outdated permissions and stores new settings. The reply acknowledges the change to the community.
 func (s *State) accessChanged(t turn.Turn, m *protocol.AccessChanged) (turn.Outcome, error) {
 	s.access.invalidate(m)
-	if m.Settings != nil && !s.settings.NotFound { // a deleted channel stays deleted
-		s.settings = *m.Settings
-	}
-	if m.Deleted {
+	if isRestored := m.Settings != nil && s.settings.NotFound; m.Deleted || isRestored {
 		s.markDeleted()
+		// The next activation reads from Postgres whether the channel exists, so these messages may arrive in any order.
+		return s.call.WithPermissionCheck(turn.Outcome{Reply: &protocol.Done{}, Stop: true}), nil
+	}
+	if m.Settings != nil {
+		s.settings = *m.Settings
 	}
 	return s.replyWhenEnforced(t)
 }
@@ -191,7 +193,6 @@ func (s *State) replyWhenEnforced(turn.Turn) (turn.Outcome, error) {
 func (s *State) markDeleted() {
 	s.settings.NotFound = true
 	clear(s.access.users)
-	s.conversation.Clear()
 }
 
 var errNoChannel = protocol.NotFound(protocol.ReasonChannelNotFound, "Channel not found")

@@ -264,31 +264,6 @@ func (s *State) replaceChannels(changed ...protocol.Channel) {
 	slices.SortFunc(s.channels, listOrder)
 }
 
-// deleteChannel marks a channel as deleted. Its messages are deleted later.
-func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Outcome, error) {
-	c, err := s.managedChannel(t.Caller, req.ID)
-	if err != nil {
-		return turn.Outcome{}, err
-	}
-	return turn.Await(func(ctx context.Context) error {
-		return s.db.DeleteChannel(ctx, t.Lease, c.ID, t.Now)
-	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
-}
-
-// channelDeleted updates the state after the deletion of a channel was stored. It publishes the deletion to the members
-// who saw the channel, removes all sockets from its topic, and replies when the channel's actor has acknowledged it.
-func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
-	// The event goes to the members of the channel, so it must be made before the state drops them.
-	e := s.toViewersOf(c, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
-	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
-	delete(s.privateMembers, c.ID)
-	s.putOverrides(protocol.AnyID(c.ID), nil)
-	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
-	emptyTheTopic := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
-	out.RemoveSockets = []protocol.RemoveSockets{emptyTheTopic}
-	return out, err
-}
-
 // searchCommunity replies with the channels that package service may search for the caller. req.ChannelID selects just one.
 func (s *State) searchCommunity(t turn.Turn, req protocol.SearchCommunity) (turn.Outcome, error) {
 	grant := &protocol.SearchGrant{}

@@ -36,11 +36,16 @@ func checkArrival(caller protocol.Caller, id protocol.ChannelID, layout []protoc
 func (s *State) numberNamesakes(layout []protocol.Channel) []protocol.Channel {
 	for i := range layout {
 		c := &layout[i]
-		old, _ := s.channelByID(c.ID)
-		for n := 2; categoryOf(old) != categoryOf(*c) && hasNamesake(c, layout); n++ {
-			suffix := fmt.Sprint("-", n)
-			c.Name = fmt.Sprintf("%.*s%s", maxChannelName-len(suffix), old.Name, suffix)
+		if old, _ := s.channelByID(c.ID); categoryOf(old) != categoryOf(*c) {
+			numberIfTaken(c, layout)
 		}
 	}
 	return layout
+}
+
+func numberIfTaken(c *protocol.Channel, channels []protocol.Channel) {
+	for n, name := 2, c.Name; hasNamesake(c, channels); n++ {
+		suffix := fmt.Sprint("-", n)
+		c.Name = fmt.Sprintf("%.*s%s", maxChannelName-len(suffix), name, suffix)
+	}
 }

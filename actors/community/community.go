@@ -67,6 +67,9 @@ func (s *State) newCommunityRows(t turn.Turn, req protocol.CreateCommunity) (per
 			Type: protocol.ChannelText, Preset: protocol.PresetNormal,
 		}},
 	}
+	if protocol.ValueOr(req.Owned, false) && !t.Caller.Bot {
+		rows.Community.OwnerID = &t.Caller.UserID
+	}
 	if template, exists := rules.TemplateNamed(protocol.ValueOr(req.Template, "")); exists {
 		applyTemplate(&rows, template, protocol.ValueOr(req.Language, ""))
 	}
@@ -129,37 +132,16 @@ func (s *State) updateCommunity(t turn.Turn, req protocol.UpdateCommunity) (turn
 		return s.db.UpdateCommunity(ctx, t.Lease, old, updated, t.Caller.UserID, t.Now) // also deletes old pictures
 	}, func(turn.Turn) (turn.Outcome, error) {
 		s.row = updated
-		e := s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
-			CommunityID: s.id, Name: updated.Name, Description: updated.Description, Avatar: updated.Avatar,
-			Banner: updated.Banner, MessageRetentionDays: updated.MessageRetentionDays,
-			FileRetentionDays: updated.FileRetentionDays, LogRetentionDays: updated.LogRetentionDays,
-		}))
-		return turn.Outcome{Reply: &updated, Events: []protocol.Event{e}}, nil
+		return turn.Outcome{Reply: &updated, Events: []protocol.Event{s.communityUpdatedEvent()}}, nil
 	})
 }
 
-// deleteCommunity marks the community as deleted; its content is deleted later. It serves two operations, hence Req.
-func deleteCommunity[Req any](s *State, t turn.Turn, _ Req) (turn.Outcome, error) {
-	if s.notFound { // State.authorize usually checks this, but it does not run for the operation CommunityDeleteByAdmin
-		return turn.Outcome{}, errNoCommunity
-	}
-	row := s.row
-	return turn.AwaitResult(func(ctx context.Context) ([]protocol.AliasGroupID, error) {
-		return s.db.DeleteCommunity(ctx, t.Lease, row, t.Now)
-	}, s.communityDeleted)
-}
-
-// communityDeleted clears the state after the community was marked as deleted. It publishes the deletion, empties the
-// topics, and replies when all channels have acknowledged. aliases are the community's alias groups.
-func (s *State) communityDeleted(t turn.Turn, aliases []protocol.AliasGroupID) (turn.Outcome, error) {
-	topics, channels := s.allTopics(aliases), s.channelIDs() // before the state drops the channels
-	s.setRows(persistence.CommunityRows{})
-	clear(s.online)
-	event := s.toMembers(protocol.EventCommunityDeleted.With(protocol.CommunityDeleted{CommunityID: s.id}))
-	thenReply := replyIfAcknowledged(turn.Outcome{})                          // an empty Outcome reports success
-	out, err := s.invalidateAccessIn(t, channels, allUsers, thenReply, event) // also publishes the event
-	out.RemoveSockets = []protocol.RemoveSockets{{Topics: topics}}
-	return out, err
+func (s *State) communityUpdatedEvent() protocol.Event {
+	c := s.row
+	return s.toMembers(protocol.EventCommunityUpdated.With(protocol.CommunityUpdated{
+		CommunityID: s.id, Name: c.Name, Description: c.Description, Avatar: c.Avatar, Banner: c.Banner, OwnerID: c.OwnerID,
+		MessageRetentionDays: c.MessageRetentionDays, FileRetentionDays: c.FileRetentionDays, LogRetentionDays: c.LogRetentionDays,
+	}))
 }
 
 func (s *State) toMembers(e protocol.Event) protocol.Event {

@@ -41,10 +41,16 @@ func New() *turn.Kind[State] {
 	turn.On(k, protocol.CommunityGet, (*State).getCommunity)
 	turn.On(k, protocol.CommunityOutline, forMembers((*State).getOutline))
 	turn.On(k, protocol.CommunityUpdate, (*State).updateCommunity, turn.Structural)
-	turn.On(k, protocol.CommunityDelete, deleteCommunity[protocol.DeleteCommunity],
-		turn.Structural, turn.NeedsAcknowledgement)
-	turn.On(k, protocol.CommunityDeleteByAdmin, deleteCommunity[protocol.RemoveCommunity],
-		turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.CommunitySetOwner, (*State).setOwner, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.CommunityDelete, (*State).deleteCommunity, turn.Structural, turn.NeedsAcknowledgement)
+	turn.On(k, protocol.CommunityDeleteByAdmin, (*State).removeCommunity, turn.Structural, turn.NeedsAcknowledgement)
+
+	turn.On(k, protocol.CommunityRestore, (*State).restoreCommunity, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
+	turn.On(k, protocol.CommunityPurge, (*State).purgeCommunity, turn.Structural)
+	turn.On(k, protocol.TrashChannels, (*State).grantTrash)
+	turn.On(k, protocol.ChannelRestore, (*State).restoreChannel, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
+	turn.On(k, protocol.ChannelPurge, (*State).purgeChannel, turn.Structural)
+	turn.OnMessage(k, (*State).rejoinMembers) // a timer
 
 	turn.On(k, protocol.ChannelCreate, (*State).createChannel, turn.Structural, turn.NeedsAcknowledgement, turn.OnlyGrants)
 	turn.On(k, protocol.ChannelList, (*State).listChannels)

@@ -178,7 +178,7 @@ func TestDeleteCommunity(t *testing.T) {
 	mia := w.newMember(admin, "mia")
 	group := w.newAliasWith("birds", mia)
 	id := w.s.id
-	r := w.run(deleteCommunity(w.s, w.turn(admin), protocol.DeleteCommunity{ID: id}))
+	r := w.run(w.s.deleteCommunity(w.turn(admin), protocol.DeleteCommunity{ID: id}))
 	if r.err != nil || !slices.Equal(r.trace, []string{"communityDeleted", "RemoveSockets", "AccessChanged", "AccessChanged"}) {
 		t.Fatalf("order = %v, %v", r.trace, r.err)
 	}
@@ -196,7 +196,7 @@ func TestDeleteCommunity(t *testing.T) {
 	if !w.s.notFound || w.s.authorize(w.turn(admin), &protocol.CommunityGet.Operation).Allowed {
 		t.Error("the state still contains the community")
 	}
-	wantError(t, w.run(deleteCommunity(w.s, w.turn(admin), protocol.RemoveCommunity{ID: id})).err, errNoCommunity)
+	wantError(t, w.run(w.s.removeCommunity(w.turn(admin), protocol.RemoveCommunity{ID: id})).err, errNoCommunity)
 
 	ctx := t.Context()
 	topics, err := w.db.Topics(ctx, mia.UserID)

@@ -245,7 +245,8 @@ func (s *State) forgetMember(now protocol.Instant, user protocol.UserID) []proto
 	delete(s.instanceOwners, user)
 	delete(s.pending, user)
 	delete(s.newcomers, user)
-	return slices.Concat(s.changeNickname(user, ""), s.dropRoleOfBot(user), s.memberChangedEvents(now, user, protocol.MemberChangeLeft))
+	return slices.Concat(s.changeNickname(user, ""), s.dropRoleOfBot(user), s.endLostOwnership(user),
+		s.memberChangedEvents(now, user, protocol.MemberChangeLeft))
 }
 
 // allTopics returns the topics of the community, its channels and the given alias groups.
@@ -284,6 +285,9 @@ func (s *State) leaveCommunity(t turn.Turn, _ protocol.LeaveCommunity) (turn.Out
 	user := t.Caller.UserID
 	if !s.roster.has(user) {
 		return turn.Outcome{}, errNoMembership
+	}
+	if s.isOwner(user) {
+		return turn.Outcome{}, errOwnerLeaves
 	}
 	// Only the caller's own devices get this event. It makes them load their list of communities again.
 	payload := protocol.UserKicked{CommunityID: s.id, UserID: user, ModeratorID: user}

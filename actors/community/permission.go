@@ -49,7 +49,7 @@ var channelManagement = protocol.NewActionSet(protocol.ActionUpdateChannel, prot
 // channels that they can't read. People with the top role do, so that they can undo whatever hid a channel.
 func (s *State) managesAllChannels(m rules.Member, actions protocol.ActionSet) bool {
 	isTop := func(id protocol.RoleID) bool {
-		return s.roster.order.IsTop(rules.Standing{Rank: s.roster.rights[id].rank})
+		return s.roster.order.IsTop(rules.Standing{Rank: s.roster.rights[id].rank, CommunityOwner: s.isOwner(m.User)})
 	}
 	if !actions.Has(protocol.ActionUpdateChannel) || !slices.ContainsFunc(m.Roles, isTop) {
 		return false

@@ -261,6 +261,7 @@ func (s *State) checkRoleChange(t turn.Turn, old, role protocol.Role, setsAction
 	if !t.Caller.Owner && role.Kind == protocol.RoleCommunityAdmin && lost.Has(protocol.ActionUpdateRole) {
 		err = cmp.Or(err, error(errKeepAdmin))
 	}
+	err = cmp.Or(err, s.checkWeakensOwner(t.Caller, role, lost))
 	if role.Position != old.Position || role.SelfAssignable != old.SelfAssignable { // both change the rank that it gives
 		err = cmp.Or(err, s.checkAboveRole(t, old), s.checkPlacement(t, role))
 	}

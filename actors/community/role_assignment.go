@@ -57,7 +57,7 @@ func (s *State) unassignRole(t turn.Turn, req protocol.UnassignRole) (turn.Outco
 	if !ok || !slices.Contains(s.roster.rolesOf(req.UserID), role.ID) {
 		return turn.Outcome{}, errNoAssignment
 	}
-	if err := s.checkAssignment(t, role, req.UserID); err != nil {
+	if err := cmp.Or(s.checkAssignment(t, role, req.UserID), s.checkKeepsOwner(t.Caller, req.UserID, role)); err != nil {
 		return turn.Outcome{}, err
 	}
 	if err := s.checkSightWithRoles(t.Caller, req.UserID, s.otherRoles(req.UserID, role.ID)); err != nil {
@@ -99,6 +99,7 @@ func (s *State) setMemberRoles(t turn.Turn, user protocol.UserID, roles []protoc
 	events ...protocol.Event) (turn.Outcome, error) {
 	before, sightChange := s.member(user), s.watchSightOf(user)
 	s.roster.put(user, roles)
+	events = append(events, s.endLostOwnership(user)...)
 	changed := s.actionsAtStake(before, s.member(user))
 	out, err := s.publishAndInvalidate(t, []protocol.UserID{user}, changed, turn.Outcome{}, s.withMemberUpdate(t.Now, user, events...)...)
 	if changed.IsEmpty() {
@@ -130,7 +131,7 @@ func (s *State) replaceMemberRoles(t turn.Turn, req protocol.SetMemberRoles) (tu
 		if had == has {
 			continue
 		}
-		if err := s.checkAssignment(t, role, user); err != nil {
+		if err := cmp.Or(s.checkAssignment(t, role, user), s.checkKeepsOwner(t.Caller, user, role)); err != nil {
 			return turn.Outcome{}, err
 		}
 		if has {

@@ -11,12 +11,12 @@ import (
 var errRolesOfHigherMember = protocol.Forbidden(protocol.ReasonOutranked, "Cannot change the roles of a user with equal or higher role")
 
 func (s *State) standing(user protocol.UserID) rules.Standing {
-	return rules.Standing{Rank: s.roster.rank(user), InstanceOwner: s.instanceOwners[user]}
+	return rules.Standing{Rank: s.roster.rank(user), InstanceOwner: s.instanceOwners[user], CommunityOwner: s.isOwner(user)}
 }
 
 // callerStanding is standing for a request, whose caller says who is an instance owner.
 func (s *State) callerStanding(caller protocol.Caller) rules.Standing {
-	return rules.Standing{Rank: s.roster.rank(caller.UserID), InstanceOwner: caller.Owner}
+	return rules.Standing{Rank: s.roster.rank(caller.UserID), InstanceOwner: caller.Owner, CommunityOwner: s.isOwner(caller.UserID)}
 }
 
 // checkManagesRole returns an error unless the caller's rank allows editing and assigning a role.

@@ -12,8 +12,8 @@ import (
 
 // eraseAdditions removes reactions and thread names for a background job. After a failure, the job requests them again.
 func (s *State) eraseAdditions(_ turn.Turn, req *protocol.EraseAdditions) (turn.Outcome, error) {
-	if err := s.rules.CheckExists(); err != nil || len(req.Additions) == 0 {
-		return turn.Outcome{}, err
+	if len(req.Additions) == 0 {
+		return turn.Outcome{}, nil
 	}
 	byMessage := map[protocol.MessageID][]protocol.Addition{}
 	for _, a := range req.Additions {
@@ -21,7 +21,8 @@ func (s *State) eraseAdditions(_ turn.Turn, req *protocol.EraseAdditions) (turn.
 	}
 	var loaded storedMessages
 	return s.loadThenRun(loadJob{
-		queue: queueKey{message: req.Additions[0].Message}, // see eraseMessages
+		reachesTrash: true,
+		queue:        queueKey{message: req.Additions[0].Message}, // see eraseMessages
 		load: func(ctx context.Context) (err error) {
 			loaded, err = s.storage.messages(ctx, slices.Collect(maps.Keys(byMessage)))
 			return err

@@ -29,11 +29,12 @@ type erasureTimer struct{}
 
 // eraseMessages deletes messages for a background job. After a failure, the job requests the same messages again.
 func (s *State) eraseMessages(t turn.Turn, req *protocol.EraseMessages) (turn.Outcome, error) {
-	if err := s.rules.CheckExists(); err != nil || len(req.Messages) == 0 {
-		return turn.Outcome{}, err
+	if len(req.Messages) == 0 {
+		return turn.Outcome{}, nil
 	}
 	var loaded storedMessages
 	return s.loadThenRun(loadJob{
+		reachesTrash: true,
 		// Only requests for the first message wait for this one. Requests for the others need not wait, because a
 		// message that is deleted while they load it counts as not found.
 		queue: queueKey{message: req.Messages[0]},

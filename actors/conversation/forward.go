@@ -39,12 +39,13 @@ func (f loadedFiles) allowAll() {
 
 // clearForwards deletes the content of forwards for a background job. After a failure, the job requests them again.
 func (s *State) clearForwards(_ turn.Turn, req *protocol.ClearForwards) (turn.Outcome, error) {
-	if err := s.rules.CheckExists(); err != nil || len(req.Messages) == 0 {
-		return turn.Outcome{}, err
+	if len(req.Messages) == 0 {
+		return turn.Outcome{}, nil
 	}
 	var loaded storedMessages
 	return s.loadThenRun(loadJob{
-		queue: queueKey{message: req.Messages[0]},
+		reachesTrash: true,
+		queue:        queueKey{message: req.Messages[0]},
 		load: func(ctx context.Context) (err error) {
 			loaded, err = s.storage.messages(ctx, req.Messages)
 			return err

@@ -20,6 +20,8 @@ type loadJob struct {
 	caller protocol.Caller
 	needs  protocol.Action // permission to check again after the load, in case it was revoked; ActionNone (zero): none
 
+	reachesTrash bool // the job also runs in a deleted channel, because that may be restored
+
 	isLoaded    func() bool                             // reports whether load can be skipped; may be nil
 	load        func(ctx context.Context) error         // runs outside of turns, so it must not touch mutable state
 	run         func(t turn.Turn) (turn.Outcome, error) // handles the request in a turn, after the load
@@ -104,6 +106,11 @@ func (s *State) runJob(t turn.Turn, j loadJob, loadErr error) (turn.Outcome, err
 			return j.onLoadError(t), nil
 		}
 		return turn.Outcome{}, protocol.ErrUnavailable
+	}
+	if j.reachesTrash && s.channel != nil && s.isDeleted() {
+		out, err := j.run(t)
+		out.Events = nil
+		return out, err
 	}
 	if err := s.checkStillAllowed(j.caller, j.needs); err != nil {
 		return turn.Outcome{}, err

@@ -49,8 +49,10 @@ func (c *call) locate(ctx context.Context, req validate.Result, mayWait bool) (k
 		var community protocol.CommunityID
 		community, err = cachedOrLoad(ctx, mayWait, d.channels, protocol.ChannelID(id), d.cfg.DB.CommunityOfChannel)
 		actor = community.String()
-	case r.op.Locate == protocol.LocateAlias && !mayWait: // alias groups have no cache
+	case (r.op.Locate == protocol.LocateAlias || r.op.Locate == protocol.LocateTrash) && !mayWait: // they have no cache
 		err = errMustWait
+	case r.op.Locate == protocol.LocateTrash:
+		err = d.cfg.DB.CheckLiveOrTrashed(ctx, protocol.CommunityID(id))
 	case r.op.Locate == protocol.LocateAlias:
 		var community protocol.CommunityID
 		community, err = d.cfg.DB.CommunityOfAlias(ctx, protocol.AliasGroupID(id))

@@ -16,14 +16,17 @@ const (
 
 // Standing is what decides whom a user may manage in a community.
 type Standing struct {
-	Rank          int
-	InstanceOwner bool
+	Rank           int
+	InstanceOwner  bool
+	CommunityOwner bool
 }
+
+func (s Standing) isOwner() bool { return s.InstanceOwner || s.CommunityOwner }
 
 // Outranks reports whether one user may act on another: kick, ban, time out, mute or rename them. The action itself
 // needs a permission as well.
 func Outranks(actor, target Standing) bool {
-	return actor.InstanceOwner || !target.InstanceOwner && actor.Rank > target.Rank
+	return actor.InstanceOwner || !target.isOwner() && (actor.CommunityOwner || actor.Rank > target.Rank)
 }
 
 // RoleOrder turns the positions of a community's roles into ranks.
@@ -66,8 +69,8 @@ func (o RoleOrder) IsAbove(actor Standing, r protocol.Role) bool {
 	return actor.InstanceOwner || actor.Rank > o.level(r)
 }
 
-// IsTop reports whether a user has the top role.
-func (o RoleOrder) IsTop(actor Standing) bool { return actor.Rank == o.topRank }
+// IsTop reports whether a user has the top role, or owns the community.
+func (o RoleOrder) IsTop(actor Standing) bool { return actor.CommunityOwner || actor.Rank == o.topRank }
 
 // MayManageRole reports whether a user may edit, assign and unassign a role. Nobody is above the top role, so its holders may.
 func (o RoleOrder) MayManageRole(actor Standing, r protocol.Role) bool {
@@ -76,7 +79,7 @@ func (o RoleOrder) MayManageRole(actor Standing, r protocol.Role) bool {
 
 // MayChangeRolesOf reports whether a user may change the roles of another member. Holders of the top role may change each other's.
 func (o RoleOrder) MayChangeRolesOf(actor, target Standing) bool {
-	return Outranks(actor, target) || o.IsTop(actor) && !target.InstanceOwner
+	return Outranks(actor, target) || o.IsTop(actor) && !target.isOwner()
 }
 
 // HighestFirst returns the roles by position, with Member last. Roles with the same position keep their order.

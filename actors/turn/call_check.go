@@ -19,6 +19,7 @@ func CheckCalls(out Outcome, rooms ...protocol.AnyID) Outcome {
 		hint := &protocol.VoiceHint{AskAtOnce: true, Await: true}
 		out.Asks = append(out.Asks, Ask{Kind: protocol.KindVoiceRoom, ID: room.String(), Msg: hint, Timeout: callCheckTimeout})
 	}
-	out.OnAnswers, out.Reply = ConfirmThen(out.Asks, Outcome{Reply: out.Reply}).OnAnswers, nil
+	out.OnAnswers = ConfirmThen(out.Asks, Outcome{Reply: out.Reply, Stop: out.Stop}).OnAnswers
+	out.Reply, out.Stop = nil, false
 	return out
 }

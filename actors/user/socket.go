@@ -178,7 +178,7 @@ func (s *State) joinCommunity(_ turn.Turn, m *protocol.MemberJoined) (turn.Outco
 	for _, c := range m.Channels {
 		topics = append(topics, protocol.ChannelTopic(c))
 	}
-	added := protocol.MemberAdded{CommunityID: m.Community, UserID: s.id, Pending: m.Pending}
+	added := protocol.MemberAdded{CommunityID: m.Community, UserID: s.id, Pending: m.Pending, Restored: m.Restored}
 	out := turn.Outcome{
 		MoveSockets: s.moveSockets(protocol.MoveSockets{Join: topics}),
 		Events:      []protocol.Event{s.toDevices(protocol.EventMemberAddedToCommunity.With(added))},

@@ -92,6 +92,19 @@ func (s *scene) addCommunity() {
 	}
 	s.addBans()
 	s.addChannels()
+	s.addTrash()
+}
+
+// addTrash adds a deleted channel, and a deleted community whose owner is the caller if that is an admin.
+func (s *scene) addTrash() {
+	now, later, owner := time.Now(), time.Now().Add(24*time.Hour), s.id("founder")
+	if s.caller.community == "Community Admin" {
+		owner = s.id("me")
+	}
+	s.setVar("trashedChannel", s.insertNew("channel", "name,community_id,position,deleted_at,kept_until,former_readers",
+		"trashed", s.id("community"), 5, now, later, `{"newMembers":true}`))
+	s.setVar("trashedCommunity", s.insertNew("community", "name,owner_id,deleted_at,kept_until",
+		"trashed-"+s.vars["communitySuffix"], owner, now, later))
 }
 
 // addBans bans a user and times another one out, and the caller if the persona says so.

@@ -67,7 +67,7 @@ func refsIn(o *protocol.Outline) []discord.Ref {
 
 func orZero[T any](value *T) (zero T) { return protocol.ValueOr(value, zero) }
 
-// Guild returns the guild. Its owner is the longest-serving person with the role Community Admin.
+// Guild returns the guild. Its owner is the community's, or else the longest-serving person with the role Community Admin.
 func (o *Outline) Guild() (discord.Guild, error) {
 	c, g := o.Native.Community, discord.NewGuild(o.GuildID)
 	g.Name, g.Description, g.Icon, g.Banner = c.Name, c.Description, o.v.PictureHash(c.Avatar), o.v.PictureHash(c.Banner)

@@ -139,6 +139,10 @@ export const reasons: ReasonTexts = {
   // Roles and moderation
   ADMIN_PERMISSION_REQUIRED: "Die Admin-Rolle muss das Recht behalten, Rollen zu ändern.",
   DEFAULT_ROLE: "Standardrollen lassen sich nicht umbenennen oder löschen.",
+  COMMUNITY_OWNER: "Der Eigentümer muss Admin bleiben. Übertrage die Community zuerst in ihren Einstellungen.",
+  COMMUNITY_OWNER_ONLY: "Das kann nur der Eigentümer der Community.",
+  CANNOT_OWN_COMMUNITY: "Eigentümer kann nur eine Person sein, die sich anmelden kann und die Regeln akzeptiert hat.",
+  NOT_IN_TRASH: "Das wurde schon wiederhergestellt oder endgültig gelöscht.",
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `Dieses Konto ist der letzte Admin von ${communities.join(", ")}` : "Eine Community muss einen Admin behalten"}. Mach zuerst ein anderes Mitglied zum Admin, oder lösche die Community.`,
   BAN_IS_LONGER: "Diese Person ist schon länger gesperrt. Verkürzen kann die Sperre nur, wer Sperren aufheben darf.",

@@ -131,6 +131,10 @@ export const reasons: ReasonTexts = {
   // Roles and moderation
   ADMIN_PERMISSION_REQUIRED: "The Admin role must keep the permission to edit roles.",
   DEFAULT_ROLE: "Default roles can't be renamed or deleted.",
+  COMMUNITY_OWNER: "The owner must stay an admin. Transfer ownership under Community settings → Overview first.",
+  COMMUNITY_OWNER_ONLY: "Only the community's owner can do this.",
+  CANNOT_OWN_COMMUNITY: "The owner must be a person who can log in and has accepted the rules.",
+  NOT_IN_TRASH: "This has already been restored or permanently deleted.",
   LAST_ADMIN: ({ communities }) =>
     `${communities ? `This account is the only admin of ${communities.join(", ")}` : "A community must keep an admin"}. Assign the Admin role to another member, or delete the community first.`,
   BAN_IS_LONGER: "This user is already banned for longer. To shorten the ban, you need permission to unban members.",

@@ -1,0 +1,160 @@
+package community
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/rookery-chat/rookery/actors/rules"
+	"github.com/rookery-chat/rookery/actors/turn"
+	"github.com/rookery-chat/rookery/persistence"
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// maxRestoredMembers is how many of its former readers enter a channel that a restore makes private. Higher ranks go first.
+const maxRestoredMembers = 1000
+
+func (s *State) deleteChannel(t turn.Turn, req protocol.DeleteChannel) (turn.Outcome, error) {
+	c, err := s.managedChannel(t.Caller, req.ID)
+	if err != nil {
+		return turn.Outcome{}, err
+	}
+	readers := s.readersOf(c)
+	return turn.Await(func(ctx context.Context) error {
+		return s.db.DeleteChannel(ctx, t.Lease, c.ID, readers, t.Now)
+	}, func(t turn.Turn) (turn.Outcome, error) { return s.channelDeleted(t, c) })
+}
+
+// channelDeleted updates the state after the deletion of a channel was stored. It publishes the deletion to the members
+// who saw the channel, removes all sockets from its topic, and replies when the channel's actor has acknowledged it.
+func (s *State) channelDeleted(t turn.Turn, c protocol.Channel) (turn.Outcome, error) {
+	// The event goes to the members of the channel, so it must be made before the state drops them.
+	e := s.toViewersOf(c, protocol.EventChannelDeleted.With(protocol.ChannelDeleted{CommunityID: s.id, ChannelID: c.ID}))
+	s.channels = slices.DeleteFunc(slices.Clone(s.channels), func(o protocol.Channel) bool { return o.ID == c.ID })
+	delete(s.privateMembers, c.ID)
+	s.putOverrides(protocol.AnyID(c.ID), nil)
+	out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(turn.Outcome{}), e)
+	emptyTheTopic := protocol.RemoveSockets{Topics: []protocol.Topic{protocol.ChannelTopic(c.ID)}}
+	out.RemoveSockets = []protocol.RemoveSockets{emptyTheTopic}
+	return out, err
+}
+
+func (s *State) readersOf(c protocol.Channel) persistence.Readers {
+	readers := persistence.Readers{NewMembers: s.newMembersRead(s.channelFor(c, protocol.UserID{}))}
+	for user := range s.roster.members {
+		if s.canRead(c, user) != readers.NewMembers {
+			readers.Exceptions = append(readers.Exceptions, user)
+		}
+	}
+	return readers
+}
+
+func (s *State) newMembersRead(c rules.Channel) bool {
+	role, _ := s.defaultRole(protocol.RoleMember)
+	roles := []protocol.RoleID{role.ID}
+	return sightOf(rules.Member{Joined: true, Roles: roles, RoleActions: s.viewActionsOf(roles)}, c)&reads != 0
+}
+
+// grantTrash is for those who decide who sees any channel, because the trash has hidden ones too.
+func (s *State) grantTrash(t turn.Turn, req protocol.ListTrashedChannels) (turn.Outcome, error) {
+	if !s.decidesSight(t.Caller) {
+		return turn.Outcome{}, protocol.ErrForbidden
+	}
+	return grantWithCurrentTime(s, t, req)
+}
+
+func (s *State) restoreChannel(t turn.Turn, req protocol.RestoreChannel) (turn.Outcome, error) {
+	switch c, isRetry := s.channelByID(req.ChannelID); {
+	case !s.decidesSight(t.Caller):
+		return turn.Outcome{}, protocol.ErrForbidden
+	case isRetry:
+		return turn.Outcome{Reply: &protocol.RestoredChannel{Channel: c}}, nil
+	case len(s.channels) >= protocol.MaxChannels:
+		return turn.Outcome{}, errTooManyChannels
+	}
+	return turn.AwaitResult(func(ctx context.Context) (persistence.TrashedChannel, error) {
+		return s.db.TrashedChannel(ctx, s.id, req.ChannelID)
+	}, func(_ turn.Turn, c persistence.TrashedChannel) (turn.Outcome, error) {
+		overrides, wasPrivate := rules.NewOverrides(c.Overrides), c.IsPrivate
+		c.PermissionsSynced = c.PermissionsSynced && s.isLikeCategory(c.Channel, overrides)
+		s.limitToFormerReaders(&c, overrides)
+		numberIfTaken(&c.Channel, s.channels)
+		moved := s.placeRestored(&c.Channel)
+		return turn.Await(func(ctx context.Context) error {
+			return s.db.RestoreChannel(ctx, t.Lease, c, moved, t.Now)
+		}, func(t turn.Turn) (turn.Outcome, error) {
+			events, sightChange := s.channelsMoved(moved), s.watchSight(c.ID)
+			s.addRestored(c, overrides)
+			done := turn.Outcome{Reply: &protocol.RestoredChannel{Channel: c.Channel, MadePrivate: c.IsPrivate && !wasPrivate}}
+			out, err := s.invalidateAccessIn(t, []protocol.ChannelID{c.ID}, allUsers, replyIfAcknowledged(done))
+			out = s.publishSight(out, sightChange())
+			out.Events = slices.Concat(events, out.Events)
+			return out, err
+		})
+	})
+}
+
+// limitToFormerReaders makes a channel private if roles have changed so that it would have new readers. Those who have
+// joined since don't count as new if the channel was open to new members.
+func (s *State) limitToFormerReaders(c *persistence.TrashedChannel, overrides *rules.Overrides) {
+	former, isException, entered := c.FormerReaders, setOf(c.FormerReaders.Exceptions), setOf(c.Members)
+	facts := rules.Channel{Private: c.IsPrivate, Overrides: overrides}
+	hasNewReaders := !former.NewMembers && s.newMembersRead(facts)
+	var remaining []protocol.UserID
+	for user := range s.roster.members {
+		facts.Entered = entered[user]
+		switch {
+		case sightOf(s.member(user), facts)&reads == 0:
+		case former.NewMembers != isException[user]:
+			remaining = append(remaining, user)
+		default:
+			hasNewReaders = true
+		}
+	}
+	if !hasNewReaders {
+		return
+	}
+	if !c.IsPrivate {
+		slices.SortFunc(remaining, func(a, b protocol.UserID) int { return cmp.Compare(s.roster.rank(b), s.roster.rank(a)) })
+		remaining = remaining[:min(len(remaining), maxRestoredMembers)]
+	}
+	c.IsPrivate, c.Members = true, remaining
+}
+
+func setOf(users []protocol.UserID) map[protocol.UserID]bool {
+	set := make(map[protocol.UserID]bool, len(users))
+	for _, user := range users {
+		set[user] = true
+	}
+	return set
+}
+
+// placeRestored puts a channel as near to its former position as its category allows. moved are the channels that make room.
+func (s *State) placeRestored(c *protocol.Channel) (moved []protocol.Channel) {
+	channels := append([]protocol.Channel{*c}, s.channels...)
+	slices.SortFunc(channels, listOrder)
+	numbered := numberChannels(s.categories, channels)
+	if slices.EqualFunc(channels, numbered, func(a, b protocol.Channel) bool { return a.ID == b.ID }) {
+		return nil // the gaps stay for other channels in the trash
+	}
+	*c, _ = find(numbered, func(o protocol.Channel) bool { return o.ID == c.ID })
+	return s.movedAmong(numbered)
+}
+
+func (s *State) addRestored(c persistence.TrashedChannel, overrides *rules.Overrides) {
+	s.channels = append(slices.Clone(s.channels), c.Channel)
+	slices.SortFunc(s.channels, listOrder)
+	s.putOverrides(protocol.AnyID(c.ID), s.sharedOverrides(c.Channel, overrides))
+	if c.IsPrivate && len(c.Members) > 0 {
+		s.privateMembers[c.ID] = setOf(c.Members)
+	}
+}
+
+func (s *State) purgeChannel(t turn.Turn, req protocol.PurgeChannel) (turn.Outcome, error) {
+	if !s.actsAsOwner(t.Caller) {
+		return turn.Outcome{}, errOwnerOnly
+	}
+	return turn.AwaitReply(func(ctx context.Context) (protocol.None, error) {
+		return protocol.None{}, s.db.PurgeChannel(ctx, t.Lease, s.id, req.ChannelID)
+	})
+}

@@ -1,0 +1,26 @@
+package service
+
+import "github.com/rookery-chat/rookery/protocol"
+
+func init() {
+	atEdge(protocol.TrashSettingsGet, (*Service).trashSettings)
+	atEdge(protocol.TrashSettingsSet, (*Service).setTrashSettings)
+	atEdge(protocol.TrashCommunities, (*Service).trashedCommunities)
+	afterActor(protocol.TrashChannels, (*Service).trashedChannels)
+}
+
+func (s *Service) trashSettings(c command[protocol.None]) (protocol.TrashSettings, error) {
+	return s.cfg.DB.TrashSettings(c)
+}
+
+func (s *Service) setTrashSettings(c command[protocol.TrashSettings]) (protocol.TrashSettings, error) {
+	return c.Req, s.cfg.DB.SetTrashSettings(c, c.Req)
+}
+
+func (s *Service) trashedCommunities(c command[protocol.ListTrashedCommunities]) (protocol.TrashPage, error) {
+	return s.cfg.DB.TrashedCommunities(c, c.Caller, c.Req.ContinuationToken)
+}
+
+func (s *Service) trashedChannels(c command[protocol.ListTrashedChannels], _ *protocol.TimedGrant) (protocol.TrashPage, error) {
+	return s.cfg.DB.TrashedChannels(c, c.Req)
+}

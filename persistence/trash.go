@@ -1,0 +1,83 @@
+package persistence
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// A channel or community with deleted_at is in the trash while it has kept_until. PurgeDeleted takes only those without it, so
+// nothing that it has begun to delete can be restored. Retention and erasure go on in the trash.
+
+// endOfTrashPeriod is an SQL expression for the kept_until of something that is deleted at the time $2.
+const endOfTrashPeriod = `$2::timestamptz + make_interval(days => (SELECT nullif(trash_days, 0) FROM instance_settings))`
+
+// isLiveOrTrashed is an SQL condition on the channel or community c.
+const isLiveOrTrashed = `(c.deleted_at IS NULL OR c.kept_until IS NOT NULL)`
+
+var (
+	selectTrashSettings = query(`SELECT trash_days FROM instance_settings`)
+	updateTrashSettings = query(`UPDATE instance_settings SET trash_days = $1`)
+
+	expireTrashedChannels    = query(`UPDATE channel SET kept_until = NULL WHERE deleted_at IS NOT NULL AND kept_until <= $1`)
+	expireTrashedCommunities = releaseCommunities(`c.kept_until <= $1`)
+
+	_ = auditSubject(protocol.AuditTrash, `
+		SELECT c.name, c.kept_until IS NOT NULL AS restorable, `+isGated+` AS private FROM channel c WHERE c.id = target.id
+		UNION ALL SELECT c.name, c.kept_until IS NOT NULL, NULL FROM community c WHERE c.id = target.id`)
+)
+
+// TrashSettings reads how long deleted channels and communities are kept.
+func (db *DB) TrashSettings(ctx context.Context) (protocol.TrashSettings, error) {
+	return readRowOrZero(ctx, db, "read the settings of the trash", scanStruct[protocol.TrashSettings], selectTrashSettings)
+}
+
+// SetTrashSettings changes nothing for what is in the trash already.
+func (db *DB) SetTrashSettings(ctx context.Context, settings protocol.TrashSettings) error {
+	return TranslateError(db.InTx(ctx, func(tx pgx.Tx) error {
+		_, err := tx.Exec(ctx, updateTrashSettings, settings.Days)
+		return err
+	}), "store the settings of the trash")
+}
+
+// ExpireTrash leaves the channels and communities whose time is up to PurgeDeleted.
+func (db *DB) ExpireTrash(ctx context.Context, now protocol.Instant) error {
+	b := &pgx.Batch{}
+	b.Queue(expireTrashedCommunities, now)
+	b.Queue(expireTrashedChannels, now)
+	return TranslateError(db.pool.SendBatch(ctx, b).Close(), "expire the trash")
+}
+
+// selectTrashPage returns a query for the items c of a table that match a condition, and follow the cursor ($1, $2).
+func selectTrashPage(table, condition string) string {
+	return query(`
+		SELECT c.id, c.name, c.deleted_at, c.kept_until FROM ` + table + ` c
+		WHERE c.deleted_at IS NOT NULL AND isfinite(c.kept_until) AND ` + condition + `
+			AND ($2::uuid IS NULL OR (c.deleted_at, c.id) < ($1::timestamptz, $2))
+		ORDER BY c.deleted_at DESC, c.id DESC LIMIT ` + strconv.Itoa(protocol.TrashPageSize+1))
+}
+
+// trashPage returns an empty page for a malformed token. A token has the time too, because its item may have been restored.
+func (db *DB) trashPage(ctx context.Context, sql, token string, args ...any) (protocol.TrashPage, error) {
+	page := protocol.TrashPage{Items: []protocol.TrashItem{}}
+	timeText, idText, _ := strings.Cut(token, "_")
+	millis, errTime := strconv.ParseUint(timeText, 10, 46 /* bits: within the years that Postgres has */)
+	id, errID := protocol.ParseID[protocol.AnyID](idText)
+	if isValid := token == "" || errTime == nil && errID == nil; !isValid {
+		return page, nil
+	}
+	args = append([]any{protocol.Instant(millis), id}, args...)
+	items, err := listRows(ctx, db, "list the trash", scanStruct[protocol.TrashItem], sql, args...)
+	if len(items) > protocol.TrashPageSize {
+		items = items[:protocol.TrashPageSize]
+		last := items[len(items)-1]
+		page.ContinuationToken = new(fmt.Sprintf("%d_%s", int64(last.DeletedAt), last.ID))
+	}
+	page.Items = append(page.Items, items...)
+	return page, err
+}

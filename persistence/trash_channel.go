@@ -1,0 +1,101 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// endPublication is the part of an UPDATE of channels that keeps a restore from publishing them.
+const endPublication = `publication = NULL, former_publication = coalesce(publication, former_publication)`
+
+// isTrashedChannel is an SQL condition: c is the channel $2 in the trash of the community $1.
+const isTrashedChannel = `c.community_id = $1 AND c.id = $2 AND isfinite(c.kept_until)`
+
+var (
+	trashChannel = query(`
+		UPDATE channel SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, former_readers = $3, ` + endPublication + ` WHERE id = $1`)
+
+	// orphanForwardsFrom has the content of the channels $1 removed from the forwards in all other places.
+	orphanForwardsFrom = query(`
+		UPDATE message_forward f SET state = 'orphaned' FROM message original, message copy
+		WHERE f.state = 'live' AND original.id = f.original_id AND original.channel_id = ANY ($1)
+			AND copy.id = f.message_id AND (copy.channel_id = ANY ($1)) IS NOT TRUE`)
+
+	selectTrashedChannels = selectTrashPage("channel", `c.community_id = $3`)
+
+	selectTrashedChannel = query(`
+		SELECT ` + channelColumns + `, c.former_readers, ARRAY (SELECT user_id FROM channel_membership WHERE channel_id = c.id),
+			(SELECT jsonb_agg(` + overrideJSON + ` ORDER BY o.target_id) FROM permission_override o WHERE o.channel_id = c.id)
+		FROM channel c WHERE ` + isTrashedChannel)
+
+	restoreChannel = query(`
+		UPDATE channel c SET deleted_at = NULL, kept_until = NULL, former_readers = NULL, name = $3, position = $4, permissions_synced = $5,
+			is_private = is_private OR $6, private_by_override = private_by_override AND NOT $6
+		WHERE ` + isTrashedChannel)
+
+	deleteOtherChannelMembers = query(`DELETE FROM channel_membership WHERE channel_id = $1 AND user_id <> ALL (coalesce($2::uuid[], '{}'))`)
+
+	releaseChannel = query(`UPDATE channel c SET kept_until = NULL WHERE ` + isTrashedChannel)
+)
+
+// Readers says who can read a channel.
+type Readers struct {
+	NewMembers bool              `json:"newMembers"` // those who join the community can
+	Exceptions []protocol.UserID `json:"exceptions"` // the members for whom the opposite is true
+}
+
+// DeleteChannel moves a channel to the trash.
+func (db *DB) DeleteChannel(ctx context.Context, lease Lease, id protocol.ChannelID, readers Readers, now protocol.Instant) error {
+	b := &pgx.Batch{}
+	b.Queue(deleteVisitorInvite, id, nil)
+	b.Queue(trashChannel, id, now, readers)
+	b.Queue(orphanForwardsFrom, []protocol.ChannelID{id})
+	return db.fencedBatch(ctx, lease, "delete channel", b)
+}
+
+// TrashedChannels lists the channels in the trash of a community.
+func (db *DB) TrashedChannels(ctx context.Context, req protocol.ListTrashedChannels) (protocol.TrashPage, error) {
+	return db.trashPage(ctx, selectTrashedChannels, req.ContinuationToken, req.CommunityID)
+}
+
+// TrashedChannel is a channel in the trash.
+type TrashedChannel struct {
+	protocol.Channel
+	FormerReaders *Readers
+	Members       []protocol.UserID // have no effect unless it is private
+	Overrides     []protocol.Override
+}
+
+// TrashedChannel reads a channel, or returns protocol.ErrNotInTrash.
+func (db *DB) TrashedChannel(ctx context.Context, community protocol.CommunityID, id protocol.ChannelID) (TrashedChannel, error) {
+	return readRowOrError(ctx, db, "read deleted channel", protocol.ErrNotInTrash,
+		scanStruct[TrashedChannel], selectTrashedChannel, community, id)
+}
+
+// RestoreChannel takes a channel out of the trash, with the name, place, privacy and members of c. moved make room for it.
+func (db *DB) RestoreChannel(ctx context.Context, lease Lease, c TrashedChannel, moved []protocol.Channel, now protocol.Instant) error {
+	return db.fencedTx(ctx, lease, "restore channel", func(tx pgx.Tx) error {
+		err := execExpectingChange(ctx, tx, protocol.ErrNotInTrash, restoreChannel,
+			c.CommunityID, c.ID, c.Name, c.Position, c.PermissionsSynced, c.IsPrivate)
+		if err != nil {
+			return err
+		}
+		b := &pgx.Batch{}
+		if c.IsPrivate {
+			b.Queue(deleteOtherChannelMembers, c.ID, c.Members)
+			b.Queue(ensureChannelMemberships, now, c.Members, c.ID, nil /* added by nobody */)
+		}
+		queueLayoutChange(b, LayoutChange{Moved: moved})
+		return tx.SendBatch(ctx, b).Close()
+	})
+}
+
+// PurgeChannel leaves a channel in the trash to PurgeDeleted.
+func (db *DB) PurgeChannel(ctx context.Context, lease Lease, community protocol.CommunityID, id protocol.ChannelID) error {
+	return db.fencedTx(ctx, lease, "purge channel", func(tx pgx.Tx) error {
+		return execExpectingChange(ctx, tx, protocol.ErrNotInTrash, releaseChannel, community, id)
+	})
+}

@@ -1,0 +1,118 @@
+package persistence
+
+import (
+	"context"
+
+	"github.com/jackc/pgx/v5"
+
+	"github.com/rookery-chat/rookery/protocol"
+)
+
+// mayRestore returns an SQL condition on the deleted community c.
+func mayRestore(user, isInstanceOwner string) string {
+	return `(` + isInstanceOwner + `::boolean OR c.owner_id = ` + user + ` AND NOT c.removed_by_server AND NOT ` + lacksFactor(user) + `)`
+}
+
+// releaseCommunities returns a statement that leaves the deleted communities c that match a condition to PurgeDeleted, with
+// all their channels. An import may have added some since the deletion.
+func releaseCommunities(condition string) string {
+	return query(`
+		WITH released AS (UPDATE community c SET kept_until = NULL WHERE c.deleted_at IS NOT NULL AND ` + condition + ` RETURNING id, deleted_at)
+		UPDATE channel c SET kept_until = NULL, deleted_at = coalesce(c.deleted_at, r.deleted_at) FROM released r WHERE c.community_id = r.id`)
+}
+
+var (
+	trashCommunity = query(`UPDATE community SET deleted_at = $2, kept_until = ` + endOfTrashPeriod + `, removed_by_server = $3 WHERE id = $1`)
+
+	trashChannelsOfCommunity = query(`
+		UPDATE channel SET deleted_at = $2, kept_until = 'infinity', ` + endPublication + ` WHERE community_id = $1 AND deleted_at IS NULL`)
+
+	releaseUnlessKept = releaseCommunities(`c.id = $1 AND c.kept_until IS NULL`)
+	releaseCommunity  = releaseCommunities(`c.id = $1`)
+
+	removeFromInvites   = query(`DELETE FROM instance_invite_default_community WHERE community_id = $1`)
+	selectAliasGroupIDs = query(`SELECT id FROM alias_group WHERE community_id = $1`)
+
+	selectLiveOrTrashedCommunity = query(`SELECT c.id FROM community c WHERE c.id = $1 AND ` + isLiveOrTrashed)
+	selectTrashedCommunities     = selectTrashPage("community", mayRestore("$3", "$4"))
+
+	lockTrashedCommunity = query(`
+		SELECT FROM community c WHERE c.id = $1 AND c.kept_until IS NOT NULL AND ` + mayRestore("$2", "$3") + ` FOR NO KEY UPDATE`)
+
+	// restoreCommunity tries as many names as there are communities, so one is free.
+	restoreCommunity = query(`
+		UPDATE community c SET deleted_at = NULL, kept_until = NULL, name = (
+			SELECT free.name FROM generate_series(1, (SELECT count(*) FROM community)) AS n,
+				LATERAL (SELECT CASE n WHEN 1 THEN c.name ELSE left(c.name, 99 - length(n::text)) || ' ' || n END) AS free (name)
+			WHERE NOT EXISTS (SELECT FROM community o WHERE o.name = free.name AND o.deleted_at IS NULL) ORDER BY n LIMIT 1)
+		WHERE c.id = $1`)
+
+	restoreChannelsOfCommunity = query(`
+		UPDATE channel SET deleted_at = NULL, kept_until = NULL WHERE community_id = $1 AND kept_until = 'infinity'`)
+)
+
+// CommunityDeletion describes a community that goes to the trash.
+type CommunityDeletion struct {
+	ID       protocol.CommunityID
+	Channels []protocol.ChannelID
+	ByServer bool // the server's staff have decided it, so the community's owner can't undo it
+	At       protocol.Instant
+}
+
+// DeleteCommunity moves a community with its channels to the trash. It returns the alias groups of the
+// community, because the members' sockets are still subscribed to their topics.
+func (db *DB) DeleteCommunity(ctx context.Context, lease Lease, d CommunityDeletion) (aliases []protocol.AliasGroupID, err error) {
+	b := &pgx.Batch{}
+	b.Queue(trashCommunity, d.ID, d.At, d.ByServer)
+	b.Queue(trashChannelsOfCommunity, d.ID, d.At)
+	b.Queue(releaseUnlessKept, d.ID)
+	b.Queue(orphanForwardsFrom, d.Channels)
+	b.Queue(removeFromInvites, d.ID) // invites to the instance no longer add users to this community
+	queueList(b, &aliases, pgx.RowTo[protocol.AliasGroupID], selectAliasGroupIDs, d.ID)
+	err = db.fencedBatch(ctx, lease, "delete community", b)
+	return aliases, err
+}
+
+// CheckLiveOrTrashed returns protocol.ErrNotInTrash unless a community exists or can be restored.
+func (db *DB) CheckLiveOrTrashed(ctx context.Context, id protocol.CommunityID) error {
+	_, err := readRowOrError(ctx, db, "look for community "+id.String(), protocol.ErrNotInTrash,
+		pgx.RowTo[protocol.CommunityID], selectLiveOrTrashedCommunity, id)
+	return err
+}
+
+// TrashedCommunities lists the communities that the caller may restore.
+func (db *DB) TrashedCommunities(ctx context.Context, caller protocol.Caller, token string) (protocol.TrashPage, error) {
+	return db.trashPage(ctx, selectTrashedCommunities, token, caller.UserID, caller.Owner)
+}
+
+// RestoreCommunity takes a community out of the trash, with the channels that it had at its deletion.
+func (db *DB) RestoreCommunity(ctx context.Context, lease Lease, id protocol.CommunityID, caller protocol.Caller,
+	now protocol.Instant) (rows CommunityRows, err error) {
+	b := &pgx.Batch{}
+	b.Queue(restoreCommunity, id)
+	b.Queue(restoreChannelsOfCommunity, id)
+	rows.queue(b, id, now)
+	err = db.changeTrashedCommunity(ctx, lease, id, caller, b)
+	return rows, err
+}
+
+// PurgeCommunity leaves a community in the trash to PurgeDeleted.
+func (db *DB) PurgeCommunity(ctx context.Context, lease Lease, id protocol.CommunityID, caller protocol.Caller) error {
+	b := &pgx.Batch{}
+	b.Queue(releaseCommunity, id)
+	return db.changeTrashedCommunity(ctx, lease, id, caller, b)
+}
+
+// changeTrashedCommunity runs a batch if the community is among the caller's TrashedCommunities.
+func (db *DB) changeTrashedCommunity(ctx context.Context, lease Lease, id protocol.CommunityID, by protocol.Caller, b *pgx.Batch) error {
+	refusal := protocol.ErrForbidden
+	if by.Owner {
+		refusal = protocol.ErrNotInTrash
+	}
+	return db.fencedTx(ctx, lease, "change deleted community", func(tx pgx.Tx) error {
+		if err := execExpectingChange(ctx, tx, refusal, lockTrashedCommunity, id, by.UserID, by.Owner); err != nil {
+			return err
+		}
+		return tx.SendBatch(ctx, b).Close()
+	})
+}
