@@ -4,6 +4,7 @@ import { MenuItem } from "../parts/menu";
 import { openDialogOnDemand } from "../parts/open";
 import { toastFailure } from "../parts/toast";
 import { warningForClosing } from "../settings/offline-warning";
+import { UndoNote } from "../settings/undo-note";
 import { may, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
@@ -19,7 +20,11 @@ export const openNewChannel = (communityId: string, categoryId?: string, origina
 export const confirmChannelDeletion = (channel: Channel) =>
   openConfirm({
     title: text.channel.deleteChannelTitle(channel.name),
-    note: `${warningForClosing([channel])} ${text.channel.deleteChannelNote}`,
+    note: (
+      <>
+        {warningForClosing([channel])} {text.channel.deleteChannelNote} <UndoNote by="channel" />
+      </>
+    ),
     button: text.channel.deleteChannel,
     action: () => command("channel.delete", { id: channel.id }),
   });

@@ -15,6 +15,7 @@ import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { roleName } from "../role/role-name";
 import { PersonRow } from "../settings/person";
+import { communityOf } from "../state/community";
 import { roleSummaries, rolesOf } from "../state/member-role";
 import { keepMembers, nameIn } from "../state/nickname";
 import { mayInCommunity } from "../state/permission";
@@ -197,6 +198,7 @@ function MemberRow({
     <PersonRow before={children} userId={id} linkIn={communityId} about={text.member.since(moment(member.joinedAt))}>
       {member.pending && <PendingMember communityId={communityId} userId={id} name={name} />}
       <span class={css.tags}>
+        {communityOf(communityId)?.ownerId === id && <span class={css.tag}>{text.owner.title}</span>}
         {roles.map((role) => (
           <span key={role.id} class={css.tag}>
             {roleName(role)}

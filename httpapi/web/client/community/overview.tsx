@@ -9,14 +9,17 @@ import { Tile } from "../parts/tile";
 import { KeepFiles, KeepMessages } from "../settings/keep-messages";
 import { warningForClosing } from "../settings/offline-warning";
 import { SaveBar } from "../settings/save-bar";
+import { UndoNote } from "../settings/undo-note";
 import { channelsIn } from "../state/channel";
 import { communityOf } from "../state/community";
-import { mayInCommunity } from "../state/permission";
+import { me } from "../state/me";
+import { isServerOwner, mayInCommunity } from "../state/permission";
 import { text } from "../text";
 import { command } from "../wire/connection";
 import { maxCommunityDescription, maxCommunityName } from "../wire/limits";
 import type { Community } from "../wire/types";
 import * as css from "./overview.module.css";
+import { OwnerSection } from "./owner";
 
 /** The changes that are not saved yet. */
 interface Draft {
@@ -38,6 +41,7 @@ export function Overview({ communityId: id }: { communityId: string }) {
   return (
     <>
       {mayInCommunity("UPDATE_COMMUNITY", id) && <About community={community} />}
+      <OwnerSection community={community} />
       {mayInCommunity("DELETE_COMMUNITY", id) && <DeleteSection community={community} />}
     </>
   );
@@ -142,12 +146,17 @@ function PreviewCard({ id, name, description, avatar, banner }: CardProps) {
 }
 
 /** The section that deletes the community. */
-function DeleteSection({ community: { id, name } }: { community: Community }) {
+function DeleteSection({ community: { id, name, ownerId } }: { community: Community }) {
   const warning = warningForClosing(channelsIn(id).value ?? []);
   const confirmDeletion = () =>
     openConfirm({
       title: text.community.deleteTitle(name),
-      note: `${warning} ${text.community.deleteNote}`,
+      note: (
+        <>
+          {warning} {text.community.deleteNote}{" "}
+          <UndoNote by={ownerId && !isServerOwner(me.value) ? "owner" : "server"} />
+        </>
+      ),
       button: text.community.deleteCommunity,
       typed: name,
       action: () => command("community.delete", { id }),

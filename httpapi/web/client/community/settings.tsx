@@ -21,6 +21,7 @@ import { Invites } from "./invites";
 import { Joining } from "./joining";
 import { Members } from "./members";
 import { Overview } from "./overview";
+import { TrashedChannels } from "./trash";
 
 const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   overview: Overview,
@@ -37,6 +38,7 @@ const components: Record<ManagePage, ComponentType<{ communityId: string }>> = {
   automod: AutoMod,
   raids: Raids,
   bans: Bans,
+  trash: TrashedChannels,
   log: AuditLog,
 };
 

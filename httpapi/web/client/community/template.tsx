@@ -16,6 +16,7 @@ export const newCommunity = (name: string, template: Template): CreateCommunity 
   name,
   template: template === "NONE" ? undefined : template,
   language: text.language.ofServer,
+  owned: true,
 });
 
 export const TemplateCards = (props: { value: Template; onChange: (template: Template) => void }) => (

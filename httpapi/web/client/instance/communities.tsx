@@ -1,14 +1,18 @@
-import { Trash2 } from "lucide";
+import { Crown, Trash2 } from "lucide";
 import { useState } from "preact/hooks";
+import { ChooseOwner } from "../community/owner";
+import { TrashedCommunities } from "../community/trash";
 import { IconButton } from "../parts/button";
+import { openDialog } from "../parts/open";
 import { Tile } from "../parts/tile";
 import { useDebounced } from "../parts/use-load";
 import { usePages } from "../parts/use-pages";
 import { Confirm } from "../settings/confirm";
 import { PageHead, SearchBox, Table } from "../settings/table";
 import * as css from "../settings/table.module.css";
-import { instance } from "../state/me";
-import { mayOnServer } from "../state/permission";
+import { UndoNote } from "../settings/undo-note";
+import { instance, me } from "../state/me";
+import { isServerOwner, mayOnServer } from "../state/permission";
 import { text } from "../text";
 import { date, number } from "../text/format";
 import { command, read } from "../wire/connection";
@@ -18,6 +22,7 @@ import type { CommunityStats } from "../wire/types";
 export function Communities() {
   const [typed, setTyped] = useState("");
   const [deleting, setDeleting] = useState<CommunityStats>();
+  const [deletions, setDeletions] = useState(0);
   const search = useDebounced(typed.trim());
   const communities = usePages<CommunityStats>("communities", search, async (continuationToken) => {
     const page = await read("community.pages", { search: search || undefined, continuationToken });
@@ -26,7 +31,9 @@ export function Communities() {
   const remove = async (id: string) => {
     await command("community.remove", { id });
     communities.change((row) => (row.id === id ? undefined : row));
+    setDeletions(deletions + 1);
   };
+  const reload = () => communities.source.invalidate();
   return (
     <>
       <PageHead title={text.instance.communities} />
@@ -56,6 +63,13 @@ export function Communities() {
             <span class={css.end}>{number(community.memberCount)}</span>
             <span class={`${css.end} ${css.wide}`}>{number(community.channelCount)}</span>
             <span class={`${css.end} ${css.wide}`}>{date(community.createdAt)}</span>
+            {isServerOwner(me.value) && (
+              <IconButton
+                icon={Crown}
+                label={text.owner.chooseOwnerOf(community.name)}
+                onClick={() => openDialog(ChooseOwner, { community, onChosen: reload })}
+              />
+            )}
             {mayOnServer("DELETE_COMMUNITY") && (
               <IconButton
                 icon={Trash2}
@@ -66,14 +80,15 @@ export function Communities() {
           </div>
         )}
       </Table>
+      <TrashedCommunities key={deletions} onRestored={reload} />
       {deleting && (
         <Confirm
           title={text.instance.deleteCommunity(deleting.name)}
-          button={text.account.deleteForever}
+          button={text.community.deleteCommunity}
           action={() => remove(deleting.id)}
           onClose={() => setDeleting(undefined)}
         >
-          {text.instance.deleteCommunityNote(deleting.memberCount)}{" "}
+          {text.instance.deleteCommunityNote(deleting.memberCount)} <UndoNote by="server" />{" "}
           {instance.value?.allowsPublishing && text.publication.communityOfflineNote}
         </Confirm>
       )}

@@ -20,6 +20,7 @@ import { maxInstanceDescription, maxInstanceName, maxPublicContact } from "../wi
 import type { InstanceSettings } from "../wire/types";
 import { FactorPolicy } from "./factors";
 import { ServerIcon } from "./server-icon";
+import { TrashPeriod } from "./trash-period";
 
 const modes = ["OPEN", "INVITE_ONLY", "CLOSED"] as const;
 
@@ -36,6 +37,7 @@ export function General() {
       )}
       {settings.value && mayOnServer("UPDATE_INSTANCE_SETTINGS") && <ServerIcon />}
       {settings.value && <FactorPolicy />}
+      {settings.value && <TrashPeriod />}
     </>
   );
 }

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { text } from "../text";
 import { explain } from "../text/failure";
@@ -10,7 +11,7 @@ import { reveal } from "./reveal";
 interface Props {
   title: string;
   /** What happens after the confirmation. */
-  note: string;
+  note: ComponentChildren;
   /** The text of the button. It names the action, such as "Delete". */
   button: string;
   action: () => Promise<unknown>;

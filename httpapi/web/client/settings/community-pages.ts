@@ -1,4 +1,5 @@
 import { mayInCommunity, mayOnServer } from "../state/permission";
+import { hasTopRole } from "../state/rank";
 import { text } from "../text";
 import type { Action } from "../wire/types";
 
@@ -18,6 +19,7 @@ const permissionsByPage = {
   automod: ["UPDATE_COMMUNITY"],
   raids: ["KICK_USER"],
   bans: ["VIEW_BAN_LIST"],
+  trash: ["DELETE_CHANNEL"],
   log: ["VIEW_MODERATION_LOGS"],
 } satisfies Record<string, Action[]>;
 
@@ -31,6 +33,7 @@ export const pagesFor = (communityId: string) =>
         permissionsByPage[page].some((action: Action) => mayInCommunity(action, communityId)) ||
         (page === "invites" && mayOnServer("READ_INSTANCE_INVITE")),
     )
+    .filter((page) => page !== "trash" || hasTopRole(communityId))
     .map((page) => ({ page, name: text.community.pages[page] }));
 
 /** The first settings page that the user may see, if any. */

@@ -14,6 +14,7 @@ import {
   Smile,
   Tags,
   Ticket,
+  Trash2,
   Users,
 } from "lucide";
 import { communityOf } from "../state/community";
@@ -35,6 +36,7 @@ const icons: Record<ManagePage, IconNode> = {
   automod: ShieldCheck,
   raids: Siren,
   bans: Ban,
+  trash: Trash2,
   log: ScrollText,
 };
 

@@ -1,6 +1,7 @@
 import { useState } from "preact/hooks";
 import type { Template } from "../community/template";
 import { newCommunity, TemplateCards } from "../community/template";
+import { TrashedCommunities } from "../community/trash";
 import { Button } from "../parts/button";
 import { Dialog, DialogActions } from "../parts/dialog";
 import { TextField } from "../parts/field";
@@ -26,6 +27,7 @@ export function AddCommunity({ onClose }: { onClose: () => void }) {
   return (
     <Dialog title={text.chat.addCommunity} onClose={onClose}>
       <JoinForm open={open} />
+      <TrashedCommunities onRestored={onClose} />
       {mayOnServer("CREATE_COMMUNITY") && <CreateForm open={open} />}
     </Dialog>
   );

@@ -74,6 +74,6 @@ on("memberAddedToCommunity", () => communities.reload());
 on("userKicked", (event) => handleDeparture({ ...event, banned: false }));
 on("userBanned", (event) => handleDeparture({ ...event, banned: true }));
 on("communityDeleted", ({ communityId }) => removeCommunity(communityId));
-on("communityUpdated", ({ communityId, ...change }) => {
-  communities.change((all) => all.map((c) => (c.id === communityId ? { ...c, ...change } : c)));
+on("communityUpdated", ({ communityId, ownerId, ...change }) => {
+  communities.change((all) => all.map((c) => (c.id === communityId ? { ...c, ...change, ownerId } : c)));
 });

@@ -1,3 +1,4 @@
+import { communityOf } from "./community";
 import { me } from "./me";
 import { memberRoleIds, roleSummaries, rolesOf } from "./member-role";
 import { isServerOwner } from "./permission";
@@ -20,11 +21,23 @@ function decide(communityId: string, userIds: string[], rule: (ownRank: number, 
   return rule(rankOf(communityId, ownId), Math.max(...(roles.value ?? []).map(({ rank }) => rank)));
 }
 
-const ownsServer = (communityId: string, userId: string) => memberRoleIds(communityId, userId).value?.instanceOwner;
+const isOwner = (communityId: string, userId: string) =>
+  communityOf(communityId)?.ownerId === userId || memberRoleIds(communityId, userId).value?.instanceOwner;
+
+/** Whether the user owns the community or the server. */
+export const actsAsOwner = (communityId: string) =>
+  isServerOwner(me.value) || (!!me.value && communityOf(communityId)?.ownerId === me.value.id);
+
+export const hasTopRole = (communityId: string) =>
+  actsAsOwner(communityId) || decide(communityId, [], (own, top) => own === top);
 
 /** Whether the user is above a member, and so may moderate them. */
 export const outranks = (communityId: string, userId: string) =>
-  decide(communityId, [userId], (own) => own > rankOf(communityId, userId) && !ownsServer(communityId, userId));
+  decide(
+    communityId,
+    [userId],
+    (own) => (actsAsOwner(communityId) || own > rankOf(communityId, userId)) && !isOwner(communityId, userId),
+  );
 
 /** Whether the user's rank allows changing the roles of a member. Holders of the top role may change each other's. */
 export const mayChangeRolesOf = (communityId: string, userId: string) =>
@@ -32,7 +45,7 @@ export const mayChangeRolesOf = (communityId: string, userId: string) =>
   decide(
     communityId,
     [userId],
-    (own, top) => (own > rankOf(communityId, userId) || own === top) && !ownsServer(communityId, userId),
+    (own) => (own > rankOf(communityId, userId) || hasTopRole(communityId)) && !isOwner(communityId, userId),
   );
 
 /** Whether the user's rank allows moving and deleting a role. */
@@ -45,4 +58,4 @@ export const isAboveRole = (communityId: string, { position }: { position: numbe
 
 /** Whether the user's rank allows editing and assigning a role. */
 export const mayManageRole = (communityId: string, role: { position: number }) =>
-  isAboveRole(communityId, role) || decide(communityId, [], (own, top) => own === top);
+  isAboveRole(communityId, role) || hasTopRole(communityId);

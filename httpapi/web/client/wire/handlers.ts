@@ -36,6 +36,7 @@ export class EventHandlers {
       }
     }
     if (frame.ev === "gap" && (frame.d as Events["gap"]).others) this.resync();
+    if (frame.ev === "memberAddedToCommunity" && (frame.d as Events["memberAddedToCommunity"]).restored) this.resync();
   }
 
   /** Makes all parts of the client fetch their data again. */

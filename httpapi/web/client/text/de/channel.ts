@@ -64,8 +64,7 @@ export const channel: Texts["channel"] = {
   channelSettings: "Einstellungen des Kanals",
   deleteChannel: "Kanal löschen",
   deleteChannelTitle: (name) => `${name} löschen?`,
-  deleteChannelNote:
-    "Alle Nachrichten und Dateien darin werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
+  deleteChannelNote: "Alle Nachrichten und Dateien darin werden für alle gelöscht.",
   slowThreads: "Langsamer Modus gilt auch in Threads",
   duplicate: "Kanal duplizieren",
   copyName: (name) => `${name}-kopie`,

@@ -21,6 +21,7 @@ export const community: Texts["community"] = {
     invites: "Einladungen",
     reports: "Meldungen",
     bans: "Sperren und Auszeiten",
+    trash: "Zuletzt gelöscht",
     log: "Audit-Log",
   },
 
@@ -45,7 +46,7 @@ export const community: Texts["community"] = {
   keepLogHint: "Ältere Einträge werden gelöscht. Eine kürzere Frist des Servers gilt auch hier.",
   deleteCommunity: "Community löschen",
   deleteTitle: (name) => `${name} löschen?`,
-  deleteNote: "Kanäle, Nachrichten und Dateien werden für alle gelöscht. Das lässt sich nicht rückgängig machen.",
+  deleteNote: "Kanäle, Nachrichten und Dateien werden für alle gelöscht.",
 
   template: "Vorlage",
   templates: {

@@ -29,6 +29,7 @@ import { message } from "./message";
 import { moderation } from "./moderation";
 import { notice } from "./notice";
 import { override } from "./override";
+import { owner } from "./owner";
 import { people } from "./people";
 import { poll } from "./poll";
 import { preview } from "./preview";
@@ -41,6 +42,7 @@ import { report } from "./report";
 import { role } from "./role";
 import { sound } from "./sound";
 import { sso } from "./sso";
+import { trash } from "./trash";
 import { trouble } from "./trouble";
 import { webhook } from "./webhook";
 
@@ -75,6 +77,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   moderation,
   notice,
   override,
+  owner,
   people,
   poll,
   preview,
@@ -87,6 +90,7 @@ export const texts: Omit<Texts, "audit" | "imports"> = {
   role,
   sound,
   sso,
+  trash,
   trouble,
   webhook,
 };

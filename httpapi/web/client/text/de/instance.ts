@@ -70,7 +70,7 @@ export const instance: Texts["instance"] = {
   channels: "Kanäle",
   deleteCommunity: (name) => `${name} löschen`,
   deleteCommunityNote: (members) =>
-    `Alle Kanäle, Nachrichten und Dateien werden endgültig gelöscht, für ${members === 1 ? "das eine Mitglied" : `alle ${members} Mitglieder`}.`,
+    `Alle Kanäle, Nachrichten und Dateien werden gelöscht, für ${members === 1 ? "das eine Mitglied" : `alle ${members} Mitglieder`}.`,
 
   invite: "Leute einladen",
   invitesNote: "Links, mit denen neue Leute hier ein Konto bekommen.",

@@ -63,7 +63,7 @@ export const channel = {
   channelSettings: "Channel settings",
   deleteChannel: "Delete channel",
   deleteChannelTitle: (name: string) => `Delete ${name}?`,
-  deleteChannelNote: "All its messages and files will be deleted for everyone. This can't be undone.",
+  deleteChannelNote: "All its messages and files will be deleted for everyone.",
   slowThreads: "Slow mode also covers threads",
   duplicate: "Duplicate channel",
   copyName: (name: string) => `${name}-copy`,

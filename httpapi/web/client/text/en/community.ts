@@ -21,6 +21,7 @@ export const community = {
     invites: "Invites",
     reports: "Reports",
     bans: "Bans and timeouts",
+    trash: "Recently deleted",
     log: "Audit log",
   },
 
@@ -47,7 +48,7 @@ export const community = {
   keepLogHint: "Deletes older entries. If the server's period is shorter, it applies.",
   deleteCommunity: "Delete community",
   deleteTitle: (name: string) => `Delete ${name}?`,
-  deleteNote: "All channels, messages and files will be deleted for everyone. This can't be undone.",
+  deleteNote: "All channels, messages and files will be deleted for everyone.",
 
   template: "Template",
   templates: {

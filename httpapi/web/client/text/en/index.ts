@@ -28,6 +28,7 @@ import { message } from "./message";
 import { moderation } from "./moderation";
 import { notice } from "./notice";
 import { override } from "./override";
+import { owner } from "./owner";
 import { people } from "./people";
 import { poll } from "./poll";
 import { preview } from "./preview";
@@ -40,6 +41,7 @@ import { report } from "./report";
 import { role } from "./role";
 import { sound } from "./sound";
 import { sso } from "./sso";
+import { trash } from "./trash";
 import { trouble } from "./trouble";
 import { webhook } from "./webhook";
 
@@ -74,6 +76,7 @@ export const texts = {
   moderation,
   notice,
   override,
+  owner,
   people,
   poll,
   preview,
@@ -86,6 +89,7 @@ export const texts = {
   role,
   sound,
   sso,
+  trash,
   trouble,
   webhook,
 };

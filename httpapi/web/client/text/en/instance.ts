@@ -63,7 +63,7 @@ export const instance = {
   channels: "Channels",
   deleteCommunity: (name: string) => `Delete ${name}`,
   deleteCommunityNote: (members: number) =>
-    `All its channels, messages and files will be deleted for ${members === 1 ? "its 1 member" : `all ${members} members`}. This can't be undone.`,
+    `All its channels, messages and files will be deleted for ${members === 1 ? "its 1 member" : `all ${members} members`}.`,
 
   invite: "Invite people",
   invitesNote: "Invite links let new people create an account.",

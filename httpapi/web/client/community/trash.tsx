@@ -1,0 +1,105 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { LoadError } from "../parts/load-error";
+import * as page from "../parts/page.module.css";
+import { Row, Rows } from "../parts/rows";
+import { toast, toastFailure } from "../parts/toast";
+import { usePages } from "../parts/use-pages";
+import { Confirm } from "../settings/confirm";
+import { confirmed } from "../settings/reauthenticate";
+import { actsAsOwner } from "../state/rank";
+import { text } from "../text";
+import { moment } from "../text/format";
+import { command, read } from "../wire/connection";
+import type { TrashItem, TrashPage } from "../wire/types";
+
+const asPage = ({ items, continuationToken }: TrashPage) => ({ rows: items, next: continuationToken });
+
+/** The settings page with a community's deleted channels. */
+export function TrashedChannels({ communityId }: { communityId: string }) {
+  const list = usePages<TrashItem>("channels", communityId, (continuationToken) =>
+    read("trash.channels", { communityId, continuationToken }).then(asPage),
+  );
+  const [madePrivate, setMadePrivate] = useState<string[]>([]);
+  const restore = async (channelId: string) => {
+    const restored = await command("channel.restore", { communityId, channelId });
+    if (restored.madePrivate) setMadePrivate((names) => [...names, restored.channel.name]);
+    else toast(text.trash.restored(restored.channel.name));
+  };
+  const purge = (channelId: string) => command("channel.purge", { communityId, channelId });
+  return (
+    <div class={page.form}>
+      <p class={page.lead}>{text.trash.channelsLead}</p>
+      {madePrivate.map((name) => (
+        <p key={name} role="alert">
+          {text.trash.madePrivate(name)}
+        </p>
+      ))}
+      {list.rows?.length === 0 && <p class={page.note}>{text.trash.noChannels}</p>}
+      <Items list={list} restore={restore} purge={actsAsOwner(communityId) ? purge : undefined} />
+    </div>
+  );
+}
+
+/** The deleted communities that the user may restore. Shows nothing if there are none. */
+export function TrashedCommunities({ onRestored }: { onRestored?: () => void }) {
+  const list = usePages<TrashItem>("communities", "", (continuationToken) =>
+    read("trash.communities", { continuationToken }).then(asPage),
+  );
+  const restore = async (id: string) => {
+    toast(text.trash.restoredCommunity((await command("community.restore", { id })).name));
+    onRestored?.();
+  };
+  if (!list.rows?.length && !list.more) return <LoadError of={list.source} />;
+  return (
+    <section class={page.section}>
+      <h2>{text.trash.communities}</h2>
+      <Items list={list} restore={restore} purge={(id) => command("community.purge", { id })} />
+    </section>
+  );
+}
+
+interface ItemsProps {
+  list: ReturnType<typeof usePages<TrashItem>>;
+  restore: (id: string) => Promise<void>;
+  purge?: (id: string) => Promise<unknown>;
+}
+
+function Items({ list, restore, purge }: ItemsProps) {
+  const [purging, setPurging] = useState<TrashItem>();
+  const remove = (id: string) => list.change((row) => (row.id === id ? undefined : row));
+  return (
+    <>
+      <LoadError of={list.source} />
+      <Rows>
+        {list.rows?.map((item) => (
+          <Row key={item.id} title={item.name} hint={text.trash.dates(moment(item.deletedAt), moment(item.keptUntil))}>
+            <Button
+              size="small"
+              aria-label={text.trash.restoreItem(item.name)}
+              onClick={() => restore(item.id).then(() => remove(item.id), toastFailure)}
+            >
+              {text.trash.restore}
+            </Button>
+            {purge && (
+              <Button size="small" aria-label={text.trash.purgeItem(item.name)} onClick={() => setPurging(item)}>
+                {text.trash.purge}
+              </Button>
+            )}
+          </Row>
+        ))}
+      </Rows>
+      {list.more && <Button onClick={list.more}>{text.common.more}</Button>}
+      {purge && purging && (
+        <Confirm
+          title={text.trash.purgeTitle(purging.name)}
+          button={text.account.deleteForever}
+          action={() => confirmed(() => purge(purging.id)).then(() => remove(purging.id))}
+          onClose={() => setPurging(undefined)}
+        >
+          {text.trash.purgeNote}
+        </Confirm>
+      )}
+    </>
+  );
+}

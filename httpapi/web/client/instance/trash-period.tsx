@@ -1,0 +1,41 @@
+import { useState } from "preact/hooks";
+import { Button } from "../parts/button";
+import { LoadError } from "../parts/load-error";
+import * as page from "../parts/page.module.css";
+import { formatDays } from "../parts/period";
+import { SelectField } from "../parts/select";
+import { toastFailure } from "../parts/toast";
+import { useRead } from "../parts/use-load";
+import { Heading } from "../settings/heading";
+import { confirmed } from "../settings/reauthenticate";
+import { me } from "../state/me";
+import { isServerOwner } from "../state/permission";
+import { text } from "../text";
+import { command } from "../wire/connection";
+
+/** The setting for how long deleted channels and communities can be restored. */
+export function TrashPeriod() {
+  const settings = useRead("settings", "trash.settings", {});
+  const [chosen, setChosen] = useState<number>();
+  if (!settings.value) return <LoadError of={settings} />;
+  const stored = settings.value.days;
+  const days = chosen ?? stored;
+  const choices = [...new Set([0, 1, 7, 14, 30, 90, stored])].sort((a, b) => a - b);
+  const save = async () => settings.set(await confirmed(() => command("trash.configure", { days })));
+  return (
+    <>
+      <Heading>{text.trash.title}</Heading>
+      <div class={page.form}>
+        <SelectField
+          label={text.trash.period}
+          hint={text.trash.periodHint}
+          value={`${days}`}
+          options={choices.map((n) => ({ value: `${n}`, name: n === 0 ? text.trash.dontKeep : formatDays(n) }))}
+          onChange={(value) => setChosen(Number(value))}
+          disabled={!isServerOwner(me.value)}
+        />
+        {days !== stored && <Button onClick={() => save().catch(toastFailure)}>{text.trash.changePeriod}</Button>}
+      </div>
+    </>
+  );
+}

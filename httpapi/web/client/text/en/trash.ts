@@ -1,0 +1,27 @@
+export const trash = {
+  title: "Recently deleted",
+  communities: "Recently deleted communities",
+  channelsLead: "A restored channel gets its messages, files and permissions back. It isn't published on the web.",
+  noChannels: "No recently deleted channels.",
+  dates: (deleted: string, until: string) => `Deleted ${deleted} · Kept until ${until}`,
+  restore: "Restore",
+  restoreItem: (name: string) => `Restore ${name}`,
+  restored: (name: string) => `${name} was restored.`,
+  restoredCommunity: (name: string) => `${name} was restored. Its old invites no longer work.`,
+  madePrivate: (name: string) =>
+    `${name} was restored as a private channel, because role changes would have opened it to more people. You can change that in its settings.`,
+  purge: "Delete now",
+  purgeItem: (name: string) => `Delete now: ${name}`,
+  purgeTitle: (name: string) => `Permanently delete ${name}?`,
+  purgeNote: "All its messages and files will be deleted. This can't be undone.",
+  permanent: "This can't be undone.",
+  undo: {
+    channel: (period: string) => `For ${period}, admins can restore it under Community settings → Recently deleted.`,
+    owner: (period: string) => `For ${period}, its owner can restore it under Add community.`,
+    server: (period: string) => `For ${period}, a server owner can restore it under This server → Communities.`,
+  },
+  period: "Keep deleted channels and communities",
+  periodHint: "They can be restored during this time. A change applies only to later deletions.",
+  changePeriod: "Change period",
+  dontKeep: "Don't keep them",
+};
